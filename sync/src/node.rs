@@ -8,12 +8,9 @@
 pub mod clock;
 pub mod command;
 pub mod state;
-pub mod unfinished;
 
 mod actor;
 mod context;
-pub mod delivery;
-mod draft;
 mod folder_io;
 mod folder_turns;
 mod gossip;
@@ -22,7 +19,6 @@ mod local_values;
 mod open_workspace;
 mod opening;
 mod pending_replies;
-mod stored_name;
 mod workspace_dir;
 
 use std::{

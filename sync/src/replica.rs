@@ -1,50 +1,20 @@
 //! One workspace on this device: its log, and all state that is derived from it.
 //!
 //! The log holds the envelopes of all devices in the order of their arrival. To *open* an envelope is to decrypt it. A
-//! *bare* envelope has no payload; `erasure` explains why. `key_rule` explains the kinds of keys.
+//! *bare* envelope has no payload; `erasure` explains why. `keys::rule` explains the kinds of keys.
 //!
 //! **Invariant:** local and remote changes take the same path: verified, appended to the log, opened if their keys are
 //! here, applied and shown. Only `unsent` edits are applied before they are in an envelope. Everything but the log can be
 //! rebuilt from it at any time.
 
-mod amendments;
-mod board;
-mod bundles;
-mod continuation;
-mod device_logs;
 mod erasure;
-mod folders;
-mod founding;
-mod framework_packs;
-mod guest_batches;
-mod guest_requests;
-mod guests;
-mod ingest;
-mod introduction;
 mod join;
-mod judgement;
-mod key_distribution;
-mod key_rule;
-mod lane_keys;
-mod migrate;
-mod names;
-mod network_info;
-mod past_reviews;
-mod quota;
-mod received_keys;
-mod recovery;
-mod removal;
-mod replies;
-mod sides;
-mod sign_off;
-mod sitting;
+mod keys;
+mod receive;
 mod stored_documents;
-mod submission;
 mod transfer;
 mod unread;
-mod unsent;
 mod verification;
-mod words;
 mod write;
 
 #[cfg(test)]
@@ -74,31 +44,38 @@ use rayon::prelude::*;
 use serde::{Serialize, de::DeserializeOwned};
 
 pub(crate) use self::erasure::ErasedContent;
-pub use self::{
-    bundles::{BundleRefusal, BundleSender, BundleSummary, PackedFiles, ReplyReason},
-    founding::{FoundingNames, WorkspaceFounding},
-    ingest::IngestResult,
-    join::JoinAnswer,
-    recovery::{CodeAccess, RestoreError, RestorePreview},
-    replies::{OpenedReply, Reply},
-    sitting::Sitting,
-    stored_documents::{DocumentStorage, ReadRows},
-    submission::SubmittedEnvelopes,
-    transfer::TransferError,
-    unsent::Sealing,
-    verification::{VerifyProblem, VerifyReport},
-    write::WriteError,
-};
 use self::{
-    device_logs::DeviceLogs,
     erasure::ErasureIndex,
-    framework_packs::{PackParts, ReceivedPack},
-    key_rule::Audience,
-    quota::StorageQuota,
-    received_keys::ReceivedKeys,
+    keys::{received::ReceivedKeys, rule::Audience},
+    receive::{
+        device_logs::DeviceLogs,
+        framework_packs::{PackParts, ReceivedPack},
+        quota::StorageQuota,
+    },
     stored_documents::StreamRecords,
     unread::{NeededReviews, UnreadStreams},
-    unsent::UnsentEdits,
+    write::unsent::UnsentEdits,
+};
+pub use self::{
+    join::{
+        JoinAnswer,
+        recovery::{CodeAccess, RestoreError, RestorePreview},
+        replies::{OpenedReply, Reply},
+        sitting::Sitting,
+    },
+    receive::IngestResult,
+    stored_documents::{DocumentStorage, ReadRows},
+    transfer::{
+        TransferError,
+        bundles::{BundleRefusal, BundleSender, BundleSummary, PackedFiles, ReplyReason},
+    },
+    verification::{VerifyProblem, VerifyReport},
+    write::{
+        WriteError,
+        founding::{FoundingNames, WorkspaceFounding},
+        submission::SubmittedEnvelopes,
+        unsent::Sealing,
+    },
 };
 use crate::{
     format::{

@@ -25,8 +25,10 @@ use muster_sync::{
     format::address::NetworkMode,
     node::{
         command::Committed,
-        state::NodeState,
-        unfinished::{StepKind, UnfinishedStep},
+        state::{
+            NodeState,
+            unfinished::{StepKind, UnfinishedStep},
+        },
     },
 };
 use muster_window::{

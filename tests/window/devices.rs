@@ -13,9 +13,9 @@ use muster_model::{
 };
 use muster_sync::{
     format::address::{DeviceAddress, NetworkMode},
-    node::{
+    node::state::{
+        NodeState, PeerDevice, SyncState, SyncedWorkspace,
         delivery::{Delivery, DeliveryStage},
-        state::{NodeState, PeerDevice, SyncState, SyncedWorkspace},
     },
     transport::net::{RelayStatus, Transport},
 };

@@ -6,7 +6,7 @@ use egui::{Shape, Vec2, epaint::ClippedShape, vec2};
 use egui_kittest::Harness;
 use muster_core::navigation::screen::Screen;
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
-use muster_sync::node::delivery::DeliveryStage;
+use muster_sync::node::state::delivery::DeliveryStage;
 use muster_window::{
     app::App,
     state::settings::WindowSettings,

@@ -4,8 +4,8 @@ use std::{fs, path::Path};
 
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::navigation::screen::Screen;
-use muster_sync::node::{
-    state::NodeState,
+use muster_sync::node::state::{
+    NodeState,
     unfinished::{StepKind, UnfinishedStep},
 };
 use muster_window::{

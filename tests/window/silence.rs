@@ -11,9 +11,9 @@ use muster_model::{
     workspace::{Invite, ReviewState},
 };
 use muster_sync::{
-    node::{
+    node::state::{
+        SyncState,
         delivery::{Delivery, DeliveryStage},
-        state::SyncState,
     },
     transport::folder::{FileFlaw, FolderKind, FolderNotice, SkippedFile, subfolder_name},
 };

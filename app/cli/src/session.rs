@@ -37,8 +37,7 @@ use muster_sync::{
     node::{
         self, NodeHandle, clock,
         command::Committed,
-        state::{NodeState, SyncedWorkspace},
-        unfinished::StepKind,
+        state::{NodeState, SyncedWorkspace, unfinished::StepKind},
     },
 };
 use muster_system::{keychain, local_time};

@@ -31,8 +31,7 @@ use super::{
     handle::NodeRequest,
     open_workspace::OpenWorkspace,
     pending_replies::send_reply,
-    state::{NodeEvent, NodeState, UnopenedWorkspace},
-    unfinished::UnfinishedStep,
+    state::{NodeEvent, NodeState, UnopenedWorkspace, unfinished::UnfinishedStep},
 };
 use crate::{format::keys::identity::Identity, transport::net::ProxyUrl};
 

@@ -48,10 +48,11 @@ use super::{
     local_values,
     opening::OpenedReplica,
     pending_replies::PendingReplies,
-    state::{FileAvailability, NodeEvent, SyncState, SyncedWorkspace},
-    stored_name,
-    unfinished::{StepKind, UnfinishedStep},
-    workspace_dir::WorkspaceDir,
+    state::{
+        FileAvailability, NodeEvent, SyncState, SyncedWorkspace,
+        unfinished::{StepKind, UnfinishedStep},
+    },
+    workspace_dir::{WorkspaceDir, stored_name},
 };
 use crate::{
     format::{

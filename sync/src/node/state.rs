@@ -1,5 +1,8 @@
 //! State and events that the node publishes. State is watched, events are queued.
 
+pub mod delivery;
+pub mod unfinished;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     path::PathBuf,
@@ -14,7 +17,8 @@ use muster_model::{
     workspace::{Review, visible::Visible},
 };
 
-use super::{command::FolderSummary, delivery::Delivery, unfinished::UnfinishedStep};
+use self::{delivery::Delivery, unfinished::UnfinishedStep};
+use super::command::FolderSummary;
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},

@@ -1,5 +1,8 @@
 //! Folder layout of workspaces on disk: one folder each, with its key file and its log.
 
+pub(super) mod draft;
+pub(super) mod stored_name;
+
 use std::{
     fs, io,
     path::{Path, PathBuf},
@@ -8,7 +11,7 @@ use std::{
 
 use muster_model::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
 
-use super::unfinished::{StepKind, UnfinishedStep};
+use super::state::unfinished::{StepKind, UnfinishedStep};
 use crate::store::{self, SalvagedLog, disk, folder};
 
 /// Beginning of the name that a conflict copy gets once it is merged.

@@ -1,5 +1,10 @@
 //! Admission of devices: their requests, and the answers of members.
 
+mod introduction;
+pub(super) mod recovery;
+pub(super) mod replies;
+pub(super) mod sitting;
+
 use muster_model::{
     control::{
         fold::RejectReason,

@@ -18,7 +18,7 @@ use muster_model::{
     },
 };
 
-use super::{JoinAnswer, Replica, WorkspaceFounding, WriteError, key_rule::SealingKey};
+use super::{JoinAnswer, Replica, WorkspaceFounding, WriteError, keys::rule::SealingKey};
 use crate::{
     format::{join_request::JoinRequest, keys::identity::Identity, ticket::Ticket},
     store::{EnvelopeStore as _, SqliteStore},

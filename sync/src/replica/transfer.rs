@@ -1,5 +1,9 @@
 //! The replica's side of an exchange by bundle, folder or network.
 
+pub(super) mod bundles;
+mod folders;
+mod network_info;
+
 use super::{RestoreError, WriteError};
 use crate::format::bundle::BundleError;
 

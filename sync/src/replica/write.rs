@@ -2,8 +2,25 @@
 //!
 //! An [`Edit`] is a change that the user asks for. It becomes *operations* of the control history (members, reviews,
 //! keys), changes to a lane or board, or both. An operation gets an envelope of its own; changes may wait as
-//! [`unsent`](super::unsent) edits. `commit_*` methods run a transaction, and the `write_*` methods here must
+//! [`unsent`] edits. `commit_*` methods run a transaction, and the `write_*` methods here must
 //! be called within one.
+
+pub(super) mod amendments;
+mod board;
+mod continuation;
+pub(super) mod founding;
+mod guest_batches;
+mod guest_requests;
+pub(super) mod guests;
+mod judgement;
+mod migrate;
+pub(super) mod names;
+mod past_reviews;
+mod removal;
+mod sign_off;
+pub(super) mod submission;
+pub(super) mod unsent;
+pub(super) mod words;
 
 use std::collections::BTreeSet;
 
@@ -22,13 +39,11 @@ use muster_model::{
     workspace::ReviewState,
 };
 
+use self::{guests::with_recording, judgement::judged_review};
 use super::{
     Replica,
-    device_logs::LogWriter,
-    framework_packs,
-    guests::with_recording,
-    judgement::judged_review,
-    key_rule::{Audience, SealingKey},
+    keys::rule::{Audience, SealingKey},
+    receive::{device_logs::LogWriter, framework_packs},
 };
 use crate::{
     format::{

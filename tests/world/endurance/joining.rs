@@ -20,7 +20,7 @@ use muster_sync::{
     format::{keys::identity::RecoverySecret, ticket::Ticket},
     node::{
         command::{RestoreRequest, RestoreSource},
-        delivery::DeliveryStage,
+        state::delivery::DeliveryStage,
     },
     transport::folder::FolderKind,
 };

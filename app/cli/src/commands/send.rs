@@ -4,7 +4,7 @@ use muster_core::text::{i18n::tr, labels};
 use muster_model::{
     answer::AnswerRoute, intent::SubmitAnswers, progress::Progress, workspace::LaneView,
 };
-use muster_sync::{format::address::NetworkMode, node::delivery::DeliveryStage};
+use muster_sync::{format::address::NetworkMode, node::state::delivery::DeliveryStage};
 use serde_json::json;
 
 use crate::{

@@ -14,8 +14,7 @@ use muster_sync::{
     format::address::NetworkMode,
     node::{
         clock,
-        delivery::DeliveryStage,
-        state::{NodeState, SyncedWorkspace},
+        state::{NodeState, SyncedWorkspace, delivery::DeliveryStage},
     },
 };
 

@@ -8,9 +8,9 @@ use muster_model::{
 };
 use muster_sync::{
     format::address::NetworkMode,
-    node::{
+    node::state::{
+        SyncedWorkspace,
         delivery::{Delivery, DeliveryStage, is_facilitator},
-        state::SyncedWorkspace,
     },
     replica::{BundleSummary, ReplyReason},
 };

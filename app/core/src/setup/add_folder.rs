@@ -10,8 +10,7 @@ use muster_sync::{
     node::{
         NodeHandle,
         command::{CommandError, FolderSummary},
-        delivery::is_facilitator,
-        state::FolderStatus,
+        state::{FolderStatus, delivery::is_facilitator},
     },
     transport::folder::{FolderKind, ROOT_PREFIX},
 };

@@ -8,9 +8,9 @@ use muster_model::{
     workspace::{Member, Review, ReviewState, Workspace},
 };
 use muster_sync::{
-    node::{
+    node::state::{
+        FolderStatus, SyncState,
         delivery::{DeliveryStage, is_facilitator},
-        state::{FolderStatus, SyncState},
     },
     transport::folder::FolderKind,
 };

@@ -1,8 +1,8 @@
 //! Sentences about steps that failed after their change was stored.
 
 use muster_model::ids::WorkspaceId;
-use muster_sync::node::{
-    state::{NodeState, SyncState},
+use muster_sync::node::state::{
+    NodeState, SyncState,
     unfinished::{StepKind, UnfinishedStep},
 };
 

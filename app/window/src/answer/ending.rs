@@ -17,7 +17,7 @@ use muster_model::{
     time::Timestamp,
     workspace::{Member, Review, ReviewState},
 };
-use muster_sync::node::{delivery::DeliveryStage, state::SyncedWorkspace};
+use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
 use muster_system::local_time;
 
 use super::{

@@ -20,11 +20,10 @@ use crate::{
     node::{
         clock,
         command::{CommandError, Committed, NewRecoveryCode},
-        draft,
         open_workspace::OpenWorkspace,
         opening,
         state::NodeEvent,
-        workspace_dir::WorkspaceDir,
+        workspace_dir::{WorkspaceDir, draft},
     },
     replica::{Replica, WorkspaceFounding},
     transport::net::ProxyUrl,

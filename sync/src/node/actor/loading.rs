@@ -11,8 +11,11 @@ use crate::{
         keys::identity::{Identity, IdentityError},
     },
     node::{
-        command::CommandError, open_workspace::OpenWorkspace, opening, state::UnopenedWorkspace,
-        stored_name, workspace_dir::WorkspaceDir,
+        command::CommandError,
+        open_workspace::OpenWorkspace,
+        opening,
+        state::UnopenedWorkspace,
+        workspace_dir::{WorkspaceDir, stored_name},
     },
 };
 

@@ -10,8 +10,10 @@ use crate::{
     node::{
         REQUESTS_FOLDER, clock,
         command::{CommandError, NewRecoveryCode},
-        state::SafetyStep,
-        unfinished::{self, StepKind, UnfinishedStep},
+        state::{
+            SafetyStep,
+            unfinished::{self, StepKind, UnfinishedStep},
+        },
     },
     store::KeyProtection,
 };

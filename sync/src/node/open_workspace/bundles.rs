@@ -11,7 +11,8 @@ use crate::{
     node::{
         clock,
         command::{CommandError, ExportedFile},
-        delivery, local_values,
+        local_values,
+        state::delivery,
     },
     replica::{BundleSender, BundleSummary, ReplyReason},
     transport::engine::wire::DisconnectReason,

@@ -9,9 +9,11 @@ use crate::{
     format::{index::DevicePrefix, receipt::Holdings},
     node::{
         command::CommandError,
-        delivery::{self, Delivery, DeliveryStage},
         local_values,
-        state::{FolderStatus, PeerDevice},
+        state::{
+            FolderStatus, PeerDevice,
+            delivery::{self, Delivery, DeliveryStage},
+        },
     },
     replica::SubmittedEnvelopes,
     transport::folder::FolderKind,

@@ -1,7 +1,7 @@
 //! Removal of erased content from the disk. Each failure is published as an unfinished step.
 
 use super::OpenWorkspace;
-use crate::node::{command::CommandError, local_values, unfinished::StepKind};
+use crate::node::{command::CommandError, local_values, state::unfinished::StepKind};
 
 /// Name of a local value that is `true` while files beside the log could not be deleted.
 const COPIES_PENDING: &str = "erased-copies";

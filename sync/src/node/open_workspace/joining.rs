@@ -22,9 +22,8 @@ use crate::{
         clock,
         command::CommandError,
         context::NetworkEvent,
-        delivery::DeliveryStage,
         local_values,
-        state::{FolderStatus, JoinStatus},
+        state::{FolderStatus, JoinStatus, delivery::DeliveryStage},
     },
     replica::JoinAnswer,
     transport::{

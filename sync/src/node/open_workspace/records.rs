@@ -9,7 +9,10 @@ use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
 
 use super::{LinkId, OpenWorkspace};
 use crate::{
-    node::{clock, state::NodeEvent, unfinished::StepKind},
+    node::{
+        clock,
+        state::{NodeEvent, unfinished::StepKind},
+    },
     replica::{Replica, WriteError},
     store::StoreError,
     transport::engine::{session::SessionInput, wire::DisconnectReason},

@@ -5,7 +5,7 @@ use muster_model::{ids::DeviceId, workspace::warning::EnvelopeFlaw};
 use super::*;
 use crate::{
     format::index::DevicePrefix,
-    replica::{PackedFiles, quota::StorageQuota},
+    replica::{PackedFiles, receive::quota::StorageQuota},
 };
 
 /// An empty quota with other limits.

@@ -18,7 +18,7 @@ use crate::{
         self, ContentKey, KeyRotationLink, KeysPayload, Personal, SharedKeys,
         identity::RecoverySecret,
     },
-    replica::received_keys::Holder,
+    replica::keys::received::Holder,
 };
 
 mod key_changes;
@@ -433,7 +433,7 @@ fn a_newcomer_and_a_restore_follow_the_side_that_knows_them() {
     let mut restored =
         Replica::open(ben.workspace(), Identity::from_seed([9; 32]), copy(&mut ben).close())
             .unwrap();
-    restored.set_local_value(crate::replica::sides::APPLIED_HEADS, &[]).unwrap();
+    restored.set_local_value(crate::replica::receive::sides::APPLIED_HEADS, &[]).unwrap();
     restored.enter_recovery_code(&code).unwrap();
     for it in [&dag, &restored] {
         assert!(

@@ -17,7 +17,7 @@ use crate::{
         envelope::{EnvelopeKind, edit_list},
         keys::KEYS_STREAM,
     },
-    replica::framework_packs::split_pack,
+    replica::receive::framework_packs::split_pack,
 };
 
 /// Two owners in an open review. Ana has answered, and Ben has the other program.

@@ -13,9 +13,8 @@ use muster_sync::{
     node::{
         NodeHandle,
         command::{BundleImportMode, JoinDecision, NodeOptions},
-        delivery::DeliveryStage,
         start_node,
-        state::SyncedWorkspace,
+        state::{SyncedWorkspace, delivery::DeliveryStage},
     },
     transport::folder::FolderKind,
 };

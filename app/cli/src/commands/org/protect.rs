@@ -1,6 +1,6 @@
 //! `muster org protect`.
 
-use muster_sync::node::unfinished::StepKind;
+use muster_sync::node::state::unfinished::StepKind;
 use muster_system::keychain;
 use serde_json::json;
 

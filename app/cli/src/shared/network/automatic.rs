@@ -8,8 +8,7 @@ use muster_sync::{
     format::address::NetworkMode,
     node::{
         command::CommandError,
-        delivery::DeliveryStage,
-        state::{NodeState, SyncedWorkspace},
+        state::{NodeState, SyncedWorkspace, delivery::DeliveryStage},
     },
 };
 use muster_system::local_time;

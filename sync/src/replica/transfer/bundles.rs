@@ -1,0 +1,318 @@
+//! Export and import of bundles.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use muster_model::{
+    control::op::Role,
+    ids::{DeviceId, EnvelopeId, FileId, MemberId, WorkspaceId},
+    time::Timestamp,
+    workspace::{snapshot_diff::SnapshotDiff, warning::EnvelopeFlaw},
+};
+
+use crate::{
+    format::{
+        bundle::{
+            self, BundleContent, BundleCover, BundleError, BundleKeys, BundleLock, OpenedBundle,
+            Passphrase,
+        },
+        crypto_provider::SystemCrypto,
+        envelope::{SealedEnvelope, VerifiedEnvelope},
+        keys::identity::{Identity, identity_of_key},
+        receipt::{Holdings, Receipt},
+    },
+    replica::{Audience, Replica, TransferError, receive::sides::APPLIED_HEADS},
+    store::{EnvelopeStore as _, SqliteStore, StoreError, attachments::parse_stored_file},
+};
+
+/// Attached files for a bundle.
+#[derive(Debug, Default)]
+pub struct PackedFiles {
+    /// Each file in its stored format, still encrypted.
+    pub files: Vec<Vec<u8>>,
+    /// Number of files that didn't fit or could not be read.
+    pub left_out: usize,
+    /// All files on this device, for the receipt.
+    pub here: Vec<FileId>,
+}
+
+/// Summary of an imported bundle, or of its preview.
+#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
+pub struct BundleSummary {
+    /// Envelopes in the file.
+    pub envelopes: usize,
+    /// Of these, new here.
+    pub new: usize,
+    /// Of the new ones, how many can't be read here: sealed, or waiting for earlier ones.
+    pub unread: usize,
+    /// Differences in the snapshot.
+    pub changes: SnapshotDiff,
+    /// Attached files in it.
+    pub files: usize,
+    /// Of these, new here.
+    pub new_files: usize,
+    /// Reasons for refused envelopes or files, each once.
+    #[serde(skip)]
+    pub refused: Vec<BundleRefusal>,
+    /// Its writer, if that is another device of a member.
+    pub sender: Option<BundleSender>,
+}
+
+impl BundleSummary {
+    /// Returns whether it tells more of what its writer has than earlier bundles. That alone is worth an import.
+    pub fn has_new_receipt(&self) -> bool {
+        self.sender.is_some_and(|it| it.is_receipt_new)
+    }
+}
+
+/// The writer of a bundle, by its signed receipt.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+pub struct BundleSender {
+    pub member: MemberId,
+    /// Whether the receipt is the newest of its device.
+    pub is_receipt_new: bool,
+    /// Set if they should get a bundle back; never in a preview.
+    pub reply: Option<ReplyReason>,
+}
+
+/// Reason to answer a bundle with another one, for the sake of its receipt.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ReplyReason {
+    /// The writer has changes that are still missing here.
+    Gap,
+    /// The writer has submitted answers, and the user is a facilitator.
+    Submission,
+}
+
+/// Reason why one part of a bundle was refused.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum BundleRefusal {
+    Envelope(EnvelopeFlaw),
+    /// An attached file can't be stored: the reason, in English.
+    File(String),
+}
+
+impl Replica {
+    /// Lists the envelopes that are here, so that another device packs only the rest.
+    pub fn holdings(&self) -> Holdings {
+        Holdings::of(&self.state.index, [])
+    }
+
+    /// Signs a list of the envelopes that are here, the attached `files` and the results.
+    pub fn receipt<'a>(
+        &mut self,
+        files: impl IntoIterator<Item = &'a FileId>,
+        now: Timestamp,
+    ) -> Result<Receipt, StoreError> {
+        let snapshot = self.read_fully(Self::snapshot)?;
+        Ok(self.sign_receipt(&snapshot, files, now))
+    }
+
+    /// Like [`Self::receipt`], for a caller that has the current `snapshot`.
+    pub(crate) fn sign_receipt<'a>(
+        &self,
+        snapshot: &muster_model::workspace::Workspace,
+        files: impl IntoIterator<Item = &'a FileId>,
+        now: Timestamp,
+    ) -> Receipt {
+        let holdings = Holdings::of(&self.state.index, files);
+        Receipt::sign(self.identity.signer(), snapshot, now, self.control().current_key(), holdings)
+    }
+
+    /// Packs a bundle for all members, later ones too, or under a passphrase. Returns it with its number of envelopes.
+    ///
+    /// It holds the envelopes that `known` doesn't list (all without it), `files` and a receipt.
+    pub fn pack_bundle(
+        &mut self,
+        known: Option<&Holdings>,
+        passphrase: Option<&Passphrase>,
+        now: Timestamp,
+        files: &PackedFiles,
+    ) -> Result<(Vec<u8>, usize), TransferError> {
+        let PackedFiles { files, here, .. } = files;
+        let records = self.missing_records(known, files)?;
+        let receipt = self.receipt(here, now)?;
+        let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
+        let bytes = match passphrase.map(BundleLock::Passphrase) {
+            Some(lock) => bundle::pack_bundle(self.workspace, now, &lock, content, &[])?,
+            None => self.pack_for_devices(content, now)?,
+        };
+        Ok((bytes, records.len()))
+    }
+
+    /// Encrypts `content` for members' devices, the recovery code and the holders of the control key, and adds the
+    /// removal notice.
+    pub(crate) fn pack_for_devices(
+        &mut self,
+        content: BundleContent<'_>,
+        now: Timestamp,
+    ) -> Result<Vec<u8>, TransferError> {
+        let notice = self.pack_removal_notice()?;
+        let devices =
+            self.control().key_holders(Role::Observer).map(|it| it.recipient.as_str()).collect();
+        let key = self.usable_key(Audience::Members);
+        let lock = match &key {
+            Some(key) => BundleLock::ControlKey(key, devices),
+            None => BundleLock::Devices(devices),
+        };
+        Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &notice)?)
+    }
+
+    /// Encrypts `content` for the holders of the control key. While a removed device may be among them, it is encrypted
+    /// for the remaining devices instead.
+    pub(crate) fn pack_for_key(
+        &mut self,
+        content: BundleContent<'_>,
+        now: Timestamp,
+    ) -> Result<Vec<u8>, TransferError> {
+        let Some(key) = self.usable_key(Audience::Members) else {
+            return self.pack_for_devices(content, now);
+        };
+        let lock = BundleLock::ControlKey(&key, Vec::new());
+        Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
+    }
+
+    /// Builds the removal notice: the operations that removed devices, encrypted for those former devices. Guests'
+    /// stand-in devices are left out.
+    fn pack_removal_notice(&mut self) -> Result<Vec<u8>, StoreError> {
+        let former = self.control().former.values().filter(|it| it.card.recorder.is_none());
+        let (recipients, removals): (Vec<String>, BTreeSet<EnvelopeId>) =
+            former.map(|it| (it.card.recipient.clone(), it.removal_op)).unzip();
+        let removals: Vec<EnvelopeId> = removals.into_iter().collect();
+        let (records, _looked_up) = self.read_records(&removals, usize::MAX)?;
+        let removed = recipients.iter().map(String::as_str).collect();
+        // A device without a valid recipient must not keep the others from exporting.
+        Ok(bundle::pack_removal_notice(removed, &records).unwrap_or_default())
+    }
+
+    /// Packs everything, with `files` in their stored format, for one device of a member.
+    pub fn pack_for_device(
+        &mut self,
+        device: &DeviceId,
+        now: Timestamp,
+        files: &[Vec<u8>],
+    ) -> Result<Vec<u8>, TransferError> {
+        let records = self.missing_records(None, files)?;
+        let here: Vec<FileId> =
+            files.iter().filter_map(|it| Some(parse_stored_file(it).ok()?.0)).collect();
+        let receipt = self.receipt(&here, now)?;
+        let card = self.control().device_card(device).ok_or(BundleError::NoAdmission)?;
+        let lock = BundleLock::Devices(vec![&card.recipient]);
+        let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
+        Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
+    }
+
+    /// Returns the records that `known` doesn't list (all without it). Fails if they and `files` exceed the
+    /// size of a bundle.
+    fn missing_records(
+        &mut self,
+        known: Option<&Holdings>,
+        files: &[Vec<u8>],
+    ) -> Result<Vec<Vec<u8>>, TransferError> {
+        let unstored = self.seal_for_export()?;
+        let ids = known.unwrap_or(&Holdings::default()).missing_envelopes(&self.state.index);
+        let (mut records, _looked_up) = self.read_records_to_send(&ids, usize::MAX)?;
+        records.extend(unstored);
+        let size = records.iter().chain(files).fold(0_u64, |size, it| {
+            size.saturating_add(u64::try_from(it.len()).unwrap_or(u64::MAX))
+        });
+        if size >= bundle::MAX_CONTENT { Err(BundleError::TooLarge.into()) } else { Ok(records) }
+    }
+
+    /// Previews an import of `records` on the device of `identity`, which isn't in `workspace` yet. Returns the first
+    /// envelope of the workspace too; `None` if the records don't admit the device.
+    pub fn preview_admission(
+        workspace: WorkspaceId,
+        identity: &Identity,
+        records: &[Vec<u8>],
+    ) -> Result<Option<(VerifiedEnvelope, BundleSummary)>, StoreError> {
+        let verify = |it: &Vec<u8>| SealedEnvelope::parse(it)?.verify(workspace);
+        let mut verified = records.iter().filter_map(|it| verify(it).ok());
+        let Some(genesis) = verified.find(VerifiedEnvelope::is_genesis) else { return Ok(None) };
+        let store = SqliteStore::in_memory()?.with_local_key(identity.local_key());
+        let mut preview = Self::open_preview(
+            Arc::new(SystemCrypto),
+            workspace,
+            identity.clone(),
+            Box::new(store),
+        )?;
+        let summary = preview.import_records(records)?;
+        Ok(preview.snapshot().me.map(|_| (genesis, summary)))
+    }
+
+    /// Decrypts a bundle for this device. Nothing is imported yet.
+    pub fn open_bundle(
+        &self,
+        bytes: &[u8],
+        passphrase: Option<&Passphrase>,
+    ) -> Result<OpenedBundle, BundleError> {
+        let (cover, _locked) = BundleCover::parse_cover(bytes)?;
+        let key = cover.key.and_then(|it| self.state.keys.keyring.get(&it));
+        let of_key = key.map(identity_of_key);
+        for identity in of_key.iter().chain([&self.identity]).chain(&self.recovery) {
+            match bundle::open_bundle(bytes, self.workspace, BundleKeys { identity, passphrase }) {
+                Err(BundleError::NotForUs) => {}
+                opened => return opened,
+            }
+        }
+        Err(BundleError::NotForUs)
+    }
+
+    /// Previews an import of `records` on a copy in memory.
+    pub fn preview_import(&mut self, records: &[Vec<u8>]) -> Result<BundleSummary, StoreError> {
+        let key = self.identity.local_key();
+        let mut copy = SqliteStore::in_memory()?.with_local_key(key.clone());
+        let mut row = 0;
+        loop {
+            let page = self.store.records_after(row, crate::replica::PAGE)?;
+            let Some(last) = page.last() else { break };
+            row = last.row;
+            let envelopes = page.iter().filter_map(|it| it.verify(self.workspace, &key).ok());
+            copy.append_envelopes(&envelopes.collect::<Vec<_>>())?;
+        }
+        if let Some(heads) = self.store.read_local_value(APPLIED_HEADS)? {
+            copy.set_local_value(APPLIED_HEADS, &heads)?;
+        }
+        self.unsent_records()?.iter().try_for_each(|it| copy.add_unsent(it))?;
+        let (crypto, identity) = (Arc::clone(&self.crypto), self.identity.clone());
+        let mut preview = Self::open_preview(crypto, self.workspace, identity, Box::new(copy))?;
+        preview.import_records(records)
+    }
+
+    /// Imports records from a bundle. They are verified like those from a peer.
+    pub fn import_records(&mut self, records: &[Vec<u8>]) -> Result<BundleSummary, StoreError> {
+        self.read_new_records()?;
+        let before = self.snapshot();
+        let (known, unread) = (self.count_complete(), self.count_unread());
+        let mut refused = Vec::new();
+        for page in records.chunks(crate::replica::PAGE) {
+            for flaw in self.accept_records(page)?.into_iter().filter_map(Result::err) {
+                let refusal = BundleRefusal::Envelope(flaw);
+                if !refused.contains(&refusal) {
+                    refused.push(refusal);
+                }
+            }
+        }
+        let new = self.count_complete().saturating_sub(known);
+        Ok(BundleSummary {
+            envelopes: records.len(),
+            new: usize::try_from(new).unwrap_or(usize::MAX),
+            unread: self.count_unread().saturating_sub(unread),
+            changes: SnapshotDiff::between(&before, &self.snapshot()),
+            files: 0,
+            new_files: 0,
+            refused,
+            sender: None,
+        })
+    }
+
+    /// Returns the number of envelopes here, without those whose payload is still missing.
+    fn count_complete(&self) -> u64 {
+        self.state.index.count().saturating_sub(self.state.index.missing_payloads())
+    }
+
+    /// Returns the number of envelopes that can't be read yet: their key or their predecessor is missing.
+    fn count_unread(&self) -> usize {
+        self.sealed_count().saturating_add(self.state.device_logs.waiting_count())
+    }
+}

@@ -1,0 +1,270 @@
+//! Edits of an assessment's board: agreed answers, comments, settings and plans.
+
+use std::collections::BTreeSet;
+
+use muster_model::{
+    answer::Answer,
+    control::op::Role,
+    document::{Board, BoardEdit, DocumentKind, InvalidEdit, SharedDocument},
+    edit::Agreement,
+    ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
+    plan::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
+    refusal::Refusal,
+    revision::Revision,
+    rights::Permission,
+    setting::Setting,
+    time::Timestamp,
+    words::{Subject, WordsScope},
+    workspace::ReviewState,
+};
+
+use super::{WriteError, WriteResult, refuse_edit, unsent::EditTarget};
+use crate::replica::{Audience, Replica};
+
+impl Replica {
+    pub(super) fn write_agreements(
+        &mut self,
+        review: ReviewId,
+        agreed: Vec<(NodeId, Option<Agreement>)>,
+        now: Timestamp,
+    ) -> WriteResult {
+        let mut edits = Vec::with_capacity(agreed.len());
+        let mut dissent = Vec::new();
+        for (question, mut agreed) in agreed {
+            self.check_question(review, &question)?;
+            if let Some(it) = &mut agreed {
+                if let Some(value) = &it.value {
+                    let answer = Answer::new(value.clone());
+                    let framework = self.framework_of(review)?;
+                    framework.check_answer(&question, &answer).map_err(Refusal::from)?;
+                }
+                it.check_lengths()?;
+                for (member, text) in it.dissent.iter_mut().filter(|(_, text)| !text.is_empty()) {
+                    dissent.push((*member, question.clone(), std::mem::take(text)));
+                }
+            }
+            edits.push(BoardEdit::Agree { review, question, agreed });
+        }
+        let mut ids = self.write_review_edits(review, &edits, now)?;
+        for (member, question, text) in dissent {
+            ids.extend(self.append_text(
+                WordsScope::Discussion(review).of(member),
+                Subject::Dissent(question),
+                text,
+                now,
+            )?);
+        }
+        Ok(ids)
+    }
+
+    /// Writes agreed answers of `review` to its assessment's board. They need a facilitator, and
+    /// a review that is neither closed nor secret: every member can read the board.
+    fn write_review_edits(
+        &mut self,
+        review: ReviewId,
+        edits: &[BoardEdit],
+        now: Timestamp,
+    ) -> WriteResult {
+        let control = self.control();
+        let review_record = control.review(review).ok_or(Refusal::NoReview)?;
+        let assessment = review_record.assessment;
+        let role = self.my_role();
+        if role < Some(Role::Facilitator) {
+            return refuse_edit(Refusal::RoleTooLow(Permission::Agree(review)));
+        }
+        if review_record.state == ReviewState::Closed {
+            return refuse_edit(Refusal::ReviewClosed);
+        }
+        let sets_agreement =
+            |it: &BoardEdit| matches!(it, BoardEdit::Agree { agreed: Some(_), .. });
+        if review_record.is_secret() && edits.iter().any(sets_agreement) {
+            return refuse_edit(Refusal::AgreedBeforeReveal);
+        }
+        self.write_board(assessment, edits, now)
+    }
+
+    /// Writes settings in one edit: of a review, or of the whole assessment.
+    pub(super) fn write_settings(
+        &mut self,
+        assessment: AssessmentId,
+        review: Option<ReviewId>,
+        settings: &[Setting],
+        now: Timestamp,
+    ) -> WriteResult {
+        self.check_settings(assessment, review, settings)?;
+        let edits: Vec<BoardEdit> =
+            settings.iter().map(|it| BoardEdit::Set { review, setting: it.clone() }).collect();
+        self.write_board(assessment, &edits, now)
+    }
+
+    /// Writes changes of the summary and of findings in one edit; none if they are on the board already.
+    pub(super) fn write_revisions(
+        &mut self,
+        review: ReviewId,
+        revisions: &[Revision],
+        now: Timestamp,
+    ) -> WriteResult {
+        let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
+        let settings: Vec<Setting> = revisions.iter().map(Revision::to_setting).collect();
+        self.check_settings(assessment, Some(review), &settings)?;
+        let empty = SharedDocument::new(DocumentKind::Board);
+        let board = self.state.views.board(assessment).unwrap_or(Board(&empty));
+        let payload =
+            match board.prepare_revisions(self.identity.device_id(), now, review, revisions) {
+                Err(InvalidEdit::Empty) => return Ok(Vec::new()),
+                prepared => prepared.map_err(Refusal::from)?,
+            };
+        let target = EditTarget {
+            review: None,
+            stream: StreamId::board(assessment),
+            key: &self.sealing_key(Audience::Members, now)?,
+        };
+        Ok(vec![self.write_document_edit(target, payload, now)?])
+    }
+
+    fn check_settings(
+        &mut self,
+        assessment: AssessmentId,
+        review: Option<ReviewId>,
+        settings: &[Setting],
+    ) -> Result<(), WriteError> {
+        let control = self.control();
+        if self.my_role() < Some(Role::Facilitator) {
+            return refuse_edit(Refusal::RoleTooLow(Permission::SetTargets(review)));
+        }
+        let belongs =
+            |it: &ReviewId| control.review(*it).is_some_and(|it| it.assessment == assessment);
+        if review.as_ref().is_some_and(|it| !belongs(it)) {
+            return refuse_edit(Refusal::NoReviewInAssessment);
+        }
+        let review_record = review.and_then(|it| control.reviews.get(&it));
+        let is_closed = review_record.is_some_and(|it| it.state == ReviewState::Closed);
+        let framework = self.assessment_framework(assessment)?;
+        // In a closed review only targets can still change, unless the framework computes the result with them.
+        let may_change =
+            |it: &Setting| matches!(it, Setting::Target { .. }) && !framework.counts_targets();
+        if is_closed && !settings.iter().all(may_change) {
+            return refuse_edit(Refusal::ClosedToSettings);
+        }
+        for setting in settings {
+            framework.check_setting(setting, review).map_err(Refusal::from)?;
+        }
+        Ok(())
+    }
+
+    /// Writes entries of the action plan in one edit. An entry sets one field of one action.
+    ///
+    /// Members below facilitator may only set the status of actions that are assigned to them.
+    pub(super) fn write_plan(
+        &mut self,
+        assessment: AssessmentId,
+        entries: &[(ActionId, ActionEntry)],
+        now: Timestamp,
+    ) -> WriteResult {
+        let control = self.control();
+        if self.my_role() < Some(Role::Facilitator) {
+            let edits = self.as_status_updates(assessment, entries);
+            return match edits {
+                Some(edits) => self.write_board(assessment, &edits, now),
+                None => refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan)),
+            };
+        }
+        let board = self.state.views.board(assessment);
+        let framework = self.assessment_framework(assessment)?;
+        // An entry must belong to an existing action, or to a new one that gets its title in this edit.
+        let mut titled_actions: BTreeSet<ActionId> = board.map(Board::actions).unwrap_or_default();
+        titled_actions.extend(entries.iter().filter(|(_, entry)| entry.is_title()).map(|it| it.0));
+        for (action, entry) in entries {
+            if !titled_actions.contains(action) {
+                return refuse_edit(PlanError::NoTitle);
+            }
+            entry.check_entry(&framework).map_err(Refusal::from)?;
+            if let ActionEntry::Owner(Some(ActionAssignee::Member(id))) = entry
+                && !control.members.contains_key(id)
+            {
+                return refuse_edit(Refusal::ActionOwnerUnknown);
+            }
+            if let ActionEntry::Review(Some(id)) = entry
+                && control.review(*id).is_none()
+            {
+                return refuse_edit(Refusal::NoReview);
+            }
+        }
+        let edit = |(action, entry): &(ActionId, ActionEntry)| BoardEdit::Plan {
+            action: *action,
+            entry: entry.clone(),
+        };
+        let edits: Vec<BoardEdit> = entries.iter().map(edit).collect();
+        self.write_board(assessment, &edits, now)
+    }
+
+    pub(super) fn write_follow_ups(
+        &mut self,
+        assessment: AssessmentId,
+        entries: Vec<FollowUpEntry>,
+        now: Timestamp,
+    ) -> WriteResult {
+        if self.my_role() < Some(Role::Facilitator) {
+            return refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan));
+        }
+        self.assessment_framework(assessment)?;
+        let edits: Vec<BoardEdit> = entries.into_iter().map(BoardEdit::FollowUp).collect();
+        self.write_board(assessment, &edits, now)
+    }
+
+    /// Converts `entries` to the only plan edits that members below facilitator may write. `None` unless every entry
+    /// sets the status of an action assigned to this member, and none drops the action.
+    fn as_status_updates(
+        &self,
+        assessment: AssessmentId,
+        entries: &[(ActionId, ActionEntry)],
+    ) -> Option<Vec<BoardEdit>> {
+        let control = self.control();
+        let me = self.me();
+        let board = self.state.views.board(assessment)?;
+        let plan = board.plan(&|device| control.member_id_of(device));
+        let to_status_update = |(action, entry): &(ActionId, ActionEntry)| {
+            let (action, is_mine) = (*action, plan.actions.get(action)?.is_assigned_to(me));
+            let ActionEntry::Status(status) = *entry else { return None };
+            let is_allowed = is_mine && !matches!(status, ActionState::Dropped(_));
+            is_allowed.then_some(BoardEdit::ReportStatus { action, status })
+        };
+        entries.iter().map(to_status_update).collect()
+    }
+
+    pub(super) fn comment_action(
+        &mut self,
+        assessment: AssessmentId,
+        action: ActionId,
+        text: String,
+        now: Timestamp,
+    ) -> WriteResult {
+        plan::check_comment(&text).map_err(Refusal::from)?;
+        let board = self.state.views.board(assessment);
+        if !board.is_some_and(|it| it.actions().contains(&action)) {
+            return refuse_edit(PlanError::NoAction);
+        }
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
+        self.append_text(
+            WordsScope::Plan(assessment).of(me),
+            Subject::ActionComment(action),
+            text,
+            now,
+        )
+    }
+
+    pub(in crate::replica) fn write_board(
+        &mut self,
+        assessment: AssessmentId,
+        edits: &[BoardEdit],
+        now: Timestamp,
+    ) -> WriteResult {
+        let key = &self.sealing_key(Audience::Members, now)?;
+        let (stream, author) = (StreamId::board(assessment), self.identity.device_id());
+        let empty = SharedDocument::new(DocumentKind::Board);
+        let board = self.state.views.board(assessment).unwrap_or(Board(&empty));
+        let payload = board.prepare_edit(author, now, edits).map_err(Refusal::from)?;
+        let target = EditTarget { review: None, stream, key };
+        Ok(vec![self.write_document_edit(target, payload, now)?])
+    }
+}

@@ -1,0 +1,398 @@
+//! Copies the finished reviews and the plans of another workspace into a new one, as reviews of an earlier day.
+//!
+//! The other people become guests, so a later review can still tell changed answers from changed respondents.
+//! Other owners become former guests: a workspace is continued because they are gone, or no longer trusted.
+//!
+//! **Invariant:** only levels and boards are copied, which every member may read. Words and files never are.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_model::{
+    answer::Answer,
+    control::op::{ControlOp, RenameTarget, ReviewDate, Role},
+    document::{BoardEdit, DocumentKind, Lane, SharedDocument},
+    edit::{Agreement, Edit, SharedDecision},
+    ids::{AssessmentId, MemberId, NodeId, ReviewId, StreamId},
+    judgement::{CarriedContent, Check, JudgementKey, JudgementValue},
+    plan::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
+    refusal::Refusal,
+    setting::{ReviewSettings, Setting, SettingKey},
+    time::Timestamp,
+    words::WordsEdit,
+    workspace::{Member, Review, Workspace},
+};
+
+use super::{WriteResult, judgement::MAX_SETTINGS, unsent::EditTarget};
+use crate::replica::{Replica, WriteError};
+
+/// Most levels in one edit.
+const MAX_LEVELS: usize = 100;
+
+impl Replica {
+    /// Writes the [continuation](Workspace::continuation) of `old` into this new workspace, in one transaction.
+    pub fn continue_from(&mut self, old: &Workspace, now: Timestamp) -> Result<(), WriteError> {
+        self.in_transaction(|replica| {
+            let (people, reviews) = Default::default();
+            Copier { replica, old, now, people, reviews }.copy_all()
+        })
+    }
+
+    /// Writes levels into the lane of this device's member. Their placeholders get no words.
+    fn write_levels(
+        &mut self,
+        review: ReviewId,
+        levels: &[(NodeId, Option<Answer>)],
+        now: Timestamp,
+    ) -> WriteResult {
+        let (me, mut ids) = (self.me().ok_or(Refusal::NotAdmitted)?, Vec::new());
+        let key = &self.lane_key(review, me, now, &mut ids)?;
+        let empty = SharedDocument::new(DocumentKind::Lane);
+        for part in levels.chunks(MAX_LEVELS) {
+            self.state.views.process_pending();
+            let lane = self.state.views.lane(review, me).unwrap_or(Lane(&empty));
+            let payload = lane.prepare_replacement(now, part, &[]).map_err(Refusal::from)?;
+            let target =
+                EditTarget { review: Some(review), stream: StreamId::lane(review, me), key };
+            ids.push(self.write_document_edit(target, payload, now)?);
+        }
+        self.write_unsent_edits()?;
+        Ok(ids)
+    }
+}
+
+struct Copier<'a> {
+    replica: &'a mut Replica,
+    old: &'a Workspace,
+    now: Timestamp,
+    people: NewMembers,
+    /// The id of each copy, by that of its original.
+    reviews: BTreeMap<ReviewId, ReviewId>,
+}
+
+impl Copier<'_> {
+    fn copy_all(&mut self) -> Result<(), WriteError> {
+        let (old, now) = (self.old, self.now);
+        let mut members: Vec<&Member> = old.members.values().collect();
+        members.sort_by_key(|it| it.seniority);
+        for member in &members {
+            let id = if old.me == Some(member.id) {
+                self.replica.me().ok_or(Refusal::NotAdmitted)?
+            } else {
+                self.replica.add_distinct_guest(&member.name, now)?
+            };
+            self.people.0.insert(member.id, id);
+        }
+
+        let (taken, mut assessments) = (old.continuation(), BTreeMap::new());
+        for it in &taken.assessments {
+            let pack =
+                old.frameworks.get(&it.framework).ok_or(Refusal::PackNotHere)?.canonical_bytes();
+            let ids =
+                self.replica.write_assessment(&pack, it.title.clone(), it.scope.clone(), now)?;
+            let id = AssessmentId::of_op(*ids.last().ok_or(Refusal::NoAssessment)?);
+            assessments.insert(it.id, id);
+            if taken.reviews.iter().all(|review| review.assessment != it.id) {
+                let settings = old.settings.get(&it.id).into_iter().flat_map(list_settings);
+                let settings = settings.map(|it| self.people.setting(it)).collect();
+                self.write_settings(id, None, settings)?;
+            }
+        }
+        for review in taken.reviews {
+            let assessment = assessments.get(&review.assessment).ok_or(Refusal::NoAssessment)?;
+            self.copy_review(review, *assessment)?;
+        }
+        for (original, assessment) in assessments {
+            if let Some(plan) = old.plans.get(&original) {
+                self.copy_plan(plan, assessment)?;
+            }
+        }
+
+        for member in members {
+            self.rename_member(member.id, &member.name)?;
+            let has_left = member.removed.is_some() || member.role == Role::Owner;
+            if has_left && old.me != Some(member.id) {
+                let id = self.people.id(member.id);
+                let edit = if member.is_erased {
+                    Edit::Words(WordsEdit::Erase(id))
+                } else {
+                    Edit::Remove(id)
+                };
+                self.replica.write_edit(edit, now)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Sets the name of the member who stands for `original`.
+    fn rename_member(&mut self, original: MemberId, name: &str) -> Result<(), WriteError> {
+        let member = self.people.id(original);
+        let current =
+            self.replica.control().members.get(&member).ok_or(Refusal::AssignedStranger)?;
+        if current.name != name {
+            let op = ControlOp::Rename { of: RenameTarget::Member(member), to: name.to_owned() };
+            self.replica.write_op(op, self.now)?;
+        }
+        Ok(())
+    }
+
+    fn copy_review(
+        &mut self,
+        original: &Review,
+        assessment: AssessmentId,
+    ) -> Result<(), WriteError> {
+        if original.inputs.is_none() {
+            return Err(Refusal::PackNotHere.into());
+        }
+        // The closing fixes names, so they have to be those of that time.
+        for (id, name) in original.fixed_names.iter().flat_map(|it| &it.people) {
+            self.rename_member(*id, name)?;
+        }
+        let assignments = original.assignments.iter().flat_map(|(member, nodes)| {
+            nodes.iter().map(|node| (self.people.id(*member), node.clone()))
+        });
+        let opening = ControlOp::OpenReview {
+            assessment,
+            title: original.title.clone(),
+            secrecy: original.secrecy,
+            due: original.due,
+            assignments: assignments.collect(),
+            date: Some(ReviewDate { day: original.as_of, imported: original.is_imported() }),
+        };
+        let review = ReviewId::of_op(self.replica.write_op(opening, self.now)?);
+        self.reviews.insert(original.id, review);
+        self.copy_levels(original, review)?;
+        self.replica.write_edit(Edit::Reveal(review), self.now)?;
+        self.copy_board(original, assessment, review)?;
+        self.replica.write_edit(Edit::CloseReview(review), self.now)?;
+        let targets = later_targets(&original.settings).into_iter().map(|[_, after]| after);
+        self.write_settings(assessment, Some(review), targets.collect())?;
+        // Checks and findings that came after the closing count in the next review.
+        for late in &original.board.late {
+            if let SharedDecision::Set(it @ Setting::Judgement { .. }) = &late.decision {
+                self.write_settings(
+                    assessment,
+                    Some(review),
+                    vec![self.people.setting(it.clone())],
+                )?;
+            }
+        }
+        Ok(())
+    }
+
+    fn copy_levels(&mut self, original: &Review, review: ReviewId) -> Result<(), WriteError> {
+        let (framework, now) = (self.replica.framework_of(review)?, self.now);
+        for lane in original.lanes.values() {
+            let mut levels = Vec::new();
+            for (question, state) in lane.counted.iter() {
+                let Some(answer) = state.now.scored() else { continue };
+                let mut level = answer.to_level(&framework, question);
+                if let Some(it) = &mut level.recording {
+                    it.by = self.people.id(it.by);
+                    it.changed_by = it.changed_by.map(|it| self.people.id(it));
+                }
+                levels.push((question.clone(), Some(level)));
+            }
+            if levels.is_empty() {
+                continue;
+            }
+            let write = |replica: &mut Replica| {
+                let ids = replica.write_levels(review, &levels, now)?;
+                if lane.submitted.is_some() {
+                    replica.write_submission(review, now)
+                } else {
+                    Ok(ids)
+                }
+            };
+            if self.old.me == Some(lane.member) {
+                write(self.replica)?;
+            } else {
+                self.replica.write_for_guest(self.people.id(lane.member), now, write)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn copy_board(
+        &mut self,
+        original: &Review,
+        assessment: AssessmentId,
+        review: ReviewId,
+    ) -> Result<(), WriteError> {
+        let origin = self.old.origin_for_copy(original).ok_or(Refusal::PackNotHere)?;
+        let origin = (JudgementKey::Origin, JudgementValue::Origin(Box::new(origin)));
+        // Of concurrent checks the lowest counts, which needn't be the current value.
+        let checks = original.inputs.iter().flat_map(|it| &it.checks);
+        let checks = checks
+            .filter(|(question, _)| original.settings.rival_checks(question).next().is_some())
+            .map(|(id, it)| (JudgementKey::Check(id.clone()), JudgementValue::Check(it.clone())));
+        let overrides =
+            checks.chain([origin]).map(|(key, it)| Setting::Judgement { key, value: Some(it) });
+        let at_closing = later_targets(&original.settings).into_iter().map(|[before, _]| before);
+        let wanted = list_settings(&original.settings)
+            .chain(overrides)
+            .chain(at_closing)
+            .map(|it| self.people.setting(it));
+
+        // The copy has inherited and carried settings by now. Those that the original lacks are cleared.
+        let snapshot = self.replica.snapshot();
+        let present = &snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?.settings;
+        let cleared =
+            list_settings(present).map(|it| ReviewSettings::default().restoring_setting(&it.key()));
+        let mut settings = BTreeMap::new();
+        settings.extend(cleared.chain(wanted).map(|it| (it.key(), it)));
+        settings.retain(|key, it| present.restoring_setting(key) != *it);
+        self.write_settings(assessment, Some(review), settings.into_values().collect())?;
+
+        let agreements = original.board.decided.iter().map(|question| {
+            let agreed = original.board.agreed.get(question).and_then(|it| it.first());
+            let agreed = agreed.map(|(it, ..)| self.people.agreement(it));
+            BoardEdit::Agree { review, question: question.clone(), agreed }
+        });
+        self.write_board(assessment, &agreements.collect::<Vec<_>>())
+    }
+
+    fn copy_plan(&mut self, plan: &ActionPlan, assessment: AssessmentId) -> Result<(), WriteError> {
+        for action in plan.actions.values() {
+            self.copy_action(action.clone(), assessment)?;
+        }
+        let mut edits = Vec::new();
+        for (mut key, value) in plan.follow_ups.clone() {
+            if matches!(key, FollowUpKey::Estimate(_)) {
+                continue;
+            }
+            if let FollowUpKey::Verdict(review, _) | FollowUpKey::Request(review) = &mut key {
+                let Some(copy) = self.reviews.get(review) else { continue };
+                *review = *copy;
+            }
+            edits.push(BoardEdit::FollowUp((key, Some(value))));
+        }
+        edits.extend(plan.estimate_records().map(BoardEdit::FollowUp));
+        self.write_board(assessment, &edits)
+    }
+
+    fn copy_action(&mut self, mut action: Action, assessment: AssessmentId) -> WriteResult {
+        action.review = action.review.and_then(|it| self.reviews.get(&it).copied());
+        if let Some(ActionAssignee::Member(id)) = &mut action.owner {
+            *id = self.people.id(*id);
+        }
+        let entries = ActionField::ALL.into_iter().map(|it| action.current_entry(it));
+        let edits: Vec<BoardEdit> = entries
+            .filter(|it| Action::cleared_entry(it.field()).as_ref() != Some(it))
+            .map(|entry| BoardEdit::Plan { action: action.id, entry })
+            .collect();
+        self.replica.write_board(assessment, &edits, self.now)
+    }
+
+    fn write_settings(
+        &mut self,
+        assessment: AssessmentId,
+        review: Option<ReviewId>,
+        settings: Vec<Setting>,
+    ) -> Result<(), WriteError> {
+        let edits = settings.into_iter().map(|setting| BoardEdit::Set { review, setting });
+        self.write_board(assessment, &edits.collect::<Vec<_>>())
+    }
+
+    fn write_board(
+        &mut self,
+        assessment: AssessmentId,
+        edits: &[BoardEdit],
+    ) -> Result<(), WriteError> {
+        for part in edits.chunks(MAX_SETTINGS) {
+            self.replica.write_board(assessment, part, self.now)?;
+        }
+        Ok(())
+    }
+}
+
+fn list_settings(all: &ReviewSettings) -> impl Iterator<Item = Setting> {
+    let mut keys = BTreeSet::from([SettingKey::Baselines]);
+    keys.extend(all.targets.keys().cloned().map(SettingKey::Target));
+    keys.extend(all.facts.keys().cloned().map(SettingKey::Fact));
+    keys.extend(all.judgement.keys().cloned().map(SettingKey::Judgement));
+    keys.into_iter().filter_map(|it| all.current_setting(&it))
+}
+
+/// Returns each target that was changed after the closing, before and after. The findings rest on the former.
+fn later_targets(settings: &ReviewSettings) -> Vec<[Setting; 2]> {
+    let Some(before) = &settings.targets_at_closing else { return Vec::new() };
+    let after = &settings.targets();
+    let nodes: BTreeSet<&NodeId> = before.keys().chain(after.keys()).collect();
+    let both = |node: &NodeId| {
+        [before, after]
+            .map(|it| Setting::Target { node: node.clone(), target_level: it.get(node).cloned() })
+    };
+    nodes.into_iter().map(both).filter(|[before, after]| before != after).collect()
+}
+
+/// The new id of each member, by their old one. Its methods rewrite a value for the new workspace.
+#[derive(Default)]
+struct NewMembers(BTreeMap<MemberId, MemberId>);
+
+impl NewMembers {
+    /// An id that names no member stays as it is.
+    fn id(&self, old: MemberId) -> MemberId {
+        self.0.get(&old).copied().unwrap_or(old)
+    }
+
+    fn replace<'a>(&self, ids: impl IntoIterator<Item = &'a mut MemberId>) {
+        for id in ids {
+            *id = self.id(*id);
+        }
+    }
+
+    fn replace_keys<T>(&self, map: &mut BTreeMap<MemberId, T>) {
+        *map = std::mem::take(map).into_iter().map(|(id, it)| (self.id(id), it)).collect();
+    }
+
+    fn agreement(&self, old: &Agreement) -> Agreement {
+        let dissent = old.dissent.iter().map(|(id, _)| (self.id(*id), String::new())).collect();
+        Agreement { dissent, based_on: Vec::new(), ..old.clone() }
+    }
+
+    fn rewrite_check(&self, check: &mut Check) {
+        check.by = self.id(check.by);
+        for file in check.evidence.iter_mut().filter(|it| it.file_ref().is_some()) {
+            *file = file.withheld();
+        }
+    }
+
+    fn setting(&self, mut setting: Setting) -> Setting {
+        let Setting::Judgement { key, value: Some(value) } = &mut setting else { return setting };
+        if let JudgementKey::JobTitle(id) = key {
+            *id = self.id(*id);
+        }
+        if let Some(finding) = value.to_finding() {
+            *value = JudgementValue::Finding(finding);
+        }
+        match value {
+            JudgementValue::Check(check) => self.rewrite_check(check),
+            JudgementValue::Carried(carried) => {
+                let carried = std::sync::Arc::make_mut(carried);
+                self.replace_keys(&mut carried.answers);
+                match &mut carried.content {
+                    CarriedContent::Check(check) => self.rewrite_check(check),
+                    CarriedContent::Decision { dissenters, by, .. } => {
+                        self.replace(dissenters.iter_mut().chain(by));
+                    }
+                    CarriedContent::Finding { .. } | CarriedContent::List { .. } => {}
+                }
+            }
+            JudgementValue::Origin(origin) => {
+                self.replace_keys(&mut origin.roles);
+                self.replace(origin.signers.iter_mut().map(|(id, _)| id));
+                self.replace(origin.decided.values_mut().filter_map(|(id, _)| id.as_mut()));
+            }
+            JudgementValue::Text(_)
+            | JudgementValue::Summary { .. }
+            | JudgementValue::Finding(_)
+            | JudgementValue::Removed
+            | JudgementValue::Source { .. }
+            | JudgementValue::SourceNumbers(_)
+            | JudgementValue::FindingNumbers(_)
+            | JudgementValue::Questions(_)
+            | JudgementValue::Quotations(_) => {}
+        }
+        setting
+    }
+}

@@ -1,0 +1,158 @@
+//! The edits for many guests at once, as an import makes them.
+//!
+//! A guest takes four operations, and checking one folds the whole control history. So the edits are written in stages, with
+//! one fold each: admissions, keys, answers with their submissions, and the endings that count late answers.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    iter::{self, Peekable},
+};
+
+use muster_model::{
+    edit::{Contact, Edit, GuestEdit},
+    ids::{MemberId, ReviewId},
+    names::is_same_name,
+    refusal::{NamedItem, Refusal},
+    time::Timestamp,
+    workspace::ReviewState,
+};
+
+use super::{WriteResult, refuse_edit};
+use crate::replica::Replica;
+
+/// Most guests whose routes are written in one edit of the board, which has a size limit.
+const MAX_ROUTES: usize = 500;
+
+impl Replica {
+    /// Writes `first`. An assignment or an edit for a guest takes those of its kind along that directly follow in `rest`.
+    pub(super) fn write_with_similar(
+        &mut self,
+        first: Edit,
+        rest: &mut Peekable<impl Iterator<Item = Edit>>,
+        now: Timestamp,
+    ) -> WriteResult {
+        match (first, rest.peek()) {
+            (Edit::Guest(first), Some(Edit::Guest(_))) if self.me().is_some() => {
+                let mut edits = vec![first];
+                while let Some(Edit::Guest(next)) = rest.next_if(|it| matches!(it, Edit::Guest(_)))
+                {
+                    edits.push(next);
+                }
+                self.write_guest_edits(edits, now)
+            }
+            (first @ Edit::Assign { .. }, Some(Edit::Assign { .. })) => {
+                let others = iter::from_fn(|| rest.next_if(|it| matches!(it, Edit::Assign { .. })));
+                self.write_in_batch(iter::once(first).chain(others), |it, edit| {
+                    it.write_edit(edit, now)
+                })
+            }
+            (first, _) => self.write_edit(first, now),
+        }
+    }
+
+    /// Writes `edits`, with the same outcome as one after the other.
+    pub(super) fn write_guest_edits(
+        &mut self,
+        edits: Vec<GuestEdit>,
+        now: Timestamp,
+    ) -> WriteResult {
+        let write = |it: &mut Self, edit| it.write_edit(Edit::Guest(edit), now);
+        let (mut additions, mut answers, mut names) =
+            (Vec::new(), Vec::new(), Vec::<String>::new());
+        let mut routes = BTreeMap::<_, Vec<Contact>>::new();
+        for edit in edits {
+            match edit {
+                GuestEdit::Add { ref name, .. } => {
+                    if names.iter().any(|it| is_same_name(it, name)) {
+                        return refuse_edit(Refusal::name_taken(NamedItem::Member, name));
+                    }
+                    names.push(name.clone());
+                    additions.push(edit);
+                }
+                GuestEdit::SetRoute { review, route, guests } => {
+                    routes.entry((review, route)).or_default().extend(guests);
+                }
+                GuestEdit::Answer { .. }
+                | GuestEdit::AnswerByName { .. }
+                | GuestEdit::Submit { .. } => answers.push(edit),
+            }
+        }
+        let mut ids = self.write_in_batch(additions, write)?;
+        for ((review, route), guests) in routes {
+            let parts = guests.chunks(MAX_ROUTES).map(|it| GuestEdit::SetRoute {
+                review,
+                route,
+                guests: it.to_vec(),
+            });
+            ids.extend(self.write_in_batch(parts, write)?);
+        }
+        let mut lanes: BTreeSet<_> = answers.iter().filter_map(|it| self.lane_of(it)).collect();
+        lanes.retain(|it| {
+            self.control().review(it.1).is_some_and(|it| it.state != ReviewState::Closed)
+        });
+        ids.extend(self.prepare_lanes(&lanes, now)?);
+        answers.sort_by_key(|it| matches!(it, GuestEdit::Submit { .. }));
+        ids.extend(self.write_in_batch(answers, write)?);
+        for review in lanes.iter().map(|it| it.1).collect::<BTreeSet<_>>() {
+            let guests = lanes.iter().filter(|it| it.1 == review).map(|it| it.0);
+            ids.extend(self.count_late_changes(review, guests.collect(), now)?);
+        }
+        Ok(ids)
+    }
+
+    /// Returns the guest and the review whose answers `edit` writes or submits.
+    fn lane_of(&self, edit: &GuestEdit) -> Option<(MemberId, ReviewId)> {
+        match edit {
+            GuestEdit::Answer { guest, review, .. } | GuestEdit::Submit { guest, review } => {
+                Some((*guest, *review))
+            }
+            GuestEdit::AnswerByName { name, review, .. } => {
+                Some((self.member_called(name)?, *review))
+            }
+            GuestEdit::Add { .. } | GuestEdit::SetRoute { .. } => None,
+        }
+    }
+
+    pub(super) fn member_called(&self, name: &str) -> Option<MemberId> {
+        let mut members = self.control().members.values();
+        members.find(|it| it.removed.is_none() && is_same_name(&it.name, name)).map(|it| it.id)
+    }
+
+    /// Admits the stand-in devices and announces the keys that `lanes` need.
+    fn prepare_lanes(
+        &mut self,
+        lanes: &BTreeSet<(MemberId, ReviewId)>,
+        now: Timestamp,
+    ) -> WriteResult {
+        let guests: BTreeSet<MemberId> = lanes.iter().map(|it| it.0).collect();
+        let mut ids = self.write_in_batch(guests, |it, guest| {
+            it.write_for_guest(guest, now, |_| Ok(Vec::new()))
+        })?;
+        ids.extend(self.write_in_batch(lanes, |it, &(guest, review)| {
+            it.write_for_guest(guest, now, |it| {
+                let mut ids = Vec::new();
+                it.lane_key(review, guest, now, &mut ids)?;
+                Ok(ids)
+            })
+        })?);
+        Ok(ids)
+    }
+
+    /// Calls `write` for each of `items`, and folds their operations once. No item may depend on another's operations.
+    pub(super) fn write_in_batch<T>(
+        &mut self,
+        items: impl IntoIterator<Item = T>,
+        write: impl Fn(&mut Self, T) -> WriteResult,
+    ) -> WriteResult {
+        // Sealing them may announce keys, which the batch has to know.
+        self.write_unsent_edits()?;
+        self.state.views.begin_batch();
+        let written: Result<Vec<_>, _> = items.into_iter().map(|it| write(self, it)).collect();
+        if let Some(why) = self.state.views.end_batch() {
+            return refuse_edit(why);
+        }
+        let ids = written?.concat();
+        self.process_pending();
+        Ok(ids)
+    }
+}

@@ -1,0 +1,53 @@
+//! Migration of an assessment to another version of its framework, in one step.
+
+use muster_model::{
+    compare::{carry_over::carry_over, versions::is_version_of},
+    edit::Edit,
+    framework::Framework,
+    ids::AssessmentId,
+    refusal::Refusal,
+    time::Timestamp,
+};
+
+use super::{WriteResult, refuse_edit};
+use crate::replica::Replica;
+
+impl Replica {
+    /// Creates a new assessment with the title and scope of `from`, and copies the settings and plan that still apply.
+    ///
+    /// `pack` must be another version of the framework of `from`, which itself stays unchanged.
+    pub(super) fn migrate_assessment(
+        &mut self,
+        from: AssessmentId,
+        pack: &[u8],
+        now: Timestamp,
+    ) -> WriteResult {
+        let workspace = self.snapshot();
+        let assessment = workspace.assessments.get(&from).ok_or(Refusal::NoAssessment)?;
+        let (title, scope) = (assessment.title.clone(), assessment.scope.clone());
+        let Some(old_framework) = workspace.frameworks.get(&assessment.framework) else {
+            return refuse_edit(Refusal::PackNotHere);
+        };
+        let new_framework = Framework::parse_received(pack).ok();
+        let new_framework = new_framework.filter(|it| is_version_of(old_framework, it));
+        let new_framework = new_framework.ok_or(Refusal::OtherFramework)?;
+        let settings = workspace.settings.get(&from).cloned().unwrap_or_default();
+        let plan = workspace.plans.get(&from).map(AsRef::as_ref);
+        let carried = carry_over(old_framework, &new_framework, &settings, plan);
+
+        let mut ids = self.write_assessment(pack, title, scope, now)?;
+        // The last envelope is the operation that created the new assessment, and gives it its id.
+        let Some(assessment) = ids.last().copied().map(AssessmentId::of_op) else { return Ok(ids) };
+        if !carried.settings.is_empty() {
+            let edit = Edit::Set { assessment, review: None, settings: carried.settings };
+            ids.extend(self.write_edit(edit, now)?);
+        }
+        if !carried.entries.is_empty() {
+            ids.extend(self.write_edit(Edit::Plan { assessment, entries: carried.entries }, now)?);
+        }
+        if !carried.follow_ups.is_empty() {
+            ids.extend(self.write_follow_ups(assessment, carried.follow_ups, now)?);
+        }
+        Ok(ids)
+    }
+}

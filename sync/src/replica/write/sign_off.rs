@@ -1,0 +1,114 @@
+//! Signing a review off, and finishing it.
+
+use muster_model::{
+    control::op::{ControlOp, Endorsement, SignedState},
+    ids::ReviewId,
+    names::printable_lines,
+    refusal::{LimitedText, Refusal},
+    signing::{MAX_NOTE, SignatureClaim, outcome_digest},
+    time::Timestamp,
+};
+
+use super::{WriteResult, refuse_edit};
+use crate::{
+    format::keys::identity::SignedStatement,
+    replica::{Replica, WriteError},
+};
+
+impl Replica {
+    /// Writes [`Edit::Finish`](muster_model::edit::Edit::Finish).
+    pub(super) fn finish_review(
+        &mut self,
+        review: ReviewId,
+        fingerprint: &str,
+        note: &str,
+        now: Timestamp,
+    ) -> WriteResult {
+        let seen = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
+        if seen.fingerprint != fingerprint {
+            return refuse_edit(Refusal::ResultMoved { fingerprint: seen.fingerprint.clone() });
+        }
+        let mut written = self.reveal_if_open(review, now)?;
+        let revealed = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
+        // Evidence may have expired, or a test may have become a check. The user has to see that result before signing it.
+        let [before, after] = [&seen, &revealed].map(|it| it.result.as_deref().map(outcome_digest));
+        if before == after {
+            written.extend(self.write_finish(review, Some(note), now)?);
+        }
+        Ok(written)
+    }
+
+    /// Writes [`Edit::CloseReview`](muster_model::edit::Edit::CloseReview).
+    pub(super) fn close_review(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
+        let is_dated = self.control().review(review).is_some_and(|it| it.date.is_some());
+        let mut written = self.reveal_if_open(review, now)?;
+        written.extend(self.write_finish(review, if is_dated { None } else { Some("") }, now)?);
+        Ok(written)
+    }
+
+    /// Finishes the revealed `review`. With a `note`, which may be empty, the user signs it.
+    fn write_finish(
+        &mut self,
+        review: ReviewId,
+        note: Option<&str>,
+        now: Timestamp,
+    ) -> WriteResult {
+        let record = self.control().review(review).ok_or(Refusal::NoReview)?;
+        if record.finish().is_some() {
+            return refuse_edit(Refusal::ReviewClosed);
+        }
+        let replaces = record.finishes.iter().map(|it| it.op).collect();
+        if note.is_some() {
+            self.store_retrospect(review, now)?;
+        }
+        self.store_summary(review, now)?;
+        self.write_unsent_edits()?;
+        let shown = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
+        if shown.sealed {
+            return refuse_edit(Refusal::SealedToSign);
+        }
+        let state = self.state.views.state_to_sign(&shown).ok_or(Refusal::PackNotHere)?;
+        let signature = note.map(|it| self.endorse(review, &state, it)).transpose()?;
+        self.write_one(ControlOp::Finish { review, state, replaces, signature }, now)
+    }
+
+    /// Signs the finished `review`, if its fingerprint is still the one that the signer was shown.
+    pub(in crate::replica) fn sign_off(
+        &mut self,
+        review: ReviewId,
+        fingerprint: &str,
+        note: &str,
+        now: Timestamp,
+    ) -> WriteResult {
+        let snapshot = self.snapshot();
+        let review_view = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
+        let finish =
+            self.control().review(review).and_then(|it| it.finish()).ok_or(Refusal::NotFinished)?;
+        if review_view.sealed {
+            return refuse_edit(Refusal::SealedToSign);
+        }
+        let seen = self.state.views.state_to_sign(review_view).ok_or(Refusal::PackNotHere)?;
+        // The signature covers the state that the finish claims, so that has to be the one that the signer saw.
+        if review_view.fingerprint != fingerprint || seen != finish.state {
+            return refuse_edit(Refusal::ResultMoved {
+                fingerprint: review_view.fingerprint.clone(),
+            });
+        }
+        let signature = self.endorse(review, &finish.state, note)?;
+        self.write_one(ControlOp::Sign { review, finish: finish.op, signature }, now)
+    }
+
+    pub(in crate::replica) fn endorse(
+        &self,
+        review: ReviewId,
+        state: &SignedState,
+        note: &str,
+    ) -> Result<Endorsement, WriteError> {
+        LimitedText::SignOffNote.check_length(note, MAX_NOTE)?;
+        // Receivers remove unprintable characters from the note before they verify, so the cleaned note is signed.
+        let note = printable_lines(note, MAX_NOTE);
+        let statement = SignatureClaim::new(self.workspace, review, state, &note).signed_bytes();
+        let proof = SignedStatement::sign(self.identity.signer(), &statement).signature.to_vec();
+        Ok(Endorsement { note, proof })
+    }
+}

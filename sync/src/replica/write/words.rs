@@ -1,0 +1,353 @@
+//! Writing answers as levels and [words](muster_model::words), and withdrawing or erasing words.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_model::{
+    answer::{Answer, AnswerRoute, AnswerValue},
+    control::{
+        fold::{RejectReason, ReviewRecord},
+        op::{ControlOp, Role},
+    },
+    document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
+    ids::{MemberId, NodeId, ReviewId, StreamId},
+    intent::check_answer,
+    refusal::Refusal,
+    time::{Date, Timestamp},
+    words::{
+        AnswerField, LineTopic, Subject, TextContent, UnclearLine, WordsEdit, WordsScope,
+        WordsStream,
+    },
+};
+
+use super::{WriteResult, refuse_edit, unsent::EditTarget};
+use crate::replica::{Replica, WriteError};
+
+/// Most envelopes that one operation names, so that it fits into an envelope itself.
+const MAX_ERASED_AT_ONCE: usize = 4_096;
+
+/// A change of one question. With an answer, `note` takes the place of its note.
+struct AnswerChange {
+    question: NodeId,
+    answer: Option<Answer>,
+    /// Set if only the note changes.
+    note: Option<String>,
+}
+
+/// Changes of answers, in the form in which they are stored.
+#[derive(Default)]
+struct SplitAnswers {
+    levels: Vec<(NodeId, Option<Answer>)>,
+    /// Texts that go with `levels`.
+    texts: Vec<TextContent>,
+    /// Notes on levels that stay as they are.
+    notes: Vec<TextContent>,
+}
+
+impl Replica {
+    pub(in crate::replica) fn edit_words(
+        &mut self,
+        edit: WordsEdit,
+        now: Timestamp,
+    ) -> WriteResult {
+        match edit {
+            WordsEdit::Note { review, member, question, text } => {
+                let guest = (self.me() != Some(member)).then_some(member);
+                self.write_in_lane(review, guest, now, |it| {
+                    it.write_note(review, question, text, now)
+                })
+            }
+            WordsEdit::Withdraw { review, member, question } => {
+                self.withdraw_words(review, member, &question, now)
+            }
+            WordsEdit::Erase(member) => self.erase_member(member, now),
+            WordsEdit::EraseNotes(review) => self.erase_notes(review, now),
+            WordsEdit::Unclear(line) => self.write_unclear_line(line),
+        }
+    }
+
+    pub(in crate::replica) fn write_answers(
+        &mut self,
+        review: ReviewId,
+        answers: &[(NodeId, Option<Answer>)],
+        now: Timestamp,
+    ) -> WriteResult {
+        self.me().ok_or(Refusal::NotAdmitted)?;
+        let framework = self.framework_of(review)?;
+        // `now` is in UTC, and the user's local date may be one day ahead.
+        let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
+        let (mut changes, mut questions) = (Vec::new(), BTreeSet::new());
+        for (question, answer) in answers {
+            if let Some(answer) = answer {
+                check_answer(&framework, question, answer, tomorrow).map_err(Refusal::from)?;
+            }
+            if !questions.insert(question) {
+                return refuse_edit(InvalidEdit::Twice(question.clone()));
+            }
+            changes.push(AnswerChange {
+                question: question.clone(),
+                answer: answer.clone(),
+                note: None,
+            });
+        }
+        if changes.is_empty() {
+            return refuse_edit(InvalidEdit::Empty);
+        }
+        self.write_changes(review, changes, now)
+    }
+
+    fn write_note(
+        &mut self,
+        review: ReviewId,
+        question: NodeId,
+        note: String,
+        now: Timestamp,
+    ) -> WriteResult {
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
+        self.framework_of(review)?
+            .check_answer(&question, &only_note(&note))
+            .map_err(Refusal::from)?;
+        let views = &mut self.state.views;
+        views.process_pending();
+        let answer = views
+            .lane(review, me)
+            .and_then(|it| views.answer_words(review, me).answer(it, &question));
+        self.write_changes(review, vec![AnswerChange { question, answer, note: Some(note) }], now)
+    }
+
+    /// Writes the words first, so that a device which has a level also has its words.
+    fn write_changes(
+        &mut self,
+        review: ReviewId,
+        changes: Vec<AnswerChange>,
+        now: Timestamp,
+    ) -> WriteResult {
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
+        let mut ids = Vec::new();
+        let key = &self.lane_key(review, me, now, &mut ids)?;
+        self.state.views.process_pending();
+        let SplitAnswers { levels, texts, notes } = self.split_answers(review, me, changes, now)?;
+        for note in &notes {
+            ids.push(self.write_text(note)?);
+        }
+        if !levels.is_empty() {
+            let empty = SharedDocument::new(DocumentKind::Lane);
+            let lane = self.state.views.lane(review, me).unwrap_or(Lane(&empty));
+            // If another device of this member submitted answers that can't be read here, the edit is marked as replacing
+            // them. Otherwise an old and a new answer to one question would conflict.
+            let replaces_sealed = self.sealed_own_answers().contains(&review);
+            let sealed =
+                if replaces_sealed { self.missing_submissions(review, me) } else { Vec::new() };
+            let payload = lane.prepare_replacement(now, &levels, &sealed).map_err(Refusal::from)?;
+            let stream = StreamId::lane(review, me);
+            let level = DocumentEdit::decode(stream, self.identity.device_id(), &payload)
+                .ok()
+                .map(|it| it.id);
+            for text in texts {
+                ids.push(self.write_text(&TextContent { level, replaces_sealed, ..text })?);
+            }
+            ids.push(self.write_document_edit(
+                EditTarget { review: Some(review), stream, key },
+                payload,
+                now,
+            )?);
+        }
+        if !ids.is_empty() && self.state.views.lane(review, me).is_some() {
+            ids.extend(self.renew_submission(review, me, now)?);
+        }
+        Ok(ids)
+    }
+
+    /// Separates levels and words. A changed note leaves the level alone, so it never undoes a concurrent one.
+    fn split_answers(
+        &self,
+        review: ReviewId,
+        me: MemberId,
+        changes: Vec<AnswerChange>,
+        now: Timestamp,
+    ) -> Result<SplitAnswers, WriteError> {
+        let (framework, views) = (self.framework_of(review)?, &self.state.views);
+        let (lane, words) = (views.lane(review, me), views.answer_words(review, me));
+        let is_guest = self.identity.guest_invite().is_some();
+        let is_pinned = self.control().review(review).is_some_and(ReviewRecord::is_pinned);
+        let mut split = SplitAnswers::default();
+        for AnswerChange { question, answer, note } in changes {
+            let stored = lane.and_then(|it| it.answer(&question));
+            let stored_level = stored.as_ref().and_then(|it| it.now.answer.as_deref());
+            let is_note = note.is_some();
+            let mut new = answer.clone().unwrap_or_else(|| {
+                only_note(words.independent_note(&question).unwrap_or_default())
+            });
+            if let Some(note) = note {
+                new.note = note;
+            } else if stored_level.is_none() && new.note.is_empty() {
+                words.note(&question).clone_into(&mut new.note);
+            }
+            let is_interview = is_guest && is_note
+                || new.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
+            let scope = if is_interview {
+                WordsScope::Confidential(review)
+            } else {
+                WordsScope::Answers(review)
+            };
+            let texts = words.changed_texts(scope.of(me), &question, &new, now);
+            let mut level = answer.map(|_| new.to_level(&framework, &question));
+            // The reason may have been withdrawn. It still counts as given.
+            if let (true, Some(level), Some(stored)) = (is_note, &mut level, stored_level) {
+                level.value = stored.with_placeholders().value;
+            }
+            let changes_only_note =
+                matches!(
+                    texts.as_slice(),
+                    [TextContent { subject: Subject::Answer(_, AnswerField::Note), .. }]
+                ) && stored.as_ref().is_none_or(|it| it.conflicting_values.is_empty());
+            // A respondent's note that is changed after the reveal makes a late answer, like a changed level.
+            let is_late = is_pinned && !is_interview && stored_level.is_some();
+            if level.as_ref() == stored_level && (is_note || changes_only_note) && !is_late {
+                let level = stored.as_ref().map(|it| it.now.change);
+                split.notes.extend(texts.into_iter().map(|it| TextContent { level, ..it }));
+            } else {
+                split.levels.push((question, level));
+                split.texts.extend(texts);
+            }
+        }
+        Ok(split)
+    }
+
+    /// Writes a comment, a dissent or an address.
+    pub(in crate::replica) fn append_text(
+        &mut self,
+        stream: WordsStream,
+        subject: Subject,
+        text: String,
+        now: Timestamp,
+    ) -> WriteResult {
+        let number = self.state.views.next_text_number(stream.scope);
+        Ok(vec![
+            self.write_text(&TextContent {
+                number,
+                ..TextContent::new(stream, subject, text, now)
+            })?,
+        ])
+    }
+
+    fn write_unclear_line(&mut self, line: UnclearLine) -> WriteResult {
+        if self.my_role() < Some(Role::Facilitator) {
+            return refuse_edit(RejectReason::NotFacilitator);
+        }
+        self.state.views.process_pending();
+        let stream = WordsScope::Confidential(line.review).of(line.member);
+        self.append_text(stream, Subject::Unclear(line.topic), line.text, line.sent)
+    }
+
+    fn withdraw_words(
+        &mut self,
+        review: ReviewId,
+        member: MemberId,
+        question: &NodeId,
+        now: Timestamp,
+    ) -> WriteResult {
+        self.read_all_reviews()?;
+        let (control, views) = (self.control(), &self.state.views);
+        let is_guest = control.members.get(&member).is_some_and(|it| it.guest);
+        let mut texts = Vec::new();
+        for (envelope, text) in views.received_texts() {
+            let of_review = match text.stream.scope {
+                WordsScope::Confidential(it) => it,
+                WordsScope::Answers(it) if is_guest || self.me() == Some(member) => it,
+                WordsScope::Answers(_) | WordsScope::Discussion(_) | WordsScope::Plan(_) => {
+                    continue;
+                }
+            };
+            if text.stream.member == member
+                && let Subject::Answer(of, _) | Subject::Unclear(LineTopic::Question(of, _)) =
+                    &text.subject
+                && of == question
+            {
+                texts.push((of_review, envelope, text.text.as_str()));
+            }
+        }
+        // An answer that is confirmed in the next review takes its words along.
+        let wordings: BTreeSet<&str> =
+            texts.iter().filter(|it| it.0 == review).map(|it| it.2).collect();
+        let mut withdrawn: BTreeMap<ReviewId, Vec<_>> = BTreeMap::new();
+        for (of_review, envelope, text) in texts {
+            if of_review == review || !text.is_empty() && wordings.contains(text) {
+                withdrawn.entry(of_review).or_default().push(envelope);
+            }
+        }
+        if withdrawn.is_empty() {
+            return refuse_edit(Refusal::NothingToWithdraw);
+        }
+        let named: Vec<_> = withdrawn.values().flatten().copied().collect();
+        let write = |(review, envelopes)| {
+            self.write_erasure_order(ControlOp::WithdrawWords { review, member, envelopes }, now)
+        };
+        let ids = withdrawn.into_iter().map(write).collect::<WriteResult>()?;
+        // A version that another facilitator recorded would stay.
+        if named.iter().all(|it| self.state.erasures.is_hidden(it)) {
+            Ok(ids)
+        } else {
+            refuse_edit(RejectReason::NotOwner)
+        }
+    }
+
+    fn erase_notes(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
+        let scopes = WordsScope::of_review(review);
+        let members = self
+            .control()
+            .members
+            .keys()
+            .chain(self.state.replies.iter().map(|it| &it.claim.member));
+        let streams = members.flat_map(|member| scopes.map(|it| it.of(*member).id())).collect();
+        let (mut rest, mut ids) = (self.state.erasures.remaining_in(&streams), Vec::new());
+        // An order without envelopes still erases mail drafts, and ends the wait for replies.
+        while ids.is_empty() || !rest.is_empty() {
+            let envelopes = rest.split_off(rest.len().saturating_sub(MAX_ERASED_AT_ONCE));
+            ids.push(self.write_erasure_order(ControlOp::EraseNotes { review, envelopes }, now)?);
+        }
+        Ok(ids)
+    }
+
+    /// Withdraws all notes and evidence of interviews.
+    pub(super) fn erase_interviews(&mut self, now: Timestamp) -> WriteResult {
+        self.read_all_reviews()?;
+        let mut found: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (envelope, text) in self.state.views.received_texts() {
+            if let (WordsScope::Confidential(review), Subject::Answer(..)) =
+                (text.stream.scope, &text.subject)
+                && self.control().reviews.contains_key(&review)
+                && self.control().members.contains_key(&text.stream.member)
+            {
+                found.entry((review, text.stream.member)).or_default().push(envelope);
+            }
+        }
+        let write = |((review, member), envelopes)| {
+            self.write_erasure_order(ControlOp::WithdrawWords { review, member, envelopes }, now)
+        };
+        found.into_iter().map(write).collect()
+    }
+
+    fn erase_member(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
+        if self.my_role() != Some(Role::Owner) {
+            return refuse_edit(RejectReason::NotOwner);
+        }
+        if self.me() == Some(member) {
+            return refuse_edit(RejectReason::StillMember);
+        }
+        let mut ids = Vec::new();
+        if self.control().members.get(&member).is_some_and(|it| it.removed.is_none()) {
+            ids = self.remove_member(member, now)?;
+        }
+        self.read_all_reviews()?;
+        for op in self.state.views.withdrawals_of_misfiled_notes(member) {
+            ids.push(self.write_erasure_order(op, now)?);
+        }
+        ids.push(self.write_erasure_order(ControlOp::Erase { member }, now)?);
+        Ok(ids)
+    }
+}
+
+/// Returns an answer that fits every question, and has no words but `note`.
+fn only_note(note: &str) -> Answer {
+    Answer { note: note.to_owned(), ..Answer::new(AnswerValue::DontKnow) }
+}
