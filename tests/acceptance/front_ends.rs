@@ -25,7 +25,7 @@ use self::{
     table::{Fixture, Preparation, Row, Step, Table},
     window::Window,
 };
-use crate::devices::{CommandOutput, Device, copy_folder, read_files};
+use crate::support::devices::{CommandOutput, Device, copy_folder, read_files};
 
 /// Number of rows that are played at the same time.
 const WORKERS: usize = 4;

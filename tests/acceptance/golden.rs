@@ -10,7 +10,7 @@ use muster_sync::format::ticket::Ticket;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::{
+use crate::support::{
     devices::{Device, copy_folder, read_files},
     window_steps::{comments, record_status},
 };
@@ -75,7 +75,10 @@ impl Golden {
         let files = read_files(&self.ana().dir);
         let (file, _) = files.iter().find(|it| it.1.starts_with(b"MUSTERFILE")).unwrap();
         let id = file.file_name().unwrap().to_str().unwrap();
-        assert_eq!(crate::evidence::fetch_file(device, id).trim_ascii(), b"Minutes of a test.");
+        assert_eq!(
+            crate::collect::evidence::fetch_file(device, id).trim_ascii(),
+            b"Minutes of a test."
+        );
     }
 }
 

@@ -12,7 +12,7 @@ use muster_model::{
 };
 
 use super::window::Window;
-use crate::devices::Device;
+use crate::support::devices::Device;
 
 /// Returns Ana's device, on which the first review is opened with the option `secrecy`.
 fn start(folder: &Path, secrecy: &str) -> Device {

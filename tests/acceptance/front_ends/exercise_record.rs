@@ -7,7 +7,7 @@ use muster_sync::node::clock;
 use tempfile::TempDir;
 
 use super::window::Window;
-use crate::devices::{Device, FRAMEWORK};
+use crate::support::devices::{Device, FRAMEWORK};
 
 /// Creates a review in which every question with levels has the answer 4, by Ana or by `guest`.
 fn answered_review(temp_dir: &TempDir, guest: Option<&str>) -> Device {

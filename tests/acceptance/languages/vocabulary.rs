@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::{find_files, read_messages, root};
-use crate::devices::Device;
+use crate::support::devices::Device;
 
 /// Beginnings of retired words and phrases, in both languages.
 const RETIRED: &str = "workspace, ticket, reveal, unrevealed, submit, unsubmitted, submission, area, \

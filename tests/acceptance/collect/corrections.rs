@@ -1,0 +1,220 @@
+//! Corrections by command line on two devices: renaming, changing due dates, and removing reviews and
+//! answers.
+
+use muster_model::intent::{CreateAssessment, RestoreReview};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use crate::support::devices::{Device, FRAMEWORK};
+
+/// Returns the values of `key` in a list of objects.
+fn values_of<'a>(list: &'a Value, key: &str) -> Vec<&'a str> {
+    list.as_array().unwrap().iter().map(|it| it[key].as_str().unwrap()).collect()
+}
+
+/// Returns a workspace of Ana and Ben whose names contain typing errors.
+fn workspace_with_typos() -> (TempDir, Device, Device) {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let [ana, ben] = ["ana", "ben"].map(|it| Device::new(temp_dir.path().join(it)));
+    ana.create_org("Harbor", "Dr. Anna Roth");
+    ana.create_assessment(FRAMEWORK, "Securty");
+    ana.ok(&["review", "open", "2026 H3", "--open", "--due", "2099-01-01"]);
+    let ticket = ana.invite(&["Benn"]);
+    let online = ana.serve();
+    ben.run_online(&["join", &ticket, "--me", "Benn"]);
+    drop(online);
+    ana.ok(&["member", "edit", "Benn", "--role", "facilitator"]);
+    (temp_dir, ana, ben)
+}
+
+#[test]
+fn typing_errors_are_corrected_on_every_device() {
+    let (_temp_dir, ana, ben) = workspace_with_typos();
+    ana.ok(&["org", "edit", "--name", "Harbour"]);
+    ana.ok(&["member", "edit", "Roth", "--name", "Dr. Ana Roth"]);
+    ana.ok(&["member", "edit", "benn", "--name", "Ben"]);
+    let of = muster_model::control::op::RenameTarget::Device(ana.snapshot().workspace.device);
+    ana.commit(&muster_model::intent::Rename { of, to: "Laptop".to_owned() });
+    ana.rename_assessment("Security", "Plant");
+    ana.ok(&["review", "edit", "--review", "2026 H3", "--title", "2026 H2"]);
+    ana.ok(&["review", "edit", "--due", "2099-06-30"]);
+    ben.sync_with(&ana);
+    for device in [&ana, &ben] {
+        assert_eq!(device.json(&["status"])["name"], "Harbour");
+        let members = device.json(&["member", "list"]);
+        assert_eq!(values_of(&members["members"], "name"), ["Dr. Ana Roth", "Ben"]);
+        assert_eq!(values_of(&members["members"][0]["devices"], "name"), ["Laptop"]);
+        let workspace = &device.snapshot().workspace;
+        let site = workspace.latest_assessments()[0];
+        assert_eq!([&site.title, &site.scope], ["Security", "Plant"]);
+        let reviews = device.json(&["review", "list"])["reviews"].clone();
+        assert_eq!(
+            (values_of(&reviews, "title"), values_of(&reviews, "due")),
+            (vec!["2026 H2"], vec!["2099-06-30"])
+        );
+    }
+    let history = ben.timeline();
+    assert!(history.contains("renamed the organisation “Harbor” to “Harbour”"), "{history}");
+    let framework = crate::support::reviewing::load_framework(FRAMEWORK);
+    let twin = CreateAssessment { framework, title: "security".into(), scope: String::new() };
+    assert!(ana.refusal(&twin).contains("already"));
+    for taken in [
+        ["init", "harbour", "--me", "Ana"].as_slice(),
+        &["review", "open", "2026 h2", "--open"],
+        &["member", "edit", "Ben", "--name", "dr. ana roth"],
+    ] {
+        let output = ana.run(taken);
+        assert!(output.code == 1 && output.err.contains("already"), "{taken:?}: {output:?}");
+    }
+}
+
+#[test]
+fn of_two_reviews_with_the_same_title_one_can_be_removed_and_restored() {
+    let (_temp_dir, ana, ben) = workspace_with_typos();
+    ben.sync_with(&ana);
+    ana.ok(&["review", "open", "2027 H1", "--open"]);
+    ben.ok(&["review", "open", "2027 H1", "--open", "--assign", "me=all"]);
+    ben.ok(&["answer", "staffing.capacity", "3"]);
+    ben.sync_with(&ana);
+    let output = ana.run(&["review", "delete", "2027 H1"]);
+    assert_eq!(output.code, 2, "{output:?}");
+    let reviews = ana.json(&["review", "list"])["reviews"].clone();
+    let ids: Vec<&str> = values_of(&reviews, "id").into_iter().skip(1).collect();
+    let is_named = |id: &&str| output.err.contains(id.get(..8).unwrap());
+    assert!(ids.len() == 2 && ids.iter().all(is_named), "{output:?} names {ids:?}");
+    let status = |it: &str| ana.json(&["status", "--review", it]);
+    let review_of_ben =
+        ids.into_iter().find(|it| status(it)["coverage"]["answered"] == json!(1)).unwrap();
+
+    // Removing a review can be undone.
+    ana.ok(&["review", "delete", review_of_ben]);
+    ben.sync_with(&ana);
+    assert_eq!(
+        values_of(&ben.json(&["review", "list"])["reviews"], "title"),
+        ["2026 H3", "2027 H1"]
+    );
+    let restore = RestoreReview { review: ben.review_id("2027 H1") };
+    assert!(ben.refusal(&restore).contains("already"), "its title is taken");
+    ben.ok(&["review", "edit", "--review", "2027 H1", "--title", "2027 H2"]);
+    ben.commit(&restore);
+    ben.sync_with(&ana);
+    assert_eq!(status(review_of_ben)["coverage"]["answered"], json!(1));
+
+    // Answers to unassigned questions count. The output says so.
+    let in_bens_review = ["--review", review_of_ben];
+    ana.ok(&[&in_bens_review[..], &["answer", "staffing.capacity", "2"]].concat());
+    let output = ana.ok(&["status", "--review", review_of_ben]);
+    assert!(output.contains("Not assigned, but counted: Dr. Anna Roth (1 answer)"), "{output}");
+    ana.ok(&[&in_bens_review[..], &["answer", "S2", "--clear"]].concat());
+    assert!(!ana.ok(&[&in_bens_review[..], &["status"]].concat()).contains("Roth"));
+}
+
+#[test]
+fn an_answer_names_its_review_if_several_are_open_and_equal_titles_give_a_warning() {
+    let (temp_dir, ana, ben) = workspace_with_typos();
+    ben.sync_with(&ana);
+    for device in [&ana, &ben] {
+        device.ok(&["review", "open", "2027 H1", "--open"]);
+    }
+    let answer = ["answer", "staffing.capacity", "3"];
+    let answered = ana.run(&answer);
+    assert!(answered.err.contains("In “2027 H1”:"), "{answered:?}");
+    let bundle = temp_dir.path().join("ben.bundle");
+    ben.ok(&["export", bundle.to_str().unwrap()]);
+    let imported = ana.run(&["import", bundle.to_str().unwrap()]);
+    let [listed, status] = ["review", "status"].map(|it| ana.ok(&[it]));
+    for output in [imported.err, listed, status] {
+        assert!(output.contains("2 open reviews have the same title"), "{output}");
+    }
+    assert!(ana.run(&answer).err.contains("In “2027 H1” ("), "the id tells them apart");
+}
+
+#[test]
+fn submitted_answers_can_be_taken_back() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = Device::new(temp_dir.path().join("ana"));
+    ana.create_org("Harbour", "Ana");
+    ana.create_assessment(FRAMEWORK, "Security");
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
+    ana.ok(&["answer", "staffing.capacity", "3"]);
+    ana.ok(&["send"]);
+    ana.ok(&["member", "edit", "me", "--dimensions", "none"]);
+    assert!(!ana.ok(&["result"]).contains("Not assigned"), "nobody is assigned anything");
+    assert_eq!(ana.plan(&ana.clear_intent(None)).unwrap().cautions(), []);
+    ana.commit(&ana.clear_intent(None));
+    let status = ana.json(&["status"]);
+    assert_eq!((&status["people"], &status["coverage"]["answered"]), (&json!([]), &json!(0)));
+    ana.ok(&["review", "end"]);
+    assert_eq!(ana.json(&["result"])["coverage"]["people"], json!(0), "nobody has answered");
+}
+
+#[test]
+fn a_facilitators_corrected_answers_count_until_the_review_is_finished() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = Device::new(temp_dir.path().join("ana"));
+    ana.create_org("Harbour", "Ana");
+    ana.create_assessment(FRAMEWORK, "Security");
+    ana.ok(&["review", "open", "2026 H2", "--blind", "--assign", "me=S2,S3"]);
+    let assigned = ana.ok(&["member", "list"]);
+    assert!(assigned.contains("Staffing (2 questions)"), "{assigned}");
+    ana.ok(&["answer", "S2", "3"]);
+    let output = ana.ok(&["answer", "S1", "2"]);
+    assert!(
+        output.contains("S1 isn't assigned to you; your answer counts all the same"),
+        "{output}"
+    );
+    let output = ana.ok(&["send"]);
+    assert!(
+        output.contains("1 of your 2 questions answered, and 1 answer to questions"),
+        "{output}"
+    );
+
+    ana.ok(&["answer", "S2", "5"]);
+    ana.ok(&["answer", "S1", "--clear"]);
+    ana.ok(&["review", "end"]);
+    let counted_value = || {
+        let result = ana.json(&["result"]);
+        assert_eq!(result["coverage"]["answered"], json!(1), "what was taken back is gone");
+        result["explanation"]["questions"]["staffing.capacity"]["value"].to_string()
+    };
+    let corrected = counted_value();
+    assert!(corrected.contains('5'), "{corrected}");
+    let output = ana.ok(&["answer", "S2", "1"]);
+    assert!(output.contains("Saved and counted"), "{output}");
+    let corrected = counted_value();
+    assert!(corrected.contains('1'), "{corrected}");
+    ana.ok(&["review", "finish", "--yes"]);
+    let output = ana.run(&["send"]);
+    assert!(output.code == 1 && output.err.contains("is finished"), "{output:?}");
+    assert_eq!(counted_value(), corrected);
+}
+
+#[test]
+fn future_dates_of_tests_are_refused_and_past_due_dates_need_a_decision() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = Device::new(temp_dir.path().join("ana"));
+    ana.create_org("Harbour", "Ana");
+    ana.create_assessment(FRAMEWORK, "Security");
+    let open = ["review", "open", "2026 H2", "--open", "--due", "2020-01-01"];
+    for (consent, code) in [(&[][..], 3), (&["--yes"], 0)] {
+        let output = ana.run(&[&open[..], consent].concat());
+        assert!(
+            output.code == code && output.err.contains("1 January 2020 is in the past"),
+            "{output:?}"
+        );
+    }
+    ana.ok(&["answer", "S2", "3"]);
+    let sheet = temp_dir.path().join("sheet.csv");
+    std::fs::write(&sheet, "question,level,basis,date\nS2,4,tested,2999-01-01\n").unwrap();
+    for args in [
+        ["answer", "S2", "4", "--basis", "tested", "--date", "2999-01-01"].as_slice(),
+        &["answer", "S2", "--evidence", "https://example.org/log", "--date", "2999-01-01"],
+        &["import", sheet.to_str().unwrap()],
+    ] {
+        let output = ana.run(args);
+        assert!(
+            output.code != 0 && output.err.contains("1 January 2999 is in the future"),
+            "{output:?}"
+        );
+    }
+}

@@ -1,0 +1,93 @@
+//! Few questions for each person: shares, and questions that are left out.
+
+use std::fs;
+
+use muster_model::framework::shipped_framework;
+use muster_model::intent::LeaveOut;
+use serde_json::json;
+
+use crate::support::devices::{FRAMEWORK, start_review};
+
+#[track_caller]
+fn assert_has(text: &str, part: &str) {
+    assert!(text.contains(part), "no “{part}” in {text}");
+}
+
+#[test]
+fn people_get_their_shares_and_the_user_keeps_the_rest_and_what_she_has_begun() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    ana.invite(&["Ben", "--dimensions", "staffing"]);
+    assert_eq!(
+        ana.dimensions_of("Ana"),
+        json!(["leadership", "measurement", "processes", "technology"])
+    );
+    ana.ok(&["answer", "L1", "3"]);
+    ana.ok(&["member", "add", "Omar", "Ida, Head of IT, ida@example.com"]);
+    assert_eq!(ana.dimensions_of("Ida"), json!(["processes", "technology"]));
+    assert_eq!(ana.dimensions_of("Omar"), json!(["leadership", "measurement"]));
+    assert_eq!(ana.dimensions_of("Ana"), json!(["leadership"]));
+    assert_has(&ana.ok(&["ask", "Ida", "--text"]), "To: ida@example.com");
+
+    let edit =
+        |name| ana.run(&["member", "edit", "Ida", "--dimensions", "technology", "--name", name]);
+    assert_eq!(edit("Omar").code, 1);
+    assert_eq!(ana.dimensions_of("Ida"), json!(["processes", "technology"]));
+    assert_has(&edit("Ida Berg").out, "Ida Berg");
+    assert_has(&ana.ok(&["status"]), "Nobody is assigned to Processes");
+}
+
+#[test]
+fn leaving_out_a_weak_subject_is_named_and_no_progress() {
+    let (folder, ana) = start_review(FRAMEWORK);
+    let framework = shipped_framework(FRAMEWORK).unwrap();
+    let scored = framework.questions().into_iter().filter(|it| it.scale.is_some());
+    let rows: Vec<String> =
+        scored.map(|it| format!("{},{}", it.id, if it.essential { 1 } else { 4 })).collect();
+    let sheet = folder.path().join("answers.csv");
+    fs::write(&sheet, format!("question,level\n{}\n", rows.join("\n"))).unwrap();
+    let answer = || ana.ok(&["import", sheet.to_str().unwrap()]);
+    let report = || ana.ok(&["report", "-", "--full"]);
+    answer();
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "Second"]);
+    answer();
+    let leave_out = |id: &str, reason: Option<&str>| LeaveOut {
+        review: ana.review().id,
+        questions: [id.parse().unwrap()].into(),
+        reason: reason.map(str::to_owned),
+    };
+    assert_has(&ana.refusal(&leave_out("technology.backup", Some(" "))), "Give a reason");
+    assert_has(&ana.refusal(&leave_out("technology", Some("Outsourced"))), "at least one question");
+    ana.commit(&leave_out("technology.backup", Some("Outsourced")));
+    ana.commit(&leave_out("technology.sign-in", Some("Outsourced")));
+    ana.ok(&["review", "finish", "--yes"]);
+    let signed = report();
+    for part in [
+        "Left out: Backup and restore; ",
+        "Left out: Outsourced",
+        "44 of 46",
+        "doesn't prove progress",
+        "Other questions count: +",
+    ] {
+        assert_has(&signed, part);
+    }
+    assert!(!signed.contains("has risen") && !signed.contains("resolved"), "{signed}");
+
+    ana.ok(&["review", "open", "Third"]);
+    assert_has(&ana.ok(&["status"]), "0 of 44");
+    assert_has(&ana.ok(&["answer", "technology.backup", "2"]), "and so not scored: T");
+    ana.commit(&leave_out("technology", None));
+    assert_has(&ana.ok(&["status"]), "1 of 46");
+    assert_eq!(ana.ok(&["report", "-", "--review", "Second", "--full"]), signed);
+}
+
+#[test]
+fn guests_get_guidance_only_where_the_levels_have_no_description() {
+    for id in [FRAMEWORK, "it-security", "nis2"] {
+        let framework = shipped_framework(id).unwrap();
+        let mut question = framework.questions()[0].clone();
+        assert!(framework.questions().iter().all(|it| it.guidance_for_guests().is_none()), "{id}");
+        question.anchors.clear();
+        assert_eq!(question.guidance_for_guests(), Some(&question.guidance));
+    }
+}

@@ -1,0 +1,12 @@
+//! Asking by mail, sheet or form, and importing replies and tables.
+
+mod asking;
+mod hostile_replies;
+mod mapped_tables;
+mod open_file;
+pub(crate) mod replies;
+mod reply_senders;
+mod sheets;
+pub(crate) mod status_requests;
+mod tables;
+mod unseen_parts;

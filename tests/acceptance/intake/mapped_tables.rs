@@ -1,0 +1,190 @@
+//! One import for the questions, ratings and actions of a table, and for Muster's own files.
+
+use std::{fmt::Write as _, fs};
+
+use muster_model::framework::shipped_framework;
+
+use crate::support::devices::{Device, FRAMEWORK, start_review};
+
+fn write(device: &Device, name: &str, content: impl AsRef<[u8]>) -> String {
+    let path = device.dir.with_file_name(name);
+    fs::write(&path, content).unwrap();
+    path.display().to_string()
+}
+
+fn as_review<'a>(file: &'a str, options: &[&'a str]) -> Vec<&'a str> {
+    [&["review", "import", file, "--date", "2020-03-31"], options].concat()
+}
+
+#[test]
+fn a_gap_analysis_gives_questions_ratings_and_actions_at_once() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let table = write(
+        &ana,
+        "ours.csv",
+        "No,Area,Question,Score (1-5),Finding,Priority,Recommendation,Owner,Internal\n\
+        K1,Yard,Is it locked?,3,,P3,,,\nK2,Yard,Is it lit?,1,The lamp is broken,P1,Buy a lamp,Ana,hush\nK3,Shed,Is it dry?,2,,P2,N/A,,\n",
+    );
+    let shown = ana.ok(&as_review(&table, &["--accept"]));
+    assert!(shown.contains("2.0 of 5") && shown.contains("3 answers, 1 action"), "{shown}");
+    assert!(ana.ok(&["result", "--review", "2020 H1"]).contains("2.0 of 5"));
+    let workspace = &ana.snapshot().workspace;
+    let review = workspace.reviews.values().find(|it| it.is_imported()).unwrap();
+    let action = workspace.plans[&review.assessment].actions.values().next().unwrap();
+    assert_eq!((action.title.as_str(), action.node.clone()), ("Buy a lamp", "K2".parse().ok()));
+    let stored = format!("{:?} {action:?}", review.lanes);
+    assert!(stored.contains("The lamp is broken") && !stored.contains("hush"));
+    let pack =
+        String::from_utf8(workspace.framework_of(review).unwrap().canonical_bytes()).unwrap();
+    assert!(!pack.contains("lamp") && !pack.contains("hush"), "{pack}");
+
+    let copy = format!("{table}.yaml");
+    for command in [&["framework", "export", "ours", &copy][..], &["config", "frameworks", "ours"]]
+    {
+        let refused = ana.run(command);
+        assert!(refused.code == 1 && refused.err.contains("stays in this"), "{refused:?}");
+    }
+}
+
+#[test]
+fn the_user_says_which_numbers_mean_implemented_and_sees_the_headline_first() {
+    let (_folder, ana) = start_review("iso-27001-2022");
+    let mut text = "Control,Maturity\n".to_owned();
+    for (question, number) in
+        shipped_framework("iso-27001-2022").unwrap().questions().iter().zip([3, 4].iter().cycle())
+    {
+        writeln!(text, "{},{number}", question.id).unwrap();
+    }
+    let table = write(&ana, "iso.csv", text);
+    let asked = ana.run(&as_review(&table, &["--scale", "0-5", "--accept", "--skip-open"]));
+    assert!(asked.code == 3 && asked.out.contains("“3–4: Implemented”"), "{asked:?}");
+    let read = ana.json(&as_review(&table, &["--map", "3-5=implemented"]));
+    let headline = read["headline"].as_str().unwrap();
+    assert!(
+        headline.starts_with("100")
+            && ana.ok(&["result", "--review", "2020 H1"]).contains(headline),
+        "{headline}"
+    );
+}
+
+#[test]
+fn the_export_of_a_form_gives_its_headings_as_questions_and_never_its_people() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let table = write(
+        &ana,
+        "ours.csv",
+        "ID,Name,Is it locked?,Is it lit?\n1,Ben Adler,4,3\n2,Eva Roth,2,2\n",
+    );
+    assert_eq!(
+        ana.run(&["framework", "import", &table, "--yes"]).code,
+        3,
+        "the scale is asked for"
+    );
+    ana.ok(&["framework", "import", &table, "--scale", "0-5"]);
+    let questions = ana.ok(&["questions", "ours"]);
+    assert!(questions.contains("Is it lit?") && !questions.contains("Ben"), "{questions}");
+}
+
+#[test]
+fn actions_are_tied_to_their_questions_also_after_a_first_import_without_them() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let table = write(
+        &ana,
+        "plan.csv",
+        "No,Control,Action,Team\nM1,l-01,Name a deputy,IT\nM2,on-call cover,Write a rota,IT\nM3,X9,Oil the gate,IT\n",
+    );
+    assert!(ana.ok(&["import", &table, "--map", "B=skip"]).contains("3 new"));
+    assert!(ana.ok(&["import", &table]).contains("0 new, 2 changed"));
+    assert_eq!(ana.action("Name a deputy").node.unwrap().as_str(), "leadership.ownership");
+    assert!(ana.action("Write a rota").node.unwrap().as_str().starts_with("staffing."));
+    assert_eq!(ana.action("Oil the gate").node, None);
+}
+
+#[test]
+fn actions_without_headings_are_mapped_by_hand() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let table = write(&ana, "plan.csv", "7,Oil the gate,Running\n8,Lock the shed,\n");
+    assert_eq!(ana.run(&["import", &table, "--accept"]).code, 3);
+    let map = "import as=actions,headings=none,B=action,C=status,running=in progress";
+    assert!(ana.ok(&["import", &table, "--map", map]).contains("2 new"));
+    assert_eq!(ana.action("Oil").status.status_name(), "in progress");
+}
+
+#[test]
+fn the_report_and_the_actions_of_version_0_2_need_no_option() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let report = write(&ana, "review.xlsx", include_bytes!("mapped_tables/report-0.2.0.xlsx"));
+    assert_eq!(ana.json(&as_review(&report, &[]))["answers"], 46);
+    let result = ana.ok(&["result", "--review", "2020 H1"]);
+    assert!(result.contains("Strategic") && result.contains("3.1"), "{result}");
+
+    let actions = write(
+        &ana,
+        "actions.csv",
+        format!(
+            "id,title,status,closed,owner,due,effort,impact,node,description,origin,origin_of,cost,about,overdue,review\n\
+        {},Write a rota,done,2020-04-03,Ida,2020-04-30,low,high,staffing.roles,For nights,finding,Cover,500 EUR,S1 Roles,,Spring\n",
+            "05".repeat(16)
+        ),
+    );
+    assert!(ana.ok(&["import", &actions]).contains("1 new"));
+    assert_eq!(ana.action("rota").status.closed_on(), "2020-04-03".parse().ok());
+    assert_eq!(ana.json(&["import", &actions])["actions"], 0);
+}
+
+#[test]
+fn typos_in_musters_own_sheet_are_errors_with_their_lines() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    for rows in ["L2,7", "L2,7\nL3,Defnied\nX9,2"] {
+        let sheet = write(&ana, "answers.csv", format!("question,level\nL1,3\n{rows}\n"));
+        for command in [vec!["import", &sheet], as_review(&sheet, &[])] {
+            let refused = ana.run(&command);
+            assert!(
+                refused.code == 1
+                    && refused.out.is_empty()
+                    && refused.err.to_lowercase().contains("line 3"),
+                "{refused:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_damaged_or_huge_table_is_one_error_for_every_use_and_changes_nothing() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let before = ana.timeline();
+    let huge = write(&ana, "huge.csv", "");
+    fs::File::create(&huge).unwrap().set_len(100 << 20).unwrap();
+    for file in [
+        huge,
+        write(&ana, "cut.xlsx", &include_bytes!("mapped_tables/report-0.2.0.xlsx")[..9000]),
+        write(&ana, "wide.csv", "title,".repeat(3000)),
+        write(&ana, "quote.csv", "title,status\n\"Oil,open\n"),
+        write(&ana, "letter.xlsx", "%PDF-1.7"),
+    ] {
+        for command in [
+            vec!["import", &file],
+            vec!["import", &file, "--map", "import as=actions"],
+            vec!["framework", "import", &file],
+            as_review(&file, &["--accept"]),
+        ] {
+            let refused = ana.run(&command);
+            assert_eq!(
+                (refused.code, refused.out.as_str(), refused.err.lines().count()),
+                (1, "", 2),
+                "{refused:?}"
+            );
+        }
+    }
+    assert_eq!(ana.timeline(), before);
+}
+
+#[test]
+fn a_done_action_without_a_date_gets_that_of_the_earlier_review() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let text = "ID,Level,Action,Action status,Closed\nS1,Defined,Oil the gate,Done,\nS2,Defined,Buy a lamp,Done,2020-05-04\n";
+    let table = write(&ana, "old.csv", text);
+    ana.ok(&as_review(&table, &["--accept"]));
+    let days = ["Oil", "lamp"].map(|it| ana.action(it).status.closed_on().unwrap().to_string());
+    assert_eq!(days, ["2020-03-31", "2020-05-04"]);
+}

@@ -1,0 +1,10 @@
+//! Members, guests and their devices: joining, roles and removal.
+
+mod guests;
+mod impersonation;
+mod join_file;
+mod membership;
+mod names;
+mod removal_notices;
+pub(crate) mod removals;
+mod several_devices;

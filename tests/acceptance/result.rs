@@ -1,0 +1,12 @@
+//! The result of a review, its signatures and its reports.
+
+mod brief;
+mod closed_reviews;
+mod consistency;
+mod crosswalks;
+pub(crate) mod export;
+mod report_templates;
+pub(crate) mod reports;
+mod sign_off;
+pub(crate) mod successive_reviews;
+mod typesetting;

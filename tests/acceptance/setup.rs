@@ -1,0 +1,10 @@
+//! Organisations, frameworks and the installation.
+
+mod clients;
+mod continuation;
+mod diagnostics;
+mod framework_imports;
+mod framework_versions;
+pub(crate) mod frameworks;
+mod portable;
+mod separate_workspaces;

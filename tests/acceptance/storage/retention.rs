@@ -1,0 +1,95 @@
+//! Retention: the notes of a review are erased on every device.
+
+use std::{fs, path::Path};
+
+use muster_model::intent::{EraseNotes, RestoreReview};
+use serde_json::json;
+
+use crate::{
+    collect::evidence::{attach, stored_files},
+    support::devices::{Team, read_files},
+};
+
+#[test]
+fn the_notes_of_a_finished_review_are_erased_on_every_device() {
+    let team = Team::new(&[]);
+    attach(&team.ben, "minutes.pdf", &vec![7; 30_000]);
+    team.ben.ok(&["send"]);
+    team.ben.sync_with(&team.ana);
+    team.cleo.sync_with(&team.ana);
+    assert_eq!((stored_files(&team.ana).len(), stored_files(&team.ben).len()), (1, 1));
+
+    let erase = EraseNotes(team.ana.review().id);
+    assert!(team.ana.refusal(&erase).contains("is not finished"));
+    team.ana.ok(&["review", "finish", "--yes"]);
+    team.ben.sync_with(&team.ana);
+    assert!(team.ben.refusal(&erase).contains("an owner can erase"));
+    assert!(!team.ana.plan(&erase).unwrap().cautions().is_empty());
+    let result = team.ana.json(&["result"]);
+
+    // Files that earlier processes left beside the log are deleted too.
+    let leftover_files = [&team.ana, &team.ben].map(|it| {
+        let names =
+            ["draft.new-1", "log.sqlite.damaged-1", "log.sqlite.damaged-1-wal", "log.sqlite.new-1"];
+        names.map(|name| it.log().with_file_name(name))
+    });
+    leftover_files.as_flattened().iter().for_each(|it| fs::write(it, "what was said").unwrap());
+    team.ana.ok(&["review", "delete", "2026 H2"]);
+    team.ana.commit(&erase);
+    team.ana.commit(&RestoreReview { review: erase.0 });
+
+    team.ben.sync_with(&team.ana);
+    team.cleo.sync_with(&team.ben);
+    for device in [&team.ana, &team.ben, &team.cleo] {
+        assert_eq!(stored_files(device).len(), 0);
+        assert!(device.snapshot().sync.pending_erasures.is_empty());
+        assert_eq!(device.json(&["result"])["fingerprint"], result["fingerprint"]);
+        let verified = device.json(&["verify"]);
+        assert_eq!(verified["problems"], json!([]), "{verified}");
+    }
+    assert!(
+        leftover_files.as_flattened().iter().all(|it| !it.exists()),
+        "copies of the data are left"
+    );
+    assert!(team.cleo.timeline().contains("erased the notes of"));
+}
+
+#[test]
+fn mail_drafts_with_earlier_answers_are_erased_on_every_device() {
+    let team = Team::new(&[]);
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["member", "add", "Dora", "--dimensions", "staffing"]);
+    ana.ok(&["answer", "S1", "3", "--for", "Dora"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "2027 H1", "--open"]);
+    ana.ok(&["member", "edit", "Ben", "--role", "facilitator"]);
+    ben.sync_with(ana);
+    let has_answer = |folder: &Path| {
+        let mut files = read_files(folder).into_iter();
+        files.any(|(_, bytes)| String::from_utf8_lossy(&bytes).contains("Last time: 3"))
+    };
+    for device in [ana, ben] {
+        device.ok(&["ask", "Dora"]);
+        assert!(has_answer(&device.dir));
+    }
+    ana.answer_and_finish();
+    ana.erase_notes("2026 H2");
+    ben.sync_with(ana);
+    for device in [ana, ben] {
+        assert!(!has_answer(&device.dir));
+        assert!(!device.log().with_file_name("requests").exists());
+    }
+}
+
+#[test]
+fn an_erasure_is_incomplete_while_a_folder_is_missing() {
+    let (temp_dir, ana) = crate::support::devices::start_review(crate::support::devices::FRAMEWORK);
+    let stick = temp_dir.path().join("stick");
+    fs::create_dir(&stick).unwrap();
+    ana.ok(&["folder", "add", "--backup", stick.to_str().unwrap()]);
+    ana.ok(&["answer", "S1", "2", "--note", "walnut"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    fs::rename(&stick, stick.with_file_name("away")).unwrap();
+    let output = ana.run(&["answer", "S1", "--erase-note", "--yes"]);
+    assert!(output.code == 4 && output.err.contains("The content is still in"), "{output:?}");
+}

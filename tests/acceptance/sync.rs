@@ -1,0 +1,12 @@
+//! Sync over the network, through folders and by file.
+
+mod agreement;
+mod bundles;
+mod clocks;
+mod convergence;
+mod folders;
+mod meeting;
+mod network;
+mod random_histories;
+mod switches;
+mod synchronisation;

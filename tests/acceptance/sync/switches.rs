@@ -1,0 +1,166 @@
+//! The way to sync belongs to the organisation: an owner sets it, and every device follows with its user's consent.
+
+use std::fs;
+
+use muster_sync::format::{address::NetworkMode, ticket::Ticket};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use crate::support::devices::Device;
+
+struct Team {
+    temp_dir: TempDir,
+    ana: Device,
+    ben: Device,
+}
+
+impl Team {
+    /// Creates Ana's organisation, which Ben hasn't joined yet.
+    fn new() -> Self {
+        let temp_dir = tempfile::tempdir().unwrap();
+        let [ana, ben] = ["ana", "ben"].map(|it| Device::new(temp_dir.path().join(it)));
+        let team = Self { temp_dir, ana, ben };
+        fs::write(team.path("code"), team.ana.create_org("Harbour", "Ana")).unwrap();
+        team
+    }
+
+    fn with_ben() -> Self {
+        let team = Self::new();
+        let ticket = team.ana.invite(&["Ben"]);
+        let _online = team.ana.serve();
+        team.ben.run_online(&["join", &ticket, "--me", "Ben"]);
+        team
+    }
+
+    fn path(&self, name: &str) -> String {
+        self.temp_dir.path().join(name).to_str().unwrap().to_owned()
+    }
+
+    fn folder(&self, name: &str) -> String {
+        fs::create_dir_all(self.path(name)).unwrap();
+        self.path(name)
+    }
+}
+
+fn mode(device: &Device) -> Value {
+    device.json(&["config"])["sync"].clone()
+}
+
+fn is_asked(device: &Device, about: &str) -> bool {
+    device.run(&["config"]).err.lines().any(|it| it.starts_with("Your team") && it.contains(about))
+}
+
+#[test]
+fn the_first_invitation_needs_one_consent_and_then_names_the_public_relays() {
+    let team = Team::new();
+    let refused = team.ana.run(&["invite", "Ben", "--out=-"]);
+    assert!(refused.code == 3 && refused.err.contains("public relay"), "{refused:?}");
+    assert_eq!(mode(&team.ana), "off");
+    assert_eq!(team.ana.json(&["member", "list"])["invited"], json!([]));
+    for args in [
+        &["--offline", "invite", "Ben", "--out=-", "--yes"][..],
+        &["--offline", "invite", "Ben", "--out=-"],
+    ] {
+        let ticket: Ticket = team.ana.ok(args).trim().parse().unwrap();
+        assert_eq!(ticket.required_mode(), NetworkMode::Public);
+    }
+    assert_eq!(mode(&team.ana), "public");
+
+    // If the harness didn't forbid the public relays, this proxy on a closed port would be tried.
+    team.ana.ok(&["config", "proxy", "127.0.0.1:1"]);
+    assert!(!team.ana.run(&["doctor"]).out.contains("relay, "));
+
+    team.ana.ok(&["config", "sync", "lan"]);
+    team.ana.ok(&["--offline", "invite", "Ben", "--out=-", "--yes"]);
+    assert_eq!(mode(&team.ana), "lan", "--yes overrules no decision");
+}
+
+#[test]
+fn a_member_follows_the_owner_and_is_asked_once_for_each_relay() {
+    let Team { ana, ben, .. } = &Team::with_ben();
+    let refused = ben.run(&["config", "sync", "lan"]);
+    assert!(refused.code == 1 && refused.err.contains("owners can change"), "{refused:?}");
+    let set = |args: &[&str]| {
+        ana.ok(&[&["config", "sync"], args].concat());
+        ben.sync_with(ana);
+    };
+    set(&["public", "--yes"]);
+    assert!(mode(ben) == "lan" && is_asked(ben, "public relay"));
+    ben.ok(&["config", "relay", "public"]);
+    assert_eq!(mode(ben), "public");
+    set(&["lan"]);
+    assert_eq!(mode(ben), "lan");
+    set(&["public", "--yes"]);
+    assert!(mode(ben) == "public" && !is_asked(ben, "relay"));
+
+    set(&["https://127.0.0.1:1"]);
+    assert!(mode(ben) == "public" && is_asked(ben, "https://127.0.0.1:1"));
+    assert_eq!(ben.run(&["config", "relay", "public"]).code, 3, "it has changed since");
+    assert!(is_asked(ben, "https://127.0.0.1:1"));
+    ben.ok(&["config", "relay", "none"]);
+    assert!(mode(ben) == "lan" && !is_asked(ben, "relay"));
+    ben.ok(&["config", "relay", "https://127.0.0.1:1"]);
+    assert_eq!(mode(ben), "https://127.0.0.1:1");
+}
+
+#[test]
+fn a_member_is_asked_for_the_folder_and_leaves_it_when_it_is_turned_off() {
+    let team = Team::with_ben();
+    let (ana, ben, folder) = (&team.ana, &team.ben, team.folder("Team Drive"));
+    let has_folder = |it: &Device| it.json(&["folder", "list"])["folders"] != json!([]);
+    ana.ok(&["folder", "add", &folder]);
+    ben.sync_with(ana);
+    assert!(is_asked(ben, "“Team Drive”"));
+    ben.ok(&["folder", "add", &folder]);
+    assert!(!is_asked(ben, "folder"));
+    assert_eq!(ben.run(&["folder", "remove", &folder, "--for-all"]).code, 1);
+
+    ana.ok(&["folder", "remove", &folder, "--for-all"]);
+    assert!(!is_asked(ben, "folder") && !has_folder(ben) && !has_folder(ana));
+    ben.ok(&["folder", "add", &folder]);
+    assert!(has_folder(ben), "it may bring the news that the switch is on again");
+}
+
+#[test]
+fn a_restored_device_knows_both_switches() {
+    let team = Team::new();
+    team.ana.ok(&["config", "sync", "public", "--yes"]);
+    team.ana.ok(&["folder", "add", &team.folder("Team Drive")]);
+    team.ana.ok(&["folder", "add", &team.folder("backup"), "--backup"]);
+    let laptop = Device::new(team.path("laptop"));
+    let restored = laptop.run(&[
+        "--offline",
+        "restore",
+        &team.path("backup"),
+        "--me",
+        "Ana",
+        "--code",
+        &team.path("code"),
+    ]);
+    assert!(
+        restored.err.contains("“Team Drive”") && restored.err.contains("public relay"),
+        "{restored:?}"
+    );
+    assert!(
+        !laptop.run(&["export", &team.path("all.bundle")]).err.contains("Your team"),
+        "it asks once"
+    );
+    laptop.ok(&["config", "relay", "public"]);
+    assert_eq!(mode(&laptop), "public");
+}
+
+#[test]
+fn a_command_searches_the_network_only_for_devices_that_lack_the_folder() {
+    let team = Team::with_ben();
+    let (ana, ben, folder) = (&team.ana, &team.ben, team.folder("Team Drive"));
+    let meets_ana = || {
+        let online = ana.serve();
+        ben.sync_to(&online);
+        let command = ["--bind", "127.0.0.1", "-v", "member", "list"];
+        ben.run_with_variables(&[("MUSTER_SYNC", "")], &command).err.contains("Ana is here")
+    };
+    ben.ok(&["folder", "add", &folder]);
+    assert!(meets_ana());
+    ana.ok(&["folder", "add", &folder]);
+    assert!(!meets_ana());
+}
