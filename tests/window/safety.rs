@@ -274,6 +274,23 @@ fn an_owner_is_offered_to_enter_a_code_that_was_made_elsewhere() {
 }
 
 #[test]
+fn a_backup_is_incomplete_while_the_code_cannot_open_a_review() {
+    let mut node_state = lone_user(ReviewState::Open, |sync| {
+        sync.safety.code_access = CodeAccess::Known;
+        sync.folders.push(FolderStatus {
+            kind: FolderKind::Backup,
+            is_current: true,
+            ..super::folders::shared_folder()
+        });
+    });
+    let synced = Arc::make_mut(node_state.workspaces.values_mut().next().unwrap());
+    synced.sync.safety.closed_to_code.extend(synced.workspace.reviews.keys());
+    let (mut window, _fake_node) = open(node_state);
+    super::open_sync_dialog(&mut window);
+    assert!(shows_text(&window, "except for answers in “2026 H2”"));
+}
+
+#[test]
 fn a_backup_asks_before_it_follows_an_erasure() {
     let (mut window, fake_node) = open(lone_user(ReviewState::Open, |sync| {
         sync.pending_erasures.push(PendingErasure {
