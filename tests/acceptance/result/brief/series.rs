@@ -167,6 +167,14 @@ fn better_answers_resolve_a_finding_after_a_critic_has_left() {
 }
 
 #[test]
+fn a_finding_that_only_misses_a_target_says_so_on_the_page() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    ana.ok(&["review", "edit", "--target", "staffing=4"]);
+    let result = ana.json(&["result"]);
+    assert_says(result["page"]["open"][0]["detail"].as_str().unwrap(), &["3 of 5", "4"]);
+}
+
+#[test]
 fn a_critic_who_leaves_resolves_no_finding() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
     ana.ok(&["member", "add", "Cleo"]);

@@ -60,6 +60,9 @@ pub struct BriefFinding {
     pub done: Vec<String>,
     /// The words of the check behind its rating; `None` if it is unchecked, or was resolved without passing one.
     pub seen: Option<String>,
+    /// Whether its first question is at a sufficient level, so that it can only fall short of a target.
+    #[serde(skip)]
+    pub(crate) is_sufficient: bool,
     /// The level that an action for it aims at.
     #[serde(skip)]
     aim: Option<OptionId>,
@@ -303,6 +306,7 @@ pub(super) fn describe_finding(
             action.finding.is_some() && it.is_addressed_by(action) && is_done_since(action, None)
         }),
         seen: review.checked_words(ranked, it),
+        is_sufficient: standing.is_some_and(|it| !it.is_low()),
         aim: standing.and_then(QuestionStanding::next_level).map(|it| it.id.clone()),
     }
 }

@@ -151,6 +151,9 @@ fn describe_detail(finding: &BriefFinding) -> &str {
     // Muster's own observation of a check is what was seen, after the checker's name.
     let observation = if finding.seen.is_some() && finding.observation.ends_with(seen) {
         seen
+    } else if finding.is_reported && finding.is_sufficient {
+        // The sentence of that level would read as praise.
+        &finding.rating
     } else {
         &finding.observation
     };
