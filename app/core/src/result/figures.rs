@@ -1,5 +1,7 @@
 //! A result with its exact figures, for the terminal and for scripts.
 
+use std::sync::Arc;
+
 use muster_model::{
     edit::SharedDecision,
     ids::{FrameworkHash, MemberId, ReviewId},
@@ -114,7 +116,7 @@ fn without_file_keys(mut late: LateDecision) -> LateDecision {
         if let JudgementValue::Check(check) = value {
             check.evidence.retain(|it| it.file_ref().is_none());
         } else if let JudgementValue::Carried(carried) = value
-            && let CarriedContent::Check(check) = &mut carried.content
+            && let CarriedContent::Check(check) = &mut Arc::make_mut(carried).content
         {
             check.evidence.retain(|it| it.file_ref().is_none());
         }
