@@ -3,9 +3,10 @@
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 
-use muster_core::{collect::file_status::describe_file_status, text::advice};
+use muster_core::text::advice;
+use muster_sync::transport::attachments::FileStatus;
 use muster_world::rng::SeededRng;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::support::devices::{Device, Team};
 
@@ -27,14 +28,14 @@ pub(crate) fn attach(device: &Device, name: &str, bytes: &[u8]) -> String {
     review.lanes[&me].files().filter(|it| it.name == name).last().unwrap().id.to_string()
 }
 
-/// Returns the status of each file that `device` knows: `here`, `elsewhere` …
-fn file_statuses(device: &Device) -> Vec<Value> {
+/// Returns the status of each file that `device` knows.
+fn file_statuses(device: &Device) -> Vec<FileStatus> {
     let (synced, review) = (device.snapshot(), device.review());
-    let files = review.lanes.values().flat_map(|lane| lane.files().map(|it| (it.id, lane.member)));
+    let files = review.lanes.values().flat_map(|lane| lane.files().map(|it| it.id));
     let files: BTreeSet<_> = files.collect();
     files
         .into_iter()
-        .map(|(id, owner)| json!(describe_file_status(&synced, id, owner).word))
+        .map(|id| synced.sync.files.get(&id).map_or(FileStatus::Missing, |it| it.status))
         .collect()
 }
 
@@ -67,13 +68,13 @@ fn a_file_reaches_only_members_who_can_read_the_answer() {
     let team = Team::new(&["--blind"]);
     let bytes = incompressible_bytes(700_000);
     let id = attach(&team.ben, "minutes.pdf", &bytes);
-    assert_eq!(file_statuses(&team.ben), ["here"]);
+    assert_eq!(file_statuses(&team.ben), [FileStatus::Here]);
     team.ben.sync_with(&team.ana);
     team.cleo.sync_with(&team.ana);
     // Ana is a facilitator who hasn't answered yet; Cleo is a respondent of the blind review.
-    assert_eq!(file_statuses(&team.ana), Vec::<Value>::new());
+    assert_eq!(file_statuses(&team.ana), []);
     assert_eq!(fetch_file(&team.ana, &id), bytes);
-    assert_eq!(file_statuses(&team.cleo), Vec::<Value>::new());
+    assert_eq!(file_statuses(&team.cleo), []);
     assert_eq!(stored_files(&team.cleo), Vec::<PathBuf>::new());
     assert!(open_file(&team.cleo, &id).is_err());
 
@@ -83,7 +84,7 @@ fn a_file_reaches_only_members_who_can_read_the_answer() {
     team.ana.promote(&["Cleo"]);
     team.cleo.sync_with(&team.ana);
     assert_eq!(fetch_file(&team.cleo, &id), bytes);
-    assert_eq!(file_statuses(&team.cleo), ["here"]);
+    assert_eq!(file_statuses(&team.cleo), [FileStatus::Here]);
 }
 
 #[test]
@@ -106,7 +107,7 @@ fn damaged_and_missing_files_are_reported_and_fetched_again() {
     for path in stored_files(&team.ana) {
         fs::remove_file(path).unwrap();
     }
-    assert_eq!(file_statuses(&team.ana), ["elsewhere"]);
+    assert_eq!(file_statuses(&team.ana), [FileStatus::Missing]);
     let output = team.ana.run(&["--offline", "verify"]);
     assert!(output.code == 1 && output.out.contains("“log.txt” is not on"), "{output:?}");
 

@@ -2,7 +2,7 @@
 
 use std::{fs, sync::Arc};
 
-use muster_core::text::{explain, news};
+use muster_core::text::explain;
 use muster_model::{
     control::op::RenameTarget,
     framework::{Framework, shipped_framework},
@@ -50,8 +50,7 @@ impl Device {
     /// Returns the organisation's events, one to a line.
     pub(crate) fn timeline(&self) -> String {
         let workspace = &self.snapshot().workspace;
-        let listed = workspace.events.iter().filter(|it| news::is_listed(it));
-        listed.map(|it| explain::describe_event(&it.what) + "\n").collect()
+        workspace.events.iter().map(|it| explain::describe_event(&it.what) + "\n").collect()
     }
 
     /// Returns the review with this title; a removed one comes first.

@@ -15,11 +15,9 @@ use muster_sync::{
 
 use crate::text::i18n::tr;
 
-/// Status of a file, for users and for scripts.
+/// Status of a file in words.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileStatusText {
-    /// Status as a word for JSON: `here`, `coming`, `elsewhere`, `damaged`, `over-quota`.
-    pub word: &'static str,
     /// A sentence without its full stop.
     pub sentence: String,
     /// Whether the file can be opened on this device.
@@ -43,24 +41,18 @@ pub fn describe_file_status(
 ) -> FileStatusText {
     let state = synced.sync.files.get(&id);
     let status = state.map_or(FileStatus::Missing, |it| it.status);
-    // Not translated: values for scripts.
-    let (word, sentence) = match status {
-        FileStatus::Here => ("here", tr!("answer-file-here").to_owned()),
+    let holders = || describe_holders(synced, state, attached_by);
+    let sentence = match status {
+        FileStatus::Here => tr!("answer-file-here").to_owned(),
         FileStatus::Downloading(received, total) => {
             let percent = u64::from(received).saturating_mul(100).checked_div(u64::from(total));
-            ("coming", tr!("answer-file-coming", percent = percent.unwrap_or(0)))
+            tr!("answer-file-coming", percent = percent.unwrap_or(0))
         }
-        FileStatus::Missing => (
-            "elsewhere",
-            tr!("answer-file-missing", who = describe_holders(synced, state, attached_by)),
-        ),
-        FileStatus::Damaged => (
-            "damaged",
-            tr!("answer-file-damaged", who = describe_holders(synced, state, attached_by)),
-        ),
-        FileStatus::OverQuota => ("over-quota", tr!("answer-file-over-quota").to_owned()),
+        FileStatus::Missing => tr!("answer-file-missing", who = holders()),
+        FileStatus::Damaged => tr!("answer-file-damaged", who = holders()),
+        FileStatus::OverQuota => tr!("answer-file-over-quota").to_owned(),
     };
-    FileStatusText { word, sentence, is_here: status == FileStatus::Here }
+    FileStatusText { sentence, is_here: status == FileStatus::Here }
 }
 
 /// Names the members from whose devices the file can come: those that are online and have it, otherwise the member who

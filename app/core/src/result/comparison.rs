@@ -40,7 +40,6 @@ pub struct ComparedReview {
     outcome: Arc<ReviewOutcome>,
     is_imported: bool,
     result: PastResult,
-    headline: String,
 }
 
 impl ReviewPair {
@@ -89,7 +88,6 @@ impl ComparedReview {
             outcome,
             is_imported: review.is_imported(),
             result: workspace.past_result(review)?,
-            headline: brief::describe_headline(workspace, review),
         })
     }
 
@@ -146,8 +144,6 @@ pub struct ComparisonPage {
     pub before: Option<TierBadge>,
     /// Tier after.
     pub after: Option<TierBadge>,
-    /// Headlines of both results, unless both state a tier.
-    pub headlines: Option<[String; 2]>,
     /// Change of the tier, as a sentence.
     pub sentence: String,
     /// The causes of the difference, a sentence each.
@@ -208,8 +204,6 @@ impl ComparisonPage {
         Self {
             before: badge(old_tier, &before.framework),
             after: badge(new_tier, &after.framework),
-            headlines: (before.result.tier.is_none() || after.result.tier.is_none())
-                .then(|| [before, after].map(|it| it.headline.clone())),
             sentence: describe_tier_change(&comparison),
             causes: brief::to_lines(&brief::describe_causes(
                 &after.framework,

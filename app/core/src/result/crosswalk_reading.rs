@@ -154,13 +154,6 @@ impl CrosswalkReading {
 }
 
 impl CategoryReading {
-    /// Returns the lowest and highest level of the answers that touch it, such as `2 to 4`; `None` without an answer.
-    pub fn describe_levels(&self) -> Option<String> {
-        let levels = || self.answers.iter().filter_map(|it| it.level.as_ref());
-        let [low, high] = [levels().min()?, levels().max()?].map(labels::format_figure);
-        Some(if low == high { low } else { tr!("results-range", worst = low, best = high) })
-    }
-
     /// Returns the short names of the questions that touch it, each once.
     pub fn question_names(&self, own: &Framework) -> Vec<String> {
         let mut questions = own.questions();

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use muster_model::{
-    control::{fold::RejectReason, history_event::EventKind},
+    control::history_event::EventKind,
     ids::DeviceId,
     intent::Invitee,
     signing::Signature,
@@ -39,18 +39,6 @@ pub fn is_news(event: &HistoryLine) -> bool {
                 | EventKind::ReplacedRecoveryCode
                 | EventKind::AdmittedDevice { .. }
         )
-}
-
-/// Returns whether the history lists `event`.
-///
-/// Events that members can't act on are left out: a key was passed on, a non-member attempted an operation, or a
-/// guest's stand-in device was revoked.
-pub fn is_listed(event: &HistoryLine) -> bool {
-    let is_housekeeping =
-        matches!(event.what.kind, EventKind::PassedKey(..) | EventKind::RevokedStandIn(_));
-    let is_by_stranger =
-        event.what.who.is_none() && event.reject_reason == Some(RejectReason::NotMember);
-    !is_housekeeping && !is_by_stranger
 }
 
 /// Returns a sentence for each announced event by other people that is in `current` and not in `before`.

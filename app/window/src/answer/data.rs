@@ -239,8 +239,6 @@ pub struct AnswerPage {
     pub required: BTreeSet<NodeId>,
     /// Current filter.
     pub filter: AnswerFilter,
-    /// Whether any question is assigned to the respondent.
-    pub has_assignments: bool,
     /// Reason why the user can't answer, if so.
     pub why_not: Option<String>,
     /// Note that earlier answers can't be read here, or that new ones come too late.
@@ -288,7 +286,6 @@ impl AnswerPage {
             progress: context.progress(&asked),
             required: required.into_iter().map(|it| it.id.clone()).collect(),
             filter,
-            has_assignments,
             why_not: context.refusal().map(|it| refusal::headline(&it)),
             phase_note: phase_note(context),
             promise: promise::for_user(context.workspace, context.review, context.guest),

@@ -1,6 +1,6 @@
 //! Runs whole use cases across frames. A page starts one, and gets a [`Task`] with its outcome.
 
-use std::{any::Any, fmt::Debug, mem, sync::Arc};
+use std::{fmt::Debug, mem, sync::Arc};
 
 use muster_core::{
     text::{advice::Advice, i18n::tr},
@@ -43,7 +43,7 @@ enum OutcomeDisplay {
     Page,
 }
 
-trait AnyCase: Any + Debug {
+trait AnyCase: Debug {
     /// Takes the next step. Returns the use case unless it has ended.
     fn advance(self: Box<Self>, cx: &mut PageContext<'_, ()>) -> Option<Box<dyn AnyCase>>;
 }
@@ -127,14 +127,6 @@ impl<'a, D> PageContext<'a, D> {
             display,
         }));
         task
-    }
-
-    /// Gives up the use cases of the type `C` that haven't sent their edits yet. Their other work goes on.
-    pub fn cancel<C: UseCase>(&mut self) {
-        self.shared.cases.0.retain(|it| {
-            let any: &dyn Any = it.as_ref();
-            any.downcast_ref::<RunningCase<C>>().is_none_or(|it| it.plan.is_empty())
-        });
     }
 
     /// Takes the next step of each running use case. The shell calls it before every frame.
