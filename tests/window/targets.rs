@@ -130,7 +130,7 @@ fn a_baseline_can_be_selected_until_the_review_is_closed() {
     assert!(requested[0].contains("settings: [Baselines({Name(\"short\")})]"), "{requested:?}");
     let mut closed = test_review();
     closed.review.state = ReviewState::Closed;
-    let (mut window, _) = open_page(closed.node_state());
+    let (window, _) = open_page(closed.node_state());
     assert!(!window.get_by_label("Target of Leadership").accesskit_node().is_disabled());
     assert!(window.get_by_label(short_form).accesskit_node().is_disabled());
 }
