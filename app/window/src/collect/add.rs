@@ -195,7 +195,7 @@ fn draw_shares(ui: &mut Ui, cx: &PageContext<'_, Drafts>, additions: &Additions)
     let (Some(review), Some(framework)) = (cx.review(), cx.framework()) else { return };
     if let Some(summary) = assignment::describe_shares(framework, review, shares) {
         text::icon_in(ui, icon::CHECK, 16.0, theme::colors(ui).good.ink);
-        ui.vertical(|ui| text::body(ui, &summary));
+        text::body(ui, &summary);
     }
 }
 
