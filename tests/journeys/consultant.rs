@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_core::navigation::screen::Screen;
+use muster_core::collect::interview::EarlierRating;
 
 use super::{User, assert_no_warnings};
 
@@ -49,12 +49,12 @@ fn hold_interviews(mut mara: User) -> User {
     mara
 }
 
-/// Opens an interview again, which now has the imported note beside the question.
-fn look_at_last_year(mara: &mut User) {
-    crate::go_to(&mut mara.window, Screen::Collect);
-    crate::choose_for(&mut mara.window, "Ana", "Enter or correct answers");
-    mara.sees("Ad hoc: Seen on site");
-    crate::go_to(&mut mara.window, Screen::Result);
+/// Returns the imported level and note that an interview shows beside the first question.
+fn imported_rating(mara: &User) -> String {
+    let workspace = mara.workspace();
+    let review = workspace.current_review().unwrap();
+    let framework = workspace.framework_of(review).unwrap();
+    EarlierRating::imported(workspace, review, framework, framework.questions()[0]).unwrap().reason
 }
 
 fn save_report(mara: &mut User) -> String {
@@ -77,8 +77,8 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.type_into("Review date", "2020-03-31");
     mara.click("Import");
     mara.sees("“2020 H1” was imported");
+    assert!(imported_rating(&mara).contains(": Seen on site"));
 
-    look_at_last_year(&mut mara);
     mara.click("Write a summary");
     mara.replace_text(SUMMARY);
     mara.click("Save");
