@@ -20,16 +20,13 @@ use std::{ffi::OsString, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand, error::ErrorKind};
 
+pub use self::window::{Window, WindowFailure};
 use self::{
     arguments::{files, global::GlobalOptions},
     commands::DataCommand,
     output::{CliOutput, OutputFormat, delivery, failure::Failure},
     session::CliSession,
     shared::{erasure, network, next_step, safety, waiting},
-};
-pub use self::{
-    output::{CliOutput, OutputFormat, failure::Failure},
-    window::{Window, WindowFailure},
 };
 use muster_core::text::{i18n::tr, unfinished};
 use muster_system::{

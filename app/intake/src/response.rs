@@ -150,4 +150,4 @@ impl ReceivedResponse {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
