@@ -17,20 +17,24 @@ use std::{
     time::{Duration, Instant},
 };
 
+use muster_base::{
+    ids::{AssessmentId, DeviceId, EditId, MemberId, NodeId, ReviewId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_core::result::brief::Brief;
 use muster_model::{
-    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
     control::op::{Role, Secrecy},
-    disagreement,
-    framework::Framework,
-    ids::{AssessmentId, DeviceId, EditId, MemberId, NodeId, ReviewId, WorkspaceId},
-    scoring::{Firmness, ScoringInputs, score_review},
-    time::Timestamp,
     workspace::{
         Assessment, LaneAccess, LaneView, Member, Review, ReviewContent, ReviewState, Workspace,
     },
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
+use muster_scoring::{
+    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
+    disagreement,
+    framework::Framework,
+    scoring::{Firmness, ScoringInputs, score_review},
+};
 
 /// Time at which everything in the test data happens.
 pub(crate) const NOW: Timestamp = Timestamp(1_795_000_000_000);
@@ -291,7 +295,7 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         fixed_names: None,
         summary: None,
         content: ReviewContent {
-            settings: muster_model::setting::ReviewSettings::default(),
+            settings: muster_scoring::setting::ReviewSettings::default(),
             inputs_hash: "00".repeat(32),
             fingerprint: "AAAA-BBBB-CCCC-DDDD".to_owned(),
             lanes,

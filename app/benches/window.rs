@@ -19,10 +19,10 @@ use std::{
 };
 
 use egui::{Event, MouseWheelUnit, Pos2, RawInput, Rect, Vec2};
+use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Role,
-    time::Timestamp,
     workspace::{LaneAccess, Review, ReviewState, visible::Visible},
 };
 use muster_sync::node::state::{NodeEvent, NodeState, SyncState, SyncedWorkspace};

@@ -4,12 +4,12 @@
 use std::{collections::BTreeMap, sync::LazyLock};
 
 use divan::{Bencher, black_box};
-use muster_model::{
-    answer::{Answer, AnswerValue},
-    document::{DocumentEdit, DocumentKind, Lane, SharedDocument},
+use muster_base::{
     ids::{DeviceId, NodeId, StreamId},
     time::Timestamp,
 };
+use muster_model::document::{DocumentEdit, DocumentKind, Lane, SharedDocument};
+use muster_scoring::answer::{Answer, AnswerValue};
 
 fn main() {
     divan::main();

@@ -5,11 +5,11 @@
 use std::{collections::BTreeMap, fmt::Write as _, sync::Arc};
 
 use divan::{Bencher, black_box};
-use muster_model::{
+use muster_base::ids::{MemberId, NodeId};
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     disagreement,
     framework::{Framework, shipped_framework},
-    ids::{MemberId, NodeId},
     scoring::{ScoredReview, ScoringInputs, score_review},
 };
 

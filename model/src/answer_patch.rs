@@ -1,7 +1,7 @@
 //! Changes to single fields of an answer. Typed input, arguments, sheets and replies are all merged with the stored
 //! answer here.
 
-use crate::{
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
 };

@@ -1,13 +1,12 @@
 //! The basis of a result: the questions that were rated, those that weren't, and the evidence behind the ratings.
 
-use serde::Serialize;
-
-use crate::{
+use muster_scoring::{
     answer::Answer,
     framework::Framework,
     judgement::CheckMethod,
     scoring::{QuestionValue, ReviewOutcome, ScoringInputs, explanation::ValueSource},
 };
+use serde::Serialize;
 
 /// Tenths of the asked questions that a tier needs. The default framework asks as much of each dimension.
 const MIN_TENTHS_FOR_TIER: usize = 3;

@@ -5,18 +5,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::{
+use muster_base::ids::{MemberId, NodeId, OptionId};
+use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::{Answer, AnswerValue},
+    framework::Framework,
+    judgement::{
+        Carried, CarriedContent, CarriedKey, ChosenLevels, Decision, JudgementKey, JudgementValue,
+    },
+    setting::{ReviewSettings, Setting},
+};
+
+use crate::{
     checks::Cap,
     compare::versions,
-    edit::{Agreement, Decision, SharedDecision},
+    edit::{Agreement, SharedDecision},
     findings::{FindingState, ReviewFinding, place_by_severity},
-    framework::Framework,
-    ids::{MemberId, NodeId, OptionId},
-    judgement::{Carried, CarriedContent, CarriedKey, ChosenLevels, JudgementKey, JudgementValue},
     plan::ActionPlan,
-    setting::{ReviewSettings, Setting},
     workspace::{BoardView, Review, Workspace},
 };
 

@@ -5,20 +5,20 @@
 
 use std::{cmp::Ordering, collections::BTreeMap, iter::once, sync::Arc};
 
-use serde::Serialize;
-
-use crate::{
+use muster_base::ids::{MemberId, NodeId, OptionId};
+use muster_scoring::{
     advice::{self, QuestionStanding},
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
-    ids::{MemberId, NodeId, OptionId},
     judgement::{
         Carried, CarriedContent, CarriedKey, Check, CheckMethod, FindingStatus, JudgementKey,
         JudgementValue,
     },
     scoring::{QuestionValue, ScoringInputs, score_review},
-    workspace::Review,
 };
+use serde::Serialize;
+
+use crate::workspace::Review;
 
 /// Maximum number of suggestions: about a day's work.
 const MAX_SUGGESTED: usize = 10;

@@ -3,9 +3,10 @@
 //! Times never decide the order of operations. But evidence is judged on the day of the reveal, and reports show the
 //! days of signatures, so a wrong clock leaves a lasting mark.
 
+use muster_base::time::{Date, Timestamp};
+
 use crate::{
     edit::Edit,
-    time::{Date, Timestamp},
     words::WordsEdit,
     workspace::{Review, ReviewState, Workspace},
 };

@@ -14,14 +14,17 @@ pub mod versions;
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    exact::Exact,
+    ids::{NodeId, RungId},
+};
+use muster_scoring::{
+    framework::Framework,
+    scoring::{ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome, Tier},
+};
 use serde::Serialize;
 
 use self::versions::{QuestionChange, QuestionMatch};
-use crate::{
-    framework::Framework,
-    ids::{NodeId, RungId},
-    scoring::{ConditionOutcome, Exact, LadderOutcome, QuestionValue, ReviewOutcome, Tier},
-};
 
 /// Prefix of the id that the import of a list gives to a question without one. A hash of its text and headings follows.
 pub const GENERATED_ID_PREFIX: &str = "q-";

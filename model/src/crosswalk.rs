@@ -12,10 +12,9 @@ use std::{
     sync::Arc,
 };
 
+use muster_scoring::framework::{Framework, Node, Pack, Relation, parse::tree::LocatedValue};
 use serde::Serialize;
 use serde_json::json;
-
-use crate::framework::{Framework, Node, Pack, Relation, parse::tree::LocatedValue};
 
 /// Relations between the requirements of two frameworks.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

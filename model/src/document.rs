@@ -11,7 +11,7 @@ mod known;
 mod lane;
 mod shared_document;
 
-use crate::{
+use muster_base::{
     ids::{DeviceId, EditId},
     time::Timestamp,
 };

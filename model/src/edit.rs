@@ -2,20 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub use crate::judgement::Decision;
-use crate::{
-    answer::{Answer, AnswerRoute, AnswerValue},
-    control::op::{RenameTarget, Role, Secrecy, WorkDecision},
+use muster_base::{
     ids::{
         ActionId, AssessmentId, DeviceId, EditId, EnvelopeId, InviteId, MemberId, Name, NodeId,
         OptionId, ReviewId,
     },
+    time::{Date, Timestamp},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerRoute, AnswerValue},
     imported::SourceNumbers,
-    judgement::{JudgementKey, JudgementValue},
+    judgement::{Decision, JudgementKey, JudgementValue},
+    setting::{Setting, TargetLevel},
+};
+
+use crate::{
+    control::op::{RenameTarget, Role, Secrecy, WorkDecision},
     plan::{ActionEntry, FollowUpEntry},
     revision::Revision,
-    setting::{Setting, TargetLevel},
-    time::{Date, Timestamp},
     words::WordsEdit,
 };
 

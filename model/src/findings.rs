@@ -8,19 +8,21 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use serde::Serialize;
-
-use crate::{
+use muster_base::ids::{Name, NodeId};
+use muster_scoring::{
     advice::{self, QuestionStanding, find_standing},
     framework::Framework,
-    ids::{Name, NodeId},
     judgement::{
         Carried, CarriedContent, CarriedKey, Finding, FindingStatus, JudgementKey, JudgementValue,
         Severity,
     },
-    plan::{Action, ActionOrigin},
     scoring::ScoringInputs,
     setting::Setting,
+};
+use serde::Serialize;
+
+use crate::{
+    plan::{Action, ActionOrigin},
     workspace::Review,
 };
 

@@ -44,6 +44,8 @@ mod succession;
 #[cfg(test)]
 pub(crate) mod tests;
 
+use muster_base::time::{Date, Timestamp};
+
 pub use self::{
     add_guest::{AddGuest, AddGuests},
     after_removal::{ChooseSide, DecideWork},
@@ -84,12 +86,7 @@ pub use self::{
     submit_answers::SubmitAnswers,
     succession::MakeOwner,
 };
-use crate::{
-    edit::Edit,
-    refusal::Refusal,
-    time::{Date, Timestamp},
-    workspace::Workspace,
-};
+use crate::{edit::Edit, refusal::Refusal, workspace::Workspace};
 
 /// Everything that an intent is judged by.
 #[derive(Debug, Clone, Copy)]

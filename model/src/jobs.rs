@@ -4,9 +4,9 @@
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
+use muster_base::ids::NodeId;
+use muster_scoring::framework::Framework;
 use serde::Deserialize;
-
-use crate::{framework::Framework, ids::NodeId};
 
 /// Ids of dimensions, separated by spaces, by framework and job.
 static DIMENSIONS: LazyLock<BTreeMap<&str, BTreeMap<Job, &str>>> = LazyLock::new(|| {
@@ -55,8 +55,9 @@ impl Job {
 
 #[cfg(test)]
 mod tests {
+    use muster_scoring::framework::shipped_framework;
+
     use super::*;
-    use crate::framework::shipped_framework;
 
     #[test]
     fn every_listed_dimension_exists() {

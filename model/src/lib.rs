@@ -21,12 +21,15 @@
 //! The score rises by one level between two reviews. That is progress if the same person answered both, and not otherwise.
 //!
 //! ```
-//! use muster_model::{
-//!     answer::{Answer, AnswerValue},
-//!     compare::causes::{Cause, Causes, ComparedAnswers},
-//!     framework::shipped_framework,
+//! use muster_base::{
+//!     exact::Exact,
 //!     ids::{MemberId, OptionId},
-//!     scoring::{Exact, ScoringInputs, score_review},
+//! };
+//! use muster_model::compare::causes::{Cause, Causes, ComparedAnswers};
+//! use muster_scoring::{
+//!     answer::{Answer, AnswerValue},
+//!     framework::shipped_framework,
+//!     scoring::{ScoringInputs, score_review},
 //! };
 //!
 //! let framework = shipped_framework("five-dimensions").ok_or("no such framework")?;
@@ -61,14 +64,11 @@ pub mod clock_check;
 pub mod compare;
 pub mod control;
 pub mod crosswalk;
-pub mod derived;
 pub mod document;
 pub mod edit;
 pub mod findings;
 pub mod intent;
 pub mod jobs;
-pub mod money;
-pub mod names;
 pub mod plan;
 pub mod progress;
 pub mod refusal;
@@ -78,13 +78,6 @@ pub mod sharing;
 pub mod signing;
 pub mod splice;
 pub mod stake;
-pub mod tasks;
 pub mod version;
 pub mod words;
-pub mod work;
 pub mod workspace;
-
-pub use muster_scoring::{
-    advice, answer, disagreement, evidence, framework, gaps, ids, imported, judgement, map_diff,
-    scoring, setting, time,
-};

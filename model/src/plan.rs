@@ -9,6 +9,12 @@ mod routine;
 
 use std::{borrow::Borrow, collections::BTreeMap, fmt};
 
+use muster_base::{
+    ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
+    money::{Currency, Money},
+    time::{Date, Timestamp},
+};
+use muster_scoring::{framework::Framework, gaps::Gaps, judgement::FindingStatus};
 use serde::{Deserialize, Serialize};
 
 pub use self::{
@@ -16,15 +22,7 @@ pub use self::{
     follow_up::{DecisionRequest, FollowUpEntry, FollowUpKey, FollowUpValue, MAX_REQUEST, Verdict},
     routine::{Completion, MAX_MONTHS, Routine, offered_routines, routine_entries},
 };
-use crate::{
-    findings::ReviewFinding,
-    framework::Framework,
-    gaps::Gaps,
-    ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
-    judgement::FindingStatus,
-    money::{Currency, Money},
-    time::{Date, Timestamp},
-};
+use crate::findings::ReviewFinding;
 
 /// Maximum length of a title, in characters.
 pub const MAX_TITLE: usize = 200;

@@ -3,12 +3,13 @@
 //! Open questions don't count in the result, so they are optional. They are part of neither the progress nor the
 //! decision whether a respondent is done.
 
-use crate::{
+use muster_base::ids::{MemberId, NodeId};
+use muster_scoring::{
     answer::Answer,
     framework::{Framework, Node},
-    ids::{MemberId, NodeId},
-    workspace::Review,
 };
+
+use crate::workspace::Review;
 
 /// Estimated seconds to choose a level.
 const LEVEL_SECONDS: usize = 75;
@@ -83,8 +84,9 @@ impl Review {
 
 #[cfg(test)]
 mod tests {
+    use muster_scoring::framework::shipped_framework;
+
     use super::*;
-    use crate::framework::shipped_framework;
 
     #[test]
     fn open_questions_are_optional_unless_there_are_no_others() {

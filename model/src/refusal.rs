@@ -2,14 +2,11 @@
 //!
 //! The reason is data. Its sentence is in `assets/locales`, and `muster_core` writes it.
 
+use muster_base::{ids::NodeId, names::is_reserved_name, time::Date};
+use muster_scoring::framework::{answer_check::AnswerError, settings::SettingError};
+
 use crate::{
-    control::fold::RejectReason,
-    document::InvalidEdit,
-    framework::{answer_check::AnswerError, settings::SettingError},
-    ids::NodeId,
-    plan::PlanError,
-    rights::Permission,
-    time::Date,
+    control::fold::RejectReason, document::InvalidEdit, plan::PlanError, rights::Permission,
     workspace::warning::EnvelopeFlaw,
 };
 
@@ -275,4 +272,17 @@ impl From<&str> for Refusal {
     fn from(words: &str) -> Self {
         Self::Words(words.to_owned())
     }
+}
+
+/// Returns `name` without spaces around it, or refuses it. Only a scope may be empty.
+pub fn checked_name(name: &str, what: NamedItem) -> Result<String, Refusal> {
+    let name = name.trim();
+    let is_missing = name.is_empty() && what != NamedItem::Scope;
+    if is_missing || name.chars().count() > LONGEST_NAME || name.chars().any(char::is_control) {
+        return Err(Refusal::BadName { what, most: LONGEST_NAME });
+    }
+    if what == NamedItem::Member && is_reserved_name(name) {
+        return Err(Refusal::OwnName { name: name.to_owned() });
+    }
+    Ok(name.to_owned())
 }

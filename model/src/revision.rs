@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{
+use muster_scoring::{
     judgement::{JudgementKey, JudgementValue},
     setting::Setting,
 };

@@ -18,13 +18,13 @@ mod members;
 mod planning;
 mod reviews;
 
+use muster_base::ids::{ActionId, AssessmentId, DeviceId, InviteId, MemberId, ReviewId};
+
 use crate::{
-    control::fold::DisputeState,
     control::{
-        fold::{RejectReason, ReviewRecord},
+        fold::{DisputeState, RejectReason, ReviewRecord},
         op::{RenameTarget, Role, Secrecy},
     },
-    ids::{ActionId, AssessmentId, DeviceId, InviteId, MemberId, ReviewId},
     refusal::Refusal,
     workspace::{Review, ReviewState, Workspace, conflict::ConflictSubject, warning::DeviceExit},
 };

@@ -12,9 +12,10 @@ mod tests;
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::NodeId;
+use muster_scoring::framework::{Framework, Node};
+
 use crate::{
-    framework::{Framework, Node},
-    ids::NodeId,
     intent::Assign,
     jobs::Job,
     progress::{estimate_seconds, required_questions},

@@ -5,11 +5,14 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, MemberId, ReviewId, RungId, WorkspaceId},
+    time::Timestamp,
+};
+use muster_scoring::scoring::ReviewOutcome;
+
 use crate::{
     control::op::{AuthoredOperation, SignedState},
-    ids::{DeviceId, EnvelopeId, MemberId, ReviewId, RungId, WorkspaceId},
-    scoring::ReviewOutcome,
-    time::Timestamp,
     workspace::{Review, views},
 };
 
@@ -153,8 +156,8 @@ impl Signature {
 
 /// Returns the hash of a result's figures: tier, dimensions, measures, ladders and coverage, without texts.
 pub fn outcome_digest(outcome: &ReviewOutcome) -> [u8; 32] {
-    let tier = |it: Option<&crate::scoring::Tier>| it.map(|it| it.id.to_string());
-    let number = |it: Option<&crate::scoring::Exact>| it.map(ToString::to_string);
+    let tier = |it: Option<&muster_scoring::scoring::Tier>| it.map(|it| it.id.to_string());
+    let number = |it: Option<&muster_base::exact::Exact>| it.map(ToString::to_string);
     let dimensions: Vec<_> = outcome
         .dimensions
         .iter()

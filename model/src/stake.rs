@@ -2,9 +2,10 @@
 //!
 //! **Invariant:** the rule reads the answers as they were given, so deciding one question never adds another.
 
+use muster_scoring::disagreement::Disagreement;
 use serde::Serialize;
 
-use crate::{disagreement::Disagreement, findings::FIRST_LIST, workspace::Review};
+use crate::{findings::FIRST_LIST, workspace::Review};
 
 /// The part of the result that depends on a disagreement, the weightiest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -42,17 +43,19 @@ impl Review {
 mod tests {
     use std::{collections::BTreeMap, sync::Arc};
 
+    use muster_base::ids::NodeId;
+    use muster_scoring::{
+        answer::{Answer, AnswerValue},
+        disagreement::find_disagreements,
+        framework::{Framework, Node, shipped_framework},
+        scoring::{ScoringInputs, score_review},
+    };
     use proptest::{collection::vec, prelude::*};
 
     use super::*;
     use crate::{
-        answer::{Answer, AnswerValue},
         control::op::{Role, Secrecy},
-        disagreement::find_disagreements,
-        framework::{Framework, Node, shipped_framework},
-        ids::NodeId,
         intent::tests::{REVIEW, TODAY, TestWorkspace, member},
-        scoring::{ScoringInputs, score_review},
         workspace::ReviewState,
     };
 

@@ -1,43 +1,21 @@
-//! The format of the data, and the rule for everything that this program can't read.
+//! The rule for everything that this program can't read.
 //!
-//! Logs, bundles, request files, tickets and connections name their format, and any other is refused as a whole.
-//! Unreadable content that arrives nevertheless never changes a tier silently:
+//! Unreadable content never changes a tier silently:
 //!
 //! - A pack may need a newer program. Its reviews have no result, and aren't revealed, signed or closed.
 //! - Anything else is invalid. Every device leaves it out and names its author, so it blocks nothing.
 
-use std::{cmp::Ordering, collections::BTreeSet};
+use std::collections::BTreeSet;
+
+use muster_base::ids::{AssessmentId, FrameworkHash, ReviewId};
 
 use crate::{
     edit::Edit,
-    ids::{AssessmentId, FrameworkHash, ReviewId},
     intent::Caution,
     refusal::Refusal,
     rights::Permission,
     workspace::{Review, Workspace, warning::Warning},
 };
-
-/// The only format that this program reads and writes. It rises in a release that changes what is stored or exchanged,
-/// or gives the same inputs another figure.
-pub const FORMAT: u8 = 3;
-
-/// The age of data that doesn't have this program's [`FORMAT`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum OtherFormat {
-    Older,
-    Newer,
-}
-
-impl OtherFormat {
-    /// Compares the version number of a file with the one that this program writes; `None` if they are equal.
-    pub fn compare(found: u8, own: u8) -> Option<Self> {
-        match found.cmp(&own) {
-            Ordering::Less => Some(Self::Older),
-            Ordering::Equal => None,
-            Ordering::Greater => Some(Self::Newer),
-        }
-    }
-}
 
 /// The parts of a workspace that need a newer program.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

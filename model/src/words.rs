@@ -9,17 +9,15 @@ mod answers;
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::{
+    ids::{ActionId, AssessmentId, DeviceId, EditId, FileId, MemberId, NodeId, ReviewId, StreamId},
+    time::Timestamp,
+};
+use muster_scoring::{answer::AnswerRoute, evidence::Evidence};
 use serde::{Deserialize, Serialize};
 
 pub use self::answers::AnswerWords;
-use crate::{
-    answer::AnswerRoute,
-    control::op::Role,
-    evidence::Evidence,
-    ids::{ActionId, AssessmentId, DeviceId, EditId, FileId, MemberId, NodeId, ReviewId, StreamId},
-    time::Timestamp,
-    workspace::Review,
-};
+use crate::{control::op::Role, workspace::Review};
 
 /// The name of an erased member. From the second on, a number follows.
 pub const ERASED_NAME: &str = "Former participant";

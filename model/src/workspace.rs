@@ -28,29 +28,33 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    derived::{DerivedValue, Lazy},
+    ids::{
+        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, MemberId, NodeId,
+        ReviewId, WorkspaceId,
+    },
+    time::{Date, Timestamp},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerState, PastAnswer},
+    disagreement::{self, Disagreement},
+    framework::Framework,
+    scoring::{Firmness, QuestionAnswers, ReviewOutcome, ScoringInputs},
+    setting::ReviewSettings,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    answer::{Answer, AnswerState, PastAnswer},
     compare::retrospect::Retrospect,
     control::{
         fold::{DeviceMark, RejectReason},
         history_event::{EventKind, HistoryEvent},
         op::{AuthoredOperation, DeviceCard, ReviewDate, Role, Secrecy},
     },
-    derived::{DerivedValue, Lazy},
-    disagreement::{self, Disagreement},
     edit::Agreement,
-    framework::Framework,
-    ids::{
-        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, MemberId, NodeId,
-        ReviewId, WorkspaceId,
-    },
     plan::ActionPlan,
-    scoring::{Firmness, QuestionAnswers, ReviewOutcome, ScoringInputs},
-    setting::ReviewSettings,
     signing::SignOff,
-    time::{Date, Timestamp},
     version::Compatibility,
     workspace::{
         amendments::Amendment,
@@ -522,13 +526,16 @@ impl Review {
         &self,
         framework: &'a Framework,
         member: MemberId,
-    ) -> Vec<&'a crate::framework::Node> {
+    ) -> Vec<&'a muster_scoring::framework::Node> {
         let assigned = self.assignments.get(&member).map(|it| framework.assigned_questions(it));
         self.settings.asked_among(framework, assigned.unwrap_or_default())
     }
 
     /// Returns the questions that are asked, in the order of `framework`: those of the baselines that aren't left out.
-    pub fn questions<'a>(&self, framework: &'a Framework) -> Vec<&'a crate::framework::Node> {
+    pub fn questions<'a>(
+        &self,
+        framework: &'a Framework,
+    ) -> Vec<&'a muster_scoring::framework::Node> {
         self.settings.asked_among(framework, framework.questions())
     }
 }

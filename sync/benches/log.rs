@@ -1,6 +1,6 @@
 //! Benchmarks of the log: envelopes are sealed, appended, verified and opened.
 
-use muster_model::ids::{StreamId, WorkspaceId};
+use muster_base::ids::{StreamId, WorkspaceId};
 use muster_sync::{
     format::{
         envelope::{

@@ -27,10 +27,8 @@
 //! This creates a workspace with an assessment, and finds it again after a restart.
 //!
 //! ```
-//! use muster_model::{
-//!     framework::shipped_framework,
-//!     intent::{CreateAssessment, Intent as _, IntentContext},
-//! };
+//! use muster_model::intent::{CreateAssessment, Intent as _, IntentContext};
+//! use muster_scoring::framework::shipped_framework;
 //! use muster_sync::node::{NodeHandle, clock, command::NodeOptions, start_node};
 //!
 //! # #[tokio::main]

@@ -26,7 +26,7 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use tokio::sync::{broadcast, mpsc, watch};
 
 pub use self::handle::NodeHandle;

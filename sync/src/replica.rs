@@ -25,15 +25,17 @@ use std::{
     sync::{Arc, atomic::AtomicBool},
 };
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    tasks::TaskRunner,
+    work::Meter,
+};
 use muster_model::{
     control::{
         fold::{ControlState, JoinClaim},
         op::{ControlBody, ControlBodyError, ControlEntry, ControlOp, Role},
     },
-    ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
-    tasks::TaskRunner,
     words::Text,
-    work::Meter,
     workspace::{
         GuestHistory, QuestionHistory, Workspace,
         views::{DocumentChange, WorkspaceViews},

@@ -7,10 +7,8 @@
 
 use std::io;
 
-use muster_model::{
-    ids::{EnvelopeId, WorkspaceId},
-    workspace::warning::EnvelopeFlaw,
-};
+use muster_base::ids::{EnvelopeId, WorkspaceId};
+use muster_model::workspace::warning::EnvelopeFlaw;
 
 use crate::format::{
     envelope::{SealedEnvelope, VerifiedEnvelope},

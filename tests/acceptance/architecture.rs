@@ -75,7 +75,7 @@ struct Rule {
 const PACKAGES: &[&str] = &["model/", "sync/", "app/"];
 
 /// Sources of the model.
-const MODEL: &[&str] = &["model/src", "model/scoring/src", "model/formats/src"];
+const MODEL: &[&str] = &["model/src", "model/base/src", "model/scoring/src", "model/formats/src"];
 
 const RULES: &[Rule] = &[
     // A bare `automerge` isn't searched for, because the command line has an option `--automerge`.
@@ -127,7 +127,7 @@ const RULES: &[Rule] = &[
         scope: MODEL,
         names: &["f32", "f64"],
         allowed_in: &[
-            "model/scoring/src/scoring/exact.rs",
+            "model/base/src/exact.rs",
             "model/scoring/src/framework/parse/tree.rs",
             "model/formats/src/source.rs",
             "model/formats/src/workbook/number.rs",
@@ -174,7 +174,7 @@ const RULES: &[Rule] = &[
     // Widgets and the theme don't depend on the model.
     Rule {
         scope: &["app/window/src/widgets", "app/window/src/theme"],
-        names: &["muster_model", "muster_sync"],
+        names: &["muster_base", "muster_scoring", "muster_model", "muster_sync"],
         allowed_in: &[],
     },
     Rule {
@@ -448,7 +448,7 @@ fn front_ends_build_no_edit_except_to_undo() {
 #[test]
 fn every_package_and_core_module_is_in_the_code_map() {
     let map = fs::read_to_string(root().join(".github/ARCHITECTURE.md")).unwrap();
-    for package in ["model", "model/scoring", "sync"] {
+    for package in ["model", "model/base", "model/scoring", "sync"] {
         let folder = format!("{package}/src/");
         let places = map.lines().filter_map(|it| it.strip_prefix(&format!("| `{folder}")));
         let mapped: BTreeSet<String> = places
@@ -473,13 +473,14 @@ fn is_product(path: &str) -> bool {
 /// Packages and the dependencies that they must not have. A name also stands for those that begin with it.
 const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
     (
-        &["model", "model/scoring", "model/formats"],
+        &["model", "model/base", "model/scoring", "model/formats"],
         &["muster-sync", "muster-core", "iroh", "rusqlite", "tokio", "getrandom"],
     ),
     (&["sync"], &["muster-core", "muster-formats", "automerge"]),
     (
         &[
             "model",
+            "model/base",
             "model/scoring",
             "model/formats",
             "sync",

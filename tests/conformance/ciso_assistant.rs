@@ -18,10 +18,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::exact::Exact;
 use muster_scoring::{
     answer::Answer,
     framework::Framework,
-    scoring::{Exact, QuestionOutcome, QuestionValue, explanation::ValueSource},
+    scoring::{QuestionOutcome, QuestionValue, explanation::ValueSource},
 };
 use serde_json::{Map, Value, json};
 

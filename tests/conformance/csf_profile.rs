@@ -6,10 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use muster_scoring::{
-    framework::Framework,
-    scoring::{Exact, ReviewOutcome},
-};
+use muster_base::exact::Exact;
+use muster_scoring::{framework::Framework, scoring::ReviewOutcome};
 use serde_json::{Value, json};
 
 use crate::{

@@ -6,7 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use muster_scoring::{answer::Answer, framework::Framework, scoring::Exact};
+use muster_base::exact::Exact;
+use muster_scoring::{answer::Answer, framework::Framework};
 use serde_json::{Value, json};
 
 use crate::{

@@ -13,12 +13,12 @@
 //!                    "expected": {"mean": 4, "median": 4, "min": 3, "max": 5, "flag_spread": true, "how": "combined"}}
 //! ```
 
+use muster_base::{exact::Exact, time::Date};
 use muster_scoring::{
     answer::Answer,
     evidence::Evidence,
     framework::Framework,
-    scoring::{Exact, QuestionValue, explanation::ValueNote},
-    time::Date,
+    scoring::{QuestionValue, explanation::ValueNote},
 };
 use serde_json::{Value, json};
 

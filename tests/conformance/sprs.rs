@@ -6,7 +6,8 @@
 //! requirements may be postponed in a plan of action. A test case names the answers that differ from a default:
 //! `{"default": "met", "answers": {"3.1.1": "not_met"}}`.
 
-use muster_scoring::{framework::Framework, scoring::Exact, time::Date};
+use muster_base::{exact::Exact, time::Date};
+use muster_scoring::framework::Framework;
 use serde_json::{Value, json};
 
 use crate::{

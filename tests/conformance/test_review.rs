@@ -2,11 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, NodeId},
+};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
-    ids::{MemberId, NodeId},
-    scoring::{Exact, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
+    scoring::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
 };
 use serde_json::{Map, Value, json};
 

@@ -6,7 +6,7 @@ use std::{
     process,
 };
 
-use muster_model::{ids::WorkspaceId, time::Timestamp};
+use muster_base::{ids::WorkspaceId, time::Timestamp};
 use muster_sync::{format::keys::identity::Identity, replica::Replica, store::SqliteStore};
 
 /// A time on the day after the data was made.

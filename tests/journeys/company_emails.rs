@@ -3,7 +3,7 @@
 use std::{fs, path::Path};
 
 use muster_core::navigation::screen::Screen;
-use muster_model::answer::AnswerValue;
+use muster_scoring::answer::AnswerValue;
 
 use super::User;
 use crate::drop_file;

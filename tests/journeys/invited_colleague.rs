@@ -2,7 +2,8 @@
 
 use std::{fs, path::PathBuf};
 
-use muster_model::{answer::AnswerValue, workspace::LaneView};
+use muster_model::workspace::LaneView;
+use muster_scoring::answer::AnswerValue;
 
 use super::{User, assert_no_warnings, team::Team};
 use crate::drop_file;

@@ -2,7 +2,7 @@
 
 use std::{fs, ops::Range, path::Path};
 
-use muster_model::time::Date;
+use muster_base::time::Date;
 use muster_system::local_time;
 
 use super::{User, assert_no_warnings};

@@ -2,8 +2,8 @@
 
 use std::{fs, path::Path};
 
+use muster_base::time::Date;
 use muster_core::plan::PlanView;
-use muster_model::time::Date;
 use muster_system::local_time;
 
 use super::{User, assert_no_warnings};

@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
+use muster_base::{ids::MemberId, time::Timestamp};
 use muster_core::result::brief::Brief;
 use muster_model::{
     control::op::Secrecy,
     edit::Edit,
-    ids::MemberId,
     signing::outcome_digest,
-    time::Timestamp,
     workspace::{Review, Workspace},
 };
 use muster_world::World;

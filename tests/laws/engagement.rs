@@ -7,12 +7,12 @@ mod consultant;
 
 use muster_model::{
     intent::CorrectReview,
-    judgement::{
-        CheckMethod::{Document, Tested},
-        FindingStatus,
-        Severity::{Critical, High},
-    },
     plan::{ActionEntry, ActionState},
+};
+use muster_scoring::judgement::{
+    CheckMethod::{Document, Tested},
+    FindingStatus,
+    Severity::{Critical, High},
 };
 
 use self::consultant::{Consultant, day, pounds};

@@ -2,6 +2,11 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::{
+    exact::Exact,
+    ids::{AssessmentId, NodeId},
+    time::Date,
+};
 use muster_core::result::{
     brief::{Brief, Statement},
     gaps,
@@ -9,12 +14,11 @@ use muster_core::result::{
 use muster_model::{
     compare::causes::Cause,
     edit::{Edit, ImportedContent},
-    framework::{Framework, Node, shipped_framework, shipped_frameworks},
-    ids::{AssessmentId, NodeId},
-    imported::SourceNumbers,
     intent::{ImportReview, Intent as _, IntentContext, ReviewedAssessment},
-    scoring::Exact,
-    time::Date,
+};
+use muster_scoring::{
+    framework::{Framework, Node, shipped_framework, shipped_frameworks},
+    imported::SourceNumbers,
 };
 use muster_world::{NOW, World, rng::SeededRng};
 

@@ -2,12 +2,14 @@
 
 use std::{cmp::Ordering, collections::BTreeSet, sync::Arc};
 
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, NodeId},
+};
 use muster_core::result::brief::{Brief, Statement, Trend};
 use muster_model::{
     compare::causes::{Cause, Causes},
     findings::FindingState,
-    ids::{MemberId, NodeId},
-    scoring::Exact,
     workspace::Workspace,
 };
 

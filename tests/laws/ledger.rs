@@ -5,18 +5,23 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    exact::Exact,
+    ids::{ActionId, MemberId, Name, NodeId, ReviewId},
+    money::Money,
+    time::Date,
+};
 use muster_core::result::brief::Brief;
 use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerValue},
     basis::QuestionCounts,
+    plan::{ActionState, Estimate},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::{Framework, Node, ScaleOption},
-    ids::{ActionId, MemberId, Name, NodeId, ReviewId},
     judgement::{Check, FindingStatus},
-    money::Money,
-    plan::{ActionState, Estimate},
-    scoring::{Exact, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
-    time::Date,
+    scoring::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
 };
 
 use crate::rules::Cap;

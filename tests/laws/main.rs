@@ -26,7 +26,7 @@ use std::{
 };
 
 use muster_formats::{ImportOptions, SourceFile, import_framework};
-use muster_model::framework::{Framework, shipped_frameworks};
+use muster_scoring::framework::{Framework, shipped_frameworks};
 use muster_world::run_in_parallel;
 
 use self::series::Series;

@@ -1,5 +1,6 @@
 //! Holds the page for the board against the ledger, on a day after the review.
 
+use muster_base::money::CostTotal;
 use muster_core::{
     plan::follow_plan,
     result::{
@@ -8,12 +9,8 @@ use muster_core::{
     },
     text::{day::format_near_day, money::format_sums},
 };
-use muster_model::{
-    judgement::{FindingStatus, Severity},
-    money::CostTotal,
-    plan::ActionState,
-    workspace::Workspace,
-};
+use muster_model::{plan::ActionState, workspace::Workspace};
+use muster_scoring::judgement::{FindingStatus, Severity};
 
 use crate::{
     ledger::{Ledger, Round, SECRET, Task},

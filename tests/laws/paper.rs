@@ -4,23 +4,27 @@
 
 use std::{fs, path::Path, sync::Arc};
 
+use muster_base::{
+    ids::{ActionId, Name, ReviewId},
+    time::Date,
+};
 use muster_core::{result::brief::Brief, text::i18n::Locale};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::Secrecy,
     edit::Edit,
-    framework::{Framework, shipped_frameworks},
-    ids::{ActionId, Name, ReviewId},
     intent::{
         ChangeFindings, FindingChange, Intent, IntentContext, RequestDecision, WriteJudgement,
     },
-    judgement::JudgementKey,
     plan::{ActionAssignee, ActionEntry, AddressedFinding},
     revision::ShownTexts,
-    time::Date,
     workspace::Workspace,
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::{Framework, shipped_frameworks},
+    judgement::JudgementKey,
+};
 use muster_world::{NOW, World};
 
 use crate::series::FACILITATOR;

@@ -2,15 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    ids::{Name, NodeId},
+    money::CostTotal,
+};
 use muster_core::plan::PlanView;
 use muster_model::{
     findings::{FindingState, ReviewFinding},
-    ids::{Name, NodeId},
-    judgement::{Check, Severity},
-    money::CostTotal,
     plan::{ActionEntry, ActionState},
-    scoring::QuestionValue,
     workspace::Workspace,
+};
+use muster_scoring::{
+    judgement::{Check, Severity},
+    scoring::QuestionValue,
 };
 
 use crate::ledger::{Judged, Ledger, Round, Said};

@@ -7,23 +7,27 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId},
+    time::{Date, Timestamp},
+};
 use muster_core::result::brief::Brief;
 use muster_model::{
-    answer::{Answer, AnswerRoute, AnswerValue},
     control::op::Secrecy,
-    edit::{Decision, Edit, GuestEdit, ImportedContent},
-    framework::Framework,
-    ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId},
+    edit::{Edit, GuestEdit, ImportedContent},
     intent::{
         Agree, ChangeActions, ChangeFindings, FindingChange, Intent, IntentContext, LeaveOut,
         RecordCheck,
     },
-    judgement::{Check, CheckMethod, FindingStatus},
     plan::{ActionEntry, ActionState, AddressedFinding},
     refusal::Refusal,
-    setting::{Setting, TargetLevel},
-    time::{Date, Timestamp},
     workspace::Workspace,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerRoute, AnswerValue},
+    framework::Framework,
+    judgement::{Check, CheckMethod, Decision, FindingStatus},
+    setting::{Setting, TargetLevel},
 };
 use muster_world::{NOW, World, rng::SeededRng};
 

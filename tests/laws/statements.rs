@@ -2,13 +2,15 @@
 
 use std::{cmp::Ordering, collections::BTreeSet};
 
-use muster_core::result::brief::{Statement, Trend};
-use muster_model::{
-    framework::{Condition, ConditionLimit, RulePlace},
+use muster_base::{
+    exact::Exact,
     ids::{MemberId, NodeId},
+};
+use muster_core::result::brief::{Statement, Trend};
+use muster_model::plan::ActionState;
+use muster_scoring::{
+    framework::{Condition, ConditionLimit, RulePlace},
     judgement::CheckMethod,
-    plan::ActionState,
-    scoring::Exact,
 };
 
 use crate::{

@@ -7,10 +7,10 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Secrecy,
-    time::Timestamp,
     workspace::{ReviewState, fixed_names::FixedNames},
 };
 use muster_window::app::App;

@@ -8,13 +8,13 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::PastAnswer,
     control::op::Secrecy,
-    time::Timestamp,
     workspace::{QuestionHistory, ReviewState},
 };
+use muster_scoring::answer::PastAnswer;
 use muster_sync::node::state::NodeState;
 use muster_window::{app::App, bridge::requests::History, widgets::layout};
 

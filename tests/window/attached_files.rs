@@ -7,13 +7,12 @@ use egui_kittest::{
     Harness,
     kittest::{By, Queryable as _},
 };
+use muster_base::ids::FileId;
 use muster_core::navigation::screen::Screen;
-use muster_model::{
+use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_scoring::{
     answer::Answer,
-    control::op::Secrecy,
     evidence::{Evidence, FileRef},
-    ids::FileId,
-    workspace::ReviewState,
 };
 use muster_sync::{
     node::state::{FileAvailability, UnopenedWorkspace},

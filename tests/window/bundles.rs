@@ -7,8 +7,9 @@ use egui_kittest::{
     Harness,
     kittest::{By, Queryable as _},
 };
+use muster_base::ids::WorkspaceId;
 use muster_core::navigation::screen::Screen;
-use muster_model::{ids::WorkspaceId, workspace::snapshot_diff::SnapshotDiff};
+use muster_model::workspace::snapshot_diff::SnapshotDiff;
 use muster_sync::{
     format::{
         address::NetworkMode,

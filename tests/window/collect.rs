@@ -6,21 +6,23 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, InviteId},
+    time::Timestamp,
+};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::AnswerVersion,
     control::{
         fold::RejectReason,
         history_event::{EventKind, HistoryEvent},
         op::{DeviceCard, Role, Secrecy},
     },
-    ids::{DeviceId, EnvelopeId, InviteId},
-    time::Timestamp,
     workspace::{
         HistoryLine, JoinRequest, LaneAccess, LaneView, ReviewAlarm, ReviewState,
         warning::DeviceExit,
     },
 };
+use muster_scoring::answer::AnswerVersion;
 use muster_sync::{
     format::address::NetworkMode,
     node::{

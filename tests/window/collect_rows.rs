@@ -6,13 +6,13 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::ids::{DeviceId, EnvelopeId, InviteId, MemberId};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::{
         fold::{DeviceMark, MarkReason},
         op::{AuthoredOperation, DeviceCard, Role, Secrecy},
     },
-    ids::{DeviceId, EnvelopeId, InviteId, MemberId},
     workspace::{Invite, JoinRequest, Workspace},
 };
 use muster_sync::{

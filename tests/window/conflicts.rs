@@ -8,13 +8,16 @@ use egui_kittest::{
 };
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::{AnswerValue, AnswerVersion},
     control::op::{Role, Secrecy},
-    edit::{Agreement, Decision},
+    edit::Agreement,
     workspace::{
         Review, ReviewState,
         conflict::{ConflictContent, ConflictingValue},
     },
+};
+use muster_scoring::{
+    answer::{AnswerValue, AnswerVersion},
+    judgement::Decision,
 };
 use muster_sync::node::state::NodeState;
 use muster_window::app::App;

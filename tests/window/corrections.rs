@@ -7,10 +7,10 @@ use egui_kittest::{
     Harness,
     kittest::{By, Queryable as _},
 };
+use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{self, Secrecy},
-    ids::ReviewId,
     workspace::{Review, ReviewState},
 };
 use muster_sync::node::state::NodeState;

@@ -6,8 +6,9 @@ use std::{
 };
 
 use egui_kittest::Harness;
+use muster_base::ids::WorkspaceId;
 use muster_core::navigation::screen::Screen;
-use muster_model::{edit::Edit, ids::WorkspaceId};
+use muster_model::edit::Edit;
 use muster_sync::node::{NodeHandle, command::BundleImportMode};
 use muster_window::{app::App, files};
 

@@ -109,7 +109,7 @@ fn blind_collecting_counts_the_devices_that_have_all_known_changes() {
 fn guests_and_removed_members_are_not_counted() {
     let mut test = TestReview::begin(Secrecy::Blind, ReviewState::Open);
     for member in test.workspace.members.values_mut() {
-        let op = muster_model::ids::EnvelopeId::from_bytes([9; 32]);
+        let op = muster_base::ids::EnvelopeId::from_bytes([9; 32]);
         let removal = muster_model::control::op::AuthoredOperation { op, by: member.id, at: NOW };
         member.guest = member.seniority == 2;
         member.removed = (member.seniority == 3).then_some(removal);

@@ -4,16 +4,19 @@
 
 use egui::Key;
 use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_base::ids::EditId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
-    edit::{Agreement, Decision},
-    ids::EditId,
+    edit::Agreement,
     workspace::{
         QuestionHistory, ReviewState,
         decisions::{AgreementStatus, PastAgreement},
     },
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    judgement::Decision,
 };
 use muster_window::{app::App, bridge::requests::History};
 

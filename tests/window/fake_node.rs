@@ -8,26 +8,28 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{
+        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, MemberId, ReviewId, WorkspaceId,
+    },
+    time::{Date, Timestamp},
+};
 use muster_core::text::advice::Advice;
 use muster_intake::ask::Ask;
 use muster_model::{
-    answer::{AnswerState, AnswerVersion},
     control::{
         history_event::EventKind,
         op::{DeviceCard, Role, Secrecy},
     },
     edit::Edit,
-    ids::{
-        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, MemberId, ReviewId, WorkspaceId,
-    },
     intent::EditPlan,
-    time::{Date, Timestamp},
     workspace::{
         Assessment, HistoryLine, LaneAccess, LaneView, Member, Review, ReviewContent, ReviewState,
         Workspace, visible::Visible,
     },
 };
 use muster_report::{make_report, share::ShareReport};
+use muster_scoring::answer::{AnswerState, AnswerVersion};
 use muster_sync::{
     format::{
         address::NetworkMode,
@@ -447,7 +449,7 @@ pub(super) fn open_review(
         fixed_names: None,
         summary: None,
         content: ReviewContent {
-            settings: muster_model::setting::ReviewSettings::default(),
+            settings: muster_scoring::setting::ReviewSettings::default(),
             sealed: true,
             lanes: lanes.collect(),
             ..ReviewContent::default()

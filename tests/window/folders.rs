@@ -11,13 +11,13 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::time::Timestamp;
 use muster_core::{
     navigation::screen::Screen,
     setup::add_folder::{AddFolder, FolderSetup},
     text::i18n::LanguageSetting,
     use_case::UseCase as _,
 };
-use muster_model::time::Timestamp;
 use muster_sync::{
     format::{address::NetworkMode, ticket::Ticket},
     node::{

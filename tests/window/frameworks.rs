@@ -9,7 +9,7 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::{navigation::screen::Screen, setup::library};
-use muster_model::framework::{Framework, shipped_framework, shipped_frameworks};
+use muster_scoring::framework::{Framework, shipped_framework, shipped_frameworks};
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::app::App;
 use muster_window_tests::choose_in_table;
@@ -236,7 +236,8 @@ fn texts_of_a_source_can_be_added_to_the_questions_of_a_shipped_framework() {
     wait_for(&mut window, "Imported on this device");
     let imported = imported_frameworks(data_folder.path());
     assert_eq!(imported[0].pack().id.as_str(), "five-dimensions");
-    let has_source_text = |it: &&&muster_model::framework::Node| it.extra.contains_key("official");
+    let has_source_text =
+        |it: &&&muster_scoring::framework::Node| it.extra.contains_key("official");
     assert_eq!(imported[0].questions().iter().filter(has_source_text).count(), 1);
 }
 

@@ -5,14 +5,14 @@ use std::fs;
 
 use egui::{Key, accesskit::Role};
 use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::{Answer, AnswerRoute, Recording},
     control::op::Secrecy,
     edit::{Edit, GuestEdit},
-    ids::ReviewId,
     workspace::{Review, ReviewState},
 };
+use muster_scoring::answer::{Answer, AnswerRoute, Recording};
 use muster_window::app::App;
 
 use super::{

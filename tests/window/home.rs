@@ -1,11 +1,11 @@
 //! Tests of the page Home: the workspaces on this device.
 
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
+use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
 use muster_demo::DemoWindow;
 use muster_model::{
     control::op::{Role, Secrecy},
-    time::Timestamp,
     workspace::ReviewState,
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};

@@ -9,11 +9,8 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    control::op::Secrecy,
-    edit::{Agreement, Decision},
-    workspace::ReviewState,
-};
+use muster_model::{control::op::Secrecy, edit::Agreement, workspace::ReviewState};
+use muster_scoring::judgement::Decision;
 use muster_window::app::App;
 
 use super::{

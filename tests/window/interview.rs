@@ -4,10 +4,10 @@ use egui::{Event, Key, Modifiers};
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::{navigation::screen::Screen, text::i18n::LanguageSetting};
 use muster_model::{
-    answer::Answer,
     control::op::Secrecy,
     workspace::{LaneAccess, LaneView, ReviewState},
 };
+use muster_scoring::answer::Answer;
 use muster_window::app::App;
 
 use super::{

@@ -6,10 +6,10 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::ids::InviteId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
-    ids::InviteId,
     workspace::{Invite, ReviewState, Workspace},
 };
 use muster_sync::{

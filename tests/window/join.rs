@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use egui_kittest::Harness;
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     navigation::screen::Screen,
     people::{invitation, join::Join},
 };
-use muster_model::{control::op::Role, ids::WorkspaceId};
+use muster_model::control::op::Role;
 use muster_sync::{
     format::{
         address::{DeviceAddress, NetworkMode},

@@ -2,11 +2,9 @@
 
 use std::fs;
 
+use muster_base::ids::{DeviceId, WorkspaceId};
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    control::op::Role,
-    ids::{DeviceId, WorkspaceId},
-};
+use muster_model::control::op::Role;
 use muster_sync::{
     format::{address::NetworkMode, ticket},
     node::{

@@ -3,14 +3,14 @@
 use std::path::Path;
 
 use egui_kittest::Harness;
+use muster_base::ids::NodeId;
 use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_model::{
-    answer::AnswerValue,
     control::op::{Role, Secrecy},
-    edit::{Agreement, Decision, Edit},
-    ids::NodeId,
+    edit::{Agreement, Edit},
     workspace::{ReviewState, Workspace},
 };
+use muster_scoring::{answer::AnswerValue, judgement::Decision};
 use muster_sync::{
     format::address::NetworkMode,
     node::{

@@ -7,13 +7,10 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_base::ids::NodeId;
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    answer::{Answer, AnswerValue},
-    control::op::Secrecy,
-    ids::NodeId,
-    workspace::ReviewState,
-};
+use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_window::app::App;
 
 use super::{

@@ -7,6 +7,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_base::{ids::EnvelopeId, time::Timestamp};
 use muster_core::{
     navigation::screen::Screen,
     text::i18n::{self, LanguageSetting, Locale, SystemLocale},
@@ -17,11 +18,9 @@ use muster_model::{
         history_event::{EventKind, HistoryEvent},
         op::Secrecy,
     },
-    framework::shipped_frameworks,
-    ids::EnvelopeId,
-    time::Timestamp,
     workspace::{HistoryLine, ReviewState},
 };
+use muster_scoring::framework::shipped_frameworks;
 use muster_window::{
     app::App,
     command::{Effect, WindowCommand},

@@ -1,7 +1,9 @@
 //! Changes of members, roles and devices that are made in the window of one device and checked on another.
 
+use muster_base::ids::MemberId;
 use muster_core::navigation::screen::Screen;
-use muster_model::{answer::AnswerValue, control::op::Role, ids::MemberId};
+use muster_model::control::op::Role;
+use muster_scoring::answer::AnswerValue;
 use muster_sync::node::command::{BundleImportMode, ExportedFile};
 use tokio::join;
 

@@ -7,14 +7,14 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::ids::{AssessmentId, EnvelopeId, ReviewId};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
-    framework::Framework,
-    ids::{AssessmentId, EnvelopeId, ReviewId},
     refusal::{NamedItem, Refusal},
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
+use muster_scoring::framework::Framework;
 use muster_sync::{
     format::address::NetworkMode,
     node::{

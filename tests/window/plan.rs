@@ -7,20 +7,24 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_base::{
+    ids::{ActionId, AssessmentId},
+    time::Timestamp,
+};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::{Answer, AnswerBasis},
     control::op::{self, Secrecy},
     edit::Edit,
-    framework::shipped_frameworks,
-    ids::{ActionId, AssessmentId},
     plan::{
         Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
         ActionStep, AuthoredEntry,
     },
-    setting::{Setting, TargetLevel},
-    time::Timestamp,
     workspace::{Review, ReviewState},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis},
+    framework::shipped_frameworks,
+    setting::{Setting, TargetLevel},
 };
 use muster_sync::node::state::NodeState;
 use muster_window::{
@@ -544,7 +548,7 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     let stored = stored_plan(&window).actions.into_values().next().unwrap();
     let framework = shipped_frameworks().remove(0);
     let question = framework.node(&node_id("leadership.ownership")).unwrap();
-    let chosen: muster_model::ids::OptionId = "level2".parse().unwrap();
+    let chosen: muster_base::ids::OptionId = "level2".parse().unwrap();
     let advice = framework.localized(&question.recommendation[&chosen]);
     assert_eq!(stored.description, advice);
     assert_eq!(stored.node, Some(node_id("leadership.ownership")));

@@ -6,10 +6,10 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Secrecy,
-    ids::ReviewId,
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};

@@ -7,15 +7,15 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::ids::WorkspaceId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Secrecy,
-    edit::Decision,
-    ids::WorkspaceId,
     signing::SignOffProgress,
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_report::{IssuerCode, signed_file};
+use muster_scoring::judgement::Decision;
 use muster_window::{app::App, files};
 use tempfile::TempDir;
 use tokio::join;

@@ -6,13 +6,9 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_base::ids::{EnvelopeId, MemberId};
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    control::op::Secrecy,
-    edit::Edit,
-    ids::{EnvelopeId, MemberId},
-    workspace::ReviewState,
-};
+use muster_model::{control::op::Secrecy, edit::Edit, workspace::ReviewState};
 use muster_sync::{
     format::{
         address::NetworkMode,

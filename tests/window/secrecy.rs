@@ -3,13 +3,13 @@
 use egui_kittest::kittest::{By, NodeT as _, Queryable as _};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::Answer,
     control::op::Secrecy,
     workspace::{
         LaneAccess, ReviewState, Workspace,
         visible::{Reading, Seal, Visible},
     },
 };
+use muster_scoring::answer::Answer;
 use muster_sync::node::state::NodeState;
 
 use super::{

@@ -5,13 +5,13 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::ids::ReviewId;
 use muster_core::{
     navigation::{guide::Guide, screen::Screen},
     text::i18n::Locale,
 };
 use muster_model::{
-    control::op::Secrecy, edit::Edit, ids::ReviewId, intent::EditPlan, refusal::Refusal,
-    workspace::ReviewState,
+    control::op::Secrecy, edit::Edit, intent::EditPlan, refusal::Refusal, workspace::ReviewState,
 };
 use muster_sync::{
     format::address::NetworkMode,
@@ -147,7 +147,7 @@ fn identical_refusals_show_one_message_which_stays_until_closed() {
 fn a_join_request_shows_a_message_and_routine_sync_does_not() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(1);
-    let from = muster_model::ids::DeviceId::from_bytes([1; 32]);
+    let from = muster_base::ids::DeviceId::from_bytes([1; 32]);
     fake_node.state_mut().events.extend([
         NodeEvent::Received { workspace, from, envelopes: 3 },
         NodeEvent::Peer { workspace, device: from, online: true },

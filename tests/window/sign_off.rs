@@ -1,15 +1,17 @@
 //! Tests of signing off a review on the page Results.
 
 use egui_kittest::Harness;
+use muster_base::ids::MemberId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::Secrecy,
     edit::Edit,
-    framework::shipped_frameworks,
-    ids::MemberId,
     signing::{SignOff, SignOffProgress, SignatureStatus},
     workspace::{Review, ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::shipped_frameworks,
 };
 use muster_window::app::App;
 

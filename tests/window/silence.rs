@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use egui_kittest::Harness;
+use muster_base::{
+    ids::{EnvelopeId, InviteId},
+    time::Timestamp,
+};
 use muster_core::{collect::delivery::describe_delivery, navigation::screen::Screen};
 use muster_model::{
     control::op::{AuthoredOperation, Role, Secrecy},
-    ids::{EnvelopeId, InviteId},
-    time::Timestamp,
     workspace::{Invite, ReviewState},
 };
 use muster_sync::{

@@ -6,10 +6,8 @@ use std::collections::BTreeMap;
 
 use egui::{Event, Key, Modifiers, RawInput};
 use egui_kittest::Harness;
-use muster_model::{
-    answer::{Answer, AnswerValue},
-    ids::NodeId,
-};
+use muster_base::ids::NodeId;
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_window::app::App;
 use muster_world::rng::SeededRng;
 

@@ -10,9 +10,11 @@ use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
+    workspace::{Review, ReviewState},
+};
+use muster_scoring::{
     framework::{Framework, shipped_framework},
     setting::{ReviewSettings, TargetLevel},
-    workspace::{Review, ReviewState},
 };
 use muster_sync::node::state::NodeState;
 use muster_window::{

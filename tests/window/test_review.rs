@@ -2,17 +2,21 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::{
+    ids::{EditId, MemberId, Name, NodeId, ReviewId},
+    time::Timestamp,
+};
 use muster_model::{
-    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
     control::op::Secrecy,
+    workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
     disagreement,
     framework::{Framework, shipped_frameworks},
-    ids::{EditId, MemberId, Name, NodeId, ReviewId},
     judgement::{Check, CheckMethod},
     scoring::{self, ScoringInputs},
     setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
-    time::Timestamp,
-    workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 

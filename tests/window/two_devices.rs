@@ -3,15 +3,17 @@
 use std::path::{Path, PathBuf};
 
 use egui_kittest::Harness;
+use muster_base::ids::{NodeId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
     edit::Edit,
-    framework,
-    ids::{NodeId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
     workspace::Workspace,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework,
 };
 use muster_sync::{
     format::{address::NetworkMode, ticket::Ticket},

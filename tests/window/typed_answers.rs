@@ -2,7 +2,7 @@
 
 use egui::{Event, Key, Modifiers};
 use muster_core::navigation::screen::Screen;
-use muster_model::answer::{Answer, AnswerValue};
+use muster_scoring::answer::{Answer, AnswerValue};
 
 use super::{
     open, shows,

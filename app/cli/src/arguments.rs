@@ -6,8 +6,8 @@ pub(crate) mod global;
 pub(crate) mod guest;
 pub(crate) mod language;
 
+use muster_base::time::Date;
 use muster_core::text::day;
-use muster_model::time::Date;
 use muster_system::local_time;
 
 /// Parses a day as people write it: `2027-01-15`, `15.1.2027`, `in 2 weeks`.

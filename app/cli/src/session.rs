@@ -13,6 +13,7 @@ use std::{
     time::Duration,
 };
 
+use muster_base::ids::{MemberId, NodeId, WorkspaceId};
 use muster_core::{
     collect::answer::AskedQuestion,
     text::{
@@ -24,13 +25,14 @@ use muster_core::{
     },
 };
 use muster_model::{
-    answer::{Answer, AnswerRoute},
     edit::Edit,
-    framework::{Framework, Node},
-    ids::{MemberId, NodeId, WorkspaceId},
     intent::{Caution, EditPlan, Intent, IntentContext, RecordAnswers},
     rights::Permission,
     workspace::{LaneAccess, Review, ReviewState, Workspace, visible::Seal},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerRoute},
+    framework::{Framework, Node},
 };
 use muster_sync::{
     format::address::NetworkMode,

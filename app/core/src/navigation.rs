@@ -4,10 +4,10 @@ pub mod guide;
 pub mod help;
 pub mod screen;
 
+use muster_base::time::Date;
 use muster_model::{
     control::op::Secrecy,
     progress::Progress,
-    time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
 

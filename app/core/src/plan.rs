@@ -10,18 +10,20 @@ mod routines;
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
+use muster_base::{
+    ids::{ActionId, AssessmentId, NodeId, ReviewId},
+    money::{CostTotal, Money},
+    time::{Date, Timestamp},
+};
 use muster_model::{
     compare::retrospect::DatedPlan,
     findings::FindingState,
-    ids::{ActionId, AssessmentId, NodeId, ReviewId},
-    judgement::{FindingStatus, JudgementKey},
-    money::{CostTotal, Money},
     plan::{
         Action, ActionAssignee, ActionOrigin, ActionPlan, ActionState, DecisionRequest, FollowUpKey,
     },
-    time::{Date, Timestamp},
     workspace::{Review, ReviewState, Workspace, summary::ResolvedFinding},
 };
+use muster_scoring::judgement::{FindingStatus, JudgementKey};
 use muster_system::local_time;
 use serde::{Serialize, Serializer};
 

@@ -16,10 +16,12 @@ pub mod site_comparison;
 pub mod source_numbers;
 
 use muster_model::{
-    framework::Framework,
-    gaps::{self, Gaps},
     plan::link_gaps,
     workspace::{Review, Workspace},
+};
+use muster_scoring::{
+    framework::Framework,
+    gaps::{self, Gaps},
 };
 
 /// Computes the gaps of `review`; empty if there is no result.

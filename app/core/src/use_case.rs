@@ -16,11 +16,13 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_model::{
+use muster_base::{
     ids::{EnvelopeId, WorkspaceId},
+    time::{Date, Timestamp},
+};
+use muster_model::{
     intent::{EditPlan, Intent, IntentContext},
     refusal::Refusal,
-    time::{Date, Timestamp},
     workspace::{Workspace, visible::Visible},
 };
 use muster_sync::node::{

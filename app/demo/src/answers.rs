@@ -2,14 +2,16 @@
 
 use std::sync::Arc;
 
+use muster_base::{
+    ids::{NodeId, WorkspaceId},
+    time::Date,
+};
 use muster_core::setup::defaults;
 use muster_formats::sheet;
-use muster_model::{
+use muster_model::intent::{RecordAnswers, SubmitAnswers};
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
-    ids::{NodeId, WorkspaceId},
-    intent::{RecordAnswers, SubmitAnswers},
-    time::Date,
 };
 use muster_sync::node::clock;
 

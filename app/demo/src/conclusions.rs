@@ -4,15 +4,16 @@
 
 use std::path::Path;
 
+use muster_base::ids::WorkspaceId;
 use muster_model::{
-    edit::Decision,
-    ids::WorkspaceId,
     intent::{
         Agree, ChangeFindings, ChangeSettings, FindingChange, RecordCheck, RequestDecision,
         WriteJudgement,
     },
-    judgement::{CheckMethod, JudgementKey, Severity},
     revision::ShownTexts,
+};
+use muster_scoring::{
+    judgement::{CheckMethod, Decision, JudgementKey, Severity},
     setting::{Setting, TargetLevel},
 };
 use muster_sync::node::clock;

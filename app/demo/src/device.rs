@@ -6,9 +6,9 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{MemberId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
 use muster_model::{
-    ids::{MemberId, WorkspaceId},
     intent::{Intent, IntentContext},
     workspace::{Review, Workspace},
 };

@@ -15,11 +15,12 @@ mod team;
 
 use std::path::{Path, PathBuf};
 
+use muster_base::ids::WorkspaceId;
 use muster_core::text::{
     advice::{self, Advice},
     i18n::tr,
 };
-use muster_model::{ids::WorkspaceId, refusal::Refusal, workspace::Workspace};
+use muster_model::{refusal::Refusal, workspace::Workspace};
 use muster_sync::node::command::CommandError;
 
 pub use self::{

@@ -1,11 +1,10 @@
 //! The plan from the second review, and what has become of it half a year later.
 
+use muster_base::{exact::Exact, ids::WorkspaceId};
 use muster_core::result::brief::{Brief, BriefFinding};
 use muster_model::{
-    ids::WorkspaceId,
     intent::{ChangeActions, CompleteRoutine},
     plan::{self, ActionAssignee, ActionEntry, ActionState},
-    scoring::Exact,
 };
 use muster_sync::format::randomness::new_action_id;
 

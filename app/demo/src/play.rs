@@ -4,8 +4,9 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_base::ids::WorkspaceId;
 use muster_core::text::labels;
-use muster_model::{ids::WorkspaceId, intent::Reveal};
+use muster_model::intent::Reveal;
 use serde::Serialize;
 
 use super::{

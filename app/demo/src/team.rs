@@ -2,10 +2,10 @@
 
 use std::{collections::BTreeSet, path::Path};
 
+use muster_base::ids::WorkspaceId;
 use muster_core::setup::defaults;
 use muster_model::{
     control::op::Role,
-    ids::WorkspaceId,
     intent::{
         CreateAssessment, CreateTicket, IntentContext, Invitee, OpenReview, ReviewedAssessment,
         SetRole,

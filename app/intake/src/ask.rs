@@ -14,6 +14,10 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{EnvelopeId, MemberId},
+    time::Timestamp,
+};
 use muster_core::{
     text::{
         advice::Advice,
@@ -23,13 +27,10 @@ use muster_core::{
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 use muster_model::{
-    answer::AnswerRoute,
-    framework::Framework,
-    ids::{EnvelopeId, MemberId},
     rights::Permission,
-    time::Timestamp,
     workspace::{Review, Workspace},
 };
+use muster_scoring::{answer::AnswerRoute, framework::Framework};
 use muster_sync::{
     format::request_book::{
         AskedMember, ContactEntry, ContactEvent, FormRecord, Letter, RequestBook, RequestSettings,

@@ -9,6 +9,7 @@ mod microsoft;
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_base::ids::{EnvelopeId, MemberId, NodeId};
 use muster_core::{
     collect::promise,
     text::{
@@ -19,11 +20,12 @@ use muster_core::{
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 use muster_model::{
-    answer::AnswerRoute,
-    framework::{self, Framework, Node},
-    ids::{EnvelopeId, MemberId, NodeId},
     rights::Permission,
     workspace::{Member, Review, Workspace},
+};
+use muster_scoring::{
+    answer::AnswerRoute,
+    framework::{self, Framework, Node},
 };
 use muster_sync::{
     format::request_book::{

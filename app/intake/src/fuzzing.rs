@@ -3,7 +3,7 @@
 
 use std::sync::LazyLock;
 
-use muster_model::framework;
+use muster_scoring::framework;
 
 use super::mail::{self, ReceivedMail};
 use crate::{

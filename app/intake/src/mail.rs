@@ -15,7 +15,7 @@ pub(crate) mod reply;
 use std::collections::BTreeSet;
 
 use mailparse::{DispositionType, MailHeader, MailHeaderMap as _, ParsedMail};
-use muster_model::names::printable_lines;
+use muster_base::names::printable_lines;
 
 use crate::response::UnreadReason;
 

@@ -14,11 +14,11 @@ pub mod waiting;
 
 use std::sync::Arc;
 
-use muster_model::{
-    answer::AnswerRoute,
+use muster_base::{
     ids::{MemberId, NodeId, ReviewId},
     time::{Date, Timestamp},
 };
+use muster_scoring::answer::AnswerRoute;
 use serde::Serialize;
 
 pub use self::reader::{

@@ -7,18 +7,20 @@ pub mod preview;
 pub mod request;
 pub(crate) mod statement;
 
+use muster_base::{
+    ids::{ActionId, AssessmentId, ReviewId},
+    names::is_same_name,
+    time::Timestamp,
+};
 use muster_core::text::{
     i18n::{Locale, with_locale},
     labels,
 };
 use muster_model::{
-    framework::RoutineFigure,
-    ids::{ActionId, AssessmentId, ReviewId},
-    names::is_same_name,
     plan::{Action, ActionAssignee},
-    time::Timestamp,
     workspace::Workspace,
 };
+use muster_scoring::framework::RoutineFigure;
 use muster_sync::format::request_book::{AskedAction, RequestExposure, StatusRequest};
 
 pub use self::statement::ReportedStatus;

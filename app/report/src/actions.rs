@@ -4,12 +4,13 @@
 
 pub(super) mod calendar;
 
+use muster_base::time::Date;
 use muster_core::{
     plan::{PlanAction, dates::site_dates},
     text::i18n::Locale,
 };
 use muster_formats::sheet;
-use muster_model::{plan, time::Date};
+use muster_model::plan;
 
 use super::{ReportError, ReportSource, workbook};
 

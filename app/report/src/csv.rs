@@ -2,7 +2,7 @@
 
 use muster_core::text::i18n::{self, tr};
 use muster_formats::sheet::{self, COLUMNS, INFO_COLUMNS, REMARK, RESPONDENT, SheetLanguage};
-use muster_model::answer::Answer;
+use muster_scoring::answer::Answer;
 
 use super::record::{LateAnswer, QuestionFacts, RecordFacts, RespondentAnswer, StatedAnswer};
 

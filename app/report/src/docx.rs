@@ -19,8 +19,8 @@ use muster_core::{
     charts::ChartScene,
     text::{i18n::tr, labels},
 };
-use muster_model::judgement::Severity;
 use muster_pdf_call::PdfError;
+use muster_scoring::judgement::Severity;
 
 use super::{
     ReportError,

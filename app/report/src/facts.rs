@@ -10,6 +10,7 @@ mod values;
 
 use std::sync::Arc;
 
+use muster_base::{ids::FrameworkHash, time::Date};
 use muster_core::{
     plan::{PlanView, follow_plan},
     result::{
@@ -23,12 +24,12 @@ use muster_core::{
 };
 use muster_model::{
     control::op::Secrecy,
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_scoring::{
     framework::Framework,
-    ids::FrameworkHash,
     judgement::JudgementKey,
     scoring::{Coverage, DimensionOutcome},
-    time::Date,
-    workspace::{Review, ReviewState, Workspace},
 };
 use muster_system::local_time;
 use serde::Serialize;

@@ -2,8 +2,8 @@
 
 use std::{fmt, str::FromStr};
 
+use muster_base::ids::DeviceId;
 use muster_core::text::i18n::tr;
-use muster_model::ids::DeviceId;
 
 const GROUPS: usize = 6;
 const GROUP_DIGITS: usize = 5;

@@ -33,16 +33,18 @@ pub mod template;
 mod text_fit;
 mod workbook;
 
-use muster_model::{
-    framework::Framework,
+use muster_base::{
     ids::{MemberId, ReviewId},
-    plan::{Action, ActionAssignee},
     time::Date,
+};
+use muster_model::{
+    plan::{Action, ActionAssignee},
     workspace::{Review, Workspace, visible::Visible},
 };
+use muster_scoring::framework::Framework;
 
-pub use self::actions::calendar::{CalendarReminder, write_dates};
 pub use self::{
+    actions::calendar::{CalendarReminder, write_dates},
     counts::ReportCounts,
     document::Document,
     docx::plain::{PlainParagraph, write_plain_docx},

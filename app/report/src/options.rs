@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use muster_base::time::Date;
 use muster_core::text::i18n::{Locale, tr};
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::time::Date;
 use muster_system::local_time;
 
 use super::{ReportError, logo::Logo};

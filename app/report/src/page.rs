@@ -15,7 +15,7 @@ use muster_core::{
         labels::{self, join_filled},
     },
 };
-use muster_model::judgement::Severity;
+use muster_scoring::judgement::Severity;
 use serde::Serialize;
 
 use self::limits::Limits;

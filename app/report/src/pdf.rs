@@ -7,7 +7,7 @@ mod template_json;
 
 use std::{cell::RefCell, collections::BTreeSet};
 
-use muster_model::time::Date;
+use muster_base::time::Date;
 use muster_pdf_call::{ByteBuf, DrawnPage, FontSource, PdfError, TypesetJob, TypesetPdf};
 
 use super::{ReportError, document::Document, logo::LogoKind};

@@ -18,11 +18,11 @@ use muster_core::{
 };
 use muster_model::{
     intent::WriteJudgement,
-    judgement::JudgementKey,
     plan::MAX_TITLE,
     revision::ShownTexts,
     workspace::{Review, Workspace},
 };
+use muster_scoring::judgement::JudgementKey;
 use muster_system::{input_files, output_files};
 
 use crate::{logo::Logo, template};

@@ -10,13 +10,15 @@ mod sign_off;
 
 use std::sync::Arc;
 
+use muster_base::time::Date;
 use muster_core::{
     collect::{late::DecisionFormatter, promise},
     plan::PlanAction,
     result::{remarks, result_json},
     text::{i18n::tr, labels},
 };
-use muster_model::{scoring::ReviewOutcome, time::Date, workspace::LaneView};
+use muster_model::workspace::LaneView;
+use muster_scoring::scoring::ReviewOutcome;
 use serde::{Serialize, Serializer};
 
 pub(super) use self::{

@@ -2,16 +2,14 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_base::ids::EnvelopeId;
 use muster_core::{
     plan::rated_review,
     text::i18n::tr,
     use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
 };
-use muster_model::{
-    framework::Framework,
-    ids::EnvelopeId,
-    workspace::{Review, ReviewState, Workspace},
-};
+use muster_model::workspace::{Review, ReviewState, Workspace};
+use muster_scoring::framework::Framework;
 use muster_sync::node::NodeHandle;
 use muster_system::output_files::{self, Overwrite};
 use serde::Serialize;

@@ -7,8 +7,8 @@
 //! No error shows the file's own code, because a reader would use it for the check.
 
 use data_encoding::HEXLOWER;
+use muster_base::ids::DeviceId;
 use muster_core::text::i18n::tr;
-use muster_model::ids::DeviceId;
 use muster_sync::format::keys::identity::SignedStatement;
 
 pub use crate::signed_json::{CheckedApproval, CheckedRecord};

@@ -2,10 +2,8 @@
 //!
 //! **Invariant:** an accepted file equals, byte for byte, the file that Muster writes for its content.
 
-use muster_model::{
-    ids::{DeviceId, NodeId},
-    signing::{self, SignatureClaim},
-};
+use muster_base::ids::{DeviceId, NodeId};
+use muster_model::signing::{self, SignatureClaim};
 use muster_sync::format::keys::identity::SignedStatement;
 use serde_json::{Map, Value};
 

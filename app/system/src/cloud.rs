@@ -10,7 +10,7 @@ use std::{
     path::{Component, Path, PathBuf},
 };
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use muster_sync::transport::folder;
 
 const ONEDRIVE: &str = "OneDrive";

@@ -6,7 +6,7 @@
 use std::{path::Path, sync::mpsc, thread, time::Duration};
 
 use keyring::{Entry, Error};
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use muster_sync::{
     format::{bundle::Passphrase, randomness},
     node::{self, NodeHandle, command::CommandError, state::SafetyStep},

@@ -1,10 +1,8 @@
 //! The user's local date and time. Times are stored in UTC, and only this module converts them.
 
 use jiff::{civil::DateTime, tz::TimeZone};
-use muster_model::{
-    time::{Date, Timestamp},
-    workspace::Review,
-};
+use muster_base::time::{Date, Timestamp};
+use muster_model::workspace::Review;
 use muster_sync::node::clock;
 
 /// Returns the day that `at` falls on for the user.

@@ -14,12 +14,10 @@ mod list;
 use std::{collections::BTreeSet, sync::Arc};
 
 use egui::{Frame, Margin, Panel, Ui};
+use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_core::{collect::delivery::describe_joining, text::i18n::tr};
-use muster_model::{
-    answer::Answer,
-    ids::{MemberId, NodeId, ReviewId},
-    intent::{GuestSource, RecordAnswers, WriteNote},
-};
+use muster_model::intent::{GuestSource, RecordAnswers, WriteNote};
+use muster_scoring::answer::Answer;
 use muster_sync::format::ticket::verification_words;
 use muster_system::local_time;
 
@@ -248,7 +246,7 @@ fn current_question(
     draft: &AnswerDraft,
 ) -> Option<NodeId> {
     let is_question = |it: &&NodeId| {
-        context.framework.node(it).is_some_and(muster_model::framework::Node::is_question)
+        context.framework.node(it).is_some_and(muster_scoring::framework::Node::is_question)
     };
     if let Some(requested) = requested.filter(is_question) {
         return Some(requested.clone());

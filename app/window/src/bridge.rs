@@ -16,8 +16,8 @@ use std::{
     thread,
 };
 
+use muster_base::{ids::WorkspaceId, time::Timestamp};
 use muster_core::text::{advice::Advice, i18n::tr};
-use muster_model::{ids::WorkspaceId, time::Timestamp};
 use muster_sync::node::{
     self, NodeHandle, clock,
     command::{CommandError, NodeOptions},

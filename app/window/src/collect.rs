@@ -17,13 +17,13 @@ mod waiting;
 use std::{collections::BTreeMap, sync::Arc};
 
 use egui::Ui;
+use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::{UserPart, screen::Screen},
     setup::silence::Silence,
     text::{i18n::tr, refusal},
 };
 use muster_model::{
-    ids::{MemberId, NodeId, ReviewId},
     rights::Permission,
     workspace::{ReviewState, Workspace},
 };

@@ -7,11 +7,9 @@ pub mod screen;
 
 use std::path::PathBuf;
 
+use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
-use muster_model::{
-    ids::{NodeId, ReviewId, WorkspaceId},
-    intent::EditPlan,
-};
+use muster_model::intent::EditPlan;
 use muster_sync::{
     format::address::NetworkMode,
     node::{

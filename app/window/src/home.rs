@@ -7,13 +7,13 @@ mod sites;
 use std::{collections::BTreeMap, path::PathBuf};
 
 use egui::Ui;
+use muster_base::{ids::WorkspaceId, time::Date};
 use muster_core::{
     navigation::screen::Screen,
     plan::dates::weekday,
     result::overview::SiteSummary,
     text::{i18n::tr, labels, refusal},
 };
-use muster_model::{ids::WorkspaceId, time::Date};
 use muster_sync::format::bundle::Passphrase;
 use muster_system::local_time;
 

@@ -30,19 +30,21 @@ pub mod use_case;
 
 use std::{mem::swap, sync::Arc};
 
+use muster_base::{
+    ids::{NodeId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_core::{
     navigation::screen::Screen,
     text::{advice::Advice, i18n::tr, refusal},
 };
 use muster_model::{
-    framework::Framework,
-    ids::{NodeId, WorkspaceId},
     intent::{EditPlan, Intent, IntentContext},
     plan::ActionPlan,
     rights::Permission,
-    time::Timestamp,
     workspace::{Review, Workspace},
 };
+use muster_scoring::framework::Framework;
 use muster_sync::node::{
     command::{CommandError, Committed},
     state::{NodeState, SyncedWorkspace},

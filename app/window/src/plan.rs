@@ -17,17 +17,19 @@ pub mod targets;
 use std::collections::BTreeMap;
 
 use egui::{Key, Popup, Ui};
+use muster_base::{
+    ids::{ActionId, AssessmentId, ReviewId, WorkspaceId},
+    time::Date,
+};
 use muster_core::{
     navigation::screen::Screen,
     plan::{PlanView, action_title::suggest_title, rated_review},
     text::i18n::tr,
 };
 use muster_model::{
-    ids::{ActionId, AssessmentId, ReviewId, WorkspaceId},
     intent::CommentOnAction,
     plan::{Action, ActionEntry, ActionOrigin},
     rights::Permission,
-    time::Date,
 };
 use muster_system::local_time;
 

@@ -20,6 +20,7 @@ pub mod sign_off;
 use std::sync::Arc;
 
 use egui::Ui;
+use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
     navigation::screen::Screen,
     result::{
@@ -31,9 +32,7 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{
-    ids::ReviewId,
     rights::Permission,
-    time::Date,
     workspace::{ReviewState, visible::Reading},
 };
 use muster_system::local_time;

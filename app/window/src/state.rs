@@ -10,19 +10,19 @@ pub mod undo;
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_base::{
+    ids::{NodeId, ReviewId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_core::{
     navigation::{self, screen::Screen},
     setup::library,
     text::i18n::{Locale, SystemLocale},
 };
 use muster_demo::{Colleagues, DemoWindow};
-use muster_model::{
-    framework::Framework,
-    ids::{NodeId, ReviewId, WorkspaceId},
-    time::Timestamp,
-    workspace::{Review, Workspace},
-};
+use muster_model::workspace::{Review, Workspace};
 use muster_report::profile::ProfileText;
+use muster_scoring::framework::Framework;
 use muster_sync::node::{
     self,
     state::{NodeState, SyncedWorkspace},

@@ -32,7 +32,8 @@ mod tests;
 mod titles;
 mod values;
 
-use muster_model::{framework::Framework, ids::NodeId};
+use muster_base::ids::NodeId;
+use muster_scoring::framework::Framework;
 
 use self::ids::IdIndex;
 pub use self::{
@@ -50,7 +51,8 @@ pub use self::{
 };
 pub(crate) use self::{entries::is_total, questions::import_questions};
 use crate::{
-    ImportError, ImportFault, ImportHint, ImportProblem, SourceFile,
+    ImportError, ImportProblem, SourceFile,
+    fault::{ImportFault, ImportHint},
     sheet::{
         self,
         export::{self, ExportedSheet},

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    framework::{
-        BlankPolicy, CountCriterion, ExtraKeys, Framework, InputFilter, LocalizedText, Measure,
-        MeasureSource, NaPolicy, Node, NodeStatus, Operator, Pack, Permission, RespondentRules,
-        RulePlace, Scale, ScaleOption, WeightSource,
-        check::{MAX_LEVEL_NUMBER, MAX_TEXT_BYTES},
-        parse::FORMAT,
-    },
+use muster_base::{
+    exact::Exact,
     ids::{IdError, Name, NodeId, OptionId, ScaleId},
-    scoring::Exact,
+};
+use muster_scoring::framework::{
+    BlankPolicy, CountCriterion, ExtraKeys, Framework, InputFilter, LocalizedText, Measure,
+    MeasureSource, NaPolicy, Node, NodeStatus, Operator, Pack, Permission, RespondentRules,
+    RulePlace, Scale, ScaleOption, WeightSource,
+    check::{MAX_LEVEL_NUMBER, MAX_TEXT_BYTES},
+    parse::FORMAT,
 };
 
 use super::{

@@ -1,8 +1,8 @@
 //! Numbers and dates in spreadsheet cells, in the notations of different countries.
 
-use muster_model::{
+use muster_base::{
+    exact::Exact,
     money::{Currency, Money},
-    scoring::Exact,
     time::Date,
 };
 
@@ -57,11 +57,11 @@ pub(super) fn parse_number(text: &str) -> Result<Exact, String> {
     exact.ok_or_else(|| format!("“{}” is not a clear number", shorten_cell(text)))
 }
 
-/// Returns the day in a cell, as [`crate::parse_day`] reads it. A time after it is ignored.
+/// Returns the day in a cell, as [`crate::day::parse_day`] reads it. A time after it is ignored.
 pub(super) fn parse_day(text: &str) -> Result<Date, String> {
     let text = text.trim();
     let date = without_time(text);
-    crate::parse_day(date).ok_or_else(|| {
+    crate::day::parse_day(date).ok_or_else(|| {
         let problem = parse_day_first(date)
             .and_then(|one| Some(format!("can be {one} or {}", swap_day_and_month(one)?)));
         let problem = problem.as_deref().unwrap_or("is not a day");
@@ -74,7 +74,7 @@ fn without_time(text: &str) -> &str {
 }
 
 fn parse_day_first(text: &str) -> Option<Date> {
-    crate::parse_day(&without_time(text).replace(['/', '-'], "."))
+    crate::day::parse_day(&without_time(text).replace(['/', '-'], "."))
 }
 
 fn swap_day_and_month(date: Date) -> Option<Date> {

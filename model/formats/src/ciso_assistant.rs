@@ -11,12 +11,10 @@ mod groups;
 mod questions;
 mod scores;
 
-use muster_model::{
-    framework::{
-        LocalizedText, Node, NodeStatus,
-        parse::tree::{LocatedValue, TableEntry, ValueData},
-    },
-    ids::ScaleId,
+use muster_base::ids::ScaleId;
+use muster_scoring::framework::{
+    LocalizedText, Node, NodeStatus,
+    parse::tree::{LocatedValue, TableEntry, ValueData},
 };
 use serde_json::{Map, Value};
 

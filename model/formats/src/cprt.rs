@@ -6,10 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    framework::{Node, NodeStatus, parse::tree::LocatedValue},
-    ids::{Name, NodeId},
-};
+use muster_base::ids::{Name, NodeId};
+use muster_scoring::framework::{Node, NodeStatus, parse::tree::LocatedValue};
 
 use super::{
     ImportError, ImportProblem, ImportedFramework, SourceFile, SourceFormat,

@@ -2,10 +2,8 @@
 //!
 //! A crosswalk relates the requirements of two frameworks. CISO Assistant calls it a mapping set.
 
-use muster_model::{
-    crosswalk::{Crosswalk, read_rows},
-    framework::parse::tree::LocatedValue,
-};
+use muster_model::crosswalk::{Crosswalk, read_rows};
+use muster_scoring::framework::parse::tree::LocatedValue;
 
 use super::{ImportError, ImportProblem, SkippedItem, SourceFile, source};
 

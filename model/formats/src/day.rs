@@ -1,6 +1,6 @@
 //! Days in the notations that people write, in English and German.
 
-use muster_model::time::Date;
+use muster_base::time::Date;
 
 /// Parses a day: `2027-01-15`, `15.1.2027`, `15 Jan 2027`. `3/4/2027` could mean two days and is rejected.
 pub fn parse_day(text: &str) -> Option<Date> {

@@ -7,7 +7,8 @@ use std::borrow::Cow;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8};
 
-use super::{ImportError, ImportFault, ImportHint, ImportProblem, SourceFile, workbook};
+use super::{ImportError, ImportProblem, SourceFile, workbook};
+use crate::fault::{ImportFault, ImportHint};
 
 /// Possible delimiters. If two occur equally often, the one listed first is used, because it is rarer in ordinary text.
 const DELIMITERS: [u8; 4] = [b'\t', b';', b',', b'|'];

@@ -1,12 +1,13 @@
 //! Detection of file formats by content.
 
-use muster_model::framework::{Framework, NodeStatus, parse::tree::LocatedValue};
+use muster_scoring::framework::{Framework, NodeStatus, parse::tree::LocatedValue};
 
 use super::{
-    ImportCounts, ImportError, ImportFault, ImportHint, ImportOptions, ImportProblem,
-    ImportedFramework, SkippedItem, SourceFile, SourceFormat, answer_table::import_questions,
-    ciso_assistant, cprt, delimited, oscal, outline, source, unsupported, workbook,
+    ImportCounts, ImportError, ImportOptions, ImportProblem, ImportedFramework, SkippedItem,
+    SourceFile, SourceFormat, answer_table::import_questions, ciso_assistant, cprt, delimited,
+    oscal, outline, source, unsupported, workbook,
 };
+use crate::fault::{ImportFault, ImportHint};
 
 /// Detects the format of a file and imports it.
 pub(super) fn import_detected(

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 use serde_json::Value;
 
 /// Writes a framework as a pack in JSON, with one value a line.

@@ -32,14 +32,14 @@ mod workbook;
 
 use std::{collections::BTreeMap, fmt};
 
+use muster_scoring::framework::{Framework, PackProblem};
+use serde::Serialize;
+
 pub use crosswalk::{ImportedCrosswalk, read_crosswalks};
 pub use day::parse_day;
 pub use detect::is_table;
 pub use fault::{ImportFault, ImportHint};
-use serde::Serialize;
 pub use wording::{FrameworkWithWording, OFFICIAL, WordingError, attach_wording};
-
-use muster_model::framework::{Framework, PackProblem};
 
 /// Largest file read, in bytes.
 pub const MAX_BYTES: usize = 32 << 20;

@@ -10,12 +10,9 @@ mod prose;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::ScaleId;
+use muster_scoring::framework::{Node, NodeStatus, parse::tree::LocatedValue};
 use serde_json::{Map, Value, json};
-
-use muster_model::{
-    framework::{Node, NodeStatus, parse::tree::LocatedValue},
-    ids::ScaleId,
-};
 
 use self::{markup::strip_markdown, prose::OscalParameters};
 use super::{

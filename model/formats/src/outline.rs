@@ -4,7 +4,7 @@
 //! (`domains`, `objectives`, `practices` …). A table without a list of tables inside can be assessed.
 //! Unknown keys aren't kept: they may hold findings, and a framework is passed on to others.
 
-use muster_model::framework::{
+use muster_scoring::framework::{
     Node,
     parse::tree::{LocatedValue, TableEntry},
 };

@@ -21,19 +21,21 @@ mod row;
 
 use std::{collections::BTreeMap, fmt};
 
+use muster_base::{
+    exact::Exact,
+    ids::{NodeId, OptionId},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerValue, short_code},
+    framework::{Framework, Node, OpenAnswerKind, Scale, ScaleOption},
+};
+
 pub use self::{
     answer_workbook::write_workbook,
     entry::{AnswerEntry, AnswerSheet, BasisEntry},
     questionnaire::{QuestionnaireTexts, write_questionnaire},
 };
 pub use super::sheet_language::SheetLanguage;
-use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerValue, short_code},
-    framework::{Framework, Node, OpenAnswerKind, Scale, ScaleOption},
-    ids::{NodeId, OptionId},
-    scoring::Exact,
-};
-
 use super::{
     ImportError, SourceFile, cell_values, level_heading::LevelHeading,
     sheet_language::english_word, table, workbook as books,

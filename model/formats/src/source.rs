@@ -1,15 +1,13 @@
 //! Parsing of imported files to trees of values with line numbers.
 
-use muster_model::framework::parse::{
+use muster_scoring::framework::parse::{
     json,
     tree::{LocatedValue, TreeLimits},
     yaml,
 };
 
-use super::{
-    ImportError, ImportFault, ImportHint, ImportProblem, MAX_BYTES, SkippedItem, SourceFile,
-    workbook,
-};
+use super::{ImportError, ImportProblem, MAX_BYTES, SkippedItem, SourceFile, workbook};
+use crate::fault::{ImportFault, ImportHint};
 
 /// Limits of a tree in an imported file.
 const LIMITS: TreeLimits = TreeLimits {

@@ -3,11 +3,11 @@
 use rust_xlsxwriter::row_col_to_cell;
 
 use super::{
-    ImportError, ImportFault, ImportHint, ImportProblem, SourceFile, cell_values, delimited,
-    detect,
+    ImportError, ImportProblem, SourceFile, cell_values, delimited, detect,
     sheet::{LineCounter, cell},
     workbook,
 };
+use crate::fault::{ImportFault, ImportHint};
 
 /// Maximum number of rows of a table. The answers of 160 respondents to 1,200 questions fit.
 const MAX_ROWS: usize = 200_000;

@@ -17,7 +17,7 @@ mod workbook;
 use std::fmt::Write as _;
 
 use expect_test::Expect;
-use muster_model::framework::{Node, NodeStatus};
+use muster_scoring::framework::{Node, NodeStatus};
 
 use super::*;
 

@@ -2,10 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    framework::{Node, check::MAX_TREE_DEPTH},
-    ids::NodeId,
-};
+use muster_base::ids::NodeId;
+use muster_scoring::framework::{Node, check::MAX_TREE_DEPTH};
 
 use super::{ImportError, ImportProblem};
 

@@ -1,9 +1,10 @@
 //! Recognition of formats that Muster doesn't import, so that they are refused by name. A survey form would otherwise
 //! pass for a list, with its groups and calculations as questions.
 
-use muster_model::framework::parse::tree::LocatedValue;
+use muster_scoring::framework::parse::tree::LocatedValue;
 
-use super::{ImportError, ImportFault, ImportHint, ImportProblem, SourceFile, table::SourceTable};
+use super::{ImportError, ImportProblem, SourceFile, table::SourceTable};
+use crate::fault::{ImportFault, ImportHint};
 
 /// Returns the error for a file in `format`. `instead` names what to use.
 pub(super) fn refusal(

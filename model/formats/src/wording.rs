@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::NodeId;
 use muster_model::crosswalk::normalize_reference;
-use muster_model::{
-    framework::{Framework, LocalizedText, Node, PackProblem, check::MAX_TEXT_BYTES},
-    ids::NodeId,
+use muster_scoring::framework::{
+    Framework, LocalizedText, Node, PackProblem, check::MAX_TEXT_BYTES,
 };
 use serde_json::json;
 

@@ -21,9 +21,10 @@ use self::{
     number::NumberFormat,
 };
 use super::{
-    ImportError, ImportFault, ImportHint, ImportProblem, SourceFile,
+    ImportError, ImportProblem, SourceFile,
     table::{CellComment, FaultyCell, MAX_CELLS, SourceTable, TableRow},
 };
+use crate::fault::{ImportFault, ImportHint};
 
 /// Maximum amount of text in all cells, in bytes.
 const MAX_TEXT: usize = 32 << 20;

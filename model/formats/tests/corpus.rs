@@ -9,14 +9,12 @@
 
 use std::{collections::BTreeMap, fs, path::Path};
 
+use muster_base::exact::Exact;
 use muster_formats::{ImportError, ImportOptions, ImportedFramework, SourceFile, export};
-use muster_model::{
-    framework::{
-        Framework, Node, NodeStatus,
-        parse::{tree::LocatedValue, yaml},
-        shipped_framework,
-    },
-    scoring::Exact,
+use muster_scoring::framework::{
+    Framework, Node, NodeStatus,
+    parse::{tree::LocatedValue, yaml},
+    shipped_framework,
 };
 
 /// Expected result of an import.

@@ -7,11 +7,15 @@
 
 use std::cmp::Reverse;
 
+use muster_base::{
+    exact::Exact,
+    ids::{NodeId, OptionId},
+};
+
 use crate::{
     framework::{Framework, Node, ScaleOption},
-    ids::{NodeId, OptionId},
     judgement::Severity,
-    scoring::{DimensionOutcome, Exact, ReviewOutcome, ScoringInputs},
+    scoring::{DimensionOutcome, ReviewOutcome, ScoringInputs},
 };
 
 /// An answered question with its place on its scale.

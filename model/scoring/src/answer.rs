@@ -5,15 +5,14 @@ mod short_code;
 
 use std::sync::Arc;
 
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
-
-use crate::{
-    evidence::Evidence,
+use muster_base::{
     ids::{DeviceId, EditId, MemberId, OptionId},
     time::{Date, Timestamp},
 };
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
+use crate::evidence::Evidence;
 pub use short_code::short_code;
 
 /// Value of an answer. An unanswered question has no value.

@@ -1,13 +1,16 @@
 //! Disagreements: questions with the answers of all respondents, and how far these differ.
 
+use muster_base::{
+    exact::{Exact, median},
+    ids::{MemberId, NodeId, OptionId},
+};
+
 use crate::{
     advice::rank_questions,
     answer::AnswerValue,
     framework::{Framework, RulePlace, Scale},
-    ids::{MemberId, NodeId, OptionId},
     scoring::{
-        Exact, ScoringInputs,
-        exact::median,
+        ScoringInputs,
         live::LiveScoring,
         measure_inputs::ScoringPlan,
         respondents::{CombinedValue, QuestionItem, QuestionState},

@@ -9,10 +9,11 @@
 
 use std::fmt;
 
+use muster_base::{ids::FileId, time::Date};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::{answer::level::PLACEHOLDER, ids::FileId, time::Date};
+use crate::answer::level::PLACEHOLDER;
 
 /// Prefix of structured evidence, before its version.
 const PREFIX: &str = "muster-evidence/";
@@ -289,9 +290,8 @@ fn printable_name(name: &str) -> String {
 
 /// Format of a key in JSON: 64 hexadecimal digits, written and read in the same way as an id.
 mod hex_key {
+    use muster_base::ids::FileId;
     use serde::{Deserialize as _, Deserializer, Serializer, de::Error as _};
-
-    use crate::ids::FileId;
 
     pub(super) fn serialize<S: Serializer>(key: &[u8; 32], to: S) -> Result<S::Ok, S::Error> {
         to.collect_str(&FileId::from_bytes(*key))

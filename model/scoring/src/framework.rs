@@ -16,6 +16,7 @@ pub mod problem;
 mod proof;
 mod received;
 mod rules;
+#[cfg(test)]
 mod schema;
 pub mod settings;
 pub mod shipped;
@@ -24,6 +25,13 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
+
+use muster_base::{
+    exact::Exact,
+    ids::{FrameworkHash, MeasureId, Name, NodeId, OptionId, ScaleId},
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 pub use presentation::{Barrier, Headline, HeadlineField};
 pub use problem::PackProblem;
@@ -36,14 +44,7 @@ pub use rules::{
     NaPolicy, NaRule, Operator, OptionField, RespondentRules, RoundMode, RoundingRule, RulePlace,
     Rung, ShareMetCondition, UnmetException, UnmetLimit, WeightSource,
 };
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 pub use shipped::{shipped_framework, shipped_frameworks};
-
-use crate::{
-    ids::{FrameworkHash, MeasureId, Name, NodeId, OptionId, ScaleId},
-    scoring::Exact,
-};
 
 /// Text by language tag (`en`, `de` …).
 pub type LocalizedText = BTreeMap<String, String>;

@@ -9,6 +9,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    exact::Exact,
+    ids::{ActionId, LadderId, MeasureId, NodeId, OptionId, RungId},
+};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -18,9 +22,8 @@ use crate::{
         Condition, ConditionLimit, Framework, Ladder, LadderMode, Node, Operator, ScaleOption,
         UnmetLimit,
     },
-    ids::{ActionId, LadderId, MeasureId, NodeId, OptionId, RungId},
     scoring::{
-        self, AnswerChange, ConditionOutcome, Exact, LadderOutcome, QuestionValue, ReviewOutcome,
+        self, AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome,
         ScoringInputs, Tier, flat_framework::FlatFramework, ladder, live::LiveScoring,
         measure_inputs::ScoringPlan, respondents::QuestionState,
     },

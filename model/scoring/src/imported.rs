@@ -5,13 +5,13 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{exact::Exact, ids::NodeId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     framework::{Framework, Node, Scale, ScaleOption},
-    ids::NodeId,
-    scoring::{Exact, ScoringInputs},
+    scoring::ScoringInputs,
 };
 
 /// Scores and targets of questions or groups, as a file has them.

@@ -11,16 +11,15 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{MemberId, Name, NodeId, OptionId},
+    time::{Date, Timestamp},
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 
 use crate::{
-    answer::AnswerValue,
-    evidence::Evidence,
-    ids::{MemberId, Name, NodeId, OptionId},
-    imported::SourceNumbers,
-    scoring::ReviewOutcome,
-    time::{Date, Timestamp},
+    answer::AnswerValue, evidence::Evidence, imported::SourceNumbers, scoring::ReviewOutcome,
 };
 
 /// A part of the judgement.

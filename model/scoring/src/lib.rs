@@ -1,5 +1,4 @@
-//! Frameworks, answers and scoring: the part of Muster's model that needs neither members nor documents. Other packages
-//! use these modules through `muster_model`.
+//! Frameworks, answers and scoring: the part of Muster's model that needs neither members nor documents.
 //!
 //! Every command parses a framework and scores a review, so this package is optimised in a development build too.
 //! Unit tests have everything that they call optimised a second time, so tests that parse or score are in `tests`.
@@ -14,7 +13,7 @@
 //! 2. [`ScoringInputs`](scoring::ScoringInputs) holds everything else that a result depends on: answers, decisions,
 //!    checks, targets, and the day on which evidence is judged.
 //! 3. [`score_review`](scoring::score_review) gives each question one value. A check outranks a decision, and a decision
-//!    outranks the answers. Scores and tiers follow from those values, as [exact fractions](scoring::Exact).
+//!    outranks the answers. Scores and tiers follow from those values, as [exact fractions](muster_base::exact::Exact).
 //!
 //! Scoring can't fail. If answers are missing, the outcome says so. [`advice`], [`gaps`] and [`disagreement`] read an
 //! outcome to find out what to improve and what to discuss.
@@ -24,11 +23,11 @@
 //! Two people disagree on every question, and then settle on the higher level.
 //!
 //! ```
+//! use muster_base::{exact::Exact, ids::MemberId};
 //! use muster_scoring::{
 //!     answer::{Answer, AnswerValue},
 //!     framework::shipped_framework,
-//!     ids::MemberId,
-//!     scoring::{Exact, ScoringInputs, score_review},
+//!     scoring::{ScoringInputs, score_review},
 //! };
 //!
 //! let framework = shipped_framework("five-dimensions").ok_or("no such framework")?;
@@ -59,10 +58,7 @@ pub mod disagreement;
 pub mod evidence;
 pub mod framework;
 pub mod gaps;
-pub mod ids;
 pub mod imported;
 pub mod judgement;
-pub mod map_diff;
 pub mod scoring;
 pub mod setting;
-pub mod time;

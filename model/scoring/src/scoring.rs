@@ -10,7 +10,6 @@
 
 mod due_evidence;
 mod evaluation;
-pub mod exact;
 pub mod explanation;
 mod figure;
 mod firmness;
@@ -33,27 +32,27 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    exact::Exact,
+    ids::{FrameworkHash, LadderId, MeasureId, MemberId, Name, NodeId, OptionId, RungId},
+    map_diff,
+    time::Date,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub use exact::Exact;
+use crate::{
+    answer::{Answer, AnswerValue},
+    framework::{Framework, Node},
+    imported::ImportedFigures,
+    judgement::Check,
+};
+use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
 pub use figure::{FigureLimits, RoundedFigure};
 pub use firmness::{DecisiveAgreements, Firmness, NarrowMargin};
 pub use scored_review::ScoredReview;
 pub(crate) use what_if::with_changes;
 pub use what_if::{AnswerChange, what_if};
-
-use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
-
-use crate::{
-    answer::{Answer, AnswerValue},
-    framework::{Framework, Node},
-    ids::{FrameworkHash, LadderId, MeasureId, MemberId, Name, NodeId, OptionId, RungId},
-    imported::ImportedFigures,
-    judgement::Check,
-    map_diff,
-    time::Date,
-};
 
 /// Computes the result of a review.
 pub fn score_review(framework: &Framework, inputs: &ScoringInputs) -> ReviewOutcome {

@@ -8,16 +8,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, Name, NodeId, OptionId, ReviewId, RungId},
+    time::Timestamp,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     framework::{Framework, Node},
-    ids::{MemberId, Name, NodeId, OptionId, ReviewId, RungId},
     imported::SourceNumbers,
     judgement::{Carried, CarriedContent, CarriedKey, Check, JudgementKey, JudgementValue},
-    scoring::Exact,
-    time::Timestamp,
 };
 
 /// Target level.

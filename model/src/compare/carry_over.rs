@@ -3,15 +3,16 @@
 //!
 //! Facts (figures entered for a review, such as the number of incidents) aren't kept: they belong to that review.
 
-use super::successor_nodes::SuccessorNodes;
-use crate::{
+use muster_base::ids::{ActionId, NodeId};
+use muster_scoring::{
     framework::Framework,
-    ids::{ActionId, NodeId},
     judgement::JudgementKey,
-    plan::{
-        Action, ActionEntry, ActionField, ActionOrigin, ActionPlan, FollowUpEntry, FollowUpKey,
-    },
     setting::{ReviewSettings, Setting, SettingKey},
+};
+
+use super::successor_nodes::SuccessorNodes;
+use crate::plan::{
+    Action, ActionEntry, ActionField, ActionOrigin, ActionPlan, FollowUpEntry, FollowUpKey,
 };
 
 /// Content that is written into the migrated assessment.

@@ -11,16 +11,19 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, NodeId},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::{Framework, Scale},
+    scoring::{QuestionAnswers, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
+};
 use serde::{Deserialize, Serialize};
 
 use super::versions;
-use crate::{
-    answer::{Answer, AnswerValue},
-    framework::{Framework, Scale},
-    ids::{MemberId, NodeId},
-    scoring::{Exact, QuestionAnswers, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
-    workspace::{Review, Workspace},
-};
+use crate::workspace::{Review, Workspace};
 
 /// Minimum number of people who came or went for their effect to be published. Below it, it shows how one person answers.
 const MIN_PEOPLE: usize = 3;

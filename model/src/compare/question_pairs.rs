@@ -11,13 +11,11 @@ use std::{
     rc::Rc,
 };
 
+use muster_base::ids::{FrameworkHash, NodeId};
+use muster_scoring::framework::{Framework, Node, in_language};
 use serde::Serialize;
 
 use super::question_words::{QuestionWords, WordRarity};
-use crate::{
-    framework::{Framework, Node, in_language},
-    ids::{FrameworkHash, NodeId},
-};
 
 /// Maximum number of cached results.
 const MAX_CACHED: usize = 32;

@@ -10,17 +10,22 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    exact::Exact,
+    ids::{MeasureId, NodeId, ReviewId},
+    time::Date,
+};
+use muster_scoring::{
+    framework::Framework,
+    scoring::{QuestionValue, Tier},
+};
 use serde::{Deserialize, Serialize};
 
 use super::causes::{Causes, ComparedAnswers};
 use crate::{
     basis::QuestionCounts,
-    framework::Framework,
-    ids::{MeasureId, NodeId, ReviewId},
     plan::ActionPlan,
-    scoring::{Exact, QuestionValue, Tier},
     signing::Signature,
-    time::Date,
     workspace::{Review, Workspace},
 };
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::framework::Framework;
+use muster_scoring::framework::Framework;
 
 /// A part of a framework's scoring rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -6,6 +6,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    ids::{AssessmentId, MemberId, NodeId},
+    time::Date,
+};
+use muster_scoring::{answer::Answer, framework::Framework};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -13,11 +18,7 @@ use super::{
     versions::{self, QuestionChange},
 };
 use crate::{
-    answer::Answer,
-    framework::Framework,
-    ids::{AssessmentId, MemberId, NodeId},
     plan::{FollowUpKey, FollowUpValue},
-    time::Date,
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
 

@@ -3,11 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::NodeId;
+use muster_scoring::framework::{Framework, Node};
+
 use super::versions;
-use crate::{
-    framework::{Framework, Node},
-    ids::NodeId,
-};
 
 /// Two versions of a framework with the data that is needed to find successors.
 pub(super) struct SuccessorNodes<'a> {

@@ -5,16 +5,16 @@ mod matching;
 use std::{fmt::Write as _, sync::Arc};
 
 use expect_test::expect;
+use muster_base::ids::{MemberId, Name};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    scoring::{ScoringInputs, score_review},
+};
 use proptest::prelude::*;
 
 use super::{
     versions::{match_questions, migrate_answers},
     *,
-};
-use crate::{
-    answer::{Answer, AnswerValue},
-    ids::{MemberId, Name},
-    scoring::{ScoringInputs, score_review},
 };
 
 const PACK: &str = r#"

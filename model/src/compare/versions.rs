@@ -11,16 +11,16 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{MemberId, NodeId, OptionId};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::{Framework, Node},
+    scoring::ScoringInputs,
+};
 use serde::Serialize;
 
 pub use super::question_pairs::MatchedBy;
 use super::question_pairs::QuestionPairs;
-use crate::{
-    answer::{Answer, AnswerValue},
-    framework::{Framework, Node},
-    ids::{MemberId, NodeId, OptionId},
-    scoring::ScoringInputs,
-};
 
 /// Change of questions between two versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]

@@ -38,6 +38,12 @@ pub(crate) mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    ids::{EnvelopeId, InviteId, MemberId, WorkspaceId},
+    work,
+};
+
+pub(crate) use self::disputes::Standpoint;
 use self::{
     causal_index::CausalIndex,
     order::OperationQueue,
@@ -45,26 +51,24 @@ use self::{
     revocations::{Revocation, Revocations},
     rules::PendingOperation,
 };
+pub use self::{
+    disputes::{Claim, Dispute, DisputeState},
+    erasures::{ErasureOrder, WithdrawnTexts},
+    finishes::{FinishRecord, SignatureRecord},
+    keys::NamedKeys,
+    marks::{DeviceMark, MarkReason},
+    recoveries::{RecoveryCode, RecoveryCodeStatus, SuspendedRecovery},
+    rules::RejectReason,
+    state::{
+        ControlState, FolderSwitch, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord,
+        RoleChange, RoleHistory,
+    },
+    words::WordsRecord,
+};
 use crate::{
     control::op::{ControlEntry, DeviceCard},
-    ids::{EnvelopeId, InviteId, MemberId, WorkspaceId},
-    work,
     workspace::HistoryLine,
 };
-
-pub(crate) use self::disputes::Standpoint;
-pub use self::disputes::{Claim, Dispute, DisputeState};
-pub use self::erasures::{ErasureOrder, WithdrawnTexts};
-pub use self::finishes::{FinishRecord, SignatureRecord};
-pub use self::keys::NamedKeys;
-pub use self::marks::{DeviceMark, MarkReason};
-pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, SuspendedRecovery};
-pub use self::rules::RejectReason;
-pub use self::state::{
-    ControlState, FolderSwitch, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord, RoleChange,
-    RoleHistory,
-};
-pub use self::words::WordsRecord;
 
 /// Statement that a joining device signed: it holds this invitation or recovery code, and this person uses it.
 #[derive(Debug, Clone, Copy)]

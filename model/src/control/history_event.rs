@@ -2,8 +2,9 @@
 //!
 //! The sentences are written elsewhere, in the language of the reader.
 
+use muster_base::time::Date;
+
 use super::op::{Role, WorkDecision};
-use crate::time::Date;
 
 /// An operation as people read it. It may have been rejected; the history line says so.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -14,15 +14,14 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-
-use crate::{
+use muster_base::{
     ids::{
         AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, KeyId, MemberId,
         NodeId, ReviewId, RungId,
     },
     time::{Date, Timestamp},
 };
+use serde::{Deserialize, Serialize};
 
 /// A signed operation of the control history, with the data of its envelope.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,8 +2,9 @@
 
 use std::sync::{Arc, OnceLock};
 
+use muster_scoring::framework::{Pack, parse::yaml::parse_yaml, shipped_framework};
+
 use super::{Crosswalk, read_rows};
-use crate::framework::{Pack, parse::yaml::parse_yaml, shipped_framework};
 
 macro_rules! file {
     ($name:literal) => {

@@ -1,7 +1,8 @@
 //! Tests of crosswalks: shipped and imported ones, both directions, and derived relations.
 
+use muster_scoring::framework::{shipped_framework, shipped_frameworks};
+
 use super::*;
-use crate::framework::{shipped_framework, shipped_frameworks};
 
 fn shipped_pair(ids: [&str; 2]) -> [Arc<Framework>; 2] {
     ids.map(|it| shipped_framework(it).unwrap())

@@ -15,17 +15,22 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
+    time::Timestamp,
+};
+use muster_scoring::{
+    judgement::JudgementKey,
+    setting::{Setting, SettingKey},
+};
+
 use self::entry::{BoardKey, RequestsId, entry_text, from_json, read_setting, read_status_report};
 pub(crate) use self::parts::BoardPart;
 use super::{AuthoredValue, DocumentEdit, InvalidEdit, PastValue, shared_document::SharedDocument};
 use crate::{
     compare::retrospect::Retrospect,
     edit::{Agreement, SharedDecision},
-    ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
-    judgement::JudgementKey,
     plan::{ActionEntry, ActionField, ActionState, FollowUpEntry},
-    setting::{Setting, SettingKey},
-    time::Timestamp,
     workspace::{
         BoardView,
         conflict::{ConflictContent, ConflictingValue},

@@ -12,13 +12,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-
-use crate::{
+use muster_base::{
     ids::{DeviceId, EditId, NodeId, StreamId},
-    splice::Splice,
     time::Timestamp,
 };
+use serde::{Deserialize, Serialize};
+
+use crate::splice::Splice;
 
 /// Longest encoded edit, in bytes.
 const MAX_BYTES: usize = 255 * 1024;

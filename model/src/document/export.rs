@@ -4,9 +4,8 @@ use automerge::{
     ActorId, AutoCommit, AutomergeError, ObjId, ObjType, Prop, ROOT, ScalarValue,
     transaction::{CommitOptions, Transactable as _},
 };
+use muster_base::time::{Date, Timestamp};
 use serde::Serialize;
-
-use crate::time::{Date, Timestamp};
 
 const MILLIS_PER_DAY: i64 = 86_400_000;
 

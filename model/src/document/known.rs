@@ -1,10 +1,10 @@
 //! Detection of entries that this version doesn't read completely.
 
+use muster_scoring::evidence::{Evidence, EvidenceContent};
 use serde::Serialize;
 use serde_json::Value;
 
 use super::{Board, DocumentEdit, DocumentKind, Lane};
-use crate::evidence::{Evidence, EvidenceContent};
 
 impl DocumentKind {
     /// Returns the number of entries in `edit` with an unknown key, field or variant.

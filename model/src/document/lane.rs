@@ -9,6 +9,14 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{EditId, NodeId},
+    time::Timestamp,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerState, AnswerValue, AnswerVersion, PastAnswer, Recording},
+    evidence::Evidence,
+};
 use serde::{Deserialize, Deserializer, Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value};
 
@@ -16,12 +24,6 @@ use super::{
     AuthoredValue, DocumentEdit, InvalidEdit,
     known::{is_fully_read, is_known_evidence},
     shared_document::{ConcurrentValues, SharedDocument},
-};
-use crate::{
-    answer::{Answer, AnswerBasis, AnswerState, AnswerValue, AnswerVersion, PastAnswer, Recording},
-    evidence::Evidence,
-    ids::{EditId, NodeId},
-    time::Timestamp,
 };
 
 /// One respondent's answers in one review: a document with one entry per question, which holds its [level](Answer::to_level).

@@ -25,14 +25,14 @@ use automerge::{
     ReadDoc as _, ScalarValue, ScalarValueRef, ValueRef,
     legacy::{Key, ObjectId, Op, OpId, OpType},
 };
+use muster_base::{
+    ids::{DeviceId, EditId, NodeId},
+    time::Timestamp,
+};
 
 use super::{
     AuthoredValue, Board, DocumentEdit, EditError, InvalidEdit, PastValue,
     edit::{EditContent, MAX_PARENTS, TextBase, TextEdit, count_operations, lowest_start},
-};
-use crate::{
-    ids::{DeviceId, EditId, NodeId},
-    time::Timestamp,
 };
 
 /// Most edits that a document accepts from one device. A device that writes more is broken or hostile.

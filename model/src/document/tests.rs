@@ -8,11 +8,10 @@ mod texts;
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::{NodeId, StreamId};
+use muster_scoring::answer::{Answer, AnswerValue};
+
 use super::*;
-use crate::{
-    answer::{Answer, AnswerValue},
-    ids::{NodeId, StreamId},
-};
 
 const STREAM: StreamId = StreamId::from_bytes([9; 16]);
 const A: DeviceId = DeviceId::from_bytes([1; 32]);

@@ -1,13 +1,15 @@
 //! Adding guests, and the dimensions that any new person answers.
 
+use muster_base::{
+    ids::{InviteId, NodeId, ReviewId},
+    names::is_same_name,
+};
+use muster_scoring::{answer::AnswerRoute, framework::Framework};
+
 use super::{EditPlan, Intent, IntentContext, RevokeInvitation};
 use crate::{
-    answer::AnswerRoute,
     edit::{Contact, Edit, GuestEdit},
-    framework::Framework,
-    ids::{InviteId, NodeId, ReviewId},
-    names::{checked_name, is_same_name},
-    refusal::{NamedItem, Refusal},
+    refusal::{NamedItem, Refusal, checked_name},
     rights::Permission,
     sharing::{Answering, Newcomer, Shares},
     workspace::{Review, ReviewState, Workspace},

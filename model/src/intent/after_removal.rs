@@ -1,11 +1,14 @@
 //! Decisions that a removal can leave to people: on late work, and on the side to follow in a dispute.
 
+use muster_base::ids::{EnvelopeId, MemberId};
+
 use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{
-    control::fold::{DisputeState, RejectReason},
-    control::op::WorkDecision,
+    control::{
+        fold::{DisputeState, RejectReason},
+        op::WorkDecision,
+    },
     edit::Edit,
-    ids::{EnvelopeId, MemberId},
     refusal::Refusal,
     rights::Permission,
 };

@@ -1,11 +1,15 @@
 //! Recording and withdrawing agreed answers, and commenting on questions.
 
+use muster_base::ids::{MemberId, NodeId, ReviewId};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    judgement::Decision,
+};
+
 use super::{Caution, EditPlan, Intent, IntentContext, check_answer};
 use crate::{
-    answer::{Answer, AnswerValue},
     answer_patch::trimmed,
-    edit::{Agreement, Decision, Edit},
-    ids::{MemberId, NodeId, ReviewId},
+    edit::{Agreement, Edit},
     plan,
     refusal::{LimitedText, Refusal},
     rights::Permission,
@@ -143,10 +147,11 @@ impl Intent for CommentOnQuestion {
 
 #[cfg(test)]
 mod tests {
+    use muster_scoring::framework::answer_check::AnswerError;
+
     use super::*;
     use crate::{
         control::op::{Role, Secrecy},
-        framework::answer_check::AnswerError,
         intent::tests::{REVIEW, TestWorkspace, member},
         workspace::ReviewState,
     };

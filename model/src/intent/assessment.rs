@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::AssessmentId;
+use muster_scoring::framework::Framework;
+
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
     compare::versions::is_version_of,
     edit::Edit,
-    framework::Framework,
-    ids::AssessmentId,
-    names::checked_name,
-    refusal::{NamedItem, Refusal},
+    refusal::{NamedItem, Refusal, checked_name},
     rights::Permission,
     workspace::{Assessment, Workspace},
 };

@@ -1,11 +1,11 @@
 //! Cautions: consequences of a plan that the user has to accept before it is written.
 
-use crate::{
-    clock_check::ClockDoubt,
+use muster_base::{
     ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
     time::Date,
-    version::Unreadable,
 };
+
+use crate::{clock_check::ClockDoubt, version::Unreadable};
 
 /// A consequence that the user may not expect. It is a line in a dialog of the window, and exit code 3 of a command
 /// without `--yes`.

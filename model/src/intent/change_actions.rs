@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{ActionId, AssessmentId, ReviewId};
+
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
     edit::Edit,
-    ids::{ActionId, AssessmentId, ReviewId},
     plan::{
         self, Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
         PlanError,

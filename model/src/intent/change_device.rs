@@ -1,7 +1,9 @@
 //! Approving and revoking a device.
 
+use muster_base::ids::DeviceId;
+
 use super::{Caution, EditPlan, Intent, IntentContext};
-use crate::{edit::Edit, ids::DeviceId, refusal::Refusal, rights::Permission};
+use crate::{edit::Edit, refusal::Refusal, rights::Permission};
 
 /// Approves a marked device as the user's own.
 ///

@@ -2,13 +2,14 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::ids::ReviewId;
+use muster_scoring::framework::Framework;
+
 use super::{
     CreateAssessment, EditPlan, Intent, IntentContext, Migrate, OpenReview, RemoveReview,
     ReviewedAssessment,
 };
 use crate::{
-    framework::Framework,
-    ids::ReviewId,
     refusal::Refusal,
     rights::Permission,
     workspace::{Assessment, Workspace},

@@ -1,10 +1,11 @@
 //! Changing the role of a member, and removing a member.
 
+use muster_base::ids::MemberId;
+
 use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{
     control::op::Role,
     edit::Edit,
-    ids::MemberId,
     refusal::Refusal,
     rights::Permission,
     workspace::{Member, Workspace},

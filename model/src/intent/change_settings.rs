@@ -2,15 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{AssessmentId, ReviewId};
+use muster_scoring::setting::Setting;
+
 use super::{EditPlan, Intent, IntentContext};
-use crate::{
-    edit::Edit,
-    ids::{AssessmentId, ReviewId},
-    refusal::Refusal,
-    rights::Permission,
-    setting::Setting,
-    workspace::Review,
-};
+use crate::{edit::Edit, refusal::Refusal, rights::Permission, workspace::Review};
 
 /// Sets targets, baselines or facts. Setting the same value again settles a conflict.
 ///

@@ -1,14 +1,10 @@
 //! Writing, withdrawing and erasing people's words. Levels and signatures aren't affected.
 
+use muster_base::ids::{MemberId, NodeId, ReviewId};
+use muster_scoring::answer::{Answer, AnswerValue};
+
 use super::{Caution, EditPlan, Intent, IntentContext, RemoveMember, check_answer};
-use crate::{
-    answer::{Answer, AnswerValue},
-    edit::Edit,
-    ids::{MemberId, NodeId, ReviewId},
-    refusal::Refusal,
-    rights::Permission,
-    words::WordsEdit,
-};
+use crate::{edit::Edit, refusal::Refusal, rights::Permission, words::WordsEdit};
 
 /// Writes the note on a question, which needs no answer. A guest's note is an interview note.
 ///

@@ -1,17 +1,22 @@
 //! Recording and withdrawing checks.
 
+use muster_base::{
+    ids::{NodeId, OptionId, ReviewId},
+    time::Date,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerValue},
+    evidence::Evidence,
+    judgement::{CarriedContent, CarriedKey, Check, CheckMethod, JudgementKey, JudgementValue},
+};
+
 use super::{
     EditPlan, Intent, IntentContext, MAX_JUDGEMENT_TEXT, check_answer,
     judge::{judged_review, plan_part},
 };
 use crate::{
-    answer::{Answer, AnswerBasis, AnswerValue},
     checks::Cap,
-    evidence::Evidence,
-    ids::{NodeId, OptionId, ReviewId},
-    judgement::{CarriedContent, CarriedKey, Check, CheckMethod, JudgementKey, JudgementValue},
     refusal::{LimitedText, Refusal},
-    time::Date,
     workspace::Workspace,
 };
 

@@ -1,9 +1,10 @@
 //! Correcting a review after it was finished.
 
+use muster_base::ids::ReviewId;
+
 use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{
     edit::Edit,
-    ids::ReviewId,
     refusal::{LONGEST_NAME, LimitedText, Refusal},
     rights::Permission,
 };

@@ -1,10 +1,11 @@
 //! Ending the collection: the reveal, and accepting late answers. Neither can be undone.
 
+use muster_base::ids::{MemberId, ReviewId};
+
 use super::{Caution, EditPlan, Intent, IntentContext, SubmitAnswers};
 use crate::{
     control::fold::RejectReason,
     edit::Edit,
-    ids::{MemberId, ReviewId},
     refusal::Refusal,
     rights::Permission,
     workspace::{Review, ReviewState, Workspace, amendments::LateRemedy},

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::time::Date;
+use muster_scoring::{judgement::JudgementKey, setting::Setting};
+
 use super::{EditPlan, Intent, IntentContext, OpenReview};
 use crate::{
     edit::Edit,
-    judgement::JudgementKey,
     refusal::Refusal,
-    setting::Setting,
-    time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
 

@@ -1,5 +1,11 @@
 //! Finishing a review in one step: submitting, revealing, closing and signing.
 
+use muster_base::ids::ReviewId;
+use muster_scoring::{
+    framework::Framework,
+    judgement::{JudgementKey, JudgementValue, result_mark},
+};
+
 use super::{
     Caution, EditPlan, Intent, IntentContext, SubmitAnswers,
     end_review::{about, unsettled_at_closing},
@@ -7,9 +13,6 @@ use super::{
 use crate::{
     checks::CheckReason,
     edit::Edit,
-    framework::Framework,
-    ids::ReviewId,
-    judgement::{JudgementKey, JudgementValue, result_mark},
     refusal::{LimitedText, Refusal},
     rights::Permission,
     signing::MAX_NOTE,

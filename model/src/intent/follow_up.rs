@@ -1,5 +1,12 @@
 //! Work between two reviews: completing routines, settling findings, and asking management for a decision.
 
+use muster_base::{
+    exact::Exact,
+    ids::{ActionId, AssessmentId, Name, ReviewId},
+    time::Date,
+};
+use muster_scoring::judgement::FindingStatus;
+
 use super::{
     ChangeActions, ChangeFindings, EditPlan, FindingChange, Intent, IntentContext,
     MAX_JUDGEMENT_TEXT,
@@ -7,16 +14,12 @@ use super::{
 use crate::{
     compare::succession::ReviewInterval,
     edit::Edit,
-    ids::{ActionId, AssessmentId, Name, ReviewId},
-    judgement::FindingStatus,
     plan::{
         ActionEntry, DecisionRequest, FollowUpKey, FollowUpValue, MAX_REQUEST, PlanError, Routine,
         Verdict,
     },
     refusal::{LimitedText, Refusal},
     rights::Permission,
-    scoring::Exact,
-    time::Date,
     workspace::Workspace,
 };
 

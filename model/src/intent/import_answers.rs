@@ -2,15 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use super::{AddGuest, Caution, EditPlan, Intent, IntentContext, RecordAnswers, check_answer};
-use crate::{
-    answer::{Answer, AnswerRoute},
-    edit::{Contact, Edit, GuestEdit},
+use muster_base::{
     ids::{MemberId, NodeId, ReviewId},
     names::is_same_name,
+    time::Date,
+};
+use muster_scoring::answer::{Answer, AnswerRoute};
+
+use super::{AddGuest, Caution, EditPlan, Intent, IntentContext, RecordAnswers, check_answer};
+use crate::{
+    edit::{Contact, Edit, GuestEdit},
     refusal::Refusal,
     rights::Permission,
-    time::Date,
     words::{UnclearLine, WordsEdit},
     workspace::{Review, Workspace},
 };

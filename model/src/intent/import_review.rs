@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{ids::MemberId, names::is_same_name, time::Date};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::Framework,
+    scoring::ScoringInputs,
+};
+
 use super::{EditPlan, Intent, IntentContext, OpenReview, ReviewedAssessment, check_answer};
 use crate::{
-    answer::{Answer, AnswerValue},
     control::op::Secrecy,
     edit::{Edit, ImportedContent},
-    framework::Framework,
-    ids::MemberId,
-    names::{checked_name, is_same_name},
-    refusal::{NamedItem, Refusal},
-    scoring::ScoringInputs,
-    time::Date,
+    refusal::{NamedItem, Refusal, checked_name},
     workspace::Workspace,
 };
 
@@ -156,12 +157,13 @@ impl Intent for ImportReview {
 
 #[cfg(test)]
 mod tests {
+    use muster_base::exact::Exact;
+    use muster_scoring::imported::SourceNumbers;
+
     use super::*;
     use crate::{
         control::op::Role,
-        imported::SourceNumbers,
         intent::tests::{ASSESSMENT, TODAY, TestWorkspace},
-        scoring::Exact,
         workspace::ReviewState,
     };
 

@@ -1,15 +1,18 @@
 //! Invitations: creating and withdrawing them, and the decision on a request to join.
 
+use muster_base::{
+    ids::{DeviceId, InviteId, MemberId, NodeId},
+    names::is_same_name,
+    time::Timestamp,
+};
+
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
     control::op::Role,
     edit::Edit,
-    ids::{DeviceId, InviteId, MemberId, NodeId},
-    names::{checked_name, is_same_name},
-    refusal::{NamedItem, Refusal},
+    refusal::{NamedItem, Refusal, checked_name},
     rights::Permission,
     sharing::{Answering, Newcomer},
-    time::Timestamp,
     workspace::{Invite, ReviewState, Workspace},
 };
 

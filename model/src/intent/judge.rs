@@ -1,16 +1,19 @@
 //! Writing the facilitator's judgement: the summary, findings, and what a report says about its authors.
 
+use muster_base::ids::{Name, NodeId, ReviewId};
+use muster_scoring::{
+    judgement::{Finding, FindingStatus, JudgementKey, JudgementValue, Severity, result_mark},
+    setting::{Setting, SettingKey},
+};
+
 use super::{ChangeSettings, EditPlan, Intent, IntentContext};
 use crate::{
     edit::Edit,
     findings::{ReviewFinding, has_something_to_say, place_by_severity},
-    ids::{Name, NodeId, ReviewId},
-    judgement::{Finding, FindingStatus, JudgementKey, JudgementValue, Severity, result_mark},
     plan::MAX_TITLE,
     refusal::{LimitedText, Refusal},
     revision::{Revision, ShownTexts, TextField},
     rights::Permission,
-    setting::{Setting, SettingKey},
     splice::merge_texts,
     workspace::{Review, ReviewState, Workspace},
 };

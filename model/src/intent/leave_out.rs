@@ -2,16 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use super::{ChangeSettings, EditPlan, Intent, IntentContext, judge::one_line};
-use crate::{
+use muster_base::ids::{NodeId, ReviewId};
+use muster_scoring::{
     framework::{self, Framework, NaPolicy, settings::SettingError},
-    ids::{NodeId, ReviewId},
     judgement::{JudgementKey, JudgementValue},
-    refusal::Refusal,
-    rights::Permission,
     setting::Setting,
-    workspace::Review,
 };
+
+use super::{ChangeSettings, EditPlan, Intent, IntentContext, judge::one_line};
+use crate::{refusal::Refusal, rights::Permission, workspace::Review};
 
 /// Leaves questions out from this review on, or asks them again. Answers to them are kept, and don't count meanwhile.
 ///

@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{AssessmentId, MemberId, Name, NodeId, ReviewId},
+    time::Date,
+};
+use muster_scoring::framework::Framework;
+
 use super::{Caution, CreateAssessment, EditPlan, Intent, IntentContext, Migrate};
 use crate::{
     control::op::Secrecy,
     edit::Edit,
-    framework::Framework,
-    ids::{AssessmentId, MemberId, Name, NodeId, ReviewId},
-    names::checked_name,
-    refusal::{NamedItem, Refusal},
+    refusal::{NamedItem, Refusal, checked_name},
     rights::Permission,
-    time::Date,
     workspace::{Review, Workspace},
 };
 
@@ -229,10 +231,11 @@ fn check_node(framework: &Framework, node: &NodeId) -> Result<(), Refusal> {
 mod tests {
     use std::sync::Arc;
 
+    use muster_scoring::framework::shipped_framework;
+
     use super::*;
     use crate::{
         control::op::Role,
-        framework::shipped_framework,
         intent::tests::{ASSESSMENT, REVIEW, TestWorkspace, member},
         workspace::ReviewState,
     };

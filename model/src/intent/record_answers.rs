@@ -1,16 +1,21 @@
 //! Recording, correcting and withdrawing the answers of the user or of a guest.
 
-use super::{EditPlan, ImportReplies, Intent, IntentContext};
-use crate::{
+use muster_base::{
+    ids::{MemberId, NodeId, ReviewId},
+    time::Date,
+};
+use muster_scoring::{
     answer::{Answer, AnswerRoute},
-    compare::{succession::PreviousAnswer, versions::QuestionChange},
-    edit::{Edit, GuestEdit},
     evidence::Evidence,
     framework::{Framework, Node, answer_check::AnswerError},
-    ids::{MemberId, NodeId, ReviewId},
+};
+
+use super::{EditPlan, ImportReplies, Intent, IntentContext};
+use crate::{
+    compare::{succession::PreviousAnswer, versions::QuestionChange},
+    edit::{Edit, GuestEdit},
     refusal::Refusal,
     rights::Permission,
-    time::Date,
     words::{LineTopic, UnclearLine},
     workspace::{Review, Workspace, visible::lacks_words},
 };
@@ -268,9 +273,10 @@ impl Workspace {
 
 #[cfg(test)]
 mod tests {
+    use muster_scoring::answer::{AnswerBasis, AnswerValue, Recording};
+
     use super::*;
     use crate::{
-        answer::{AnswerBasis, AnswerValue, Recording},
         control::op::{Role, Secrecy},
         intent::tests::{REVIEW, TODAY, TestWorkspace, member},
         workspace::ReviewState,

@@ -1,9 +1,10 @@
 //! Removing a review that was opened by mistake, and bringing it back.
 
+use muster_base::ids::ReviewId;
+
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
     edit::Edit,
-    ids::ReviewId,
     refusal::{NamedItem, Refusal},
     rights::Permission,
 };

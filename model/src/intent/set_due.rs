@@ -1,7 +1,9 @@
 //! Moving or removing the due date of a review.
 
+use muster_base::{ids::ReviewId, time::Date};
+
 use super::{Caution, EditPlan, Intent, IntentContext};
-use crate::{edit::Edit, ids::ReviewId, refusal::Refusal, rights::Permission, time::Date};
+use crate::{edit::Edit, refusal::Refusal, rights::Permission};
 
 /// Moves or removes the day by which answers are wanted.
 ///

@@ -1,10 +1,11 @@
 //! Asking members to sign a review off, and signing it.
 
+use muster_base::ids::{MemberId, ReviewId};
+
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
     control::fold::RejectReason,
     edit::Edit,
-    ids::{MemberId, ReviewId},
     refusal::{LimitedText, Refusal},
     rights::Permission,
     signing::{MAX_NOTE, Signature},

@@ -1,10 +1,11 @@
 //! Submitting the answers of the user or of a guest.
 
+use muster_base::ids::{MemberId, NodeId, ReviewId};
+use muster_scoring::answer::AnswerState;
+
 use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{
-    answer::AnswerState,
     edit::{Edit, GuestEdit},
-    ids::{MemberId, NodeId, ReviewId},
     refusal::Refusal,
     rights::Permission,
     workspace::{LaneAccess, LaneView},

@@ -1,11 +1,14 @@
 //! Handing a workspace over, and colleagues who come back with a new laptop.
 
+use muster_base::{
+    ids::{DeviceId, MemberId},
+    names::is_same_name,
+};
+
 use super::{Caution, EditPlan, Intent, IntentContext, SetRole};
 use crate::{
     control::op::Role,
     edit::Edit,
-    ids::{DeviceId, MemberId},
-    names::is_same_name,
     refusal::Refusal,
     rights::Permission,
     workspace::{Member, Workspace},

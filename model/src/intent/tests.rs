@@ -5,13 +5,16 @@ use std::{
     sync::{Arc, LazyLock},
 };
 
+use muster_base::{
+    ids::{AssessmentId, DeviceId, MemberId, ReviewId, WorkspaceId},
+    time::{Date, Timestamp},
+};
+use muster_scoring::framework::shipped_framework;
+
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
     control::op::{DeviceCard, Role, Secrecy},
-    framework::shipped_framework,
-    ids::{AssessmentId, DeviceId, MemberId, ReviewId, WorkspaceId},
     refusal::Refusal,
-    time::{Date, Timestamp},
     workspace::{Assessment, Member, Review, ReviewContent, ReviewState, Workspace},
 };
 

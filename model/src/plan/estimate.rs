@@ -1,9 +1,9 @@
 //! The first date and cost of an action, against which delays and overruns show.
 
+use muster_base::{money::Money, time::Date};
 use serde::{Deserialize, Serialize};
 
 use super::{Action, ActionEntry, ActionPlan, FollowUpEntry, FollowUpKey, FollowUpValue};
-use crate::{money::Money, time::Date};
 
 /// Number of days after a value was first entered in which a change corrects it.
 const CORRECTION_DAYS: i64 = 7;

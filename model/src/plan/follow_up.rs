@@ -2,16 +2,18 @@
 //!
 //! **Invariant:** they are no input of the review that they name, so they change neither its result nor its signature.
 
+use muster_base::{
+    exact::Exact,
+    ids::{ActionId, Name, ReviewId},
+    time::Date,
+};
+use muster_scoring::judgement::FindingStatus;
 use serde::{Deserialize, Serialize};
 
 use super::{ActionPlan, Estimate};
 use crate::{
     compare::succession::ReviewInterval,
     findings::{FindingState, ReviewFinding},
-    ids::{ActionId, Name, ReviewId},
-    judgement::FindingStatus,
-    scoring::Exact,
-    time::Date,
 };
 
 /// Maximum length of the decision asked for, in characters.

@@ -1,14 +1,14 @@
 //! Routines: actions that repeat, with the days on which they were done.
 
+use muster_base::{
+    exact::Exact,
+    ids::{ActionId, NodeId},
+    time::Date,
+};
+use muster_scoring::framework::{Cadence, FigureUnit, Framework, RoutineFigure};
 use serde::{Deserialize, Serialize};
 
 use super::{Action, ActionEntry, ActionPlan, FollowUpKey, FollowUpValue, PlanError};
-use crate::{
-    framework::{Cadence, FigureUnit, Framework, RoutineFigure},
-    ids::{ActionId, NodeId},
-    scoring::Exact,
-    time::Date,
-};
 
 /// Longest interval of a routine, in months.
 pub const MAX_MONTHS: u8 = 60;

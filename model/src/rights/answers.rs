@@ -1,10 +1,11 @@
 //! Rights that concern answers, guests' answers and agreed answers.
 
+use muster_base::ids::{MemberId, NodeId, ReviewId};
+use muster_scoring::answer::Answer;
+
 use super::Permission;
 use crate::{
-    answer::Answer,
     control::{fold::RejectReason, op::Role},
-    ids::{MemberId, NodeId, ReviewId},
     refusal::Refusal,
     workspace::{Member, ReviewState, Workspace, conflict::ConflictSubject},
 };

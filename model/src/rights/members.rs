@@ -2,13 +2,14 @@
 //!
 //! They mirror the rules of the fold, so that a front end can explain a refusal before anything is written.
 
+use muster_base::ids::{DeviceId, InviteId, MemberId};
+
 use super::Permission;
 use crate::{
     control::{
         fold::RejectReason,
         op::{DeviceCard, Role},
     },
-    ids::{DeviceId, InviteId, MemberId},
     refusal::Refusal,
     workspace::{Member, Workspace, warning::Warning},
 };

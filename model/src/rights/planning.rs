@@ -1,9 +1,10 @@
 //! Rights over targets, baselines and facts, and the action plan.
 
+use muster_base::ids::{ActionId, AssessmentId, ReviewId};
+use muster_scoring::framework::Framework;
+
 use super::Permission;
 use crate::{
-    framework::Framework,
-    ids::{ActionId, AssessmentId, ReviewId},
     plan::{Action, PlanError},
     refusal::Refusal,
     workspace::{ReviewState, Workspace},

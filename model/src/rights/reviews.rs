@@ -2,13 +2,14 @@
 //!
 //! They mirror the rules of the fold, so that a front end can explain a refusal before anything is written.
 
+use muster_base::ids::{MemberId, ReviewId};
+
 use super::Permission;
 use crate::{
     control::{
         fold::RejectReason,
         op::{RenameTarget, Role, Secrecy},
     },
-    ids::{MemberId, ReviewId},
     refusal::Refusal,
     workspace::{Member, Review, ReviewState, Workspace},
 };

@@ -2,15 +2,17 @@
 
 use std::sync::Arc;
 
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::{shipped_framework, shipped_frameworks},
+    scoring::{ScoringInputs, score_review},
+};
 use proptest::{collection::vec, option, prelude::*, sample::select};
 
 use super::*;
 use crate::{
-    answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
-    framework::{shipped_framework, shipped_frameworks},
     intent::tests::{ASSESSMENT, REVIEW, TODAY, TestWorkspace, member},
-    scoring::{ScoringInputs, score_review},
 };
 
 const JOBS: &[Job] =

@@ -8,17 +8,20 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{EditId, NodeId},
+    time::Timestamp,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerState, AnswerValue, AnswerVersion, PastAnswer},
+    evidence::{Evidence, EvidenceContent},
+};
+
 use super::{
     AnswerField, Subject, Text, TextContent, Texts, WordsScope, WordsStream, current_versions,
     versions_of,
 };
-use crate::{
-    answer::{Answer, AnswerState, AnswerValue, AnswerVersion, PastAnswer},
-    document::Lane,
-    evidence::{Evidence, EvidenceContent},
-    ids::{EditId, NodeId},
-    time::Timestamp,
-};
+use crate::document::Lane;
 
 const FIELDS: [AnswerField; 3] = [AnswerField::Note, AnswerField::Value, AnswerField::Evidence];
 

@@ -6,12 +6,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{EditId, MemberId, NodeId};
+use muster_scoring::answer::{AnswerVersion, PastAnswer};
+
 use super::{BoardView, LaneAccess, LaneView, Review};
-use crate::{
-    answer::{AnswerVersion, PastAnswer},
-    edit::Agreement,
-    ids::{EditId, MemberId, NodeId},
-};
+use crate::edit::Agreement;
 
 impl Review {
     /// Returns the current answers to `question` that this device can read: the member, and the change that wrote the

@@ -1,15 +1,15 @@
 //! Amendments: decisions that change whose answers count in a review. They are possible until the review is
 //! finished, and every view of the result names them.
 
-use serde::{Deserialize, Serialize};
-
-use super::{LaneAccess, LaneView, Review, ReviewState, Workspace};
-use crate::{
-    answer::AnswerState,
-    control::op::Role,
+use muster_base::{
     ids::{EnvelopeId, MemberId},
     time::Timestamp,
 };
+use muster_scoring::answer::AnswerState;
+use serde::{Deserialize, Serialize};
+
+use super::{LaneAccess, LaneView, Review, ReviewState, Workspace};
+use crate::control::op::Role;
 
 /// A decision about the answers of one member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

@@ -1,7 +1,10 @@
 //! Changes that a closed review refuses, so that the window and the command line don't offer them.
 
+use muster_base::ids::ReviewId;
+use muster_scoring::setting::Setting;
+
 use super::{Review, ReviewState, Workspace};
-use crate::{edit::Edit, ids::ReviewId, setting::Setting};
+use crate::edit::Edit;
 
 impl Workspace {
     /// Returns the closed review whose result `edit` would change.

@@ -4,13 +4,16 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{ActionId, AssessmentId, DeviceId, MemberId, NodeId, ReviewId},
+    time::Timestamp,
+};
+use muster_scoring::answer::{Answer, AnswerState, AnswerVersion};
+
 use super::{LaneAccess, LaneView, Review, ReviewState, Workspace};
 use crate::{
-    answer::{Answer, AnswerState, AnswerVersion},
     edit::Agreement,
-    ids::{ActionId, AssessmentId, DeviceId, MemberId, NodeId, ReviewId},
     plan::{ActionField, AuthoredEntry},
-    time::Timestamp,
 };
 
 /// An answer or agreed answer with several current values.

@@ -1,13 +1,13 @@
 //! Continuing in a new workspace: the parts that are taken along, and the origin of a review that was.
 
-use serde::Serialize;
-
-use super::{Assessment, Review, ReviewState, Workspace};
-use crate::{
-    ids::MemberId,
+use muster_base::ids::MemberId;
+use muster_scoring::{
     judgement::{JudgementKey, JudgementValue, ReviewOrigin, result_mark},
     setting::AuthoredSetting,
 };
+use serde::Serialize;
+
+use super::{Assessment, Review, ReviewState, Workspace};
 
 /// Reason why a review isn't taken along.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]

@@ -1,10 +1,11 @@
 //! Corrections of finished reviews, and their effect on the rest of the series.
 
-use super::{Review, Workspace};
-use crate::{
+use muster_base::{
     ids::{AssessmentId, MemberId},
     time::Timestamp,
 };
+
+use super::{Review, Workspace};
 
 /// The beginning of a new revision of a review.
 #[derive(Debug, Clone, PartialEq, Eq)]

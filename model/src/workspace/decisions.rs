@@ -1,10 +1,11 @@
 //! Shared decisions over time: earlier agreed answers, and what was decided too late to count.
 
-use crate::{
-    edit::{Agreement, SharedDecision},
+use muster_base::{
     ids::{MemberId, NodeId, ReviewId},
     time::Timestamp,
 };
+
+use crate::edit::{Agreement, SharedDecision};
 
 /// A decision about a closed review that the author of the closing hadn't seen. It is kept and doesn't count.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]

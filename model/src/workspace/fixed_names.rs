@@ -5,8 +5,9 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::MemberId;
+
 use super::{Member, Review, Workspace};
-use crate::ids::MemberId;
 
 /// Names and titles as the first signer knew them, or else the member who closed the review.
 #[derive(Debug, Clone, PartialEq, Eq)]

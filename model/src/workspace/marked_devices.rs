@@ -1,7 +1,10 @@
 //! Marked devices, whose user is in doubt.
 
+use muster_base::ids::DeviceId;
+use muster_scoring::answer::AnswerVersion;
+
 use super::{Review, Workspace};
-use crate::{answer::AnswerVersion, control::fold::DeviceMark, ids::DeviceId};
+use crate::control::fold::DeviceMark;
 
 /// Use of a marked device in a review.
 #[derive(Debug, Clone, PartialEq, Eq)]

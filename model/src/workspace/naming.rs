@@ -2,12 +2,15 @@
 //!
 //! Two devices may give the same name concurrently. Then both items keep it, and either can be renamed.
 
+use muster_base::{
+    ids::{AssessmentId, ReviewId},
+    names::{first_lookalikes, is_same_name, look_alike},
+};
+
 use super::{Assessment, Member, Review, Workspace};
 use crate::{
     control::op::RenameTarget,
-    ids::{AssessmentId, ReviewId},
-    names::{checked_name, first_lookalikes, is_same_name, look_alike},
-    refusal::{NamedItem, Refusal},
+    refusal::{NamedItem, Refusal, checked_name},
 };
 
 impl Workspace {

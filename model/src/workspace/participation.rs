@@ -3,15 +3,17 @@
 
 use std::collections::BTreeMap;
 
-use super::{Invite, LaneAccess, LaneView, Review, ReviewAlarm, ReviewState, Workspace};
-use crate::{
-    answer::AnswerState,
-    control::op::Role,
-    framework::{Framework, Node},
+use muster_base::{
     ids::{MemberId, NodeId},
     names::is_same_name,
-    progress::Progress,
 };
+use muster_scoring::{
+    answer::AnswerState,
+    framework::{Framework, Node},
+};
+
+use super::{Invite, LaneAccess, LaneView, Review, ReviewAlarm, ReviewState, Workspace};
+use crate::{control::op::Role, progress::Progress};
 
 /// Answers of one member in a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

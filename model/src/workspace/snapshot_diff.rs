@@ -1,9 +1,10 @@
 //! Differences between two snapshots: the preview of a merge, in numbers and names.
 
+use muster_base::ids::NodeId;
+use muster_scoring::answer::AnswerState;
 use serde::Serialize;
 
 use super::{LaneView, ReviewState, Workspace};
-use crate::{answer::AnswerState, ids::NodeId};
 
 /// New content of a snapshot. Answers and decisions of unread reviews aren't counted.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]

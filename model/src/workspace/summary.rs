@@ -5,16 +5,18 @@
 
 use std::{collections::BTreeSet, iter};
 
+use muster_base::ids::{FileId, MemberId, Name, NodeId};
+use muster_scoring::{
+    advice::{QuestionStanding, find_standing},
+    evidence::{Evidence, FileRef},
+    framework::Framework,
+};
 use serde::{Deserialize, Serialize};
 
 use super::{Review, Workspace};
 use crate::{
-    advice::{QuestionStanding, find_standing},
     compare::retrospect::PastResult,
-    evidence::{Evidence, FileRef},
     findings::{FindingState, ReviewFinding},
-    framework::Framework,
-    ids::{FileId, MemberId, Name, NodeId},
 };
 
 /// Longest summary as JSON, in bytes. It has to fit into one edit.

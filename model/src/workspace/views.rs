@@ -34,9 +34,25 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
+use muster_base::{
+    ids::{
+        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, KeyId, MemberId,
+        NodeId, ReviewId, StreamId, WorkspaceId,
+    },
+    tasks::TaskRunner,
+};
+use muster_scoring::framework::Framework;
+
+pub(crate) use self::fingerprint::fingerprint_text;
 use self::{
     documents::DocumentStore, lane::pinned_edits, log_order::LogOrder, review::ReviewCache,
     sign_off::CheckedSignature, unread::UnreadReviews, words::WordStore,
+};
+pub use self::{
+    documents::{DocumentSource, DocumentSummary},
+    late_work::LateEnvelope,
+    log_order::LogLink,
+    unread::ReviewLoader,
 };
 use crate::{
     control::{
@@ -44,24 +60,9 @@ use crate::{
         op::ControlEntry,
     },
     document::{Board, DocumentEdit, EditError, Lane, SharedDocument},
-    framework::Framework,
-    ids::{
-        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, KeyId, MemberId,
-        NodeId, ReviewId, StreamId, WorkspaceId,
-    },
     rights::Visibility,
-    tasks::TaskRunner,
     workspace::{GuestHistory, HistoryLine, QuestionHistory},
 };
-
-pub use self::{
-    documents::{DocumentSource, DocumentSummary},
-    late_work::LateEnvelope,
-    log_order::LogLink,
-    unread::ReviewLoader,
-};
-
-pub(crate) use self::fingerprint::fingerprint_text;
 
 /// Returns whether the holder of the key and the device signed a claim. The cryptography lives elsewhere.
 pub type VerifyClaim = Arc<dyn Fn(&JoinClaim<'_>) -> bool + Send + Sync>;

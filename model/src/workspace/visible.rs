@@ -9,19 +9,21 @@ mod interviews;
 
 use std::{collections::BTreeMap, fmt, ops::Deref, sync::Arc};
 
+use muster_base::{
+    derived::DerivedValue,
+    ids::{EditId, MemberId, NodeId, ReviewId},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
+    evidence::{Evidence, FileRef},
+    scoring,
+};
+
 use super::{
     LaneAccess, LaneView, QuestionHistory, Review, ReviewContent, ReviewState, Workspace,
     collect_answers,
 };
-use crate::{
-    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
-    derived::DerivedValue,
-    evidence::{Evidence, FileRef},
-    ids::{EditId, MemberId, NodeId, ReviewId},
-    rights::Visibility,
-    scoring,
-};
-
+use crate::rights::Visibility;
 pub use interviews::{for_respondent, has_private_words, is_from_interview, lacks_words};
 
 /// Reason why other people's answers are missing from a review.

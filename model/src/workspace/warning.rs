@@ -2,6 +2,8 @@
 
 mod envelope_flaw;
 
+use muster_base::ids::{DeviceId, EnvelopeId, KeyId, MemberId};
+
 pub use self::envelope_flaw::{EnvelopeFlaw, PackFlaw};
 use super::ReviewAlarm;
 use crate::{
@@ -10,7 +12,6 @@ use crate::{
         history_event::HistoryEvent,
     },
     document::EditError,
-    ids::{DeviceId, EnvelopeId, KeyId, MemberId},
     signing::SignedPart,
     version::Unreadable,
 };

@@ -7,12 +7,12 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{EnvelopeId, WorkspaceId};
 use muster_model::{
     control::{
         ControlState, JoinClaim, fold::RejectReason, fold_history, history_event::EventKind,
         op::ControlOp,
     },
-    ids::{EnvelopeId, WorkspaceId},
     workspace::{HistoryLine, views::WorkspaceViews},
 };
 

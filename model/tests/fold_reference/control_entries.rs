@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    control::op::{
-        ControlBody, ControlEntry, ControlOp, DeviceCard, Endorsement, LogCutoff, RenameTarget,
-        ReplyClaim, RevealedLane, RightsDigest, SignedState,
-    },
+use muster_base::{
     ids::{AssessmentId, EnvelopeId, FrameworkHash, ReviewId},
     time::Timestamp,
+};
+use muster_model::control::op::{
+    ControlBody, ControlEntry, ControlOp, DeviceCard, Endorsement, LogCutoff, RenameTarget,
+    ReplyClaim, RevealedLane, RightsDigest, SignedState,
 };
 
 use crate::history::{

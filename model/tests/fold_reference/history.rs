@@ -5,11 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    control::op::{DirectRoute, Role, Secrecy, SyncSwitch, WorkDecision},
+use muster_base::{
     ids::{DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId},
     time::Date,
 };
+use muster_model::control::op::{DirectRoute, Role, Secrecy, SyncSwitch, WorkDecision};
 
 /// The number of a device. A person has the number of their first device.
 pub(crate) type Device = u8;

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId};
 use muster_model::{
     control::{
         ControlState,
         fold::{LaneRecord, MarkReason, ReviewRecord},
         op::{LogCutoff, Role, SyncSwitch},
     },
-    ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId},
     workspace::{Member, ReviewState},
 };
 

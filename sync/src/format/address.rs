@@ -2,7 +2,7 @@
 
 use std::{fmt, net::SocketAddr, str::FromStr, time::Duration};
 
-use muster_model::ids::DeviceId;
+use muster_base::ids::DeviceId;
 
 use super::relay::{RelayError, RelayUrl};
 

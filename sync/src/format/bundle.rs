@@ -25,7 +25,7 @@ mod tests;
 use std::fmt;
 
 use age::secrecy::SecretString;
-use muster_model::{
+use muster_base::{
     ids::{KeyId, WorkspaceId},
     time::Timestamp,
     version::{FORMAT, OtherFormat},

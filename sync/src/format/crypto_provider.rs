@@ -5,10 +5,8 @@
 
 use std::{fmt, sync::Arc};
 
-use muster_model::{
-    framework::{Framework, problem::PackProblem},
-    ids::DeviceId,
-};
+use muster_base::ids::DeviceId;
+use muster_scoring::framework::{Framework, problem::PackProblem};
 
 use crate::format::{
     keys::{

@@ -24,11 +24,11 @@
 
 use std::{fmt, sync::Arc};
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, EnvelopeId, KeyId, StreamId, WorkspaceId},
     work,
-    workspace::warning::EnvelopeFlaw,
 };
+use muster_model::workspace::warning::EnvelopeFlaw;
 
 use crate::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},

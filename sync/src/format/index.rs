@@ -18,7 +18,7 @@ use std::{
     sync::OnceLock,
 };
 
-use muster_model::ids::{DeviceId, EnvelopeId};
+use muster_base::ids::{DeviceId, EnvelopeId};
 use serde::{Deserialize, Serialize};
 
 /// Sequence numbers in a bucket.

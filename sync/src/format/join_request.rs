@@ -1,13 +1,12 @@
 //! The request with which a device asks to be admitted.
 
+use muster_base::ids::{InviteId, MemberId, WorkspaceId};
 use muster_model::{
     control::{
         Claimant, JoinClaim,
         op::{ControlOp, DeviceCard},
     },
-    ids::{InviteId, MemberId, WorkspaceId},
-    names::checked_name,
-    refusal::{NamedItem, Refusal},
+    refusal::{NamedItem, Refusal, checked_name},
 };
 use serde::{Deserialize, Serialize};
 

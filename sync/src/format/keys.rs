@@ -20,10 +20,12 @@ use std::{
 };
 
 use hkdf::Hkdf;
-use muster_model::{
-    control::op::{ControlOp, GroupKey, RightsDigest, Role, WrappedKey},
+use muster_base::{
     ids::{DeviceId, EnvelopeId, KeyId, StreamId, WorkspaceId},
     work,
+};
+use muster_model::{
+    control::op::{ControlOp, GroupKey, RightsDigest, Role, WrappedKey},
     workspace::warning::EnvelopeFlaw,
 };
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! Randomness of the operating system. No other module reads it.
 
-use muster_model::ids::ActionId;
+use muster_base::ids::ActionId;
 
 /// Fills `bytes` with random numbers that are fit for keys. Fails if the operating system has none.
 pub fn fill_random(bytes: &mut [u8]) -> Result<(), RandomnessError> {

@@ -7,11 +7,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, ReviewId, WorkspaceId},
     time::Timestamp,
-    workspace::Workspace,
 };
+use muster_model::workspace::Workspace;
 use serde::{Deserialize, Serialize};
 
 use crate::format::{

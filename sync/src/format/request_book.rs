@@ -5,13 +5,13 @@
 
 use std::fmt;
 
-use muster_model::{
-    answer::AnswerRoute,
+use muster_base::{
     ids::{ActionId, MemberId, NodeId, ReviewId},
     names::is_same_name,
-    plan::ActionAssignee,
     time::{Date, Timestamp},
 };
+use muster_model::plan::ActionAssignee;
+use muster_scoring::answer::AnswerRoute;
 use serde::{Deserialize, Serialize};
 
 /// Characters of a code: Crockford's Base32, in which they are hard to confuse.

@@ -13,12 +13,14 @@
 use std::{fmt, str::FromStr, sync::Arc};
 
 use data_encoding::BASE32_NOPAD;
-use muster_model::{
-    control::op::{DeviceCard, Role},
+use muster_base::{
     ids::{InviteId, WorkspaceId},
     names::is_same_name,
     time::Timestamp,
     version::{FORMAT, OtherFormat},
+};
+use muster_model::{
+    control::op::{DeviceCard, Role},
     workspace::Workspace,
 };
 use serde::{Deserialize, Serialize};

@@ -16,7 +16,7 @@ mod safety;
 
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc, time::Duration};
 
-use muster_model::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
+use muster_base::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
 use tokio::{
     sync::{broadcast, mpsc, watch},
     task::JoinSet,

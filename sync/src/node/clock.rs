@@ -5,7 +5,7 @@ use std::{
     time::{SystemTime, UNIX_EPOCH},
 };
 
-use muster_model::time::Timestamp;
+use muster_base::time::Timestamp;
 
 thread_local! {
     static OFFSET: Cell<i64> = const { Cell::new(0) };

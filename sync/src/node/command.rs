@@ -5,11 +5,11 @@
 
 use std::{fmt, path::PathBuf};
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
-    refusal::Refusal,
     time::{Date, Timestamp},
 };
+use muster_model::refusal::Refusal;
 
 use crate::{
     format::{

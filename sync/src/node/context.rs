@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use tokio::{
     sync::{broadcast, mpsc},
     time::Instant,

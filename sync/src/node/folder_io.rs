@@ -15,7 +15,7 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use n0_future::{FuturesUnordered, StreamExt as _};
 use tokio::{sync::oneshot, time::Instant};
 

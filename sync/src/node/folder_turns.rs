@@ -11,10 +11,8 @@ use std::{
     time::Duration,
 };
 
-use muster_model::{
-    control::op::{Role, SyncSwitch},
-    ids::WorkspaceId,
-};
+use muster_base::ids::WorkspaceId;
+use muster_model::control::op::{Role, SyncSwitch};
 use tokio::sync::{Mutex, watch};
 
 use super::{

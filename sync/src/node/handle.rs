@@ -6,9 +6,9 @@
 
 use std::{collections::BTreeMap, future, pin::Pin, sync::Arc, time::Duration};
 
+use muster_base::ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_model::{
     edit::{Edit, GuestEdit},
-    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
     workspace::{GuestHistory, QuestionHistory, Workspace},
 };

@@ -30,11 +30,11 @@ use std::{
     time::Duration,
 };
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, WorkspaceId},
     time::Timestamp,
-    workspace::{Workspace, visible::Visible},
 };
+use muster_model::workspace::{Workspace, visible::Visible};
 use serde::{Deserialize, Serialize};
 
 pub(super) use self::{connections::LinkId, folders::FolderChange, joining::RequestStamp};

@@ -6,10 +6,8 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use muster_model::{
-    ids::{DeviceId, WorkspaceId},
-    refusal::Refusal,
-};
+use muster_base::ids::{DeviceId, WorkspaceId};
+use muster_model::refusal::Refusal;
 use tokio::sync::oneshot;
 
 use super::command::{CommandError, SyncSummary};

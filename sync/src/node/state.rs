@@ -9,11 +9,13 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, FileId, MemberId, ReviewId, WorkspaceId},
-    rights::Permission,
     time::Timestamp,
     version::OtherFormat,
+};
+use muster_model::{
+    rights::Permission,
     workspace::{Review, visible::Visible},
 };
 

@@ -9,7 +9,7 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-use muster_model::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
+use muster_base::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
 
 use super::state::unfinished::{StepKind, UnfinishedStep};
 use crate::store::{self, SalvagedLog, disk, folder};

@@ -15,10 +15,8 @@ mod backups;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    control::fold::{ControlState, ErasureOrder, WithdrawnTexts},
-    ids::{DeviceId, EnvelopeId, FileId, MemberId, StreamId},
-};
+use muster_base::ids::{DeviceId, EnvelopeId, FileId, MemberId, StreamId};
+use muster_model::control::fold::{ControlState, ErasureOrder, WithdrawnTexts};
 
 use super::{DerivedState, PAGE, Replica};
 use crate::{

@@ -5,14 +5,16 @@ pub(super) mod recovery;
 pub(super) mod replies;
 pub(super) mod sitting;
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId},
+    time::Timestamp,
+};
 use muster_model::{
     control::{
         fold::RejectReason,
         op::{ControlOp, Role},
     },
-    ids::{DeviceId, EnvelopeId},
     refusal::Refusal,
-    time::Timestamp,
     workspace::ReviewState,
 };
 use serde::{Deserialize, Serialize};

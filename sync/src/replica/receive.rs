@@ -5,7 +5,8 @@ pub(super) mod framework_packs;
 pub(super) mod quota;
 pub(super) mod sides;
 
-use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
+use muster_base::ids::EnvelopeId;
+use muster_model::workspace::warning::EnvelopeFlaw;
 
 use super::{Replica, map_records};
 use crate::{

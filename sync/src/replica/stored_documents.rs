@@ -15,12 +15,14 @@ use std::{
     },
 };
 
+use muster_base::{
+    ids::{StreamId, WorkspaceId},
+    work::Meter,
+};
 use muster_model::{
     control::fold::ReviewRecord,
     document::{DocumentKind, SharedDocument},
-    ids::{StreamId, WorkspaceId},
     words::Text,
-    work::Meter,
     workspace::views::{DocumentChange, DocumentSource, WorkspaceViews},
 };
 use rayon::prelude::*;

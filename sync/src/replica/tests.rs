@@ -1,21 +1,25 @@
 //! Tests of replicas: edits, and the exchange of records between members.
 
+use muster_base::{
+    ids::{AssessmentId, KeyId, MemberId, NodeId, ReviewId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::{
         fold::RejectReason,
         history_event::{EventKind, HistoryEvent},
         op::{Role, Secrecy},
     },
     edit::Edit,
-    framework,
-    ids::{AssessmentId, KeyId, MemberId, NodeId, ReviewId, WorkspaceId},
     refusal::Refusal,
-    time::Timestamp,
     workspace::{
         HistoryLine, LaneAccess, ReviewState, Workspace,
         warning::{DeviceExit, Warning},
     },
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework,
 };
 
 use super::{JoinAnswer, Replica, WorkspaceFounding, WriteError, keys::rule::SealingKey};
@@ -235,7 +239,7 @@ fn three_members_see_equal_answers_only_after_the_reveal() {
         only_review(&shown[0])
             .disagreements
             .iter()
-            .any(muster_model::disagreement::Disagreement::is_any)
+            .any(muster_scoring::disagreement::Disagreement::is_any)
     );
 }
 
@@ -253,7 +257,7 @@ fn two_devices_of_one_person_share_a_lane_and_show_their_conflict() {
     for it in [ana.snapshot(), phone.snapshot()] {
         let lane = &only_review(&it).lanes[&me];
         assert!(!lane.answers.is_empty());
-        assert!(lane.answers.values().all(muster_model::answer::AnswerState::is_conflict));
+        assert!(lane.answers.values().all(muster_scoring::answer::AnswerState::is_conflict));
     }
     assert_eq!(
         only_review(&ana.snapshot()).fingerprint,

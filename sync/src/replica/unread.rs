@@ -14,8 +14,8 @@ use std::{
     },
 };
 
+use muster_base::ids::{MemberId, ReviewId, StreamId};
 use muster_model::{
-    ids::{MemberId, ReviewId, StreamId},
     words::WordsStream,
     workspace::{Workspace, views::WorkspaceViews},
 };

@@ -1,7 +1,7 @@
 //! Verification of everything that this device has: the log, the state that follows from it, and sign-offs.
 
+use muster_base::ids::{MemberId, ReviewId};
 use muster_model::{
-    ids::{MemberId, ReviewId},
     signing::{Signature, SignatureClaim, SignatureStatus, SignedPart},
     workspace::{
         LaneAccess, LaneView, Workspace,

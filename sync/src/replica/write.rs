@@ -24,20 +24,22 @@ pub(super) mod words;
 
 use std::collections::BTreeSet;
 
-use muster_model::{
-    control::fold::RejectReason,
-    control::op::{ControlBody, ControlEntry, ControlOp as Op, RevealedLane, ReviewDate},
-    edit::{Edit, GuestEdit},
-    framework::Framework,
+use muster_base::{
     ids::{AssessmentId, EnvelopeId, FrameworkHash, Name, NodeId, ReviewId, StreamId},
-    names::checked_name,
-    plan,
-    refusal::{NamedItem, Refusal},
-    setting::Setting,
     time::Timestamp,
+};
+use muster_model::{
+    control::{
+        fold::RejectReason,
+        op::{ControlBody, ControlEntry, ControlOp as Op, RevealedLane, ReviewDate},
+    },
+    edit::{Edit, GuestEdit},
+    plan,
+    refusal::{NamedItem, Refusal, checked_name},
     words::{Subject, WordsEdit, WordsScope},
     workspace::ReviewState,
 };
+use muster_scoring::{framework::Framework, setting::Setting};
 
 use self::{guests::with_recording, judgement::judged_review};
 use super::{
@@ -548,7 +550,7 @@ impl Replica {
         question: &NodeId,
     ) -> Result<(), WriteError> {
         let framework = self.framework_of(review)?;
-        if framework.node(question).is_some_and(muster_model::framework::Node::is_question) {
+        if framework.node(question).is_some_and(muster_scoring::framework::Node::is_question) {
             Ok(())
         } else {
             refuse_edit(Refusal::NoQuestion { question: question.clone() })

@@ -17,7 +17,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_model::ids::FileId;
+use muster_base::ids::FileId;
 
 use crate::{
     format::attachment::{FileError, PIECE_LENGTH, PieceHashes, count_pieces},

@@ -12,7 +12,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_model::{ids::StreamId, workspace::views::DocumentSummary};
+use muster_base::ids::StreamId;
+use muster_model::workspace::views::DocumentSummary;
 use serde::{Deserialize, Serialize};
 
 use super::folder;

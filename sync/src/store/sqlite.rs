@@ -9,7 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use rusqlite::{Connection, OptionalExtension as _, params};
 
 use super::{EnvelopeStore, StoreError, StoredRecord};

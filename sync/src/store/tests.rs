@@ -1,6 +1,6 @@
 //! Tests of all stores, and of marks and locks.
 
-use muster_model::ids::StreamId;
+use muster_base::ids::StreamId;
 
 use super::*;
 use crate::format::{

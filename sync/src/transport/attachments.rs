@@ -18,10 +18,8 @@ use std::{
     time::Duration,
 };
 
-use muster_model::{
-    ids::{FileId, MemberId},
-    workspace::Workspace,
-};
+use muster_base::ids::{FileId, MemberId};
+use muster_model::workspace::Workspace;
 
 pub use self::references::FileReference;
 use self::references::FileReferences;

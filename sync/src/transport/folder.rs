@@ -39,11 +39,11 @@ use std::{
     path::PathBuf,
 };
 
-use muster_model::{
-    control::op::ReplyClaim,
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, MemberId, StreamId, WorkspaceId},
     time::Timestamp,
 };
+use muster_model::control::op::ReplyClaim;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::{

@@ -3,11 +3,11 @@
 
 use muster_core::text::advice::english_refusal;
 use muster_model::{
-    answer::AnswerValue,
     control::op::Secrecy,
-    edit::{Agreement, Decision, Edit},
+    edit::{Agreement, Edit},
     intent::Caution,
 };
+use muster_scoring::{answer::AnswerValue, judgement::Decision};
 use muster_sync::{
     format::address::NetworkMode,
     node::{self, command::NodeOptions},

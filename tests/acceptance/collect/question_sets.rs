@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use muster_model::framework::shipped_framework;
 use muster_model::intent::LeaveOut;
+use muster_scoring::framework::shipped_framework;
 use serde_json::json;
 
 use crate::support::devices::{FRAMEWORK, start_review};

@@ -6,10 +6,8 @@ use muster_core::{
     collect::promise,
     text::i18n::{Locale, with_locale},
 };
-use muster_model::{
-    control::op::Secrecy,
-    judgement::{JudgementKey, JudgementValue},
-};
+use muster_model::control::op::Secrecy;
+use muster_scoring::judgement::{JudgementKey, JudgementValue};
 
 use super::window::Window;
 use crate::support::devices::Device;

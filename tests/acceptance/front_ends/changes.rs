@@ -9,7 +9,8 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::{time::Timestamp, workspace::Workspace};
+use muster_base::time::Timestamp;
+use muster_model::workspace::Workspace;
 use muster_sync::node;
 
 use super::window::offline;

@@ -2,7 +2,8 @@
 
 use std::{fs, path::PathBuf};
 
-use muster_model::{framework::shipped_framework, time::Date};
+use muster_base::time::Date;
+use muster_scoring::framework::shipped_framework;
 use muster_sync::node::clock;
 use tempfile::TempDir;
 

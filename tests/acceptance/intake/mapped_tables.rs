@@ -2,7 +2,7 @@
 
 use std::{fmt::Write as _, fs};
 
-use muster_model::framework::shipped_framework;
+use muster_scoring::framework::shipped_framework;
 
 use crate::support::devices::{Device, FRAMEWORK, start_review};
 

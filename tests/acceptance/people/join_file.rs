@@ -4,7 +4,7 @@
 use std::{fmt::Write as _, sync::Arc};
 
 use expect_test::expect;
-use muster_model::time::Timestamp;
+use muster_base::time::Timestamp;
 use muster_sync::format::ticket::{PackSource, Ticket};
 use serde_json::json;
 

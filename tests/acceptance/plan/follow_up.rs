@@ -1,12 +1,12 @@
 //! Costs, routines and verdicts between two reviews.
 
+use muster_base::time::Timestamp;
 use muster_core::setup::defaults;
 use muster_model::{
     intent::{CompleteRoutine, ExtendReview, WithdrawCompletion},
-    judgement::JudgementKey,
     plan::PlanError,
-    time::Timestamp,
 };
+use muster_scoring::judgement::JudgementKey;
 use muster_system::local_time::today;
 use serde_json::json;
 

@@ -4,10 +4,8 @@ mod series;
 
 use std::fs;
 
-use muster_model::{
-    intent::FindingChange,
-    judgement::{JudgementKey, Severity},
-};
+use muster_model::intent::FindingChange;
+use muster_scoring::judgement::{JudgementKey, Severity};
 use serde_json::Value;
 use tempfile::TempDir;
 

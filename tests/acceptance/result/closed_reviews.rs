@@ -1,12 +1,12 @@
 //! Closed reviews: no later change alters the result or invalidates the signatures.
 
+use muster_base::time::Date;
 use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerValue},
     control::op::{Role, Secrecy, WorkDecision},
     edit::Edit,
     signing::{SignOffProgress, SignatureStatus},
-    time::Date,
 };
+use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue};
 use muster_world::{Interruption, World};
 use serde_json::{Value, json};
 

@@ -7,7 +7,8 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::{control::op::Secrecy, ids::ReviewId, workspace::Workspace};
+use muster_base::ids::ReviewId;
+use muster_model::{control::op::Secrecy, workspace::Workspace};
 use muster_report::{
     FinishedReport, ReportError, ReportFormat, ReportOptions, ReportSource, template,
 };

@@ -19,20 +19,25 @@ use std::{
     io::{Cursor, Read as _},
 };
 
+use muster_base::ids::{ActionId, AssessmentId, NodeId, ReviewId};
 use muster_core::text::{i18n::Locale, workspace_language::translate_workspace};
-use muster_formats::answer_table::{TableFile, TableReader};
-use muster_formats::sheet;
+use muster_formats::{
+    answer_table::{TableFile, TableReader},
+    sheet,
+};
 use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerValue},
     control::op::Secrecy,
-    edit::{Agreement, Decision, Edit},
-    ids::{ActionId, AssessmentId, NodeId, ReviewId},
+    edit::{Agreement, Edit},
     plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState},
-    setting::{Setting, TargetLevel},
     signing,
     workspace::Workspace,
 };
 use muster_report::{FinishedReport, ReportFormat, ReportKind, ReportOptions, ReportSource};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerValue},
+    judgement::Decision,
+    setting::{Setting, TargetLevel},
+};
 use muster_world::World;
 
 use edit_texts::texts_in;
@@ -238,7 +243,7 @@ fn full_review() -> SampleReview {
     sample.edit(
         FOUNDER,
         Edit::Invite {
-            invite: muster_model::ids::InviteId::from_bytes([9; 32]),
+            invite: muster_base::ids::InviteId::from_bytes([9; 32]),
             role: muster_model::control::op::Role::Observer,
             member: None,
             dimensions: vec![node_id("measurement")],

@@ -37,7 +37,7 @@ fn close_first_review() -> (TempDir, Device, Value) {
 fn previous_answers_count_only_once_they_are_confirmed_and_a_regression_lowers_the_tier() {
     let (_temp_dir, ana, _) = close_first_review();
     let next = || ana.json(&["review", "list"])["reviews"][0]["next"].take();
-    let day = |it: &Value| it.as_str().unwrap().parse::<muster_model::time::Date>();
+    let day = |it: &Value| it.as_str().unwrap().parse::<muster_base::time::Date>();
     let rated = day(&ana.json(&["result"])["brief"]["trend"][0]["as_of"]).unwrap();
     assert_eq!(day(&next()["due"]).ok(), rated.plus_months(6));
 

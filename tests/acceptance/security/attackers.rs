@@ -7,15 +7,15 @@ mod mallory;
 
 use std::time::Duration;
 
+use muster_base::ids::{EnvelopeId, ReviewId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
     edit::Edit,
-    ids::{EnvelopeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
     workspace::{Workspace, warning::Warning},
 };
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::{
         address::{DeviceAddress, NetworkMode},
@@ -186,7 +186,7 @@ impl AttackScene {
         let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
         ana.node.create_workspace(name, me, device).await.unwrap();
         ben.join(&ana, "Ben").await;
-        let framework = muster_model::framework::shipped_framework("five-dimensions").unwrap();
+        let framework = muster_scoring::framework::shipped_framework("five-dimensions").unwrap();
         let (title, scope) = ("Security".to_owned(), String::new());
         let pack = framework.canonical_bytes();
         ana.edit(Edit::CreateAssessment { pack, title, scope }).await;
@@ -478,7 +478,7 @@ async fn a_forged_bundle_imports_only_records_that_members_signed() {
     let mut altered = mallory.records().remove(0);
     *altered.last_mut().unwrap() ^= 1;
     records.push(altered);
-    let now = muster_model::time::Timestamp(1);
+    let now = muster_base::time::Timestamp(1);
     let content = bundle::BundleContent { records: &records, files: &[], receipt: None };
     let packed = bundle::pack_bundle(workspace, now, &lock, content, &[]);
     if let Ok(bytes) = packed {

@@ -3,16 +3,21 @@
 //! Half of the inputs are altered copies of valid ones. For most of them the checksum is corrected, so that
 //! the steps after it are tested too.
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, NodeId, ReviewId, StreamId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_core::text::advice;
 use muster_formats::sheet;
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{ControlBody, WrappedKey},
     document::{Board, BoardEdit, DocumentEdit, DocumentKind, Lane, SharedDocument},
-    edit::{Agreement, Decision},
+    edit::Agreement,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
     framework::Framework,
-    ids::{DeviceId, EnvelopeId, NodeId, ReviewId, StreamId, WorkspaceId},
-    time::Timestamp,
+    judgement::Decision,
 };
 use muster_sync::{
     format::{
@@ -399,7 +404,7 @@ fn malformed_packs_are_refused() {
 
 #[test]
 fn malformed_sheets_are_refused() {
-    let framework = muster_model::framework::shipped_frameworks().remove(0);
+    let framework = muster_scoring::framework::shipped_frameworks().remove(0);
     let questions = framework.questions();
     let answer = Answer::new(AnswerValue::Option("level2".parse().unwrap()));
     let answers = questions.iter().take(3).map(|it| (it.id.clone(), answer.clone())).collect();

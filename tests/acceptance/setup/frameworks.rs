@@ -189,8 +189,8 @@ fn a_framework_without_english_is_shown_in_its_original_language() {
 #[test]
 fn every_short_form_asks_all_essential_questions() {
     let mut sizes = Vec::new();
-    for framework in muster_model::framework::shipped_frameworks() {
-        let short: muster_model::ids::Name = "short".parse().unwrap();
+    for framework in muster_scoring::framework::shipped_frameworks() {
+        let short: muster_base::ids::Name = "short".parse().unwrap();
         if !framework.pack().baselines.contains_key(&short) {
             continue;
         }

@@ -8,8 +8,8 @@ use std::{
     process::Stdio,
 };
 
+use muster_base::ids::NodeId;
 use muster_core::text::advice::english_refusal;
-use muster_model::ids::NodeId;
 use muster_sync::{
     format::address::NetworkMode,
     node::{self, command::NodeOptions},

@@ -1,12 +1,8 @@
 //! Commands that reach the node without waiting for each other.
 
 use muster_core::text::advice::english_refusal;
-use muster_model::intent::EditPlan;
-use muster_model::{
-    answer::{Answer, AnswerValue},
-    edit::Edit,
-    workspace::Workspace,
-};
+use muster_model::{edit::Edit, intent::EditPlan, workspace::Workspace};
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::address::NetworkMode,
     node::{self, command::NodeOptions},

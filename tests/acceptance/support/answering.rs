@@ -9,13 +9,10 @@ use std::{
     process::Command,
 };
 
+use muster_base::ids::{NodeId, OptionId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
-use muster_model::intent::EditPlan;
-use muster_model::{
-    answer::{Answer, AnswerValue},
-    edit::Edit,
-    ids::{NodeId, OptionId, WorkspaceId},
-};
+use muster_model::{edit::Edit, intent::EditPlan};
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::address::NetworkMode,
     node::{self, command::NodeOptions},

@@ -4,12 +4,12 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::MemberId;
 use muster_core::{
     text::advice::english_refusal,
     use_case::{CaseContext, CaseError, Outcome, UseCase},
 };
 use muster_model::{
-    ids::MemberId,
     intent::{EditPlan, Intent, IntentContext},
     refusal::Refusal,
     workspace::{Review, Workspace},

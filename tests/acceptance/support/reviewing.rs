@@ -2,17 +2,19 @@
 
 use std::{fs, sync::Arc};
 
+use muster_base::ids::{NodeId, ReviewId};
 use muster_core::text::explain;
 use muster_model::{
     control::op::RenameTarget,
-    framework::{Framework, shipped_framework},
-    ids::{NodeId, ReviewId},
     intent::{
         ChangeSettings, ClearAnswers, CommentOnQuestion, CreateAssessment, EraseNotes,
         RecordAnswers, Rename, WriteJudgement,
     },
-    judgement::JudgementKey,
     revision::ShownTexts,
+};
+use muster_scoring::{
+    framework::{Framework, shipped_framework},
+    judgement::JudgementKey,
     setting::Setting,
 };
 use muster_system::local_time;

@@ -5,7 +5,8 @@
 //! `ben -- ana` a synchronisation of their devices. The expected texts list what each device shows of each member.
 
 use expect_test::{Expect, expect};
-use muster_model::{control::op::Secrecy, ids::ReviewId};
+use muster_base::ids::ReviewId;
+use muster_model::control::op::Secrecy;
 use muster_world::World;
 
 fn world_with_review(secrecy: Secrecy) -> (World, ReviewId) {

@@ -1,8 +1,8 @@
 //! Network modes: `off` applies to every process, and a single synchronisation reaches any member that is
 //! online.
 
-use muster_model::intent::EditPlan;
-use muster_model::{control::op::RenameTarget, edit::Edit, ids::DeviceId};
+use muster_base::ids::DeviceId;
+use muster_model::{control::op::RenameTarget, edit::Edit, intent::EditPlan};
 use muster_sync::{
     format::{address::NetworkMode, join_request::JoinRequest, keys::identity::Identity},
     node::command::SyncSummary,

@@ -6,14 +6,17 @@
 
 use std::{fmt::Write as _, path::Path};
 
+use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_core::text::advice::english_refusal;
-use muster_model::intent::EditPlan;
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{RenameTarget, Role, Secrecy},
-    edit::{Agreement, Decision, Edit},
-    ids::{MemberId, NodeId, ReviewId},
+    edit::{Agreement, Edit},
+    intent::EditPlan,
     workspace::{ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    judgement::Decision,
 };
 use muster_sync::{
     format::address::NetworkMode,

@@ -2,15 +2,17 @@
 
 use std::{fs, path::Path, sync::Arc, time::Instant};
 
+use muster_base::{
+    ids::{ReviewId, WorkspaceId},
+    work::measure,
+};
 use muster_model::{
     control::op::Role,
     edit::Edit,
-    framework::Framework,
-    ids::{ReviewId, WorkspaceId},
     intent::{EditPlan, Intent, IntentContext, PlannedInvitation},
-    work::measure,
     workspace::Workspace,
 };
+use muster_scoring::framework::Framework;
 use muster_sync::{
     format::address::NetworkMode,
     node::{self, NodeHandle, clock, command::NodeOptions},

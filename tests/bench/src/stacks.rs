@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, path::Path, time::Instant};
 
 use automerge::{Automerge, ROOT, ReadDoc as _, transaction::Transactable as _};
 use loro::{ExportMode, LoroDoc, LoroValue};
-use muster_model::answer::AnswerValue;
+use muster_scoring::answer::AnswerValue;
 use muster_world::series::{self, Team};
 use yrs::{Any, Doc, Map as _, ReadTxn as _, Transact as _, Update, updates::decoder::Decode as _};
 

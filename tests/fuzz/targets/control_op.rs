@@ -2,11 +2,8 @@
 
 #![no_main]
 
-use muster_model::{
-    control::op::ControlBody,
-    ids::{DeviceId, StreamId},
-    words::Text,
-};
+use muster_base::ids::{DeviceId, StreamId};
+use muster_model::{control::op::ControlBody, words::Text};
 use muster_sync::format::keys::KeysPayload;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

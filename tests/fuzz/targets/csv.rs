@@ -10,7 +10,7 @@ use muster_formats::{
     sheet,
 };
 
-use muster_model::framework::{self, Framework};
+use muster_scoring::framework::{self, Framework};
 
 static FRAMEWORK: LazyLock<Arc<Framework>> =
     LazyLock::new(|| framework::shipped_frameworks().remove(0));

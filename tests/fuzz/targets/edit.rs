@@ -4,10 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    document::{Board, DocumentEdit, DocumentKind, Lane, SharedDocument},
-    ids::{DeviceId, EditId, StreamId},
-};
+use muster_base::ids::{DeviceId, EditId, StreamId};
+use muster_model::document::{Board, DocumentEdit, DocumentKind, Lane, SharedDocument};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let (stream, device) = (StreamId::from_bytes([6; 16]), DeviceId::from_bytes([1; 32]));

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use muster_sync::{
     format::{envelope::SealedEnvelope, keys::identity::Identity},
     replica::Replica,

@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use muster_model::ids::DeviceId;
+use muster_base::ids::DeviceId;
 use muster_sync::{
     format::index::EnvelopeIndex,
     transport::engine::{

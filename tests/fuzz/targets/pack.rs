@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _received = Framework::parse_received(bytes);

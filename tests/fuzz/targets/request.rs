@@ -4,7 +4,7 @@
 
 use std::sync::LazyLock;
 
-use muster_model::ids::{InviteId, WorkspaceId};
+use muster_base::ids::{InviteId, WorkspaceId};
 use muster_sync::{format::bundle::RequestFile, replica::Reply};
 
 const MAGIC: &[u8] = b"MUSTERREQUEST";

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use muster_model::ids::DeviceId;
+use muster_base::ids::DeviceId;
 use muster_sync::format::keys::identity::{RecoverySecret, SignedStatement};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

@@ -2,28 +2,32 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::{
+    exact::Exact,
+    ids::{ActionId, AssessmentId, MemberId, NodeId, OptionId},
+    money::Money,
+    time::{Date, Timestamp},
+};
 use muster_core::{
     plan::{PlanAction, PlanView},
     setup::defaults,
 };
 use muster_model::{
-    answer::{Answer, AnswerRoute, AnswerValue},
     control::op::RenameTarget,
-    edit::{Decision, Edit, GuestEdit, ImportedContent},
-    ids::{ActionId, AssessmentId, MemberId, NodeId, OptionId},
+    edit::{Edit, GuestEdit, ImportedContent},
     intent::{
         AddGuest, Agree, ChangeActions, ChangeFindings, ChangeSettings, CompleteRoutine,
         FindingChange, FinishReview, ImportReview, Intent, IntentContext, OpenReview, RecordCheck,
         Rename, RequestDecision, Reveal, ReviewedAssessment, SetFindingStatus, WriteJudgement,
     },
-    judgement::{CheckMethod, FindingStatus, JudgementKey, Severity},
-    money::Money,
     plan::{self, ActionAssignee, ActionEntry, ActionState},
     revision::ShownTexts,
-    scoring::Exact,
-    setting::{Setting, TargetLevel},
-    time::{Date, Timestamp},
     workspace::{Review, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerRoute, AnswerValue},
+    judgement::{CheckMethod, Decision, FindingStatus, JudgementKey, Severity},
+    setting::{Setting, TargetLevel},
 };
 use muster_world::World;
 

@@ -1,15 +1,12 @@
 //! The work between two reviews: actions are postponed, repriced and added, routines are done, findings are closed.
 
+use muster_base::{exact::Exact, ids::ActionId, money::Money, time::Date};
 use muster_model::{
     edit::Edit,
-    ids::ActionId,
     intent::{CompleteRoutine, RequestDecision, SetFindingStatus},
-    judgement::FindingStatus,
-    money::Money,
     plan::{self, ActionEntry, ActionState},
-    scoring::Exact,
-    time::Date,
 };
+use muster_scoring::judgement::FindingStatus;
 
 use super::Series;
 use crate::ledger::{RepeatedTask, Round, Task};

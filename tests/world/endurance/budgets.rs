@@ -2,10 +2,10 @@
 
 use std::sync::LazyLock;
 
+use muster_base::work::{Work, measure};
 use muster_model::{
     edit::{Edit, GuestEdit},
     intent::{Intent, IntentContext},
-    work::{Work, measure},
 };
 use muster_sync::replica::{Replica, Sealing};
 use muster_world::{

@@ -6,10 +6,10 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::ids::{EnvelopeId, InviteId, MemberId, NodeId, ReviewId};
 use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
-    ids::{EnvelopeId, InviteId, MemberId, NodeId, ReviewId},
 };
 use muster_sync::{
     replica::{Sealing, WriteError},

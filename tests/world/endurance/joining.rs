@@ -7,14 +7,16 @@ mod device;
 
 use std::{collections::BTreeSet, path::PathBuf};
 
+use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
     edit::Edit,
-    framework::{Framework, shipped_framework},
-    ids::{MemberId, NodeId, ReviewId},
     intent::PlannedInvitation,
     workspace::{Invite, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::{Framework, shipped_framework},
 };
 use muster_sync::{
     format::{keys::identity::RecoverySecret, ticket::Ticket},

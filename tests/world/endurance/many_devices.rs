@@ -8,10 +8,10 @@ use std::{
     time::{Duration, Instant},
 };
 
+use muster_base::ids::ReviewId;
 use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
-    ids::ReviewId,
 };
 use muster_sync::format::envelope::{EnvelopeKind, SealedEnvelope};
 use muster_world::{SampleAnswer, World, run_in_parallel, simulation::small_framework};

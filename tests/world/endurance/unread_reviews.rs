@@ -3,15 +3,15 @@
 
 use std::{fmt::Debug, sync::Arc};
 
+use muster_base::ids::{MemberId, ReviewId};
 use muster_model::{
     control::op::{RenameTarget, Role, Secrecy},
     edit::Edit,
-    ids::{MemberId, ReviewId},
     intent::{ChangeFindings, FindingChange, Intent as _, IntentContext},
-    judgement::FindingStatus,
     words::WordsEdit,
     workspace::Workspace,
 };
+use muster_scoring::judgement::FindingStatus;
 use muster_sync::{replica::Replica, store::SqliteStore};
 use muster_world::{
     NOW, World,

@@ -4,11 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
+use muster_base::{
     ids::{FileId, ReviewId},
     time::Timestamp,
-    workspace::Workspace,
 };
+use muster_model::workspace::Workspace;
 use muster_sync::{
     format::{
         join_request::JoinRequest,

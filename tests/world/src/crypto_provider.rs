@@ -22,10 +22,8 @@ use hkdf::{
     Hkdf,
     hmac::{Hmac, Mac as _},
 };
-use muster_model::{
-    framework::{Framework, PackProblem},
-    ids::DeviceId,
-};
+use muster_base::ids::DeviceId;
+use muster_scoring::framework::{Framework, PackProblem};
 use muster_sync::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},
     keys::{ContentKey, KeyError, identity::Identity},

@@ -13,7 +13,7 @@ use std::{
     },
 };
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use muster_sync::{
     format::envelope::VerifiedEnvelope,
     replica::ReadRows,

@@ -19,11 +19,13 @@ use std::{
     ops::Range,
 };
 
+use muster_base::{
+    ids::{DeviceId, FileId, MemberId, ReviewId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
-    ids::{DeviceId, FileId, MemberId, ReviewId},
-    time::Timestamp,
     words::WordsEdit,
 };
 use muster_sync::{

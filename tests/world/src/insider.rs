@@ -5,21 +5,26 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::{
+    ids::{
+        ActionId, AssessmentId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId, StreamId,
+        WorkspaceId,
+    },
+    time::Timestamp,
+};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{
         ControlBody, ControlOp as Op, DeviceCard, Endorsement, RenameTarget, Role, SignedState,
         WrappedKey,
     },
     document::{Board, BoardEdit, DocumentKind, Lane, SharedDocument},
-    edit::{Agreement, Decision},
-    ids::{
-        ActionId, AssessmentId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId, StreamId,
-        WorkspaceId,
-    },
+    edit::Agreement,
     plan::ActionState,
-    time::Timestamp,
     workspace::Workspace,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    judgement::Decision,
 };
 use muster_sync::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},

@@ -7,13 +7,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
 use muster_model::{
     control::{
         fold::DisputeState,
         op::{Role, Secrecy, WorkDecision},
     },
     edit::{Edit, GuestEdit},
-    ids::{DeviceId, EnvelopeId, MemberId, ReviewId},
     words::WordsEdit,
     workspace::{ReviewState, Workspace, warning::Warning},
 };

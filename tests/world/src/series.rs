@@ -11,13 +11,15 @@ mod saved;
 
 use std::sync::Arc;
 
+use muster_base::ids::{NodeId, ReviewId};
 use muster_model::{
-    answer::{Answer, AnswerRoute, AnswerValue},
     control::op::Secrecy,
     edit::{Contact, Edit, GuestEdit},
-    framework::{Framework, shipped_framework},
-    ids::{NodeId, ReviewId},
     intent::{FinishReview, ImportGuest, Intent, IntentContext},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerRoute, AnswerValue},
+    framework::{Framework, shipped_framework},
 };
 use muster_sync::{
     format::envelope::{EnvelopeKind, SealedEnvelope},

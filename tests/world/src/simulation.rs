@@ -34,10 +34,8 @@ use std::{
     time::Duration,
 };
 
-use muster_model::{
-    control::op::{Role, Secrecy},
-    ids::{EnvelopeId, ReviewId},
-};
+use muster_base::ids::{EnvelopeId, ReviewId};
+use muster_model::control::op::{Role, Secrecy};
 
 use self::{
     identities::WrittenAnswer, network::SimulatedNetwork, unsent::WaitingEdit, words::WordOrders,

@@ -2,10 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    control::op::{ControlBody, ControlOp},
-    ids::{EnvelopeId, WorkspaceId},
-};
+use muster_base::ids::{EnvelopeId, WorkspaceId};
+use muster_model::control::op::{ControlBody, ControlOp};
 use muster_sync::format::{
     crypto_provider::CryptoProvider,
     envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope},

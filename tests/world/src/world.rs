@@ -11,14 +11,18 @@ mod story;
 
 use std::{collections::BTreeMap, fmt, ops::Range, sync::Arc};
 
-use muster_model::{
-    answer::{Answer, AnswerValue},
-    control::op::{Role, Secrecy},
-    edit::Edit,
-    framework::{self, Framework},
+use muster_base::{
     ids::{EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId},
     time::Timestamp,
+};
+use muster_model::{
+    control::op::{Role, Secrecy},
+    edit::Edit,
     workspace::{LaneAccess, Review, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::{self, Framework},
 };
 use muster_sync::{
     format::{
@@ -569,7 +573,7 @@ pub struct SampleAnswer {
 /// Returns `workspace` without what depends on the device that shows it, for comparisons.
 pub fn without_viewer(mut workspace: Workspace) -> Workspace {
     workspace.me = None;
-    workspace.device = muster_model::ids::DeviceId::from_bytes([0; 32]);
+    workspace.device = muster_base::ids::DeviceId::from_bytes([0; 32]);
     workspace.warnings.sort_by_cached_key(|it| format!("{it:?}"));
     workspace.warnings.dedup();
     let signatures = workspace.sign_offs.values_mut().flat_map(|it| &mut it.signatures);

@@ -8,22 +8,24 @@ mod matching;
 
 use std::sync::Arc;
 
+use muster_base::ids::{Name, NodeId, WorkspaceId};
 use muster_formats::sheet;
 use muster_model::{
-    framework::{Baseline, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget},
-    ids::{Name, NodeId, WorkspaceId},
     plan::{Action, ActionPlan},
-    setting::TargetLevel,
     workspace::{Assessment, Member, Review, Workspace},
+};
+use muster_scoring::{
+    framework::{Baseline, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget},
+    setting::TargetLevel,
 };
 use muster_sync::{
     format::keys::identity::IdentityError,
     node::state::{NodeState, SyncedWorkspace},
 };
 
-pub(crate) use self::devices::{device, request};
-pub(crate) use self::exact::{
-    check_full_name, device_to_revoke, member_to_remove, review_for_step,
+pub(crate) use self::{
+    devices::{device, request},
+    exact::{check_full_name, device_to_revoke, member_to_remove, review_for_step},
 };
 use muster_core::text::{i18n::tr, labels};
 
@@ -262,7 +264,7 @@ pub(crate) fn assessment<'a>(
 
 /// Finds a member by name or id. If a current and a removed member match equally well, the current one wins.
 pub(crate) fn member<'a>(workspace: &'a Workspace, wanted: &str) -> Result<&'a Member, Failure> {
-    if muster_model::names::is_reserved_name(wanted)
+    if muster_base::names::is_reserved_name(wanted)
         && let Some(me) = workspace.own_member()
     {
         return Ok(me);

@@ -1,13 +1,12 @@
 //! Options of commands that record answers for a guest.
 
 use clap::ValueEnum;
+use muster_base::{ids::MemberId, time::Date};
 use muster_model::{
-    answer::AnswerRoute,
-    ids::MemberId,
     intent::GuestSource,
-    time::Date,
     workspace::{Member, Workspace},
 };
+use muster_scoring::answer::AnswerRoute;
 use muster_system::local_time;
 
 use super::find;

@@ -1,15 +1,13 @@
 //! `muster agree`.
 
 use clap::ValueEnum;
+use muster_base::ids::MemberId;
 use muster_core::{discuss::discussion::decision_with_dissent, result::brief, text::labels};
 use muster_model::{
-    answer::AnswerValue,
-    edit::Decision,
-    framework::Node,
-    ids::MemberId,
     intent::{Agree, WithdrawAgreement},
     rights::Permission,
 };
+use muster_scoring::{answer::AnswerValue, framework::Node, judgement::Decision};
 use serde_json::json;
 
 use crate::{

@@ -6,19 +6,20 @@ mod show;
 use std::path::Path;
 
 use clap::{ArgGroup, ValueEnum};
+use muster_base::{ids::MemberId, time::Date};
 use muster_core::text::{labels, unfinished};
 use muster_formats::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue},
     answer_patch::AnswerPatch,
-    evidence::{Evidence, MAX_FILE},
-    framework::{Framework, Node, OpenAnswerKind},
-    ids::MemberId,
     intent::{
         AddEvidence, AnswersToConfirm, RecordAnswers, WithdrawWords, WriteNote, check_answer,
     },
     refusal::Refusal,
-    time::Date,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue},
+    evidence::{Evidence, MAX_FILE},
+    framework::{Framework, Node, OpenAnswerKind},
 };
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;

@@ -2,6 +2,7 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_base::ids::MemberId;
 use muster_core::text::{i18n::tr, labels};
 use muster_intake::{
     ask::{
@@ -13,7 +14,7 @@ use muster_intake::{
     mail::draft::MailDraft,
     response::waiting,
 };
-use muster_model::{ids::MemberId, progress::required_questions, rights::Permission};
+use muster_model::{progress::required_questions, rights::Permission};
 use muster_sync::{
     format::request_book::{FormTool, RequestBook},
     node::clock,

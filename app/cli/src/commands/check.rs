@@ -2,18 +2,16 @@
 
 use std::path::PathBuf;
 
+use muster_base::time::Date;
 use muster_core::{
     result::brief::{BriefCheck, describe_check_reason},
     text::{i18n::tr, labels::question_label},
 };
 use muster_model::{
-    evidence::MAX_FILE,
-    framework::Node,
     intent::{RecordCheck, WithdrawCheck},
-    judgement::CheckMethod,
-    time::Date,
     workspace::ReviewState,
 };
+use muster_scoring::{evidence::MAX_FILE, framework::Node, judgement::CheckMethod};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
 use serde_json::json;

@@ -9,8 +9,8 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_formats::sheet::SheetForm;
-use muster_model::answer::AnswerRoute;
 use muster_report::{ReportFormat, ReportOptions};
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::node::{clock, command::ExportedFile};
 use muster_system::{input_files, local_time};
 use serde_json::json;

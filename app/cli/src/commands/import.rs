@@ -3,7 +3,7 @@
 use std::{ffi::OsString, path::PathBuf};
 
 use muster_core::import::open_file::OpenedFile;
-use muster_model::answer::AnswerRoute;
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::node::command::BundleImportMode;
 
 use crate::{

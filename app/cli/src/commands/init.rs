@@ -2,7 +2,9 @@
 
 use muster_core::setup::defaults::{self, QuestionSet};
 use muster_model::{
-    control::op::Secrecy, intent::CreateAssessment, names::checked_name, refusal::NamedItem,
+    control::op::Secrecy,
+    intent::CreateAssessment,
+    refusal::{NamedItem, checked_name},
 };
 use muster_system::local_time;
 use serde_json::json;

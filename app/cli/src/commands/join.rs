@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     collect::delivery::describe_words,
     people::{
@@ -12,7 +13,7 @@ use muster_core::{
     text::{i18n::tr, labels},
     use_case::{CaseContext, UseCase as _},
 };
-use muster_model::{ids::WorkspaceId, refusal::Refusal};
+use muster_model::refusal::Refusal;
 use muster_sync::node::{clock, command::CommandError};
 use muster_system::{cloud::CloudSearch, local_time};
 

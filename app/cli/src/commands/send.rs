@@ -1,9 +1,8 @@
 //! `muster send`.
 
 use muster_core::text::{i18n::tr, labels};
-use muster_model::{
-    answer::AnswerRoute, intent::SubmitAnswers, progress::Progress, workspace::LaneView,
-};
+use muster_model::{intent::SubmitAnswers, progress::Progress, workspace::LaneView};
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::{format::address::NetworkMode, node::state::delivery::DeliveryStage};
 use serde_json::json;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::WorkspaceId;
 use muster_core::setup::{folder::shared_folder, network_mode};
-use muster_model::ids::WorkspaceId;
 use muster_sync::{
     format::address::NetworkMode,
     node::{

@@ -2,14 +2,12 @@
 
 use std::{sync::Arc, time::Duration};
 
+use muster_base::ids::DeviceId;
 use muster_core::{
     setup::folder as folder_text,
     text::{advice, i18n::tr},
 };
-use muster_model::{
-    ids::DeviceId,
-    workspace::{Member, Workspace},
-};
+use muster_model::workspace::{Member, Workspace};
 use muster_sync::{
     format::address::{DeviceAddress, NetworkMode},
     node::{

@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
+use muster_base::ids::MemberId;
 use muster_core::{
     collect::delivery::{self, DeliveryNote, ResultPart},
     import::file_kind::FileKind,
     setup::silence::Silence,
     text::labels,
 };
-use muster_model::ids::MemberId;
 use muster_model::workspace::{Review, Workspace};
 use muster_sync::{
     format::address::NetworkMode,

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use muster_core::{people::assignment, text::labels};
-use muster_model::{
-    framework::Framework,
+use muster_base::{
     ids::{DeviceId, NodeId, WorkspaceId},
     time::Date,
-    workspace::{Review, ReviewState, Workspace, participation::AnswerCount},
 };
+use muster_core::{people::assignment, text::labels};
+use muster_model::workspace::{Review, ReviewState, Workspace, participation::AnswerCount};
+use muster_scoring::framework::Framework;
 use muster_sync::node::state::{NodeEvent, NodeState};
 use muster_system::local_time;
 

@@ -1,12 +1,8 @@
 //! Remedies that name a command. The sentence about a refusal or a caution is the same as in the window.
 
 use muster_core::text::i18n::tr;
-use muster_model::{
-    framework::{answer_check::AnswerError, settings::SettingError},
-    intent::Caution,
-    refusal::Refusal,
-    rights::Permission,
-};
+use muster_model::{intent::Caution, refusal::Refusal, rights::Permission};
+use muster_scoring::framework::{answer_check::AnswerError, settings::SettingError};
 
 /// Returns the command that helps with `refusal`, if there is one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "most refusals need no command")]

@@ -9,6 +9,7 @@ pub(crate) mod table;
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::NodeId;
 use muster_core::{
     collect::promise,
     text::{
@@ -16,10 +17,9 @@ use muster_core::{
         labels,
     },
 };
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerState},
     framework::Node,
-    ids::NodeId,
 };
 
 use crate::{

@@ -4,7 +4,7 @@ use std::{path::Path, sync::Arc};
 
 use muster_core::{setup::library, text::labels};
 use muster_formats::{ImportError, ImportProblem};
-use muster_model::framework::{self, Framework};
+use muster_scoring::framework::{self, Framework};
 use serde_json::json;
 
 use crate::{

@@ -3,8 +3,9 @@
 use std::path::Path;
 
 use clap::ValueEnum;
+use muster_base::ids::NodeId;
 use muster_core::{people::join, text::i18n::tr};
-use muster_model::{control::op::Role, ids::NodeId, refusal::Refusal, workspace::Workspace};
+use muster_model::{control::op::Role, refusal::Refusal, workspace::Workspace};
 use muster_sync::format::ticket::Ticket;
 
 use crate::{

@@ -1,7 +1,8 @@
 //! Advice on answers that came after collecting had ended.
 
+use muster_base::ids::MemberId;
 use muster_core::{collect::late, result::remarks, text::labels};
-use muster_model::{ids::MemberId, workspace::amendments::LateRemedy};
+use muster_model::workspace::amendments::LateRemedy;
 
 use crate::{
     output::{CliOutput, failure::Failure},

@@ -1,10 +1,8 @@
 //! Prints members as a table.
 
+use muster_base::names::is_same_name;
 use muster_core::{people::member::MemberView, result::remarks, text::labels};
-use muster_model::{
-    names::is_same_name,
-    workspace::{Member, Workspace},
-};
+use muster_model::workspace::{Member, Workspace};
 
 use crate::{
     arguments::find,

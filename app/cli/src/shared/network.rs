@@ -5,11 +5,11 @@ pub(crate) mod mode;
 
 use std::{sync::Arc, time::Duration};
 
+use muster_base::ids::{DeviceId, WorkspaceId};
 use muster_core::{
     setup::network_mode,
     text::{advice, labels},
 };
-use muster_model::ids::{DeviceId, WorkspaceId};
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{NodeState, SyncState, SyncedWorkspace},

@@ -5,13 +5,13 @@
 
 use std::path::Path;
 
+use muster_base::ids::MemberId;
 use muster_core::{
     discuss::discussion::agenda,
     setup::{defaults, folder::shared_folder},
     text::labels,
 };
 use muster_model::{
-    ids::MemberId,
     progress::required_questions,
     rights::Permission,
     workspace::{ReviewState, Workspace},

@@ -1,6 +1,7 @@
 //! Options and output that the commands for findings and actions share.
 
 use clap::ValueEnum;
+use muster_base::ids::{ActionId, Name, ReviewId};
 use muster_core::{
     plan::{PlanAction, PlanFinding, PlanView},
     result::brief::BriefFinding,
@@ -11,11 +12,10 @@ use muster_core::{
     },
 };
 use muster_model::{
-    ids::{ActionId, Name, ReviewId},
     intent::FindingChange,
-    judgement::Severity,
     plan::{Action, ActionAssignee, ActionEntry},
 };
+use muster_scoring::judgement::Severity;
 use muster_system::local_time;
 
 use crate::{

@@ -1,10 +1,11 @@
 //! Notes about what waits for the user's decision, and about an admission.
 
+use muster_base::ids::DeviceId;
 use muster_core::{
     people::{removals, waiting::waiting_items},
     text::news,
 };
-use muster_model::{control::fold::DisputeState, ids::DeviceId, workspace::Workspace};
+use muster_model::{control::fold::DisputeState, workspace::Workspace};
 
 use crate::{
     output::{CliOutput, failure::Failure},

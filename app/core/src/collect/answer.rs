@@ -1,12 +1,16 @@
 //! The answers to one question: a respondent's own, and everyone's over time.
 
-use muster_model::{
-    answer::{Answer, AnswerVersion},
-    compare::versions::QuestionChange,
-    framework::{Framework, Node},
+use muster_base::{
     ids::{MemberId, NodeId},
     time::Timestamp,
+};
+use muster_model::{
+    compare::versions::QuestionChange,
     workspace::{QuestionHistory, Review, ReviewState, Workspace, decisions::AgreementStatus},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerVersion},
+    framework::{Framework, Node},
 };
 use serde::Serialize;
 

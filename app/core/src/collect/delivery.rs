@@ -1,11 +1,11 @@
 //! The way of the user's submitted answers to a facilitator, the way of the result back, and the replies that a bundle
 //! calls for.
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, MemberId},
     time::Timestamp,
-    workspace::{Member, Review, ReviewState, Workspace},
 };
+use muster_model::workspace::{Member, Review, ReviewState, Workspace};
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{

@@ -2,10 +2,8 @@
 
 use std::fmt;
 
-use muster_model::{
-    framework::{Framework, Node},
-    progress::{estimate_seconds, required_questions},
-};
+use muster_model::progress::{estimate_seconds, required_questions};
+use muster_scoring::framework::{Framework, Node};
 
 use crate::text::i18n::{self, tr};
 
@@ -69,7 +67,7 @@ pub fn describe(framework: &Framework, questions: &[&Node]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use muster_model::framework::shipped_framework;
+    use muster_scoring::framework::shipped_framework;
 
     use super::*;
 

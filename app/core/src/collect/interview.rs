@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
+use muster_base::ids::MemberId;
+use muster_model::workspace::{Review, Workspace, visible::Seal};
+use muster_scoring::{
     answer::AnswerValue,
     framework::{Framework, Node},
-    ids::MemberId,
     judgement::CarriedContent,
-    workspace::{Review, Workspace, visible::Seal},
 };
 
 use crate::text::{i18n::tr, labels};

@@ -5,12 +5,14 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{MemberId, Name, NodeId, ReviewId};
 use muster_model::{
     edit::{Agreement, SharedDecision},
-    framework::Framework,
-    ids::{MemberId, Name, NodeId, ReviewId},
-    setting::{Setting, SettingKey},
     workspace::{Review, Workspace, amendments::LateRemedy, decisions::LateDecision},
+};
+use muster_scoring::{
+    framework::Framework,
+    setting::{Setting, SettingKey},
 };
 
 use crate::{

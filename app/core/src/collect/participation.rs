@@ -1,10 +1,8 @@
 //! Members who were asked a question and gave no answer.
 
-use muster_model::{
-    framework::Node,
-    ids::NodeId,
-    workspace::{LaneAccess, Member, Review, Workspace},
-};
+use muster_base::ids::NodeId;
+use muster_model::workspace::{LaneAccess, Member, Review, Workspace};
+use muster_scoring::framework::Node;
 
 /// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device
 /// knows. In a review without assignments, all members who may answer are asked.

@@ -1,8 +1,8 @@
 //! The promise about readers, which every way of answering gives before the first question.
 
+use muster_base::ids::MemberId;
 use muster_model::{
     control::op::Secrecy,
-    ids::MemberId,
     workspace::{Review, ReviewState, Workspace},
 };
 

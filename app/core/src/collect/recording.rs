@@ -2,12 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
-    answer::{AnswerRoute, Recording},
-    ids::MemberId,
-    time::Date,
-    workspace::{Member, Review, Workspace},
-};
+use muster_base::{ids::MemberId, time::Date};
+use muster_model::workspace::{Member, Review, Workspace};
+use muster_scoring::answer::{AnswerRoute, Recording};
 
 use crate::text::{i18n::tr, labels};
 

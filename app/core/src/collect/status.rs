@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{MemberId, NodeId, ReviewId},
+    time::{Date, Timestamp},
+};
 use muster_model::{
     compare::succession::NextReview,
     control::op::Secrecy,
-    framework::Framework,
-    ids::{MemberId, NodeId, ReviewId},
     progress::Progress,
-    scoring::Coverage,
-    time::{Date, Timestamp},
     workspace::{LaneAccess, LaneView, Review, ReviewState, Workspace},
 };
+use muster_scoring::{framework::Framework, scoring::Coverage};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 use serde::Serialize;

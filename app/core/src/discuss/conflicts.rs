@@ -2,10 +2,9 @@
 //!
 //! A *record* here is one person's answer, an agreed answer, or a field of an action in the plan.
 
+use muster_base::ids::{ActionId, MemberId, NodeId, ReviewId};
 use muster_model::{
     edit::Agreement,
-    framework::{Framework, Node},
-    ids::{ActionId, MemberId, NodeId, ReviewId},
     intent::KeepValue,
     plan::{ActionField, AuthoredEntry},
     rights::Permission,
@@ -16,6 +15,7 @@ use muster_model::{
         },
     },
 };
+use muster_scoring::framework::{Framework, Node};
 use serde::Serialize;
 
 use crate::{

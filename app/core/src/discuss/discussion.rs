@@ -1,13 +1,12 @@
 //! Questions that the group should discuss, and the state of their agreed answers.
 
+use muster_base::ids::NodeId;
 use muster_model::{
-    answer::AnswerRoute,
-    disagreement::Disagreement,
-    edit::Decision,
-    framework::Node,
-    ids::NodeId,
     stake::Stake,
     workspace::{LaneAccess, Review},
+};
+use muster_scoring::{
+    answer::AnswerRoute, disagreement::Disagreement, framework::Node, judgement::Decision,
 };
 
 use crate::text::{i18n::tr, labels};

@@ -1,12 +1,14 @@
 //! The questions that people answer differently, with each person's answer.
 
+use muster_base::ids::{NodeId, OptionId};
 use muster_model::{
+    stake::Stake,
+    workspace::{LaneView, Review, Workspace},
+};
+use muster_scoring::{
     answer::{AnswerValue, Recording},
     disagreement::Disagreement,
     framework::{Framework, Node},
-    ids::{NodeId, OptionId},
-    stake::Stake,
-    workspace::{LaneView, Review, Workspace},
 };
 use serde::Serialize;
 

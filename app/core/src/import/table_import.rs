@@ -14,6 +14,10 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{AssessmentId, ReviewId},
+    time::Date,
+};
 use muster_formats::{
     FrameworkWithWording, ImportError, SourceFile,
     answer_table::{
@@ -22,14 +26,14 @@ use muster_formats::{
     },
 };
 use muster_model::{
-    answer::{AnswerRoute, short_code},
     edit::ImportedContent,
-    framework::{Framework, shipped_frameworks},
-    ids::{AssessmentId, ReviewId},
     intent::{ChangeActions, ImportReview, ReviewedAssessment},
     rights::Permission,
-    time::Date,
     workspace::{Member, Review, ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{AnswerRoute, short_code},
+    framework::{Framework, shipped_frameworks},
 };
 use muster_sync::format::request_book::RequestBook;
 

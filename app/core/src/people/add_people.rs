@@ -1,10 +1,12 @@
 //! Adding people who answer without Muster, and the rule for the names of all new people.
 
+use muster_base::{
+    ids::{EnvelopeId, MemberId},
+    names::is_same_name,
+};
 use muster_model::{
     edit::Contact,
-    ids::{EnvelopeId, MemberId},
     intent::{AddGuests, CreateTicket, Invitee, Rename},
-    names::is_same_name,
     refusal::{NamedItem, Refusal},
     workspace::{Member, Workspace},
 };

@@ -2,15 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    framework::{Framework, Node},
+use muster_base::{
     ids::{MemberId, Name, NodeId},
+    time::Timestamp,
+};
+use muster_model::{
     intent::Assign,
     progress::required_questions,
-    setting::ReviewSettings,
     sharing::Shares,
-    time::Timestamp,
     workspace::{Review, Workspace},
+};
+use muster_scoring::{
+    framework::{Framework, Node},
+    setting::ReviewSettings,
 };
 
 use crate::{

@@ -3,11 +3,11 @@
 //! **Invariant:** another device counts only by its own report. It has the same result only if its latest receipt
 //! names the fingerprint that this device shows now.
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, MemberId},
     time::Timestamp,
-    workspace::{Member, Review},
 };
+use muster_model::workspace::{Member, Review};
 use muster_sync::{node::state::SyncedWorkspace, transport::net::Transport};
 use serde::Serialize;
 

@@ -2,12 +2,9 @@
 
 use std::future;
 
-use muster_model::{
-    answer::AnswerValue,
-    ids::{EnvelopeId, MemberId},
-    intent::EraseMember,
-    workspace::Workspace,
-};
+use muster_base::ids::{EnvelopeId, MemberId};
+use muster_model::{intent::EraseMember, workspace::Workspace};
+use muster_scoring::answer::AnswerValue;
 use muster_sync::node::NodeHandle;
 use serde::Serialize;
 

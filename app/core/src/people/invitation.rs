@@ -1,6 +1,7 @@
 //! An invitation in words: the letter that carries it, and the card that its holder sees.
 
-use muster_model::{control::op::Secrecy, time::Date};
+use muster_base::time::Date;
+use muster_model::control::op::Secrecy;
 use muster_sync::format::{
     address::NetworkMode,
     ticket::{Questionnaire, Ticket},

@@ -1,13 +1,12 @@
 //! Inviting a person by name, for the first time or again, and the question about the relay that comes first.
 
+use muster_base::{ids::NodeId, names::is_same_name};
 use muster_model::{
     control::op::Role,
-    ids::NodeId,
     intent::{
         CreateTicket, EditPlan, Intent as _, IntentContext, Invitee, PlannedInvitation,
         RevokeInvitation,
     },
-    names::is_same_name,
     refusal::Refusal,
     rights::Permission,
     sharing::{Answering, Newcomer},

@@ -2,12 +2,11 @@
 
 use std::path::PathBuf;
 
-use muster_model::{
-    control::op::Role,
+use muster_base::{
     ids::{EnvelopeId, WorkspaceId},
     names::is_same_name,
-    workspace::Workspace,
 };
+use muster_model::{control::op::Role, workspace::Workspace};
 use muster_sync::{
     format::ticket::{Ticket, TicketError},
     node::{NodeHandle, command::CommandError},

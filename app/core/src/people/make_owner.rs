@@ -2,10 +2,8 @@
 
 use std::future;
 
-use muster_model::{
-    ids::{EnvelopeId, MemberId},
-    intent::MakeOwner,
-};
+use muster_base::ids::{EnvelopeId, MemberId};
+use muster_model::intent::MakeOwner;
 use muster_sync::node::NodeHandle;
 use serde::Serialize;
 

@@ -1,9 +1,9 @@
 //! Sentences about devices whose user is in doubt: those that another member admitted or the recovery code restored.
 //! The sentences have no full stops.
 
+use muster_base::ids::{DeviceId, MemberId};
 use muster_model::{
     control::fold::{DeviceMark, MarkReason},
-    ids::{DeviceId, MemberId},
     workspace::{Review, Workspace, marked_devices::MarkedUseKind},
 };
 use muster_sync::format::ticket;

@@ -1,12 +1,14 @@
 //! The view of a member: their role, devices and questions.
 
+use muster_base::{
+    ids::{DeviceId, MemberId, NodeId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::Role,
-    ids::{DeviceId, MemberId, NodeId},
-    judgement::JudgementKey,
-    time::Timestamp,
     workspace::{Member, Review},
 };
+use muster_scoring::judgement::JudgementKey;
 use muster_sync::node::state::SyncedWorkspace;
 use serde::Serialize;
 

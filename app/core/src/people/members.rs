@@ -1,9 +1,7 @@
 //! Members and invitations, as the window and the command line list them.
 
-use muster_model::{
-    time::Timestamp,
-    workspace::{Invite, Member, Workspace},
-};
+use muster_base::time::Timestamp;
+use muster_model::workspace::{Invite, Member, Workspace};
 use muster_sync::{
     node::state::{PeerDevice, SyncState},
     transport::net::Transport,

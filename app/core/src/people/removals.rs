@@ -1,8 +1,8 @@
 //! Sentences about what a removal can leave to decide: late work, and disputes between owners.
 
+use muster_base::ids::{EnvelopeId, MemberId};
 use muster_model::{
     control::fold::{Claim, Dispute, DisputeState},
-    ids::{EnvelopeId, MemberId},
     workspace::{Workspace, warning::LateWork},
 };
 

@@ -1,8 +1,8 @@
 //! The one list of what waits for a decision: requests to join, late answers, late work and devices to approve.
 
+use muster_base::ids::{DeviceId, MemberId, ReviewId};
 use muster_model::{
     control::op::WorkDecision,
-    ids::{DeviceId, MemberId, ReviewId},
     intent::{AcceptLate, ApproveDevice, DecideRequest, DecideWork, Intent, Invitee},
     rights::Permission,
     workspace::{Invite, JoinRequest, WaitReason, Workspace, amendments::LateRemedy},

@@ -1,11 +1,13 @@
 //! Suggested titles of new actions.
 
+use muster_base::ids::NodeId;
 use muster_model::{
-    framework::{Framework, ScaleOption},
-    ids::NodeId,
     plan::{self, ActionOrigin},
-    scoring::QuestionValue,
     workspace::Review,
+};
+use muster_scoring::{
+    framework::{Framework, ScaleOption},
+    scoring::QuestionValue,
 };
 
 use crate::text::{i18n::tr, labels};

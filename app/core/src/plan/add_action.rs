@@ -1,7 +1,7 @@
 //! Turning a finding or a gap into an action of the plan.
 
+use muster_base::ids::{ActionId, AssessmentId, EnvelopeId};
 use muster_model::{
-    ids::{ActionId, AssessmentId, EnvelopeId},
     intent::ChangeActions,
     plan::ActionEntry,
     workspace::{Review, Workspace},

@@ -2,10 +2,12 @@
 //!
 //! Home, `muster org list` and the calendar files all show this list.
 
-use muster_model::{
+use muster_base::{
     ids::{ActionId, AssessmentId, ReviewId, WorkspaceId},
-    plan::Action,
     time::{Date, Timestamp},
+};
+use muster_model::{
+    plan::Action,
     workspace::{Review, ReviewState, Workspace},
 };
 use serde::Serialize;

@@ -1,13 +1,15 @@
 //! Routines with their figures in words.
 
-use muster_model::{
-    framework::{self, FigureUnit, RoutineFigure},
+use muster_base::{
+    exact::Exact,
     ids::{ActionId, NodeId},
-    plan::{Action, ActionAssignee, ActionPlan, Completion},
-    scoring::Exact,
     time::Date,
+};
+use muster_model::{
+    plan::{Action, ActionAssignee, ActionPlan, Completion},
     workspace::{Review, Workspace},
 };
+use muster_scoring::framework::{self, FigureUnit, RoutineFigure};
 use serde::Serialize;
 
 use super::{days_overdue, owner_name};

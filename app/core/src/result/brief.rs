@@ -22,11 +22,13 @@ use muster_model::{
     basis::QuestionCounts,
     compare::retrospect::{DatedPlan, Retrospect},
     findings::ReviewFinding,
+    plan::ActionPlan,
+    workspace::{Review, Workspace, visible::Seal},
+};
+use muster_scoring::{
     framework::Framework,
     judgement::{JudgementKey, JudgementValue},
-    plan::ActionPlan,
     scoring::{ReviewOutcome, ScoringInputs},
-    workspace::{Review, Workspace, visible::Seal},
 };
 use serde::Serialize;
 

@@ -2,16 +2,21 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::{
+    exact::Exact,
+    ids::{NodeId, ReviewId},
+};
 use muster_model::{
     compare::{
         self, ComparedNode, ComparedResult, Comparison, Movement,
         causes::{Cause, Causes, ComparedAnswers},
         retrospect::PastResult,
     },
-    framework::{Framework, RulePlace},
-    ids::{NodeId, ReviewId},
-    scoring::{Exact, ReviewOutcome, ScoringInputs, Tier},
     workspace::{Review, Workspace},
+};
+use muster_scoring::{
+    framework::{Framework, RulePlace},
+    scoring::{ReviewOutcome, ScoringInputs, Tier},
 };
 
 use crate::{

@@ -6,13 +6,18 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    crosswalk::{CrosswalkLink, CrosswalkSet, RelatedCategory, group_by_category},
-    framework::{Framework, Node, Relation, Scale, shipped_framework},
+use muster_base::{
+    exact::Exact,
     ids::{Name, NodeId},
-    scoring::{Exact, QuestionValue},
+};
+use muster_model::{
+    crosswalk::{CrosswalkLink, CrosswalkSet, RelatedCategory, group_by_category},
     workspace::Review,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerValue},
+    framework::{Framework, Node, Relation, Scale, shipped_framework},
+    scoring::QuestionValue,
 };
 use serde::Serialize;
 

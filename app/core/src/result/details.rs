@@ -3,15 +3,20 @@
 mod ladders;
 pub mod trend;
 
-use muster_model::{
-    framework::{BenchmarkFigure, Framework},
+use muster_base::{
+    exact::Exact,
     ids::{Name, NodeId},
+};
+use muster_model::{
     progress::required_questions,
+    workspace::{LaneAccess, Review, Workspace, visible::Reading},
+};
+use muster_scoring::{
+    framework::{BenchmarkFigure, Framework},
     scoring::{
-        ConditionOutcome, DimensionOutcome, Exact, LadderOutcome, MeasureOutcome, QuestionValue,
+        ConditionOutcome, DimensionOutcome, LadderOutcome, MeasureOutcome, QuestionValue,
         ReviewOutcome, RungOutcome, Tier,
     },
-    workspace::{LaneAccess, Review, Workspace, visible::Reading},
 };
 
 use crate::{

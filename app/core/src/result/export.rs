@@ -1,17 +1,18 @@
 //! A review as one nested Automerge document, with only what the readers of a file may see.
 
+use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
-    answer::{AnswerBasis, AnswerValue},
     document::{
         ExportedValue::{self, Day, List, Map, Null, Number, Text, Time},
         export_document,
     },
-    framework::{Framework, Node},
-    ids::ReviewId,
-    judgement::Check,
     plan::{Action, ActionAssignee, ActionState},
-    time::Timestamp,
     workspace::{LaneView, Review, Workspace, visible::Visible},
+};
+use muster_scoring::{
+    answer::{AnswerBasis, AnswerValue},
+    framework::{Framework, Node},
+    judgement::Check,
 };
 use serde::Serialize;
 use serde_json::Value;

@@ -2,15 +2,19 @@
 
 use std::sync::Arc;
 
+use muster_base::{
+    ids::{FrameworkHash, MemberId, ReviewId},
+    time::Date,
+};
 use muster_model::{
     edit::SharedDecision,
-    ids::{FrameworkHash, MemberId, ReviewId},
-    judgement::{CarriedContent, JudgementValue},
-    setting::Setting,
-    time::Date,
     workspace::{
         LaneView, Review, ReviewState, Workspace, amendments::Amendment, decisions::LateDecision,
     },
+};
+use muster_scoring::{
+    judgement::{CarriedContent, JudgementValue},
+    setting::Setting,
 };
 use muster_system::local_time;
 use serde::Serialize;

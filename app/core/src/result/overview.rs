@@ -4,12 +4,12 @@
 
 use std::iter::successors;
 
-use muster_model::{
+use muster_base::{
     ids::{AssessmentId, ReviewId, WorkspaceId},
-    judgement::Severity,
     time::Date,
-    workspace::{Review, ReviewState, Workspace},
 };
+use muster_model::workspace::{Review, ReviewState, Workspace};
+use muster_scoring::judgement::Severity;
 use muster_system::local_time;
 use serde::Serialize;
 

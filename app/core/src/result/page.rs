@@ -12,14 +12,12 @@ mod standing;
 
 use std::cmp::Reverse;
 
+use muster_base::{ids::NodeId, time::Date};
 use muster_model::{
     findings::FindingState,
-    framework::Framework,
-    ids::NodeId,
-    judgement::Severity,
-    time::Date,
     workspace::{Review, Workspace},
 };
+use muster_scoring::{framework::Framework, judgement::Severity};
 use muster_system::local_time;
 use serde::Serialize;
 

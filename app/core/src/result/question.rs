@@ -1,10 +1,10 @@
 //! The rating of one question, with its origin and its next step.
 
-use muster_model::{
+use muster_base::ids::NodeId;
+use muster_model::workspace::Review;
+use muster_scoring::{
     answer::AnswerValue,
     framework::{Framework, Node},
-    ids::NodeId,
-    workspace::Review,
 };
 use serde::Serialize;
 

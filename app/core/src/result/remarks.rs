@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::MemberId;
 use muster_model::{
     clock_check::ClockDoubt,
-    ids::MemberId,
     workspace::{
         Member, Review, Workspace,
         amendments::{Amendment, AmendmentKind},

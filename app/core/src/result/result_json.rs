@@ -2,14 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    compare::{ComparedNode, Comparison, ConditionChange, Movement},
-    gaps::{DimensionGap, Gaps, NextRung, QuestionGap},
+use muster_base::{
+    exact::Exact,
     ids::{LadderId, MeasureId, NodeId, RungId},
+};
+use muster_model::compare::{ComparedNode, Comparison, ConditionChange, Movement};
+use muster_scoring::{
+    gaps::{DimensionGap, Gaps, NextRung, QuestionGap},
     scoring::{
-        ConditionOutcome, Coverage, DimensionOutcome, DueItem, Exact, LadderOutcome,
-        MeasureOutcome, ProvisionalTiers, QuestionOutcome, QuestionValue, ReviewOutcome,
-        RungOutcome, Tier, explanation::Clause,
+        ConditionOutcome, Coverage, DimensionOutcome, DueItem, LadderOutcome, MeasureOutcome,
+        ProvisionalTiers, QuestionOutcome, QuestionValue, ReviewOutcome, RungOutcome, Tier,
+        explanation::Clause,
     },
 };
 use serde::Serialize;

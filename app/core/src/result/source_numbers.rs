@@ -1,8 +1,8 @@
 //! The numbers of an imported review, as its file has them.
 
-use muster_model::{
-    framework::Framework, ids::NodeId, imported::SourceNumbers, scoring::Exact, workspace::Review,
-};
+use muster_base::{exact::Exact, ids::NodeId};
+use muster_model::workspace::Review;
+use muster_scoring::{framework::Framework, imported::SourceNumbers};
 
 use crate::text::{i18n::tr, labels::format_figure};
 

@@ -5,7 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_model::ids::{EnvelopeId, WorkspaceId};
+use muster_base::ids::{EnvelopeId, WorkspaceId};
 use muster_sync::{
     node::{
         NodeHandle,

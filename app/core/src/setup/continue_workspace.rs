@@ -1,9 +1,11 @@
 //! Continuing in a new workspace: the way out of a lost recovery code, and of a dispute between owners.
 
-use muster_model::{
+use muster_base::{
     ids::{EnvelopeId, WorkspaceId},
-    names::{checked_name, is_same_name},
-    refusal::{NamedItem, Refusal},
+    names::is_same_name,
+};
+use muster_model::{
+    refusal::{NamedItem, Refusal, checked_name},
     workspace::{Workspace, continuation::LeftBehind},
 };
 use muster_sync::node::NodeHandle;

@@ -2,16 +2,18 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::{
+    ids::{EnvelopeId, Name, NodeId, ReviewId},
+    time::Date,
+};
 use muster_model::{
     compare::{succession::ReviewInterval, versions::is_version_of},
-    framework::{Framework, shipped_framework},
-    ids::{EnvelopeId, Name, NodeId, ReviewId},
     intent::{
         ChangeFramework, CreateAssessment, ExtendReview, Migrate, OpenReview, ReviewedAssessment,
     },
-    time::Date,
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
+use muster_scoring::framework::{Framework, shipped_framework};
 
 use crate::text::i18n::tr;
 

@@ -2,10 +2,8 @@
 
 use std::path::Path;
 
-use muster_model::{
-    time::Timestamp,
-    workspace::{Member, Workspace},
-};
+use muster_base::time::Timestamp;
+use muster_model::workspace::{Member, Workspace};
 use muster_sync::{
     node::state::{FolderStatus, SyncState},
     transport::folder::{

@@ -1,11 +1,11 @@
 //! A framework and its questions, as lists and programs read them.
 
-use muster_formats::sheet;
-use muster_model::{
-    framework::{Framework, Node, OpenAnswerKind, RulePlace},
+use muster_base::{
+    exact::Exact,
     ids::{FrameworkHash, Name, NodeId, OptionId},
-    scoring::Exact,
 };
+use muster_formats::sheet;
+use muster_scoring::framework::{Framework, Node, OpenAnswerKind, RulePlace};
 use serde::Serialize;
 
 use crate::text::labels;

@@ -14,7 +14,8 @@ use std::{
 };
 
 use muster_formats::{SourceFile, read_crosswalks};
-use muster_model::{crosswalk::Crosswalk, framework::Framework};
+use muster_model::crosswalk::Crosswalk;
+use muster_scoring::framework::Framework;
 use muster_system::input_files;
 
 use crate::text::{advice::Advice, i18n::tr};
@@ -206,7 +207,7 @@ fn file_name_part(id: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use muster_model::framework::shipped_framework;
+    use muster_scoring::framework::shipped_framework;
 
     use super::*;
 

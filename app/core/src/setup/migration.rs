@@ -1,12 +1,10 @@
 //! Texts about the move of an assessment to another version of its framework.
 
-use muster_model::{
-    compare::{
-        rule_changes::{RulePart, changed_rules},
-        versions::SkipReason,
-    },
-    framework::Framework,
+use muster_model::compare::{
+    rule_changes::{RulePart, changed_rules},
+    versions::SkipReason,
 };
+use muster_scoring::framework::Framework;
 
 use crate::text::i18n::tr;
 

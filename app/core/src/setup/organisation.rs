@@ -1,9 +1,7 @@
 //! The view of an organisation on this device.
 
-use muster_model::{
-    control::op::Role,
-    ids::{MemberId, WorkspaceId},
-};
+use muster_base::ids::{MemberId, WorkspaceId};
+use muster_model::control::op::Role;
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{FolderStatus, SyncedWorkspace},

@@ -1,9 +1,11 @@
 //! Using the recovery code: on a new device, to take over from a predecessor, or to become an owner.
 
-use muster_model::{
-    control::{history_event::EventKind, op::Role},
+use muster_base::{
     ids::{DeviceId, EnvelopeId, MemberId, WorkspaceId},
     time::Timestamp,
+};
+use muster_model::{
+    control::{history_event::EventKind, op::Role},
     workspace::Workspace,
 };
 use muster_sync::{

@@ -2,11 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    ids::MemberId,
-    time::Timestamp,
-    workspace::{Member, Review, ReviewState, Workspace},
-};
+use muster_base::{ids::MemberId, time::Timestamp};
+use muster_model::workspace::{Member, Review, ReviewState, Workspace};
 use muster_sync::{
     node::state::{
         FolderStatus, SyncState,

@@ -4,7 +4,8 @@ pub mod headlines;
 
 use std::io::ErrorKind;
 
-use muster_model::{refusal::Refusal, time::Timestamp, workspace::Workspace};
+use muster_base::time::Timestamp;
+use muster_model::{refusal::Refusal, workspace::Workspace};
 use muster_sync::{
     format::{
         address::AddressError, attachment::FileError, bundle::BundleError,

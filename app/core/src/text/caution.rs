@@ -2,12 +2,9 @@
 
 mod members;
 
-use muster_model::{
-    framework::Framework,
-    ids::{MemberId, NodeId, ReviewId},
-    intent::Caution,
-    workspace::Workspace,
-};
+use muster_base::ids::{MemberId, NodeId, ReviewId};
+use muster_model::{intent::Caution, workspace::Workspace};
+use muster_scoring::framework::Framework;
 
 use super::{advice::Advice, i18n::tr, labels, versions};
 use crate::result::remarks;

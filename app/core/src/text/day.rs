@@ -1,7 +1,7 @@
 //! Parses days in the notations that users type, and writes them briefly.
 
+use muster_base::time::Date;
 pub use muster_formats::parse_day;
-use muster_model::time::Date;
 
 use super::{i18n::tr, labels};
 

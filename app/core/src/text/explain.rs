@@ -10,10 +10,11 @@ mod import;
 mod reject_reasons;
 mod warning;
 
-use muster_model::{
+use muster_base::exact::Exact;
+use muster_scoring::{
     framework::{BlankPolicy, Operator},
     scoring::{
-        ConditionOutcome, Exact, RoundedFigure,
+        ConditionOutcome, RoundedFigure,
         explanation::{Clause, ClauseList, MeasureRule},
     },
 };

@@ -11,7 +11,7 @@
 //! always in English. A report or a sheet of answers has the language that was chosen for it. Texts of
 //! frameworks aren't messages: [`Framework::in_language`] and `workspace_language` translate them.
 //!
-//! [`Framework::in_language`]: muster_model::framework::Framework::in_language
+//! [`Framework::in_language`]: muster_scoring::framework::Framework::in_language
 
 mod catalog;
 mod locale;

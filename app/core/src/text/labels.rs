@@ -1,24 +1,28 @@
 //! Labels for values of the model, such as roles, secrecy, answers and times.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::Arc};
 
 use muster_formats::sheet::is_level_number;
-use std::sync::Arc;
 
+use muster_base::{
+    exact::Exact,
+    ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
+    names::is_same_name,
+    time::{CalendarSpan, Date, Timestamp},
+};
 use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerValue},
     compare::succession::NextReview,
     control::op::{Role, Secrecy},
-    edit::{Agreement, Decision},
-    framework::{Framework, Node, Scale, settings::AvailableTarget},
-    ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
-    judgement::{FindingStatus, JudgementKey, JudgementValue, Severity},
-    names::is_same_name,
+    edit::Agreement,
     plan::{ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding},
-    scoring::{Exact, Tier},
-    setting::TargetLevel,
-    time::{CalendarSpan, Date, Timestamp},
     workspace::{Review, ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerValue},
+    framework::{Framework, Node, Scale, settings::AvailableTarget},
+    judgement::{Decision, FindingStatus, JudgementKey, JudgementValue, Severity},
+    scoring::Tier,
+    setting::TargetLevel,
 };
 use muster_system::local_time;
 

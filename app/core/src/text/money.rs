@@ -1,6 +1,6 @@
 //! Amounts of money as users read and type them.
 
-use muster_model::money::{AmountError, CostTotal, Currency, Money};
+use muster_base::money::{AmountError, CostTotal, Currency, Money};
 
 use super::i18n::{self, Locale, tr};
 

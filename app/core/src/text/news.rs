@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::DeviceId;
 use muster_model::{
     control::history_event::EventKind,
-    ids::DeviceId,
     intent::Invitee,
     signing::Signature,
     workspace::{HistoryLine, Review, ReviewState, Workspace},

@@ -1,7 +1,8 @@
 //! Numbers that the user types into the window.
 
+use muster_base::exact::Exact;
 use muster_formats::sheet;
-use muster_model::{framework::OpenAnswerKind, scoring::Exact};
+use muster_scoring::framework::OpenAnswerKind;
 
 use super::i18n::{self, Locale};
 

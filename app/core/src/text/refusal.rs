@@ -1,15 +1,15 @@
 //! Sentences about refused edits.
 
+use muster_base::ids::Name;
 use muster_model::{
     control::op::{RenameTarget, Role},
     document::InvalidEdit,
-    framework::{
-        answer_check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},
-        settings::{MAX_DIGITS, SettingError},
-    },
-    ids::Name,
     refusal::{LimitedText, NamedItem, Refusal},
     rights::Permission,
+};
+use muster_scoring::framework::{
+    answer_check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},
+    settings::{MAX_DIGITS, SettingError},
 };
 
 use super::explain::{describe_flaw, describe_reject_reason};

@@ -1,6 +1,6 @@
 //! Sentences about steps that failed after their change was stored.
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use muster_sync::node::state::{
     NodeState, SyncState,
     unfinished::{StepKind, UnfinishedStep},

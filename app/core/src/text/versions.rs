@@ -1,7 +1,8 @@
 //! Sentences about data that this version can't read.
 
+use muster_base::version::OtherFormat;
 use muster_model::{
-    version::{OtherFormat, Unreadable},
+    version::Unreadable,
     workspace::{Review, Workspace},
 };
 

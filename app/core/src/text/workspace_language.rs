@@ -5,12 +5,12 @@
 
 use std::sync::Arc;
 
+use muster_base::derived::DerivedValue;
 use muster_model::{
-    derived::DerivedValue,
-    scoring::{self, Firmness},
     words::ERASED_NAME,
     workspace::{Review, Workspace},
 };
+use muster_scoring::scoring::{self, Firmness};
 
 use super::i18n::{Locale, tr, with_locale};
 

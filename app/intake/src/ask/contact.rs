@@ -2,12 +2,12 @@
 //!
 //! Muster sends no mail, so a person counts as asked only when the user has said so.
 
-use muster_core::text::i18n::tr;
-use muster_model::{
+use muster_base::{
     ids::{MemberId, ReviewId},
     names::printable_lines,
     time::Timestamp,
 };
+use muster_core::text::i18n::tr;
 use muster_sync::format::request_book::{
     ContactEntry, ContactEvent, ContactNote, Letter, RequestBook,
 };

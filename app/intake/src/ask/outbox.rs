@@ -6,8 +6,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_base::{ids::MemberId, time::Timestamp};
 use muster_core::text::{i18n::tr, labels};
-use muster_model::{ids::MemberId, time::Timestamp};
 use muster_report::CalendarReminder;
 use muster_sync::{format::request_book::Letter, store::disk};
 use muster_system::output_files::is_device_name;

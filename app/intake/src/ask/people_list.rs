@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{edit::Contact, jobs::Job, names::is_same_name};
+use muster_base::names::is_same_name;
+use muster_model::{edit::Contact, jobs::Job};
 
 use crate::response::sender::is_address;
 

@@ -5,15 +5,15 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{NodeId, OptionId};
 use muster_core::{
     collect::promise,
     text::i18n::{Locale, tr, with_locale},
 };
-use muster_model::{
+use muster_model::control::op::Secrecy;
+use muster_scoring::{
     answer::AnswerValue,
-    control::op::Secrecy,
     framework::{Framework, Node, OpenAnswerKind, Permission, ScaleOption},
-    ids::{NodeId, OptionId},
 };
 
 use crate::mail::reply::{AnswerForm, AskedLevel, AskedQuestion, AskedQuestions};

@@ -6,19 +6,23 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{MemberId, NodeId, ReviewId},
+    time::Date,
+};
 use muster_core::{
     collect::{duration, promise},
     text::{i18n::tr, labels},
 };
 use muster_formats::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
-    answer::{AnswerRoute, AnswerValue},
     compare::versions::QuestionChange,
-    framework::{Framework, Node},
-    ids::{MemberId, NodeId, ReviewId},
     progress::{Progress, required_questions},
-    time::Date,
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{AnswerRoute, AnswerValue},
+    framework::{Framework, Node},
 };
 use muster_sync::format::request_book::{Letter, RequestBook};
 

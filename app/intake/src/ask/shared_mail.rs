@@ -9,7 +9,8 @@ use muster_core::{
         workspace_language::translate_workspace,
     },
 };
-use muster_model::{framework::Node, workspace::visible::Visible};
+use muster_model::workspace::visible::Visible;
+use muster_scoring::framework::Node;
 use muster_sync::format::request_book::{FormRecord, Letter};
 
 use super::request::{RequestContext, RequestText, spoken_name};

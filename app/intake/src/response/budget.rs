@@ -4,7 +4,7 @@
 //! every step is charged to its file and to the whole import. The unit is roughly a byte of memory.
 
 use muster_formats::sheet;
-use muster_model::answer::AnswerValue;
+use muster_scoring::answer::AnswerValue;
 
 use super::ReceivedResponse;
 

@@ -2,10 +2,12 @@
 
 use muster_core::text::{i18n::tr, labels, refusal};
 use muster_model::{
-    answer::{Answer, AnswerBasis},
-    framework::Framework,
     refusal::Refusal,
     workspace::{ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis},
+    framework::Framework,
 };
 
 use super::{

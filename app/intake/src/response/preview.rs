@@ -4,17 +4,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    ids::{MemberId, NodeId, ReviewId},
+    time::Date,
+};
 use muster_core::text::explain::describe_answer_error;
 use muster_formats::sheet::{AnswerEntry, SheetProblem};
 use muster_model::{
-    answer::{Answer, AnswerRoute, AnswerVersion, Recording},
-    ids::{MemberId, NodeId, ReviewId},
     intent::{GuestSource, ImportReplies, RecordAnswers, check_answer},
     progress::Progress,
-    time::Date,
     words::{LineTopic, UnclearLine},
     workspace::{GuestHistory, ReviewState, Workspace, visible::lacks_words},
 };
+use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use serde::Serialize;
 

@@ -9,15 +9,17 @@ use std::{
     time::UNIX_EPOCH,
 };
 
-use muster_core::text::explain::row_problem;
-use muster_formats::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
-use muster_model::{
-    answer::{AnswerRoute, AnswerValue},
-    framework::{Framework, Node, OpenAnswerKind},
+use muster_base::{
     ids::{NodeId, ReviewId},
     names::{is_same_name, printable_lines},
     time::{Date, Timestamp},
-    workspace::{Review, Workspace},
+};
+use muster_core::text::explain::row_problem;
+use muster_formats::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
+use muster_model::workspace::{Review, Workspace};
+use muster_scoring::{
+    answer::{AnswerRoute, AnswerValue},
+    framework::{Framework, Node, OpenAnswerKind},
 };
 use muster_sync::format::request_book::{RequestBook, SentRequest, StatusRequest};
 use muster_system::{

@@ -1,7 +1,8 @@
 //! Parts of a received response: the answer to each question with the user's decision, and the parts that weren't read.
 
+use muster_base::ids::NodeId;
 use muster_formats::sheet::AnswerEntry;
-use muster_model::{answer::AnswerValue, framework::Scale, ids::NodeId};
+use muster_scoring::{answer::AnswerValue, framework::Scale};
 use serde::Serialize;
 
 /// Everything that a response says about one question.

@@ -1,14 +1,11 @@
 //! The use case that records replies of both kinds at once: answers, and the status of actions.
 
+use muster_base::{ids::EnvelopeId, time::Date};
 use muster_core::{
     text::i18n::tr,
     use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview},
 };
-use muster_model::{
-    ids::EnvelopeId,
-    time::Date,
-    workspace::{GuestHistory, Workspace},
-};
+use muster_model::workspace::{GuestHistory, Workspace};
 
 use super::{ReceivedResponse, preview::IntakePreview};
 use crate::status::preview::StatusPreview;

@@ -4,7 +4,7 @@
 //! asked. Names prove nothing, whether in the header, in the content or in the name of the file. In every other case
 //! the user has to say whose answers these are.
 
-use muster_model::ids::MemberId;
+use muster_base::ids::MemberId;
 use muster_sync::format::request_book::{RequestBook, SentRequest};
 
 use crate::mail::ReceivedMail;

@@ -9,9 +9,9 @@ use muster_core::{
     collect::promise,
     text::i18n::{Locale, tr, with_locale},
 };
-use muster_model::{
+use muster_model::control::op::Secrecy;
+use muster_scoring::{
     answer::AnswerValue,
-    control::op::Secrecy,
     framework::{self, Framework, Node},
 };
 use proptest::prelude::*;

@@ -1,13 +1,15 @@
 //! Unclear lines that wait for a facilitator. They are stored among their senders' [words](muster_model::words), so they are
 //! synced, backed up and erased like notes.
 
-use muster_model::{
-    answer::AnswerRoute,
+use muster_base::{
     ids::MemberId,
     names::{is_same_name, printable_lines},
+};
+use muster_model::{
     words::{LineTopic, UnclearLine},
     workspace::{Review, ReviewState, Workspace},
 };
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::format::request_book::AskedAction;
 use muster_system::local_time;
 

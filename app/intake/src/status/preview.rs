@@ -2,6 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{ActionId, AssessmentId},
+    time::Date,
+};
 use muster_core::{
     text::{
         i18n::{self, tr},
@@ -10,15 +14,13 @@ use muster_core::{
     use_case::{CaseContext, CaseError},
 };
 use muster_model::{
-    framework::FigureUnit,
-    ids::{ActionId, AssessmentId},
     intent::{ChangeActions, CompleteRoutine, EditPlan},
     plan::{Action, ActionEntry, ActionField, ActionState, PlanError},
     refusal::Refusal,
-    time::Date,
     words::{LineTopic, UnclearLine},
     workspace::Workspace,
 };
+use muster_scoring::framework::FigureUnit;
 
 use super::{
     ReportedStatus, StatusChoice, StatusLine, StatusReply, figure_of, find_action, is_owned_by,

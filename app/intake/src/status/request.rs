@@ -2,6 +2,10 @@
 
 use std::sync::Arc;
 
+use muster_base::{
+    ids::{EnvelopeId, MemberId, ReviewId},
+    time::Date,
+};
 use muster_core::{
     plan::{FigureText, PlanView},
     text::{
@@ -12,14 +16,12 @@ use muster_core::{
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 use muster_model::{
-    framework::FigureUnit,
-    ids::{EnvelopeId, MemberId, ReviewId},
     intent::ChangeActions,
     plan::{Action, ActionAssignee, ActionEntry},
     rights::Permission,
-    time::Date,
     workspace::{Review, Workspace},
 };
+use muster_scoring::framework::FigureUnit;
 use muster_sync::{
     format::request_book::{AskedAction, AskedOwner, RequestBook, StatusRequest},
     node::NodeHandle,

@@ -3,8 +3,9 @@
 //! **Invariant:** words have a meaning only if every one of them is understood. So “not done” and “done?” have none, without
 //! a list of negations.
 
+use muster_base::time::Date;
 use muster_formats::parse_day;
-use muster_model::{framework::FigureUnit, time::Date};
+use muster_scoring::framework::FigureUnit;
 
 const DONE: &str = "done,all done,is done,it's done,already done,complete,completed,finished,erledigt,ist erledigt,\
     bereits erledigt,schon erledigt,fertig,abgeschlossen,umgesetzt";

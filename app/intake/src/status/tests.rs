@@ -1,6 +1,7 @@
 //! Tests of reading the words in replies about actions.
 
-use muster_model::{framework::FigureUnit, ids::ActionId, time::Date};
+use muster_base::{ids::ActionId, time::Date};
+use muster_scoring::framework::FigureUnit;
 use muster_sync::format::request_book::AskedAction;
 use proptest::{prelude::*, sample::select};
 

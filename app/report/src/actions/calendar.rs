@@ -10,6 +10,7 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::time::{Date, Timestamp};
 use muster_core::{
     plan::{
         PlanAction,
@@ -17,10 +18,7 @@ use muster_core::{
     },
     text::i18n::tr,
 };
-use muster_model::{
-    plan::ActionState,
-    time::{Date, Timestamp},
-};
+use muster_model::plan::ActionState;
 
 /// Maximum length of a line in bytes, without the line break.
 const MAX_LINE: usize = 75;

@@ -1,7 +1,7 @@
 //! Tests of plan files: hostile and extreme texts.
 
+use muster_base::ids::ActionId;
 use muster_core::plan::Progress;
-use muster_model::ids::ActionId;
 
 use super::*;
 

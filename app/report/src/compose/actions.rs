@@ -1,13 +1,11 @@
 //! Plan of action: each action with its fields.
 
+use muster_base::time::Date;
 use muster_core::{
     plan::{PlanAction, PlanView},
     text::{i18n::tr, labels, money::format_money},
 };
-use muster_model::{
-    plan::{ActionOrigin, ActionState},
-    time::Date,
-};
+use muster_model::plan::{ActionOrigin, ActionState};
 
 use super::{ReportFacts, cells, columns, join_filled, table};
 use crate::document::{Block, CellAlign, DocumentCell};

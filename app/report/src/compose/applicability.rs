@@ -1,7 +1,7 @@
 //! The Statement of Applicability: every control, whether it applies, the justification and its status.
 
 use muster_core::text::i18n::tr;
-use muster_model::answer::AnswerValue;
+use muster_scoring::answer::AnswerValue;
 
 use super::{QuestionFacts, RecordFacts, ReportFacts, cells, columns, describe_level};
 use crate::{

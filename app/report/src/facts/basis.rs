@@ -1,12 +1,11 @@
 //! The basis of the ratings. It only counts: to name a question that one person answered would give away their answer.
 
 use muster_core::text::i18n::tr;
-use muster_model::{
+use muster_model::{compare::retrospect::ImportedScores, workspace::Review};
+use muster_scoring::{
     advice::QuestionStanding,
     answer::AnswerRoute,
-    compare::retrospect::ImportedScores,
     framework::{AgreedAnswerRule, CombineMethod, RespondentRules},
-    workspace::Review,
 };
 
 use crate::ReportSource;

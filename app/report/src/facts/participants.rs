@@ -2,12 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::MemberId;
 use muster_core::{result::remarks, text::i18n::tr};
-use muster_model::{
-    ids::MemberId,
-    judgement::JudgementKey,
-    workspace::{amendments::AmendmentKind, marked_devices::MarkedUseKind},
-};
+use muster_model::workspace::{amendments::AmendmentKind, marked_devices::MarkedUseKind};
+use muster_scoring::judgement::JudgementKey;
 
 use crate::ReportSource;
 

@@ -1,16 +1,16 @@
 //! The value that counts for each question, without the answers behind it.
 
+use muster_base::{exact::Exact, ids::NodeId};
 use muster_core::{
     people::assignment::LeftOut,
     result::source_numbers,
     text::{i18n::tr, labels},
 };
-use muster_model::{
+use muster_model::workspace::Review;
+use muster_scoring::{
     answer::AnswerValue,
     framework::Node,
-    ids::NodeId,
-    scoring::{Exact, QuestionOutcome, QuestionValue, ReviewOutcome},
-    workspace::Review,
+    scoring::{QuestionOutcome, QuestionValue, ReviewOutcome},
 };
 use serde::Serialize;
 

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::time::Date;
 use muster_core::text::{i18n::tr, labels};
-use muster_model::{judgement::Severity, time::Date};
+use muster_scoring::judgement::Severity;
 use serde_json::{Value, json};
 
 use crate::document::{

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::time::{Date, Timestamp};
 use muster_core::{
     plan::{PlanAction, PlanView, RoutineRun},
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    plan::{Action, ActionComment, ActionEntry, ActionField, ActionStep, AuthoredEntry},
-    time::{Date, Timestamp},
+use muster_model::plan::{
+    Action, ActionComment, ActionEntry, ActionField, ActionStep, AuthoredEntry,
 };
 use serde::Serialize;
 

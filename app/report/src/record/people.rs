@@ -1,16 +1,18 @@
 //! Participants and invitations.
 
+use muster_base::{
+    ids::{DeviceId, NodeId},
+    time::{Date, Timestamp},
+};
 use muster_core::{
     people::marked_devices,
     text::{explain::describe_alarm, labels},
 };
 use muster_model::{
     control::op::{DeviceCard, Role},
-    ids::{DeviceId, NodeId},
-    judgement::JudgementKey,
-    time::{Date, Timestamp},
     workspace::{Invite, LaneAccess, Member},
 };
+use muster_scoring::judgement::JudgementKey;
 use muster_system::local_time;
 use serde::Serialize;
 

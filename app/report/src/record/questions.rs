@@ -3,19 +3,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    exact::Exact,
+    ids::{EditId, MemberId, NodeId},
+    time::{Date, Timestamp},
+};
 use muster_core::{
     people::marked_devices,
     text::{explain, labels},
 };
-use muster_model::{
+use muster_model::{edit::Agreement, workspace::LaneView};
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue, AnswerVersion, Recording},
     disagreement::Disagreement,
-    edit::{Agreement, Decision},
     framework::{Framework, Node},
-    ids::{EditId, MemberId, NodeId},
-    scoring::Exact,
-    time::{Date, Timestamp},
-    workspace::LaneView,
+    judgement::Decision,
 };
 use serde::Serialize;
 

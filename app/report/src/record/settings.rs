@@ -6,12 +6,12 @@
 
 use std::collections::BTreeSet;
 
-use muster_core::text::{i18n::tr, labels};
-use muster_model::{
+use muster_base::{
     ids::{Name, NodeId, ReviewId},
-    setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
     time::Timestamp,
 };
+use muster_core::text::{i18n::tr, labels};
+use muster_scoring::setting::{AuthoredSetting, EffectiveSetting, TargetLevel};
 use serde::Serialize;
 
 use crate::ReportSource;
@@ -67,7 +67,7 @@ pub(super) fn gather_settings(source: ReportSource<'_>) -> SettingFacts {
     };
     let number = |(id, setting): (&Name, &EffectiveSetting<_>)| {
         let describe =
-            |it: &muster_model::scoring::Exact| (vec![it.to_string()], labels::format_figure(it));
+            |it: &muster_base::exact::Exact| (vec![it.to_string()], labels::format_figure(it));
         setting_fact(id.to_string(), id.to_string(), setting, source, describe)
     };
     let baselines = |setting: &EffectiveSetting<BTreeSet<Name>>| {

@@ -1,14 +1,14 @@
 //! Sign-off of the review: requests, signatures and their proofs.
 
+use muster_base::{
+    ids::{DeviceId, MemberId, ReviewId, RungId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_core::{
     collect::recording,
     result::sign_off::{self, SignOffRow, SignOffRowState},
 };
-use muster_model::{
-    ids::{DeviceId, MemberId, ReviewId, RungId, WorkspaceId},
-    signing::{SignOffProgress, Signature, SignatureClaim},
-    time::Timestamp,
-};
+use muster_model::signing::{SignOffProgress, Signature, SignatureClaim};
 use serde::Serialize;
 
 use crate::ReportSource;

@@ -1,11 +1,11 @@
 //! The sheets of the record that hold the result and the plan.
 
+use muster_base::money::Money;
 use muster_core::{
     plan::PlanAction,
     result::brief::to_lines,
     text::{i18n::tr, labels},
 };
-use muster_model::money::Money;
 
 use super::{SheetCell, WorkbookSheet};
 use crate::{compose, document::Table, facts::ReportFacts, options::ReportSection};

@@ -3,16 +3,16 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
+use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
     collect::file_status,
     text::{advice::Advice, i18n::tr, refusal},
 };
 use muster_model::{
-    evidence::{Evidence, MAX_FILE},
-    ids::{NodeId, ReviewId},
     intent::{AddEvidence, RecordAnswers},
     refusal::Refusal,
 };
+use muster_scoring::evidence::{Evidence, MAX_FILE};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
 

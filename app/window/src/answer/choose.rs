@@ -2,7 +2,7 @@
 //! for later.
 
 use muster_core::text::{i18n::tr, labels};
-use muster_model::answer::{Answer, AnswerBasis, AnswerValue};
+use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue};
 use muster_system::local_time;
 
 use super::{

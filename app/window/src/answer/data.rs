@@ -5,20 +5,22 @@ mod fields;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
     collect::promise,
     setup::framework::questions_below,
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{
-    answer::{Answer, AnswerValue},
     compare::succession::PreviousAnswer,
-    framework::{Framework, Node},
-    ids::{MemberId, NodeId, ReviewId, WorkspaceId},
     progress::{Progress, required_questions},
     refusal::Refusal,
     rights::Permission,
     workspace::{LaneView, Review, ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::{Framework, Node},
 };
 use serde::{Deserialize, Serialize};
 
@@ -127,7 +129,7 @@ impl<'a> AnswerContext<'a> {
     pub fn is_conflict(&self, question: &NodeId) -> bool {
         let stated = self.lane().and_then(|it| it.answers.get(question));
         self.review.state == ReviewState::Open
-            && stated.is_some_and(muster_model::answer::AnswerState::is_conflict)
+            && stated.is_some_and(muster_scoring::answer::AnswerState::is_conflict)
             && !self.pending.contains_key(&self.place(question))
     }
 

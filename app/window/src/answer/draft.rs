@@ -5,11 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    answer::Answer,
+use muster_base::{
     ids::{MemberId, NodeId, ReviewId, WorkspaceId},
     time::Date,
 };
+use muster_scoring::answer::Answer;
 use muster_sync::node::state::NodeState;
 
 use super::{

@@ -5,10 +5,8 @@ use muster_core::{
     plan::RoutineTest,
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    answer::{AnswerBasis, AnswerValue},
-    intent::WithdrawWords,
-};
+use muster_model::intent::WithdrawWords;
+use muster_scoring::answer::{AnswerBasis, AnswerValue};
 use muster_system::local_time;
 
 use super::{

@@ -4,6 +4,7 @@
 //! still have to reach a facilitator.
 
 use egui::Ui;
+use muster_base::{ids::NodeId, time::Timestamp};
 use muster_core::{
     collect::delivery,
     navigation::{UserPart, screen::Screen},
@@ -12,9 +13,7 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    ids::NodeId,
     intent::SubmitAnswers,
-    time::Timestamp,
     workspace::{Member, Review, ReviewState},
 };
 use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};

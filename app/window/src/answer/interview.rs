@@ -7,7 +7,8 @@ use muster_core::{
     collect::interview::{EarlierRating, OtherAnswers, earlier_note},
     text::i18n::tr,
 };
-use muster_model::{framework::Node, rights::Permission};
+use muster_model::rights::Permission;
+use muster_scoring::framework::Node;
 
 use super::{
     AnswerDraft, CurrentQuestion, EditorField, WIDTH,

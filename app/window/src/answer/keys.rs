@@ -1,7 +1,7 @@
 //! Keyboard shortcuts for answering. They work only if no text field has the focus and no dialog, list or menu is open.
 
 use egui::{Context, Event, Key, Modifiers};
-use muster_model::answer::AnswerValue;
+use muster_scoring::answer::AnswerValue;
 
 use super::{
     AnswerDraft, CurrentQuestion, EditorField,
@@ -196,7 +196,7 @@ pub(super) fn perform_action(
 
 pub(super) fn go_to_question(
     cx: &mut PageContext<'_, AnswerDraft>,
-    question: Option<muster_model::ids::NodeId>,
+    question: Option<muster_base::ids::NodeId>,
 ) {
     if question.is_some() {
         cx.push_effect(Effect::ShowQuestion(question));

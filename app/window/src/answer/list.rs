@@ -1,8 +1,9 @@
 //! Draws the list of questions beside the current one.
 
 use egui::{Align, Layout, Sense, TextStyle, Ui, Vec2};
+use muster_base::ids::NodeId;
 use muster_core::text::i18n::tr;
-use muster_model::{framework::Framework, ids::NodeId};
+use muster_scoring::framework::Framework;
 
 use super::{
     AnswerDraft,

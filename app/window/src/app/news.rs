@@ -1,8 +1,8 @@
 //! Messages about changes by others, such as the reveal and the end of a review, and own changes that came too late to
 //! count.
 
+use muster_base::ids::WorkspaceId;
 use muster_core::{collect::late, people::join::joined, text::news};
-use muster_model::ids::WorkspaceId;
 use muster_sync::node::state::NodeState;
 
 /// Most sentences shown at once. The other events are listed under Messages.

@@ -2,12 +2,13 @@
 
 use std::collections::VecDeque;
 
+use muster_base::ids::WorkspaceId;
 use muster_core::text::{
     advice::{self, Advice},
     explain,
     i18n::tr,
 };
-use muster_model::{ids::WorkspaceId, intent::EditPlan};
+use muster_model::intent::EditPlan;
 use muster_sync::node::command::{Attached, AttachedFile, Committed, NewRecoveryCode, SyncSummary};
 
 use super::App;

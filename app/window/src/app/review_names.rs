@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
-use muster_model::{ids::ReviewId, workspace::Workspace};
+use muster_model::workspace::Workspace;
 use muster_sync::node::state::NodeState;
 
 use crate::state::WindowState;

@@ -1,11 +1,8 @@
 //! Undo and redo in the window: sends the edit of a step, and shows a message that names the change.
 
 use muster_core::text::{i18n::tr, labels};
-use muster_model::intent::EditPlan;
-use muster_model::{
-    edit::Edit,
-    framework::{Framework, Node},
-};
+use muster_model::{edit::Edit, intent::EditPlan};
+use muster_scoring::framework::{Framework, Node};
 
 use super::{App, replies::ChangeOrigin};
 use crate::{

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 
 use super::App;
 use crate::{page::SharedDrafts, shell::drafts::PageDrafts};

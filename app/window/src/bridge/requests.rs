@@ -2,12 +2,12 @@
 
 use std::{fmt, path::PathBuf, sync::Arc};
 
+use muster_base::ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::UseCase,
 };
 use muster_model::{
-    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
     workspace::{GuestHistory, QuestionHistory},
 };

@@ -1,5 +1,6 @@
 //! Requests that erase the kept recovery code and protect the key. They may wait for the system's keychain.
 
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::safety,
     text::{
@@ -7,7 +8,6 @@ use muster_core::{
         i18n::tr,
     },
 };
-use muster_model::ids::WorkspaceId;
 use muster_sync::{
     format::{bundle::Passphrase, keys::identity::IdentityError},
     node::{command::CommandError, state::SafetyStep},

@@ -1,19 +1,19 @@
 //! Everything that the user can do on Collect, and the code that does it.
 
 use egui::{Context, Ui};
+use muster_base::ids::{InviteId, MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
     people::assignment,
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{
-    answer::AnswerRoute,
     control::op::RenameTarget,
-    ids::{InviteId, MemberId, NodeId, ReviewId},
     intent::{AddGuest, Assign, RevokeInvitation, SubmitAnswers},
     rights::Permission,
     workspace::{Invite, Workspace},
 };
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::format::request_book::{AskedMember, RequestSettings};
 
 use super::{CollectDialog, Drafts, add, questions::LeaveOutForm};

@@ -1,6 +1,7 @@
 //! The dialog that adds people from a list. Those who answer in Muster are invited; the others become guests.
 
 use egui::Ui;
+use muster_base::ids::{InviteId, NodeId};
 use muster_core::{
     people::{
         add_people::{AddPeople, check_names, invited_guest},
@@ -11,15 +12,14 @@ use muster_core::{
 };
 use muster_intake::ask::people_list::{self, ListedPerson};
 use muster_model::{
-    answer::AnswerRoute,
     control::op::Role,
     edit::Contact,
-    ids::{InviteId, NodeId},
     intent::{AddGuests, CreateTicket, Invitee},
     rights::Permission,
     sharing::{Answering, Newcomer, Shares},
     workspace::Workspace,
 };
+use muster_scoring::answer::AnswerRoute;
 
 use super::{
     Drafts,

@@ -13,15 +13,13 @@ mod sending;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::Ui;
+use muster_base::ids::{ActionId, MemberId};
 use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
 use muster_intake::ask::{RequestsWritten, request::default_opening};
-use muster_model::{
-    ids::{ActionId, MemberId},
-    rights::Permission,
-};
+use muster_model::rights::Permission;
 use muster_sync::format::request_book::RequestBook;
 use muster_system::local_time;
 

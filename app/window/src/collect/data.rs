@@ -6,6 +6,10 @@ mod row;
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{MemberId, NodeId},
+    time::Timestamp,
+};
 use muster_core::{
     navigation::screen::Screen,
     people::{
@@ -15,13 +19,11 @@ use muster_core::{
     text::{i18n::tr, labels, versions},
 };
 use muster_model::{
-    framework::Framework,
-    ids::{MemberId, NodeId},
     progress::required_questions,
     rights::Permission,
-    time::Timestamp,
     workspace::{Review, ReviewState, Workspace},
 };
+use muster_scoring::framework::Framework;
 use muster_sync::{format::request_book::RequestBook, node::state::SyncedWorkspace};
 use muster_system::local_time;
 

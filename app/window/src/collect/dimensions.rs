@@ -1,8 +1,9 @@
 //! The strip above the table of people: each dimension with the people who answer it. A click changes them.
 
 use egui::{Align, Layout, Rect, Role, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo};
+use muster_base::ids::NodeId;
 use muster_core::text::i18n::tr;
-use muster_model::{framework::Node, ids::NodeId};
+use muster_scoring::framework::Node;
 
 use super::{
     Drafts,

@@ -10,6 +10,7 @@ use std::{
 };
 
 use egui::{Context, Ui};
+use muster_base::ids::{InviteId, NodeId};
 use muster_core::{
     import::file_kind::FileKind,
     people::{assignment, invitation, invite::InvitePerson, members::why_unusable},
@@ -21,7 +22,6 @@ use muster_intake::{
 };
 use muster_model::{
     edit::Contact,
-    ids::{InviteId, NodeId},
     intent::{CreateTicket, EditPlan, Invitee},
     workspace::Workspace,
 };

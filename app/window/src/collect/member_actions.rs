@@ -3,6 +3,7 @@
 pub mod data;
 
 use egui::Ui;
+use muster_base::ids::MemberId;
 use muster_core::{
     people::{erase_person::ErasePerson, make_owner::HandedOver},
     text::{advice, i18n::tr, labels},
@@ -10,7 +11,6 @@ use muster_core::{
 };
 use muster_model::{
     control::op::Role,
-    ids::MemberId,
     intent::{
         Caution, CreateTicket, EditPlan, Intent, Invitee, MakeOwner, PlannedInvitation,
         RemoveMember, RevokeDevice, SetRole,

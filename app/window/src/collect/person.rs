@@ -7,11 +7,11 @@ pub mod data;
 use std::collections::{BTreeMap, BTreeSet};
 
 use egui::{Frame, Margin, Ui};
+use muster_base::ids::MemberId;
 use muster_core::text::{i18n::tr, labels};
 use muster_intake::response::sender::is_address;
 use muster_model::{
     control::op::RenameTarget,
-    ids::MemberId,
     rights::Permission,
     workspace::{Member, ReviewState},
 };

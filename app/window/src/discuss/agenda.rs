@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use egui::{Align, Key, Label, Layout, RichText, Ui, UiBuilder, Vec2};
+use muster_base::ids::NodeId;
 use muster_core::{
     discuss::discussion::{AgreementState, describe_stake},
     navigation::screen::Screen,
     text::i18n::tr,
 };
-use muster_model::{edit::Decision, ids::NodeId, rights::Permission};
+use muster_model::rights::Permission;
+use muster_scoring::judgement::Decision;
 use muster_sync::node::state::SyncedWorkspace;
 
 use super::{

@@ -1,6 +1,7 @@
 //! Form for the agreed answer: a level, a reason and dissent. Also the details and comments of the question.
 
 use egui::{Key, Popup, PopupCloseBehavior, Ui};
+use muster_base::ids::NodeId;
 use muster_core::{
     navigation::screen::Screen,
     text::{
@@ -9,11 +10,10 @@ use muster_core::{
     },
 };
 use muster_model::{
-    edit::Decision,
-    ids::NodeId,
     intent::{CommentOnQuestion, WithdrawAgreement},
     workspace::Review,
 };
+use muster_scoring::judgement::Decision;
 
 use super::{
     Drafts,

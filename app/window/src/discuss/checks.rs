@@ -3,6 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use egui::Ui;
+use muster_base::ids::{NodeId, OptionId, ReviewId};
 use muster_core::{
     plan::RoutineTest,
     result::brief::{BriefCheck, describe_check_reason, method_label},
@@ -10,14 +11,15 @@ use muster_core::{
 };
 use muster_model::{
     checks::CheckReason,
-    evidence::MAX_FILE,
-    framework::Node,
-    ids::{NodeId, OptionId, ReviewId},
     intent::{EditPlan, RecordCheck, WithdrawCheck},
-    judgement::{Check, CheckMethod},
     refusal::Refusal,
     rights::Permission,
     workspace::{Review, ReviewState, Workspace},
+};
+use muster_scoring::{
+    evidence::MAX_FILE,
+    framework::Node,
+    judgement::{Check, CheckMethod},
 };
 use muster_sync::node::{
     command::{AttachedFile, AttachedTo, Committed},

@@ -5,12 +5,12 @@
 pub mod data;
 
 use egui::Ui;
+use muster_base::ids::MemberId;
 use muster_core::{
     discuss::conflicts::{ConflictCase, ConflictPlace, ConflictValue},
     navigation::screen::Screen,
     text::i18n::tr,
 };
-use muster_model::ids::MemberId;
 
 use super::Drafts;
 use crate::{

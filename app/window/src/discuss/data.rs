@@ -5,6 +5,7 @@ mod form;
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{
     collect::promise,
     discuss::discussion::{self, AgreementState, agreement_state},
@@ -12,12 +13,10 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    disagreement::Disagreement,
-    framework::Framework,
-    ids::{NodeId, ReviewId, WorkspaceId},
     stake::Stake,
     workspace::{Review, ReviewState, Workspace},
 };
+use muster_scoring::{disagreement::Disagreement, framework::Framework};
 
 use crate::{
     discuss::grid::data::{GridCard, NameDisplay, review_note},

@@ -1,6 +1,7 @@
 //! The list on Home of everything that is due, each row with the button that settles it.
 
 use egui::Ui;
+use muster_base::ids::ActionId;
 use muster_core::{
     import::file_kind::client_file_name,
     navigation::screen::Screen,
@@ -9,7 +10,6 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
 };
 use muster_model::{
-    ids::ActionId,
     intent::ChangeActions,
     plan::{ActionEntry, ActionState},
 };

@@ -6,6 +6,10 @@ use std::{
 };
 
 use egui::{Context, Ui};
+use muster_base::{
+    ids::{FrameworkHash, ReviewId},
+    time::Date,
+};
 use muster_core::{
     import::{
         import_table::{ImportTable, RecordTable, TableRead},
@@ -18,12 +22,8 @@ use muster_core::{
 };
 use muster_formats::SourceFile;
 use muster_intake::response;
-use muster_model::{
-    framework::shipped_frameworks,
-    ids::{FrameworkHash, ReviewId},
-    time::Date,
-    workspace::{ReviewState, Workspace},
-};
+use muster_model::workspace::{ReviewState, Workspace};
+use muster_scoring::framework::shipped_frameworks;
 use muster_system::local_time;
 
 use super::Drafts;

@@ -4,6 +4,7 @@
 //! is an *alarm* on the lane. The user's changes are *lost* if they expired, such as after a change of role.
 
 use egui::Ui;
+use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
     collect::late,
     navigation::screen::Screen,
@@ -11,7 +12,6 @@ use muster_core::{
     text::{explain::describe_alarm, i18n::tr, labels},
 };
 use muster_model::{
-    ids::{NodeId, ReviewId},
     rights::Permission,
     workspace::{LaneView, Review, ReviewState, Workspace, amendments::LateRemedy},
 };

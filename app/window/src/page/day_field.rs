@@ -1,12 +1,12 @@
 //! Text field for a day, such as `31 March 2026` or `in 2 weeks`.
 
 use egui::{Response, Ui};
+use muster_base::time::Date;
 use muster_core::text::{
     day::{parse_ambiguous_day, parse_due_day, parse_relative_day},
     i18n::tr,
     labels,
 };
-use muster_model::time::Date;
 
 use crate::{
     theme,

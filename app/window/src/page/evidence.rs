@@ -3,14 +3,12 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
+use muster_base::ids::{FileId, MemberId};
 use muster_core::{
     collect::file_status,
     text::{advice::Advice, i18n::tr},
 };
-use muster_model::{
-    evidence::{Evidence, EvidenceContent},
-    ids::{FileId, MemberId},
-};
+use muster_scoring::evidence::{Evidence, EvidenceContent};
 use muster_sync::node::{command::OpenedFile, state::SyncedWorkspace};
 use tempfile::TempDir;
 

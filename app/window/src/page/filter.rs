@@ -1,8 +1,9 @@
 //! Filters the list of a page by words.
 
 use egui::{Key, Ui};
+use muster_base::ids::NodeId;
 use muster_core::{navigation::screen::Screen, text::labels};
-use muster_model::{framework::Framework, ids::NodeId};
+use muster_scoring::framework::Framework;
 
 use super::PageContext;
 use crate::{

@@ -2,13 +2,12 @@
 //! ones when another person is about to read them.
 
 use egui::Ui;
+use muster_base::names::is_same_name;
 use muster_core::text::{
     advice::Advice,
     i18n::{Locale, tr, with_locale},
 };
-use muster_model::{
-    control::op::RenameTarget, intent::Rename, names::is_same_name, workspace::Workspace,
-};
+use muster_model::{control::op::RenameTarget, intent::Rename, workspace::Workspace};
 use muster_sync::node::{command::Committed, state::NodeState};
 
 use super::PageContext;

@@ -9,10 +9,8 @@ use muster_core::{
     setup::library::{self, FrameworkLibrary},
     text::i18n,
 };
-use muster_model::{
-    crosswalk::Crosswalk,
-    framework::{Framework, shipped_frameworks},
-};
+use muster_model::crosswalk::Crosswalk;
+use muster_scoring::framework::{Framework, shipped_frameworks};
 
 use crate::task::Task;
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use egui::{ScrollArea, Ui};
-use muster_model::ids::NodeId;
+use muster_base::ids::NodeId;
 
 use crate::widgets::to_f32;
 

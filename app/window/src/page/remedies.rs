@@ -1,8 +1,9 @@
 //! The remedies for mistakes in a review, as the menu, the palette and the pages offer them.
 
 use egui::Ui;
+use muster_base::ids::ReviewId;
 use muster_core::{setup::defaults, text::i18n::tr};
-use muster_model::{ids::ReviewId, rights::Permission};
+use muster_model::rights::Permission;
 use muster_system::local_time;
 
 use super::PageContext;

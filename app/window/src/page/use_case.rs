@@ -2,14 +2,12 @@
 
 use std::{fmt::Debug, mem, sync::Arc};
 
+use muster_base::ids::{EnvelopeId, WorkspaceId};
 use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::{CaseContext, FollowUp, Outcome, Preview, UseCase},
 };
-use muster_model::{
-    ids::{EnvelopeId, WorkspaceId},
-    intent::EditPlan,
-};
+use muster_model::intent::EditPlan;
 use muster_sync::node::command::Committed;
 
 use super::PageContext;

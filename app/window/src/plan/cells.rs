@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use egui::{Color32, Key, Response, RichText, Ui};
+use muster_base::ids::{ActionId, Name, ReviewId};
 use muster_core::text::{
     day::{format_near_day, parse_due_day},
     i18n::tr,
@@ -11,7 +12,6 @@ use muster_core::text::{
     money::{format_money, parse_typed_money},
 };
 use muster_model::{
-    ids::{ActionId, Name, ReviewId},
     intent::{ChangeActions, EditPlan, Intent},
     plan::{Action, ActionAssignee, ActionEntry, ActionPlan},
     rights::Permission,

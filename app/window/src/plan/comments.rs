@@ -1,8 +1,9 @@
 //! Comments on an action, and the field for a new one.
 
 use egui::Ui;
+use muster_base::ids::ActionId;
 use muster_core::text::i18n::tr;
-use muster_model::{ids::ActionId, intent::CommentOnAction, plan::Action};
+use muster_model::{intent::CommentOnAction, plan::Action};
 
 use super::{
     Drafts,

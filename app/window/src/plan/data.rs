@@ -2,22 +2,24 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{ActionId, MemberId},
+    time::Date,
+};
 use muster_core::{
     plan::PlanView,
     text::{day::format_near_day, i18n::tr, labels, rich_text},
 };
 use muster_model::{
-    framework::Framework,
-    ids::{ActionId, MemberId},
     intent::ChangeActions,
     plan::{
         Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionStep,
         AuthoredEntry,
     },
     rights::Permission,
-    time::Date,
     workspace::{Review, Workspace},
 };
+use muster_scoring::framework::Framework;
 
 /// Inputs of the page model.
 #[derive(Debug, Clone, Copy)]

@@ -7,9 +7,9 @@
 use std::iter::once;
 
 use egui::Ui;
+use muster_base::ids::{ActionId, NodeId};
 use muster_core::text::{i18n::tr, labels};
 use muster_model::{
-    ids::{ActionId, NodeId},
     plan::{Action, ActionEntry, ActionOrigin},
     rights::Permission,
 };

@@ -1,6 +1,7 @@
 //! The table of findings with their actions, and the dialog in which a risk is accepted.
 
 use egui::Ui;
+use muster_base::ids::ReviewId;
 use muster_core::{
     plan::{PlanAction, PlanFinding, PlanView},
     result::brief::BriefFinding,
@@ -8,12 +9,11 @@ use muster_core::{
 };
 use muster_model::{
     findings::FindingState,
-    ids::ReviewId,
     intent::SetFindingStatus,
-    judgement::{FindingStatus, Severity},
     plan::{Action, ActionEntry, ActionField},
     rights::Permission,
 };
+use muster_scoring::judgement::{FindingStatus, Severity};
 
 use super::{
     cells::{NewRow, Rows, TypedField, draw_menu},

@@ -3,13 +3,13 @@
 //! An *entry* ([`ActionEntry`]) sets one field of an action. Only changed fields are saved, so that concurrent edits of
 //! different fields don't conflict.
 
-use muster_core::text::{day, i18n::tr, labels};
-use muster_model::{
-    framework::{Framework, Node},
+use muster_base::{
     ids::{ActionId, MemberId, NodeId},
-    plan::{Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState},
     time::Date,
 };
+use muster_core::text::{day, i18n::tr, labels};
+use muster_model::plan::{Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState};
+use muster_scoring::framework::{Framework, Node};
 use serde::{Deserialize, Serialize};
 
 /// Input of the form.

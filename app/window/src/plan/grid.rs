@@ -1,7 +1,7 @@
 //! Frame, rows and columns of the two tables on Plan. In a narrow window a title has a line of its own.
 
 use egui::{Align, AsIdSalt, Color32, Frame, Layout, Margin, Role, Stroke, Ui, Vec2};
-use muster_model::ids::Name;
+use muster_base::ids::Name;
 
 use crate::{
     theme,

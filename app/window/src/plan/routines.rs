@@ -1,6 +1,7 @@
 //! The table of routines, and the dialog that records that one was done.
 
 use egui::Ui;
+use muster_base::{ids::ActionId, time::Date};
 use muster_core::{
     plan::{PlanRoutine, PlanView, add_action::AddAction},
     text::{
@@ -12,10 +13,8 @@ use muster_core::{
 };
 use muster_model::{
     compare::succession::ReviewInterval,
-    ids::ActionId,
     intent::{CompleteRoutine, SetInterval, WithdrawCompletion},
     plan::{Action, ActionEntry, ActionState, Routine, offered_routines, routine_entries},
-    time::Date,
 };
 
 use super::{

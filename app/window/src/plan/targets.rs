@@ -8,17 +8,16 @@ use std::{
 };
 
 use egui::{Rect, Ui, UiBuilder, Vec2};
+use muster_base::{
+    exact::Exact,
+    ids::{Name, NodeId, ReviewId},
+};
 use muster_core::{
     charts::scores::draw_tall_scores,
     text::{i18n::tr, number::parse_typed_number},
 };
-use muster_model::{
-    ids::{Name, NodeId, ReviewId},
-    intent::ChangeSettings,
-    rights::Permission,
-    scoring::Exact,
-    setting::Setting,
-};
+use muster_model::{intent::ChangeSettings, rights::Permission};
+use muster_scoring::setting::Setting;
 
 use super::Drafts;
 use crate::{

@@ -1,6 +1,7 @@
 //! The detail “What changed” on Result: two reviews compared, and the trend.
 
 use egui::Ui;
+use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_core::{
     charts::trend::{self, TrendReview},
     result::{
@@ -11,7 +12,6 @@ use muster_core::{
 };
 use muster_model::{
     compare::Movement,
-    ids::{ReviewId, WorkspaceId},
     workspace::{Review, Workspace},
 };
 

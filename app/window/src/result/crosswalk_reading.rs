@@ -6,16 +6,14 @@
 use std::sync::Arc;
 
 use egui::Ui;
+use muster_base::ids::{FrameworkHash, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
     result::crosswalk_reading::{self, CategoryReading, CrosswalkReading, DimensionReading},
     text::i18n::tr,
 };
-use muster_model::{
-    crosswalk::{Crosswalk, CrosswalkSet},
-    framework::Framework,
-    ids::{FrameworkHash, ReviewId},
-};
+use muster_model::crosswalk::{Crosswalk, CrosswalkSet};
+use muster_scoring::framework::Framework;
 
 use super::{Drafts, ShownReview};
 use crate::{

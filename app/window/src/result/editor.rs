@@ -6,6 +6,7 @@
 use std::{collections::BTreeMap, iter::once};
 
 use egui::{Response, Ui};
+use muster_base::ids::{Name, NodeId, ReviewId};
 use muster_core::{
     result::{
         brief::{Brief, BriefFinding},
@@ -15,14 +16,13 @@ use muster_core::{
 };
 use muster_model::{
     findings::FindingState,
-    ids::{Name, NodeId, ReviewId},
     intent::{ChangeFindings, EditPlan, FindingChange, HideJudgement, WriteJudgement},
-    judgement::{FindingStatus, JudgementKey, JudgementValue, Severity},
     revision::{ShownTexts, TextField},
     rights::Permission,
     splice::{merge_texts, move_cursor},
     workspace::{Review, ReviewState, Workspace},
 };
+use muster_scoring::judgement::{FindingStatus, JudgementKey, JudgementValue, Severity};
 use muster_sync::{format::randomness::new_action_id, node::command::Committed};
 use serde::{Deserialize, Serialize};
 

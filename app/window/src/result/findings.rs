@@ -9,7 +9,8 @@ use muster_core::{
     },
     text::{advice::Advice, i18n::tr, labels},
 };
-use muster_model::{judgement::Severity, rights::Permission};
+use muster_model::rights::Permission;
+use muster_scoring::judgement::Severity;
 
 use super::{Drafts, ResultPage, ShownReview, cards, editor};
 use crate::{

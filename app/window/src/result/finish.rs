@@ -8,11 +8,11 @@ use muster_core::{
 use muster_intake::response::waiting;
 use muster_model::{
     intent::{Caution, EditPlan, FinishReview, RequestDecision},
-    judgement::JudgementKey,
     rights::Permission,
     workspace::{Review, Workspace},
 };
 use muster_report::profile;
+use muster_scoring::judgement::JudgementKey;
 use muster_sync::node::command::Committed;
 
 use super::{Drafts, ShownReview};

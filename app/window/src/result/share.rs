@@ -9,6 +9,7 @@ mod preview;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{ScrollArea, Ui};
+use muster_base::ids::ReviewId;
 use muster_core::{
     plan::rated_review,
     result::{page::DECISION_ROOM, site_comparison},
@@ -17,7 +18,6 @@ use muster_core::{
 };
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::{
-    ids::ReviewId,
     intent::{EditPlan, RequestDecision},
     rights::Permission,
 };

@@ -3,9 +3,9 @@
 pub mod data;
 
 use egui::Ui;
+use muster_base::ids::ReviewId;
 use muster_core::{result::sign_off::SignOffRowState, text::i18n::tr};
 use muster_model::{
-    ids::ReviewId,
     intent::{AskToSign, EditPlan, SignOff},
     rights::Permission,
     signing::{self, SignOffProgress},

@@ -7,8 +7,8 @@ mod import;
 use std::path::PathBuf;
 
 use egui::Ui;
+use muster_base::ids::WorkspaceId;
 use muster_core::text::{advice::Advice, i18n::tr};
-use muster_model::ids::WorkspaceId;
 use muster_sync::{
     node::command::{ExportedFile, ImportedBundle},
     replica::BundleSummary,

@@ -7,6 +7,7 @@ pub mod reading;
 use std::collections::BTreeSet;
 
 use egui::Ui;
+use muster_base::ids::NodeId;
 use muster_core::{
     setup::library,
     text::{
@@ -15,9 +16,8 @@ use muster_core::{
         refusal,
     },
 };
-use muster_model::{
-    framework::Framework, ids::NodeId, intent::CreateAssessment, rights::Permission,
-};
+use muster_model::{intent::CreateAssessment, rights::Permission};
+use muster_scoring::framework::Framework;
 
 use super::{Drafts, new_review};
 use crate::{

@@ -12,15 +12,19 @@ use std::{
 };
 
 use egui::Ui;
+use muster_base::{
+    ids::{ReviewId, WorkspaceId},
+    time::Date,
+};
 use muster_core::{navigation::screen::Screen, plan::PlanView, setup::defaults, text::i18n::tr};
 use muster_model::{
-    framework::{Framework, shipped_frameworks},
-    ids::{ReviewId, WorkspaceId},
     intent::{ChangeSettings, EditPlan, RemoveReview},
     rights::Permission,
-    setting::Setting,
-    time::Date,
     workspace::Workspace,
+};
+use muster_scoring::{
+    framework::{Framework, shipped_frameworks},
+    setting::Setting,
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;

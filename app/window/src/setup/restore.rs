@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use egui::Ui;
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::restore::{Restore, asks_for_owner},
     text::{advice, i18n::tr},
 };
-use muster_model::ids::WorkspaceId;
 use muster_sync::{
     format::{
         address::DeviceAddress,

@@ -5,6 +5,7 @@ mod data;
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::{
         add_folder::{AddFolder, FolderAdded},
@@ -13,7 +14,6 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
-use muster_model::ids::WorkspaceId;
 use muster_sync::{
     format::keys::identity::RecoverySecret, node::state::SafetyStep, store::KeyProtection,
     transport::folder::FolderKind,

@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 
 use egui::{Event, Label, RichText, Ui};
+use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_core::{
     navigation::screen::Screen,
     setup::restore::RestoreSummary,
     text::{i18n::tr, labels::capitalize, versions},
     use_case::Outcome,
 };
-use muster_model::{ids::WorkspaceId, names::is_same_name};
 
 use super::{
     Drafts,

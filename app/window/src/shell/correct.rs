@@ -4,12 +4,14 @@ pub mod data;
 mod remedies;
 
 use egui::Ui;
+use muster_base::{
+    ids::{FrameworkHash, MemberId, ReviewId, WorkspaceId},
+    names::is_same_name,
+};
 use muster_core::text::{i18n::tr, refusal};
 use muster_model::{
     control::op::RenameTarget,
-    ids::{FrameworkHash, MemberId, ReviewId, WorkspaceId},
     intent::{ClearAnswers, CorrectReview, EditPlan},
-    names::is_same_name,
     refusal::{NamedItem, Refusal},
     rights::Permission,
 };

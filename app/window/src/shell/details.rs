@@ -1,16 +1,14 @@
 //! The details panel beside a page: the history of the current question, and events of the workspace.
 
 use egui::{ScrollArea, Ui};
+use muster_base::ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
     collect::late::DecisionFormatter,
     navigation::screen::Screen,
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    framework::Node,
-    ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId},
-    workspace::{LaneView, QuestionHistory, decisions::AgreementStatus},
-};
+use muster_model::workspace::{LaneView, QuestionHistory, decisions::AgreementStatus};
+use muster_scoring::framework::Node;
 
 use super::drafts::ShellContext;
 use crate::{

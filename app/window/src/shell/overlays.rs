@@ -2,11 +2,11 @@
 //! code; the palette is in a module of its own.
 
 use egui::Ui;
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     navigation::help,
     text::{i18n::tr, news},
 };
-use muster_model::ids::WorkspaceId;
 
 use super::{drafts::ShellContext, guide, search};
 use crate::{

@@ -1,16 +1,12 @@
 //! Search results of the command palette: commands, questions, people, actions, reviews and workspaces.
 
 use egui::Ui;
+use muster_base::ids::{ActionId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
     navigation::screen::Screen,
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    control::op::RenameTarget,
-    ids::{ActionId, MemberId, NodeId, ReviewId, WorkspaceId},
-    rights::Permission,
-    workspace::Workspace,
-};
+use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Workspace};
 
 use super::drafts::ShellContext;
 use crate::{
@@ -185,7 +181,7 @@ fn workspace_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     items.extend(people_items(workspace));
     if let (Some(review), Some(framework)) = (cx.review(), cx.framework()) {
         items.extend(result_items());
-        let question_item = |it: &muster_model::framework::Node| SearchItem {
+        let question_item = |it: &muster_scoring::framework::Node| SearchItem {
             synonyms: labels::question_search_text(framework, it),
             ..SearchItem::new(
                 SearchTarget::Question(it.id.clone()),

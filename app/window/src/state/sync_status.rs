@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::time::Timestamp;
 use muster_core::{
     navigation::screen::Screen,
     setup::{
@@ -10,7 +11,7 @@ use muster_core::{
     },
     text::i18n::tr,
 };
-use muster_model::{time::Timestamp, workspace::Workspace};
+use muster_model::workspace::Workspace;
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{FolderStatus, SyncState},

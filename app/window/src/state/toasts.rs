@@ -3,8 +3,8 @@
 pub use crate::widgets::toast::ToastKind;
 use std::{collections::VecDeque, path::PathBuf};
 
+use muster_base::ids::WorkspaceId;
 use muster_core::text::advice::Advice;
-use muster_model::ids::WorkspaceId;
 
 /// Actions that a message offers.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

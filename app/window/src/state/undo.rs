@@ -2,18 +2,20 @@
 
 use std::{collections::VecDeque, sync::Arc};
 
+use muster_base::ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::text::i18n::tr;
 use muster_model::{
-    answer::Answer,
     control::op::RenameTarget,
     edit::{Agreement, Edit, GuestEdit},
-    ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId},
-    judgement::JudgementKey,
     plan::{ActionEntry, ActionField, ActionPlan},
     revision::Revision,
-    setting::{ReviewSettings, Setting},
     words::{LineTopic, WordsEdit},
     workspace::{BoardView, Workspace},
+};
+use muster_scoring::{
+    answer::Answer,
+    judgement::JudgementKey,
+    setting::{ReviewSettings, Setting},
 };
 
 /// Edits that undo or repeat a change, with a description of the change.

@@ -5,10 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
+use muster_base::{
     ids::{ActionId, NodeId},
-    plan::{ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, MAX_TITLE},
     time::Date,
+};
+use muster_model::plan::{
+    ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, MAX_TITLE,
 };
 use serde::Serialize;
 

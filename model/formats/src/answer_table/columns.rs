@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::framework::Scale;
+use muster_scoring::framework::Scale;
 
 use super::{
     AnswerTable, ColumnMeaning, QuestionsIn, REPORT_LEVEL, REPORT_SCORE, SourceScale, TableKind,

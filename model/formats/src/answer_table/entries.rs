@@ -2,11 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    edit::Contact,
-    framework::{Node, Scale},
-    time::Date,
-};
+use muster_base::time::Date;
+use muster_model::edit::Contact;
+use muster_scoring::framework::{Node, Scale};
 
 use super::{
     CellPosition, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, RowPlace, SkipReason,
@@ -172,7 +170,7 @@ impl<'a> EntryReader<'a> {
             let base = Entry {
                 place: self.place(*tab, row, &contact.name),
                 contact,
-                day: time.and_then(|it| crate::parse_day(it.split([' ', 'T']).next()?)),
+                day: time.and_then(|it| crate::day::parse_day(it.split([' ', 'T']).next()?)),
                 time: time.and_then(form::parse_time),
                 skipped,
                 ..Entry::default()

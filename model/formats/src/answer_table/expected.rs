@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::ids::NodeId;
+use muster_base::ids::NodeId;
 
 use super::{
     TableFile, columns::names_expected_answer, ids::IdIndex, levels::yes_or_no, single_line,

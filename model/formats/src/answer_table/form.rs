@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{compare::GENERATED_ID_PREFIX, framework::Node};
+use muster_model::compare::GENERATED_ID_PREFIX;
+use muster_scoring::framework::Node;
 
 use super::{
     AnswerTable, ColumnMeaning, TableReader, columns, has_word,

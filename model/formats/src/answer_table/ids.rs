@@ -5,10 +5,8 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use muster_model::{
-    framework::{Framework, Node},
-    ids::NodeId,
-};
+use muster_base::ids::NodeId;
+use muster_scoring::framework::{Framework, Node};
 
 use super::{has_word, words};
 use crate::table::TableRow;

@@ -1,10 +1,7 @@
 //! Proposing a level for each distinct value of a table.
 
-use muster_model::{
-    framework::{Scale, ScaleOption},
-    ids::NodeId,
-    scoring::Exact,
-};
+use muster_base::{exact::Exact, ids::NodeId};
+use muster_scoring::framework::{Scale, ScaleOption};
 use serde::{Deserialize, Serialize};
 
 use super::{TableFile, is_one_of, survey, words};

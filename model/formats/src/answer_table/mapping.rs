@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{answer::AnswerValue, ids::NodeId, plan::ActionState};
+use muster_base::ids::NodeId;
+use muster_model::plan::ActionState;
+use muster_scoring::answer::AnswerValue;
 use serde::Serialize;
 
 use super::{ActionColumn, LevelChoice, SkipReason, SourceScale};
@@ -17,7 +19,7 @@ pub struct TableMapping {
     pub scale: Option<SourceScale>,
     /// The user's choices by [`MappedValue::text`](super::MappedValue::text). Other values are read as proposed.
     pub levels: BTreeMap<String, LevelChoice>,
-    /// Levels that words had in earlier tables, by their [short code](muster_model::answer::short_code). They are only
+    /// Levels that words had in earlier tables, by their [short code](muster_scoring::answer::short_code). They are only
     /// proposed, because a word can stand on another step of another scale.
     pub remembered: BTreeMap<String, LevelChoice>,
     /// The name under which answers are recorded, by [`TablePerson::label`](super::TablePerson::label); `None` leaves

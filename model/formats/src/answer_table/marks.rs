@@ -1,6 +1,6 @@
 //! Answers that are given as a mark in one of several columns, such as “Yes”, “No” and “N/A”.
 
-use muster_model::framework::Scale;
+use muster_scoring::framework::Scale;
 
 use super::{AnswerTable, levels};
 use crate::table::TableRow;

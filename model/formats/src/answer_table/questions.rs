@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    compare::GENERATED_ID_PREFIX,
-    framework::{Node, NodeStatus, Permission, Scale},
+use muster_base::{
+    exact::Exact,
     ids::{Name, NodeId, ScaleId},
-    scoring::Exact,
 };
+use muster_model::compare::GENERATED_ID_PREFIX;
+use muster_scoring::framework::{Node, NodeStatus, Permission, Scale};
 
 use super::{
     AnswerTable, ColumnMeaning, MAX_ITEMS, QuestionsIn, SourceScale, TableFile, TableMapping,

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{answer::AnswerValue, edit::ImportedContent, ids::NodeId};
+use muster_base::ids::NodeId;
+use muster_model::edit::ImportedContent;
+use muster_scoring::answer::AnswerValue;
 use serde::Serialize;
 
 use super::{

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
+use muster_base::exact::Exact;
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::{Node, OpenAnswerKind},
     imported::SourceNumbers,
-    scoring::Exact,
 };
 
 use super::{

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::framework::{Framework, Node, Scale};
+use muster_scoring::framework::{Framework, Node, Scale};
 
 use super::{
     LevelChoice,

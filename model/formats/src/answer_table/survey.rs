@@ -1,6 +1,6 @@
 //! The ratings of surveys: small numbers, and the usual five steps of agreement and frequency.
 
-use muster_model::scoring::Exact;
+use muster_base::exact::Exact;
 
 use super::{AnswerTable, form, is_one_of, levels, most};
 

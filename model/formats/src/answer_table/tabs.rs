@@ -2,7 +2,7 @@
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
-use muster_model::ids::NodeId;
+use muster_base::ids::NodeId;
 
 use super::{
     ColumnMeaning, QuestionsIn, TabRange, TableFile, TableKind, TableLayout, TableReader, columns,

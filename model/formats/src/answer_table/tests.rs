@@ -6,7 +6,7 @@ mod people;
 
 use std::{collections::BTreeMap, fmt::Write as _};
 
-use muster_model::{answer::AnswerValue, framework::shipped_framework};
+use muster_scoring::{answer::AnswerValue, framework::shipped_framework};
 use proptest::prelude::*;
 
 use super::*;
@@ -540,7 +540,7 @@ proptest! {
         let layout = TableLayout { tabs: vec![TabRange::below(0, 1)], ..file.blank_layout(0, TableKind::OwnQuestions) };
         let columns = [ColumnMeaning::Question].into_iter().chain(meanings).chain(last).enumerate().collect();
         let own = file.read_questions(&TableMapping { layout, columns, ..TableMapping::default() }).unwrap();
-        let worded = crate::attach_wording(&shipped_framework("five-dimensions").unwrap(), &own.imported).unwrap();
+        let worded = crate::wording::attach_wording(&shipped_framework("five-dimensions").unwrap(), &own.imported).unwrap();
         for framework in [own.imported.framework, worded.framework] {
             prop_assert_eq!(framework.pack().confidential, !rating.is_empty());
         }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::framework::Node;
+use muster_scoring::framework::Node;
 
 use super::{
     QuestionsIn, SkipReason, columns,

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{answer::short_code, framework::Scale, scoring::Exact};
+use muster_base::exact::Exact;
+use muster_scoring::{answer::short_code, framework::Scale};
 
 use super::{
     ColumnMeaning, LevelChoice, MappedValue, QuestionsIn, SourceScale, TableDoubt, TableKind,

@@ -6,10 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    framework::{Baseline, LocalizedText, parse::tree::LocatedValue},
-    ids::Name,
-};
+use muster_base::ids::Name;
+use muster_scoring::framework::{Baseline, LocalizedText, parse::tree::LocatedValue};
 
 use super::scores::shorten_name;
 use crate::{

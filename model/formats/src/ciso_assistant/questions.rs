@@ -10,13 +10,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    framework::{
-        DependsOn, LocalizedText, Node, OpenAnswerKind, Permission, ScaleOption,
-        parse::tree::{LocatedValue, TableEntry},
-    },
+use muster_base::{
+    exact::Exact,
     ids::{Name, NodeId, OptionId, ScaleId},
-    scoring::Exact,
+};
+use muster_scoring::framework::{
+    DependsOn, LocalizedText, Node, OpenAnswerKind, Permission, ScaleOption,
+    parse::tree::{LocatedValue, TableEntry},
 };
 
 use super::scores::{LibraryScales, shorten_name};

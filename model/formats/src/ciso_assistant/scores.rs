@@ -3,10 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    framework::{LocalizedText, Pack, Permission, Scale, ScaleOption, parse::tree::LocatedValue},
+use muster_base::{
+    exact::Exact,
     ids::{Name, ScaleId},
-    scoring::Exact,
+};
+use muster_scoring::framework::{
+    LocalizedText, Pack, Permission, Scale, ScaleOption, parse::tree::LocatedValue,
 };
 use serde_json::{Map, Value};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::framework::parse::tree::LocatedValue;
+use muster_scoring::framework::parse::tree::LocatedValue;
 
 use super::markup::strip_markdown;
 

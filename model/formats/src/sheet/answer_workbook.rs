@@ -5,10 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
+use muster_base::ids::{NodeId, ScaleId};
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::{Framework, Node, Scale, ScaleOption},
-    ids::{NodeId, ScaleId},
 };
 use rust_xlsxwriter::{
     DataValidation, DocProperties, ExcelDateTime, Format, FormatAlign, Formula, Workbook,

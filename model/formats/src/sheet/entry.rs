@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
+use muster_base::ids::NodeId;
+use muster_model::answer_patch::AnswerPatch;
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
-    answer_patch::AnswerPatch,
     evidence::Evidence,
-    ids::NodeId,
 };
 
 use super::{SheetProblem, exported_state};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
+use muster_base::ids::NodeId;
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
-    ids::NodeId,
 };
 use serde::Deserialize;
 use serde_json::Value;

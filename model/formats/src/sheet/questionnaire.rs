@@ -5,10 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    framework::{Framework, Node},
-    ids::NodeId,
-};
+use muster_base::ids::NodeId;
+use muster_scoring::framework::{Framework, Node};
 use rust_xlsxwriter::{
     DocProperties, ExcelDateTime, Format, FormatAlign, FormatBorder, Workbook, Worksheet, XlsxError,
 };

@@ -5,11 +5,11 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use muster_model::{
+use muster_base::ids::NodeId;
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::{Framework, Node, OpenAnswerKind, Permission},
-    ids::NodeId,
 };
 
 use super::{

@@ -3,7 +3,7 @@
 use std::sync::{Arc, LazyLock};
 
 use expect_test::{Expect, expect};
-use muster_model::{evidence::Evidence, framework::shipped_framework};
+use muster_scoring::{evidence::Evidence, framework::shipped_framework};
 use proptest::prelude::*;
 
 use super::*;
@@ -418,7 +418,7 @@ fn basis() -> impl Strategy<Value = AnswerBasis> {
     prop_oneof![
         Just(AnswerBasis::Claimed),
         Just(AnswerBasis::Documented),
-        (0_i64..30_000).prop_map(|it| AnswerBasis::Tested(muster_model::time::Date::of_days(it))),
+        (0_i64..30_000).prop_map(|it| AnswerBasis::Tested(muster_base::time::Date::of_days(it))),
     ]
 }
 

@@ -2,12 +2,10 @@
 
 use std::sync::Arc;
 
-use muster_model::{
-    crosswalk::CrosswalkSet,
-    framework::{Framework, shipped_framework},
-};
+use muster_model::crosswalk::CrosswalkSet;
+use muster_scoring::framework::{Framework, shipped_framework};
 
-use crate::{SourceFile, read_crosswalks};
+use crate::{SourceFile, crosswalk::read_crosswalks};
 
 fn shipped_pair(ids: [&str; 2]) -> [Arc<Framework>; 2] {
     ids.map(|it| shipped_framework(it).unwrap())

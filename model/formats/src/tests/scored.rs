@@ -1,10 +1,10 @@
 //! Tests that imported frameworks can be answered and scored.
 
 use expect_test::{Expect, expect};
-use muster_model::{
+use muster_base::ids::MemberId;
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
-    ids::MemberId,
     scoring::{ScoringInputs, score_review},
 };
 

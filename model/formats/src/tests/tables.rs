@@ -1,7 +1,7 @@
 //! Tests of question lists without a fixed format, and of exported frameworks.
 
 use expect_test::expect;
-use muster_model::framework::{Framework, Pack, ScaleOption, shipped_frameworks};
+use muster_scoring::framework::{Framework, Pack, ScaleOption, shipped_frameworks};
 use proptest::prelude::*;
 
 use super::{check, import_text};
@@ -120,7 +120,7 @@ fn list_questions(path: &str, bytes: &[u8]) -> Vec<String> {
     let found = import_framework(&SourceFile { path, bytes }, &ImportOptions::default());
     let found = found.unwrap_or_else(|err| panic!("{err}"));
     let mut questions = Vec::new();
-    let mut to_visit: Vec<(String, &muster_model::framework::Node)> =
+    let mut to_visit: Vec<(String, &muster_scoring::framework::Node)> =
         found.framework.pack().nodes.iter().rev().map(|it| (String::new(), it)).collect();
     while let Some((parent_path, node)) = to_visit.pop() {
         let node_path = format!("{parent_path}{}", node.text["en"]);

@@ -1,9 +1,7 @@
 //! Tests of recognising an imported list as a version of another.
 
-use muster_model::{
-    compare::versions::{is_version_of, match_questions},
-    framework::Framework,
-};
+use muster_model::compare::versions::{is_version_of, match_questions};
+use muster_scoring::framework::Framework;
 
 use crate::{ImportOptions, SourceFile, import_framework};
 

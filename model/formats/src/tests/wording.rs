@@ -1,12 +1,14 @@
 //! Tests of official wording that is added to a framework, and of imported crosswalks.
 
-use muster_model::{
-    crosswalk::{RelatedPair, normalize_reference},
-    framework::{Framework, Relation},
-};
+use muster_model::crosswalk::{RelatedPair, normalize_reference};
+use muster_scoring::framework::{Framework, Relation};
 
 use super::import_text;
-use crate::{OFFICIAL, SourceFile, WordingError, attach_wording, read_crosswalks};
+use crate::{
+    SourceFile,
+    crosswalk::read_crosswalks,
+    wording::{OFFICIAL, WordingError, attach_wording},
+};
 
 /// Framework that paraphrases two requirements of CMMC instead of quoting the official wording.
 const OWN: &str = r#"{"muster_pack": 1, "id": "shed", "version": "1", "title": {"en": "Shed"}, "languages": ["en"],

@@ -90,7 +90,7 @@ fn a_damaged_workbook_is_one_error() {
         }
     }
     // A workbook is recognized by its first bytes, or else by its file name.
-    let framework = muster_model::framework::shipped_frameworks().into_iter().next().unwrap();
+    let framework = muster_scoring::framework::shipped_frameworks().into_iter().next().unwrap();
     let error_text = |path: &str, bytes: &[u8]| {
         let found = import_framework(&SourceFile { path, bytes }, &ImportOptions::default());
         found.unwrap_err().main_problem().what.to_string()
@@ -126,7 +126,7 @@ fn a_damaged_workbook_is_one_error() {
 
 #[test]
 fn answers_in_a_workbook_are_read_with_dates_and_line_numbers() {
-    let framework = muster_model::framework::shipped_frameworks().into_iter().next().unwrap();
+    let framework = muster_scoring::framework::shipped_frameworks().into_iter().next().unwrap();
     let question = framework.questions().into_iter().find(|it| it.scale.is_some()).unwrap();
     let level = framework.scale_of(question).unwrap().options[1].id.to_string();
     let row = |cells: &[&str]| cells.iter().map(|it| (*it).to_owned()).collect::<Vec<String>>();

@@ -11,7 +11,8 @@ use quick_xml::{
 };
 use zip::{ZipArchive, result::ZipError};
 
-use super::super::{ImportError, ImportFault, ImportHint, ImportProblem, SourceFile};
+use super::super::{ImportError, ImportProblem, SourceFile};
+use crate::fault::{ImportFault, ImportHint};
 
 /// Maximum unpacked size of a workbook, in bytes.
 pub(super) const MAX_UNPACKED: u64 = 32 << 20;

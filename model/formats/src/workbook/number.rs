@@ -3,7 +3,7 @@
 //! Source of the number formats: ECMA-376, part 1, sections 18.8.30 and 18.8.31,
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
-use muster_model::scoring::Exact;
+use muster_base::exact::Exact;
 
 /// Parts of a number format that affect the visible digits. Unlike in a spreadsheet, a format only pads a number with
 /// zeros and never rounds it.

@@ -17,7 +17,11 @@ use super::{
     MAX_COLUMN, ReadStop, SheetCells, WorkbookBudget, date_text, inspect::MAX_UNPACKED,
     number::NumberFormat,
 };
-use crate::{ImportError, ImportFault, ImportHint, SourceFile, table::SourceTable};
+use crate::{
+    ImportError, SourceFile,
+    fault::{ImportFault, ImportHint},
+    table::SourceTable,
+};
 
 /// Types of records, as the MS-XLS specification numbers them.
 const FORMULA: u16 = 0x06;

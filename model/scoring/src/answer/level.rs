@@ -4,11 +4,12 @@
 //!
 //! **Invariant:** an answer and its level score the same.
 
+use muster_base::ids::NodeId;
+
 use super::{Answer, AnswerValue};
 use crate::{
     evidence::Evidence,
     framework::{Framework, NaRequirement, ProofKind},
-    ids::NodeId,
 };
 
 /// Stands for a text that is stored elsewhere.

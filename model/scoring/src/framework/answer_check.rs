@@ -1,12 +1,13 @@
 //! Check that an answer fits its question: a valid level, number or text, within the limits of length.
 
-use super::{Framework, Node, OpenAnswerKind, Permission};
-use crate::{
-    answer::{Answer, AnswerValue},
+use muster_base::{
+    exact::Exact,
     ids::{NodeId, OptionId},
-    scoring::Exact,
     time::Date,
 };
+
+use super::{Framework, Node, OpenAnswerKind, Permission};
+use crate::answer::{Answer, AnswerValue};
 
 /// Maximum length of each text of an answer, in KiB: about ten pages.
 pub const MAX_TEXT_KIB: usize = 32;

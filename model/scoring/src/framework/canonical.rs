@@ -3,8 +3,9 @@
 //! They are JSON with sorted keys, without spaces, and with exact numbers in their shortest form. Lists keep their
 //! order.
 
+use muster_base::ids::FrameworkHash;
+
 use super::Pack;
-use crate::ids::FrameworkHash;
 
 const CONTEXT: &str = "muster framework v1";
 

@@ -11,11 +11,13 @@ mod scales;
 
 use std::{collections::BTreeSet, fmt};
 
+use muster_base::exact::Exact;
+
 use super::{
     Condition, ExtraKeys, InputFilter, LocalizedText, Node, Pack,
     problem::{PackProblems, ValuePath},
 };
-use crate::scoring::{Exact, flat_framework::FlatFramework};
+use crate::scoring::flat_framework::FlatFramework;
 
 const MAX_NODES: usize = 20_000;
 /// Maximum depth of the tree of nodes.

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{Framework, Node, Scale, ScaleOption};
-use crate::{
+use muster_base::{
+    exact::Exact,
     ids::{NodeId, OptionId},
-    scoring::Exact,
 };
+
+use super::{Framework, Node, Scale, ScaleOption};
 
 impl Scale {
     /// Returns the options that are levels, without those that mean “not applicable” or “not answered”.

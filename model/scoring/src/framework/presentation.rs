@@ -1,12 +1,13 @@
 //! Parts of a pack that say how its results are presented. No score depends on them.
 
+use muster_base::{
+    exact::Exact,
+    ids::{Name, NodeId},
+};
 use serde::{Deserialize, Serialize};
 
 use super::{Framework, LocalizedText, RulePlace};
-use crate::{
-    ids::{Name, NodeId},
-    scoring::{Exact, QuestionValue, ReviewOutcome},
-};
+use crate::scoring::{QuestionValue, ReviewOutcome};
 
 /// The sentence that states a result, such as “{score} % of the applicable controls are implemented”.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

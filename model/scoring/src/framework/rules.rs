@@ -3,9 +3,8 @@
 //!
 //! A *voice* is one person's answer to a question.
 
+use muster_base::exact::Exact;
 use serde::{Deserialize, Serialize};
-
-use crate::scoring::Exact;
 
 /// Defines an enum whose variants are written as single words, such as `half_up`.
 macro_rules! word_enum {

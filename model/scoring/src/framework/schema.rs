@@ -1,44 +1,4 @@
 //! The JSON Schema of packs, for editors. It is derived from the types, whose comments become its descriptions.
-//!
-//! The schema of the command line's output also uses those of names and numbers.
-
-use std::borrow::Cow;
-
-use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
-
-use crate::{ids::Name, scoring::Exact};
-
-impl JsonSchema for Name {
-    fn schema_name() -> Cow<'static, str> {
-        "Name".into()
-    }
-
-    fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        json_schema!({"type": "string", "minLength": 1, "maxLength": Self::MAX})
-    }
-}
-
-impl JsonSchema for Exact {
-    fn schema_name() -> Cow<'static, str> {
-        "Exact".into()
-    }
-
-    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        let (description, types): (_, &[_]) = if generator.contract().is_serialize() {
-            (
-                "An exact number as text: a decimal such as 2.6, or else a fraction such as 7/3.",
-                &["string"],
-            )
-        } else {
-            ("A whole number, or a decimal or fraction in quotes.", &["string", "integer"])
-        };
-        json_schema!({
-            "description": description,
-            "type": types,
-            "pattern": "^-?[0-9]+([./][0-9]+)?$",
-        })
-    }
-}
 
 #[test]
 fn the_published_schema_matches_the_types() {

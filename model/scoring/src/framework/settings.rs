@@ -5,9 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{Name, NodeId, OptionId, ReviewId};
+
 use super::{Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption};
 use crate::{
-    ids::{Name, NodeId, OptionId, ReviewId},
     judgement::JudgementValue,
     setting::{Setting, TargetLevel},
 };

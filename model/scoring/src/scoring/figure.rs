@@ -6,11 +6,13 @@
 
 use std::collections::BTreeMap;
 
-use super::{ConditionOutcome, Exact, ReviewOutcome, explanation::ConditionText};
-use crate::{
-    framework::{Condition, ConditionLimit, Framework},
+use muster_base::{
+    exact::Exact,
     ids::{MeasureId, NodeId},
 };
+
+use super::{ConditionOutcome, ReviewOutcome, explanation::ConditionText};
+use crate::framework::{Condition, ConditionLimit, Framework};
 
 /// Decimal places shown to users.
 const DIGITS: u32 = 2;

@@ -5,11 +5,13 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
+use muster_base::ids::NodeId;
+
 use super::{
     AnswerChange, ScoringInputs, Tier, leave_one_out,
     trial::{Trial, TrialChanges, TrialQuestion},
 };
-use crate::{framework::Framework, ids::NodeId};
+use crate::framework::Framework;
 
 /// Maximum number of answers in a narrow margin. In simulated organisations, this margin found four of five wrong tiers.
 const MAX_MARGIN: usize = 3;

@@ -10,10 +10,11 @@ use std::{
     sync::OnceLock,
 };
 
+use muster_base::{exact::Exact, ids::NodeId};
+
 use crate::{
     framework::{InputFilter, Ladder, Node, Pack, RulePlace, Scale},
-    ids::NodeId,
-    scoring::{Exact, ScoringInputs},
+    scoring::ScoringInputs,
 };
 
 /// A node with its position in the tree. Nodes are listed in the order of the pack, parents first.

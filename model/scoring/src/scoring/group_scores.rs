@@ -2,8 +2,9 @@
 //!
 //! **Invariant:** nothing is assumed about a single question. Measures that count questions or their points have no value.
 
+use muster_base::exact::Exact;
+
 use super::{
-    Exact,
     explanation::Clause,
     measure::{MeasureRanges, MeasureValue, round_value},
     measure_inputs::ScoringPlan,

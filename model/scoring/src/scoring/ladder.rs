@@ -12,15 +12,16 @@ mod conditions;
 
 use std::collections::BTreeMap;
 
+use muster_base::{exact::Exact, time::Date};
+
 use self::conditions::{ConditionEvaluator, EvaluatedRung};
 use super::{
-    Exact, RungOutcome, ScoringInputs, Tier, explanation::Clause, flat_framework::FlatFramework,
+    RungOutcome, ScoringInputs, Tier, explanation::Clause, flat_framework::FlatFramework,
     measure::MeasureValues, measure_inputs::ScoringPlan, respondents::QuestionItem,
 };
 use crate::{
     answer::{Answer, AnswerValue},
     framework::{Ladder, LadderMode, Node, Rung, Scale, UnmetException, UnmetLimit},
-    time::Date,
 };
 
 /// Result of a ladder at a node.

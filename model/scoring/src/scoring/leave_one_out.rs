@@ -8,6 +8,8 @@
 
 use std::{collections::BTreeMap, rc::Rc};
 
+use muster_base::ids::MemberId;
+
 use super::{
     ScoringInputs, Tier,
     evaluation::{Evaluation, EvaluationContext},
@@ -20,7 +22,6 @@ use super::{
 use crate::{
     answer::AnswerValue,
     framework::{Framework, Node},
-    ids::MemberId,
 };
 
 /// Everything that measures and ladders take from the answers to one question.

@@ -11,9 +11,9 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::exact::{Exact, median};
+
 use super::{
-    Exact,
-    exact::median,
     explanation::{Clause, MeasureRule},
     group_scores,
     measure_inputs::{InputOrigin, MeasureInput, ScoringPlan},

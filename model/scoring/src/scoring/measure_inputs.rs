@@ -7,7 +7,9 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use super::{Exact, ScoringInputs, flat_framework::FlatFramework};
+use muster_base::exact::Exact;
+
+use super::{ScoringInputs, flat_framework::FlatFramework};
 use crate::framework::{Measure, MeasureSource, Pack, RulePlace, WeightSource};
 
 /// Source of a measure's inputs.

@@ -9,6 +9,8 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{Name, NodeId};
+
 use super::{
     Coverage, DimensionOutcome, LadderOutcome, MeasureOutcome, QuestionOutcome, ReviewOutcome,
     Tier, due_evidence,
@@ -20,10 +22,7 @@ use super::{
     provisional::ProvisionalRange,
     respondents::{self, QuestionItem, RespondentsByDimension},
 };
-use crate::{
-    framework::{Framework, Ladder, Measure},
-    ids::{Name, NodeId},
-};
+use crate::framework::{Framework, Ladder, Measure};
 
 /// Data from which a result is built.
 #[derive(Debug, Clone, Copy)]

@@ -19,12 +19,10 @@ mod rungs;
 
 use std::collections::BTreeMap;
 
-pub(crate) use range::ProvisionalRange;
+use muster_base::exact::{Exact, median};
 
 use super::{
-    Exact,
     evaluation::{Evaluation, EvaluationContext},
-    exact::median,
     measure::{
         CountedNumber, MeasureRanges, answer_number, apply_operator, best_number,
         blank_replacement, cap_and_normalise, input_range, rescale_value, round_value,
@@ -34,6 +32,7 @@ use super::{
     respondents::{CombinedValue, QuestionState},
 };
 use crate::framework::{BlankPolicy, Measure, NaPolicy, Operator, Permission};
+pub(crate) use range::ProvisionalRange;
 
 /// Possible values of a measure at a node.
 #[derive(Debug, Clone)]

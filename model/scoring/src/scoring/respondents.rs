@@ -14,12 +14,10 @@ mod voices;
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-pub(crate) use classes::interchangeable_members;
-pub(crate) use unscored::{open_question, outside_baseline};
-use voices::{AnswerTally, FigureKind, RespondentSet, WeightedVoices, combine_figures};
+use muster_base::{exact::Exact, ids::MemberId};
 
 use super::{
-    Exact, QuestionAnswers, QuestionOutcome, QuestionValue, ScoringInputs,
+    QuestionAnswers, QuestionOutcome, QuestionValue, ScoringInputs,
     explanation::{ValueExplanation, ValueNote, ValueSource},
     flat_framework::{FlatFramework, FlatScale},
 };
@@ -28,9 +26,11 @@ use crate::{
     framework::{
         AgreedAnswerRule, Measure, NaRequirement, NaRule, Node, Permission, ProofKind, ScaleOption,
     },
-    ids::MemberId,
     judgement::{Check, CheckMethod},
 };
+pub(crate) use classes::interchangeable_members;
+pub(crate) use unscored::{open_question, outside_baseline};
+use voices::{AnswerTally, FigureKind, RespondentSet, WeightedVoices, combine_figures};
 
 /// A question with everything that measures and ladders need of it.
 #[derive(Debug, Clone)]

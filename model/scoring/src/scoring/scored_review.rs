@@ -3,6 +3,8 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::ids::FrameworkHash;
+
 use super::{
     ReviewOutcome, ScoringInputs,
     evaluation::{Evaluation, EvaluationContext},
@@ -14,7 +16,7 @@ use super::{
     provisional::ProvisionalRange,
     respondents::{self, QuestionItem, RespondentsByDimension},
 };
-use crate::{framework::Framework, ids::FrameworkHash};
+use crate::framework::Framework;
 
 /// A result with its inputs and intermediate values. **Invariant:** it equals the result of
 /// [`score_review`](super::score_review) for the same inputs.

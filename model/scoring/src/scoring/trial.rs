@@ -5,8 +5,10 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{exact::Exact, ids::NodeId};
+
 use super::{
-    AnswerChange, Exact, ScoringInputs, Tier,
+    AnswerChange, ScoringInputs, Tier,
     flat_framework::FlatFramework,
     ladder,
     live::LiveScoring,
@@ -14,10 +16,7 @@ use super::{
     respondents::{self, QuestionItem, QuestionState},
     what_if::with_changes,
 };
-use crate::{
-    framework::{Framework, Ladder, ScaleOption},
-    ids::NodeId,
-};
+use crate::framework::{Framework, Ladder, ScaleOption};
 
 /// Changes by the position of their question among the scored questions.
 pub(super) type TrialChanges = BTreeMap<usize, AnswerChange>;
@@ -101,7 +100,9 @@ impl<'a> Trial<'a> {
         } else {
             let differ = |one: Option<&AnswerChange>, other: Option<&AnswerChange>| one != other;
             let positions: Vec<usize> =
-                crate::map_diff::differing_keys(&self.applied, &changes, differ).copied().collect();
+                muster_base::map_diff::differing_keys(&self.applied, &changes, differ)
+                    .copied()
+                    .collect();
             let nodes: Vec<usize> =
                 positions.iter().filter_map(|it| self.replace_item(*it, changes.get(it))).collect();
             drop(self.live.update_nodes(self.inputs, &nodes));

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::{MemberId, NodeId, OptionId};
+
 use crate::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::{AgreedAnswerRule, Framework},
-    ids::{MemberId, NodeId, OptionId},
     scoring::{ReviewOutcome, ScoringInputs, score_review},
 };
 

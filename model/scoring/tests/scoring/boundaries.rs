@@ -2,10 +2,10 @@
 
 use std::fmt::Write as _;
 
+use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
-    ids::MemberId,
     scoring::{ReviewOutcome, ScoringInputs, explanation::Clause, score_review},
 };
 

@@ -6,12 +6,15 @@
 use std::fmt::Write as _;
 
 use expect_test::{Expect, expect};
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, Name},
+};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     disagreement::*,
     framework::Framework,
-    ids::{MemberId, Name},
-    scoring::{Exact, ScoringInputs, score_review},
+    scoring::{ScoringInputs, score_review},
 };
 use proptest::prelude::*;
 

@@ -3,14 +3,16 @@
 
 use std::sync::Arc;
 
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, NodeId},
+};
 use muster_scoring::{
     advice,
     answer::{Answer, AnswerValue},
     framework::{Framework, shipped_framework},
-    ids::{MemberId, NodeId},
     scoring::{
-        AnswerChange, Exact, Firmness, QuestionValue, ReviewOutcome, ScoringInputs, score_review,
-        what_if,
+        AnswerChange, Firmness, QuestionValue, ReviewOutcome, ScoringInputs, score_review, what_if,
     },
 };
 use proptest::{prelude::*, strategy::ValueTree as _, test_runner::TestRunner};

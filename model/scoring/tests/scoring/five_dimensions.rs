@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     evidence::Evidence,
     framework::{Framework, Node},
-    ids::MemberId,
     scoring::{ReviewOutcome, ScoringInputs, score_review},
 };
 

@@ -3,14 +3,17 @@
 use std::{collections::BTreeMap, fmt::Write as _};
 
 use expect_test::{Expect, expect};
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, NodeId},
+    time::Date,
+};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::shipped_framework,
     gaps::*,
-    ids::{MemberId, NodeId},
-    scoring::{self, Exact, ScoringInputs, Tier},
+    scoring::{self, ScoringInputs, Tier},
     setting::TargetLevel,
-    time::Date,
 };
 
 fn id(text: &str) -> NodeId {

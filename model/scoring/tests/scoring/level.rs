@@ -1,9 +1,7 @@
 //! Tests of levels.
 
-use muster_scoring::{
-    framework::{Framework, ScaleOption, shipped_framework},
-    scoring::Exact,
-};
+use muster_base::exact::Exact;
+use muster_scoring::framework::{Framework, ScaleOption, shipped_framework};
 
 /// Returns id, number and converted value of each level of the question called `id`.
 fn levels_of(framework: &str, id: &str) -> Vec<(String, usize, String)> {

@@ -1,9 +1,9 @@
 //! Tests that the example in the reference for authors of packs is scored as described there.
 
+use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
-    ids::MemberId,
     scoring::{ScoringInputs, score_review},
 };
 

@@ -13,11 +13,11 @@ mod what_if;
 use std::{fmt::Write as _, sync::Arc};
 
 use expect_test::{Expect, expect};
+use muster_base::ids::{MemberId, Name, OptionId};
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::Framework,
-    ids::{MemberId, Name, OptionId},
     scoring::{explanation::Clause, *},
 };
 

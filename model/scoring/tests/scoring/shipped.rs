@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     evidence::Evidence,
     framework::{Framework, shipped::*},
-    ids::MemberId,
     scoring::{ScoringInputs, score_review},
 };
 

@@ -4,11 +4,11 @@
 use std::{collections::BTreeMap, fmt::Write as _};
 
 use expect_test::{Expect, expect};
+use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::{self, EvidenceRule, Framework, Permission, Scale},
-    ids::MemberId,
     scoring::{ProvisionalTiers, ReviewOutcome, ScoringInputs, Tier, score_review},
 };
 

@@ -3,14 +3,12 @@
 use std::fmt::Write as _;
 
 use expect_test::{Expect, expect};
+use muster_base::ids::{MemberId, Name};
+use muster_scoring::framework::Framework;
 
-use crate::{
-    compare::{
-        succession::migrate_assignments,
-        versions::{is_version_of, match_questions},
-    },
-    framework::Framework,
-    ids::{MemberId, Name},
+use crate::compare::{
+    succession::migrate_assignments,
+    versions::{is_version_of, match_questions},
 };
 
 /// Returns a pack of questions, one a line: `id|reference|text`.

@@ -8,8 +8,10 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::ids::EnvelopeId;
+
 use super::order::WaitingOperations;
-use crate::{control::op::ControlEntry, ids::EnvelopeId};
+use crate::control::op::ControlEntry;
 
 /// The causal order of the operations added so far.
 #[derive(Debug, Default)]

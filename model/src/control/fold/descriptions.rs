@@ -1,16 +1,15 @@
 //! Descriptions of operations, with the names that were valid at that point of the history.
 
+use muster_base::ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId};
+
 use super::{
     causal_index::CausalIndex,
     rules::{single_line, single_line_or_empty},
     state::ControlState,
 };
-use crate::{
-    control::{
-        history_event::{EventKind, HistoryEvent, InviteDescription, NameSummary, RenamedItem},
-        op::{ControlEntry, ControlOp as Op, DeviceCard, RenameTarget, RevealedLane},
-    },
-    ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId},
+use crate::control::{
+    history_event::{EventKind, HistoryEvent, InviteDescription, NameSummary, RenamedItem},
+    op::{ControlEntry, ControlOp as Op, DeviceCard, RenameTarget, RevealedLane},
 };
 
 /// Describes the effect of `entry`, with the names known in `control`, the state before it.

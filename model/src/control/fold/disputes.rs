@@ -14,16 +14,15 @@ use std::{
     sync::OnceLock,
 };
 
+use muster_base::ids::{DeviceId, EnvelopeId};
+
 use super::{
     ControlState, RejectReason, causal_index::CausalIndex, order::WaitingOperations,
     revocations::RevocationKind, rules::single_line,
 };
-use crate::{
-    control::{
-        history_event::HistoryEvent,
-        op::{ControlEntry, ControlOp},
-    },
-    ids::{DeviceId, EnvelopeId},
+use crate::control::{
+    history_event::HistoryEvent,
+    op::{ControlEntry, ControlOp},
 };
 
 type Entries = BTreeMap<EnvelopeId, ControlEntry>;

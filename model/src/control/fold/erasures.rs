@@ -2,13 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId};
+
 use super::state::ControlState;
-use crate::{
-    control::op::DeviceCard,
-    ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId},
-    words::WordsScope,
-    workspace::ReviewState,
-};
+use crate::{control::op::DeviceCard, words::WordsScope, workspace::ReviewState};
 
 /// The subject of an effective operation that erases words.
 #[derive(Debug, Clone, PartialEq, Eq)]

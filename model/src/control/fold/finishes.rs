@@ -13,11 +13,14 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, MemberId},
+    time::Timestamp,
+};
+
 use super::state::{ControlState, ReviewRecord};
 use crate::{
     control::op::{Role, SignedState},
-    ids::{DeviceId, EnvelopeId, MemberId},
-    time::Timestamp,
     workspace::{
         ReviewState, amendments::Amendment, corrections::Correction, fixed_names::FixedNames,
     },

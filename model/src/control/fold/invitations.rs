@@ -1,14 +1,17 @@
 //! The end of invitations, the requests that need a decision, and the replies of invited people.
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, InviteId, ReviewId},
+    names::is_same_name,
+    time::Timestamp,
+};
+
 use super::{
     RejectReason,
     state::{ControlState, LaneSubmission, ReviewRecord},
 };
 use crate::{
     control::op::{ReplyClaim, Role},
-    ids::{DeviceId, EnvelopeId, InviteId, ReviewId},
-    names::is_same_name,
-    time::Timestamp,
     workspace::{Invite, WaitReason},
 };
 

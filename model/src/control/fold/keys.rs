@@ -6,11 +6,10 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::{DeviceId, EnvelopeId, KeyId};
+
 use super::{ControlState, RejectReason, causal_index::CausalIndex};
-use crate::{
-    control::op::{ControlEntry, ControlOp, GroupKey, RightsDigest, Role},
-    ids::{DeviceId, EnvelopeId, KeyId},
-};
+use crate::control::op::{ControlEntry, ControlOp, GroupKey, RightsDigest, Role};
 
 /// The keys of one [`ControlOp::ChangeKey`], even a void one.
 #[derive(Debug, Clone, PartialEq, Eq)]

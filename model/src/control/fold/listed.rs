@@ -5,11 +5,10 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::ids::{EnvelopeId, ReviewId};
+
 use super::{ControlState, FinishRecord, causal_index::CausalIndex};
-use crate::{
-    control::op::{ControlEntry, ControlOp},
-    ids::{EnvelopeId, ReviewId},
-};
+use crate::control::op::{ControlEntry, ControlOp};
 
 type Entries = BTreeMap<EnvelopeId, ControlEntry>;
 

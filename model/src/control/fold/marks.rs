@@ -6,12 +6,13 @@
 //!
 //! A mark takes no rights away. It is shown beside what the device wrote, and stays when the device is revoked.
 
-use super::state::ControlState;
-use crate::{
-    control::op::{DeviceCard, Role},
+use muster_base::{
     ids::{DeviceId, MemberId},
     time::Timestamp,
 };
+
+use super::state::ControlState;
+use crate::control::op::{DeviceCard, Role};
 
 /// Mark on a device that no device of its member has admitted or approved.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -9,11 +9,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{DeviceId, EnvelopeId, WorkspaceId};
+
 use super::receipts::Receipts;
-use crate::{
-    control::op::ControlEntry,
-    ids::{DeviceId, EnvelopeId, WorkspaceId},
-};
+use crate::control::op::ControlEntry;
 
 #[derive(Debug, Default)]
 pub(super) struct WaitingOperations {

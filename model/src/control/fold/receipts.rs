@@ -11,11 +11,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{EnvelopeId, ReviewId};
+
 use super::{causal_index::CausalIndex, revocations::Revocations, state::ControlState};
-use crate::{
-    control::op::{ControlEntry, ControlOp, ReplyClaim},
-    ids::{EnvelopeId, ReviewId},
-};
+use crate::control::op::{ControlEntry, ControlOp, ReplyClaim};
 
 /// Operations that prove what had arrived before a revocation was known.
 #[derive(Debug, Default, PartialEq, Eq)]

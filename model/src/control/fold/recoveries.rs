@@ -12,11 +12,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{EnvelopeId, MemberId};
+
 use super::{causal_index::CausalIndex, state::ControlState};
-use crate::{
-    control::op::{ControlEntry, ControlOp, DeviceCard, Role},
-    ids::{EnvelopeId, MemberId},
-};
+use crate::control::op::{ControlEntry, ControlOp, DeviceCard, Role};
 
 /// A recovery code, as the history knows it.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -9,10 +9,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::{
-    control::op::{ControlEntry, Role},
-    ids::{DeviceId, EnvelopeId, MemberId},
-};
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId};
+
+use crate::control::op::{ControlEntry, Role};
 
 /// Seniority of an author. Ranks are compared field by field, and the least one is the most senior.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -19,16 +19,17 @@ mod words;
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, MemberId},
+    time::Timestamp,
+};
+
 use super::{
     FoldContext,
     revocations::{AuthorRank, Revocation, RevocationKind},
     state::ControlState,
 };
-use crate::{
-    control::op::{AuthoredOperation, ControlEntry, ControlOp, Role},
-    ids::{DeviceId, EnvelopeId, MemberId},
-    time::Timestamp,
-};
+use crate::control::op::{AuthoredOperation, ControlEntry, ControlOp, Role};
 
 /// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/locales`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -8,6 +8,13 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{
+        AssessmentId, DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId,
+    },
+    time::{Date, Timestamp},
+};
+
 use crate::{
     control::{
         fold::{
@@ -26,10 +33,6 @@ use crate::{
             ReviewDate, Role, Secrecy, WorkDecision,
         },
     },
-    ids::{
-        AssessmentId, DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId,
-    },
-    time::{Date, Timestamp},
     workspace::{
         Assessment, HistoryLine, Invite, JoinRequest, Member, ReviewAlarm, ReviewState,
         amendments::Amendment,

@@ -15,6 +15,14 @@ use std::{
     fmt::Write as _,
 };
 
+use muster_base::{
+    ids::{
+        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, KeyId, MemberId,
+        NodeId, ReviewId, WorkspaceId,
+    },
+    time::Timestamp,
+};
+
 use super::{ControlState, JoinClaim, LaneRecord, causal_index::CausalIndex, fold_history};
 use crate::{
     control::{
@@ -24,11 +32,6 @@ use crate::{
             RevealedLane, Role, Secrecy, SignedState, WorkDecision,
         },
     },
-    ids::{
-        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, KeyId, MemberId,
-        NodeId, ReviewId, WorkspaceId,
-    },
-    time::Timestamp,
     workspace::{Member, ReviewState},
 };
 

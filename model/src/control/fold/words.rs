@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{DeviceId, MemberId, ReviewId};
+
 use super::state::ControlState;
 use crate::{
     control::op::{RenameTarget, Role},
-    ids::{DeviceId, MemberId, ReviewId},
     words::{ERASED_NAME, WordsScope, WordsStream},
     workspace::{Invite, Member},
 };

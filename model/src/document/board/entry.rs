@@ -1,15 +1,17 @@
 //! Entries of a board: their keys and texts, both JSON.
 
+use muster_base::{
+    ids::{ActionId, KeyId, NodeId, ReviewId},
+    work,
+};
+use muster_scoring::{
+    judgement::JudgementKey,
+    setting::{Setting, SettingKey},
+};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use super::BoardEdit;
-use crate::{
-    ids::{ActionId, KeyId, NodeId, ReviewId},
-    judgement::JudgementKey,
-    plan::{ActionEntry, ActionField, ActionState, FollowUpKey},
-    setting::{Setting, SettingKey},
-    work,
-};
+use crate::plan::{ActionEntry, ActionField, ActionState, FollowUpKey};
 
 /// Key of an entry on a board. The document stores it as text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

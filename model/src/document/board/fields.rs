@@ -8,6 +8,14 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{DeviceId, EditId, ReviewId},
+    time::Timestamp,
+};
+use muster_scoring::{
+    judgement::{Finding, JudgementKey, JudgementValue},
+    setting::{Setting, SettingKey},
+};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
@@ -21,12 +29,8 @@ use crate::{
         edit::{TextBase, TextEdit, TextId},
         known::is_fully_read,
     },
-    ids::{DeviceId, EditId, ReviewId},
-    judgement::{Finding, JudgementKey, JudgementValue},
     revision::{Revision, TextField},
-    setting::{Setting, SettingKey},
     splice::{find_splices, merge_texts, padded},
-    time::Timestamp,
 };
 
 /// Most distinct concurrent values that are read for a field, and most bases for a part.

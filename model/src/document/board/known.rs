@@ -1,5 +1,7 @@
 //! The entries of a board that this version knows.
 
+use muster_scoring::setting::SettingKey;
+
 use super::{
     Board,
     entry::{BoardKey, from_json, read_action_entry, read_setting, read_status_report},
@@ -7,7 +9,7 @@ use super::{
 };
 use crate::{
     compare::retrospect::Retrospect, document::known::is_fully_read, edit::Agreement,
-    plan::FollowUpValue, setting::SettingKey, workspace::summary::SignedSummary,
+    plan::FollowUpValue, workspace::summary::SignedSummary,
 };
 
 impl Board<'_> {

@@ -2,14 +2,13 @@
 //!
 //! Keys are sorted, and begin with their kind and review. A part is therefore a few ranges of keys.
 
+use muster_base::ids::{EditId, ReviewId};
+
 use super::{
     Board, BoardEntries,
     entry::{BoardKey, to_json},
 };
-use crate::{
-    document::DocumentEdit,
-    ids::{EditId, ReviewId},
-};
+use crate::document::DocumentEdit;
 
 /// Beginnings of the settings that every review adds and no other inherits. Those of other reviews aren't even parsed.
 const NOT_INHERITED: [&str; 4] = [

@@ -6,14 +6,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{ActionId, DeviceId, EditId, MemberId};
+use muster_scoring::judgement::FindingStatus;
+
 use super::{
     Board,
     entry::{BoardKey, from_json, read_action_entry, read_status_report},
 };
 use crate::{
     document::{AuthoredValue, PastValue},
-    ids::{ActionId, DeviceId, EditId, MemberId},
-    judgement::FindingStatus,
     plan::{
         Action, ActionAssignee, ActionEntry, ActionField, ActionPlan, ActionStep, AuthoredEntry,
         FollowUpValue,

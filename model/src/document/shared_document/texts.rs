@@ -10,6 +10,7 @@ use automerge::{
     ActorId, Change, ChangeHash, ExpandedChange, ObjId, ObjType, ROOT, ReadDoc as _, ScalarValue,
     legacy::{ElementId, Key, ObjectId, Op, OpId, OpType},
 };
+use muster_base::ids::EditId;
 
 use super::{SharedDocument, operation_id};
 use crate::{
@@ -17,7 +18,6 @@ use crate::{
         EditError,
         edit::{TextBase, TextEdit, TextId},
     },
-    ids::EditId,
     splice::Splice,
 };
 

@@ -1,11 +1,15 @@
 //! Tests of boards: decisions, settings and actions of several people.
 
+use muster_base::ids::{ActionId, MemberId, ReviewId};
+use muster_scoring::{
+    judgement::Decision,
+    setting::{Setting, TargetLevel},
+};
+
 use super::*;
 use crate::{
-    edit::{Agreement, Decision},
-    ids::{ActionId, MemberId, ReviewId},
+    edit::Agreement,
     plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
-    setting::{Setting, TargetLevel},
     workspace::BoardView,
 };
 
@@ -25,7 +29,7 @@ fn agree(reason: &str, id: &str) -> BoardEdit {
 }
 
 fn requests(sealed: &str) -> BoardEdit {
-    BoardEdit::Requests { key: crate::ids::KeyId::from_bytes([1; 32]), sealed: sealed.into() }
+    BoardEdit::Requests { key: muster_base::ids::KeyId::from_bytes([1; 32]), sealed: sealed.into() }
 }
 
 fn plan(entry: ActionEntry) -> BoardEdit {

@@ -255,7 +255,7 @@ fn neither_an_answer_nor_a_status_report_can_carry_splices() {
     let answer = edit_with_text("gov", 1, Timestamp(1));
     assert_eq!(new_lane().apply_edits([&answer])[&answer.id], EditError::Misplaced);
     let (action, status) =
-        (crate::ids::ActionId::from_bytes([1; 16]), crate::plan::ActionState::Open);
+        (muster_base::ids::ActionId::from_bytes([1; 16]), crate::plan::ActionState::Open);
     let edits = [BoardEdit::ReportStatus { action, status }];
     let report = decode(A, &Board(&new_board()).prepare_edit(A, Timestamp(1), &edits).unwrap());
     assert!(Board::only_reports_status(&report));

@@ -7,12 +7,10 @@ use automerge::{
     transaction::{CommitOptions, Transactable as _},
 };
 use expect_test::expect;
+use muster_base::ids::MemberId;
+use muster_scoring::answer::{AnswerBasis, AnswerRoute, AnswerVersion, Recording};
 
 use super::*;
-use crate::{
-    answer::{AnswerBasis, AnswerRoute, AnswerVersion, Recording},
-    ids::MemberId,
-};
 
 fn version_text(value: &AnswerVersion) -> String {
     let option = match value.answer.as_ref().map(|it| &it.value) {

@@ -1,12 +1,10 @@
 //! Properties of lanes and boards: the same edits have the same result in whatever order they arrive.
 
+use muster_scoring::answer::{AnswerState, PastAnswer};
 use proptest::prelude::*;
 
 use super::*;
-use crate::{
-    answer::{AnswerState, PastAnswer},
-    document::edit::EditContent,
-};
+use crate::document::edit::EditContent;
 
 /// Something that happens to four copies of a lane. Two of them are on the same device.
 #[derive(Debug, Clone)]
@@ -158,10 +156,10 @@ proptest! {
         let mut board = new_board();
         let bytes = EditContent { parents: Vec::new(), start: 1, at: Timestamp(1), entries }.encode().unwrap();
         board.apply_edits([&decode(A, &bytes)]);
-        let review = crate::ids::ReviewId::from_bytes([0; 16]);
+        let review = muster_base::ids::ReviewId::from_bytes([0; 16]);
         drop((Board(&board).plan(&|_| None), Board(&board).settings(Some(review), None), Board(&board).review_page(review, None, &|_| None)));
         // An honest author goes on from there.
-        let requests = BoardEdit::Requests { key: crate::ids::KeyId::from_bytes([0; 32]), sealed: "go on".into() };
+        let requests = BoardEdit::Requests { key: muster_base::ids::KeyId::from_bytes([0; 32]), sealed: "go on".into() };
         let later = decode(B, &Board(&board).prepare_edit(B, Timestamp(2), &[requests]).unwrap());
         prop_assert_eq!(board.apply_edits([&later]), BTreeMap::new());
         prop_assert!(Board(&board).sealed_requests().iter().any(|it| it.1.value == "go on"));

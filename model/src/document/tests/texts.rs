@@ -1,14 +1,16 @@
 //! Tests of a finding that several people write.
 
+use muster_base::ids::ReviewId;
+use muster_scoring::{
+    judgement::{Finding, JudgementKey, JudgementValue, Severity},
+    setting::{Setting, SettingKey},
+};
 use proptest::prelude::*;
 
 use super::*;
 use crate::{
     edit::SharedDecision,
-    ids::ReviewId,
-    judgement::{Finding, JudgementKey, JudgementValue, Severity},
     revision::{Revision, TextField},
-    setting::{Setting, SettingKey},
 };
 
 pub(super) const REVIEW: ReviewId = ReviewId::from_bytes([5; 16]);

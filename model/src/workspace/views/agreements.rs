@@ -1,11 +1,12 @@
 //! The history of agreed answers.
 
+use muster_base::ids::{EditId, NodeId, ReviewId};
+
 use super::WorkspaceViews;
 use crate::{
     control::fold::ReviewRecord,
     document::{Board, PastValue},
     edit::Agreement,
-    ids::{EditId, NodeId, ReviewId},
     workspace::decisions::{AgreementStatus, PastAgreement},
 };
 

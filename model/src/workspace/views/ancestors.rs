@@ -7,11 +7,10 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{EditId, EnvelopeId, StreamId};
+
 use super::{DocumentChange, WorkspaceViews};
-use crate::{
-    control::op::ControlEntry,
-    ids::{EditId, EnvelopeId, StreamId},
-};
+use crate::control::op::ControlEntry;
 
 impl WorkspaceViews {
     /// Returns the views as the author of `op` had them: with `op` and its ancestors, and with the edits `heads` and

@@ -9,6 +9,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{
+    AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId, StreamId,
+};
+
 use super::{DocumentChange, log_order::LogOrder};
 use crate::{
     control::{
@@ -16,7 +20,6 @@ use crate::{
         op::{LogCutoff, Role},
     },
     document::DocumentKind,
-    ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId, StreamId},
     workspace::warning::ChangeRefusal,
 };
 

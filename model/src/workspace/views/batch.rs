@@ -5,13 +5,12 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::EnvelopeId;
+
 use super::WorkspaceViews;
-use crate::{
-    control::{
-        fold::{RejectReason, ReviewRecord},
-        op::{ControlEntry, ControlOp},
-    },
-    ids::EnvelopeId,
+use crate::control::{
+    fold::{RejectReason, ReviewRecord},
+    op::{ControlEntry, ControlOp},
 };
 
 #[derive(Default)]

@@ -11,6 +11,11 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
+use muster_base::{
+    ids::{AssessmentId, DeviceId, EditId, EnvelopeId, MemberId, ReviewId, StreamId},
+    tasks::TaskRunner,
+};
+
 use self::stored::StoredDocument;
 pub use self::stored::{DocumentSource, DocumentSummary};
 use super::{
@@ -21,9 +26,7 @@ use super::{
 use crate::{
     control::fold::{ControlState, ReviewRecord},
     document::{Board, BoardPart, DocumentKind, EditError, Lane, SharedDocument},
-    ids::{AssessmentId, DeviceId, EditId, EnvelopeId, MemberId, ReviewId, StreamId},
     plan::ActionPlan,
-    tasks::TaskRunner,
     workspace::warning::ChangeRefusal,
 };
 

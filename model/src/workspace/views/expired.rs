@@ -5,11 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{DeviceId, MemberId, StreamId};
+
 use super::{DocumentChange, authority::StreamTarget, documents::DocumentStore};
 use crate::{
     control::fold::ControlState,
     document::{Board, Lane},
-    ids::{DeviceId, MemberId, StreamId},
     workspace::{
         ExpiredChanges,
         warning::{DeviceExit, Warning},

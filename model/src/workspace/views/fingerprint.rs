@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use serde::Serialize;
-
-use crate::{
-    edit::Agreement,
+use muster_base::{
     ids::{EditId, FrameworkHash, MemberId, NodeId, RungId},
+    time::Date,
+};
+use muster_scoring::{
     judgement::JudgementKey,
     setting::{EffectiveSetting, ReviewSettings},
-    time::Date,
-    workspace::BoardView,
 };
+use serde::Serialize;
+
+use crate::{edit::Agreement, workspace::BoardView};
 
 /// Letters that neither look nor sound alike.
 const LETTERS: [char; 16] =

@@ -9,15 +9,18 @@ use std::{
     sync::Arc,
 };
 
-use super::{documents::PresentEdits, review::ReviewSource};
-use crate::{
-    answer::{Answer, AnswerState},
-    control::fold::{LaneRecord, ReviewRecord},
-    document::Lane,
+use muster_base::{
     ids::{DeviceId, EditId, MemberId, NodeId, ReviewId, StreamId},
     map_diff,
-    rights::Visibility,
     time::Timestamp,
+};
+use muster_scoring::answer::{Answer, AnswerState};
+
+use super::{documents::PresentEdits, review::ReviewSource};
+use crate::{
+    control::fold::{LaneRecord, ReviewRecord},
+    document::Lane,
+    rights::Visibility,
     words::AnswerWords,
     workspace::{LaneAccess, LaneView, ReviewAlarm},
 };

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId};
+
 use super::WorkspaceViews;
 use crate::{
     control::{
         history_event::EventKind,
         op::{ControlEntry, ControlOp},
     },
-    ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId},
     words::WordsScope,
     workspace::warning::{LateWork, Warning},
 };

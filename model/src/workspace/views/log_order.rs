@@ -8,7 +8,7 @@ use std::{
     sync::Arc,
 };
 
-use crate::ids::{DeviceId, EnvelopeId};
+use muster_base::ids::{DeviceId, EnvelopeId};
 
 /// The place of an envelope in its author's log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -8,6 +8,20 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    derived::Lazy,
+    ids::{AssessmentId, DeviceId, EditId, FrameworkHash, MemberId, NodeId, ReviewId, StreamId},
+    map_diff,
+    time::Date,
+    work,
+};
+use muster_scoring::{
+    answer::AnswerState,
+    framework::Framework,
+    scoring::{QuestionAnswers, ScoredReview, ScoringInputs},
+    setting::{ReviewSettings, Setting},
+};
+
 use super::{
     HasLaneKey,
     documents::DocumentStore,
@@ -17,20 +31,11 @@ use super::{
     words::ShownWords,
 };
 use crate::{
-    answer::AnswerState,
     control::{
         fold::{ControlState, ReviewRecord},
         op::Role,
     },
-    derived::Lazy,
     edit::SharedDecision,
-    framework::Framework,
-    ids::{AssessmentId, DeviceId, EditId, FrameworkHash, MemberId, NodeId, ReviewId, StreamId},
-    map_diff,
-    scoring::{QuestionAnswers, ScoredReview, ScoringInputs},
-    setting::{ReviewSettings, Setting},
-    time::Date,
-    work,
     workspace::{
         BoardView, LaneAccess, LaneView, Review, ReviewContent, agreement_basis,
         amendments::Amendment, collect_answers,

@@ -5,13 +5,16 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{AssessmentId, Name, ReviewId};
+use muster_scoring::{
+    judgement::JudgementKey,
+    setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, Setting, SettingKey},
+};
+
 use super::WorkspaceViews;
 use crate::{
     control::fold::{ControlState, ReviewRecord},
     document::{AuthoredValue, SettingsPage},
-    ids::{AssessmentId, Name, ReviewId},
-    judgement::JudgementKey,
-    setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, Setting, SettingKey},
 };
 
 /// Scopes in which to look for a setting, in this order: the review itself, earlier reviews from the latest to the

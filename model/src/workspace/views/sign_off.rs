@@ -10,6 +10,8 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{EditId, EnvelopeId, MemberId, ReviewId, StreamId};
+
 use super::{
     HasLaneKey, WorkspaceViews,
     words::{ShownWords, WordStore},
@@ -19,7 +21,6 @@ use crate::{
         fold::{FinishRecord, ReviewRecord, SignatureRecord},
         op::SignedState,
     },
-    ids::{EditId, EnvelopeId, MemberId, ReviewId, StreamId},
     signing::{self, MissingInput, SignOff, Signature, SignatureStatus, SignedPart},
     workspace::{LaneAccess, Review, ReviewState, Workspace, warning::Warning},
 };

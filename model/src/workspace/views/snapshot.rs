@@ -2,6 +2,8 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::ids::{AssessmentId, DeviceId, InviteId, MemberId, ReviewId};
+
 use super::{HasLaneKey, WorkspaceViews, expired, review, sign_off};
 use crate::{
     control::{
@@ -9,7 +11,6 @@ use crate::{
         history_event::EventKind,
         op::AuthoredOperation,
     },
-    ids::{AssessmentId, DeviceId, InviteId, MemberId, ReviewId},
     plan::ActionPlan,
     workspace::{HistoryLine, Invite, RemovedReview, Review, Workspace, warning::Warning},
 };

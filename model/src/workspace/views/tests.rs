@@ -13,16 +13,20 @@ mod submit;
 
 use std::{fmt::Write as _, sync::LazyLock};
 
+use muster_base::time::Timestamp;
+use muster_scoring::{
+    answer::{Answer, AnswerState, AnswerValue},
+    judgement::Decision,
+};
+
 use super::*;
 use crate::{
-    answer::{Answer, AnswerState, AnswerValue},
     control::{
         fold::tests::{Story, device, is_proof_valid, member, op, workspace},
         op::ControlOp,
     },
     document::{BoardEdit, DocumentKind},
-    edit::{Agreement, Decision},
-    time::Timestamp,
+    edit::Agreement,
     words::{Subject, Text, TextContent, WordsScope},
     workspace::{
         LaneView, Review, Workspace,

@@ -11,6 +11,11 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    derived::{DerivedValue, Lazy},
+    ids::{MemberId, ReviewId, StreamId},
+};
+
 use super::{
     HasLaneKey, WorkspaceViews,
     review::{ReviewSource, board_heads, new_review},
@@ -20,8 +25,6 @@ use crate::{
         fold::{LaneRecord, ReviewRecord},
         op::ControlOp,
     },
-    derived::{DerivedValue, Lazy},
-    ids::{MemberId, ReviewId, StreamId},
     signing::SignOff,
     words::WordsScope,
     workspace::{

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::{DeviceId, EnvelopeId, FrameworkHash, MemberId, ReviewId};
+
 use super::{WorkspaceViews, authority::StreamTarget};
 use crate::{
     control::fold::RejectReason,
-    ids::{DeviceId, EnvelopeId, FrameworkHash, MemberId, ReviewId},
     version::{Compatibility, Unreadable, UnreadableScope},
     workspace::warning::Warning,
 };

@@ -5,13 +5,16 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{AssessmentId, DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId},
+    time::Timestamp,
+};
+
 use super::{LateEnvelope, WorkspaceViews, authority::WriteAuthority};
 use crate::{
     control::{fold::ControlState, op::ControlOp},
     edit::{Agreement, SharedDecision},
-    ids::{AssessmentId, DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId},
     plan::{ActionComment, ActionPlan},
-    time::Timestamp,
     words::{
         AnswerField, AnswerWords, Subject, Text, TextContent, Texts, UnclearLine, WordsScope,
         WordsStream, versions_of,

@@ -2,10 +2,13 @@
 
 use std::{iter, sync::Arc};
 
-use crate::{
+use muster_scoring::{
     answer::{Answer, AnswerRoute, AnswerState, AnswerValue, AnswerVersion},
-    control::op::Role,
     evidence::{Evidence, EvidenceContent},
+};
+
+use crate::{
+    control::op::Role,
     workspace::{LaneView, Workspace},
 };
 

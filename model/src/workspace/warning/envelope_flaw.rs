@@ -1,6 +1,6 @@
 //! Reason why an envelope or record is invalid.
 
-use crate::ids::DeviceId;
+use muster_base::ids::DeviceId;
 
 /// Reason why an envelope or record is invalid.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use blake3::{
     Hasher,
     hazmat::{HasherExt as _, Mode, merge_subtrees_non_root, merge_subtrees_root},
 };
-use muster_model::ids::FileId;
+use muster_base::ids::FileId;
 
 /// Length of a piece in bytes; the last may be shorter. It is a power-of-two number of BLAKE3 chunks, so each piece is
 /// a subtree of the file's hash tree.

@@ -8,7 +8,7 @@
 //! The key is derived from the id of the invitation. The ticket's holder and the members know it, outsiders don't. The
 //! request inside proves that its author holds the ticket and the device.
 
-use muster_model::ids::{InviteId, WorkspaceId};
+use muster_base::ids::{InviteId, WorkspaceId};
 
 use super::{BundleError, VERSION, strip_header};
 use crate::format::{join_request::JoinRequest, keys::ContentKey};

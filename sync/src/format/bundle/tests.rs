@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use expect_test::expect;
-use muster_model::{
+use muster_base::{
     ids::{EnvelopeId, WorkspaceId},
     time::Timestamp,
 };
@@ -168,7 +168,7 @@ fn index(entries: &[(u8, u32)]) -> EnvelopeIndex {
     for (device, seq) in entries {
         let mut id = [*device; 32];
         id[..4].copy_from_slice(&seq.to_le_bytes());
-        let author = muster_model::ids::DeviceId::from_bytes([*device; 32]);
+        let author = muster_base::ids::DeviceId::from_bytes([*device; 32]);
         let id = EnvelopeId::from_bytes(id);
         index.insert(IndexEntry { id, author, seq: *seq, is_control: *seq % 3 == 0 });
     }

@@ -7,9 +7,9 @@
 //! An edit begins with the ids of its parents, which don't compress. If its only parent is the edit before it in the
 //! list, `follows_previous` is set and that beginning is left out.
 
+use muster_base::ids::{DeviceId, EditId, StreamId};
 use muster_model::{
     document::{DocumentEdit, EditError},
-    ids::{DeviceId, EditId, StreamId},
     workspace::views::DocumentChange,
 };
 use serde::{Deserialize, Serialize};

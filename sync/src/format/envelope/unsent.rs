@@ -3,9 +3,11 @@
 //! It has the layout of a record, so that the search through a damaged log finds it too. It is encrypted under the local
 //! key, and signed for [`NO_WORKSPACE`], so no replica takes it for an envelope.
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, EnvelopeId, InviteId, ReviewId, StreamId, WorkspaceId},
     time::Timestamp,
+};
+use muster_model::{
     words::Text,
     workspace::{views::DocumentChange, warning::EnvelopeFlaw},
 };

@@ -5,10 +5,8 @@
 use std::fmt;
 
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
-use muster_model::{
-    control::op::DeviceCard,
-    ids::{DeviceId, InviteId, ReviewId},
-};
+use muster_base::ids::{DeviceId, InviteId, ReviewId};
+use muster_model::control::op::DeviceCard;
 use zeroize::Zeroizing;
 
 use crate::format::keys::{self, LocalKey};

@@ -1,9 +1,7 @@
 //! The form in which a *personal key* travels: the key of one member's notes, or of their levels in one review.
 
-use muster_model::{
-    control::op::WrappedKey,
-    ids::{EnvelopeId, KeyId, MemberId, ReviewId},
-};
+use muster_base::ids::{EnvelopeId, KeyId, MemberId, ReviewId};
+use muster_model::control::op::WrappedKey;
 use serde::{Deserialize, Serialize};
 
 use super::ContentKey;

@@ -6,12 +6,10 @@
 //! The id of an invitation is the public key of its ticket, just as the id of a device is its public key. Therefore the
 //! functions that sign and verify for devices serve for tickets too.
 
-use muster_model::{
-    control::{
-        Claimant, JoinClaim,
-        op::{DeviceCard, ReplyClaim},
-    },
-    ids::{DeviceId, InviteId, MemberId, WorkspaceId},
+use muster_base::ids::{DeviceId, InviteId, MemberId, WorkspaceId};
+use muster_model::control::{
+    Claimant, JoinClaim,
+    op::{DeviceCard, ReplyClaim},
 };
 
 use crate::format::{crypto_provider::CryptoProvider, keys::identity::Signer};

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use muster_model::{
-    control::op::Secrecy,
-    framework::{self, Framework, Node},
+use muster_base::{
     ids::{DeviceId, FrameworkHash, KeyId, NodeId, ReviewId},
     time::Date,
 };
+use muster_model::control::op::Secrecy;
+use muster_scoring::framework::{self, Framework, Node};
 use serde::{Deserialize, Serialize};
 
 /// A review, as an invited person needs it. It contains no secret key and no answer.

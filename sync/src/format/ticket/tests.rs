@@ -5,10 +5,8 @@ use std::net::SocketAddr;
 use expect_test::{Expect, expect};
 use proptest::prelude::*;
 
-use muster_model::{
-    control::{Claimant, JoinClaim},
-    ids::{DeviceId, MemberId},
-};
+use muster_base::ids::{DeviceId, MemberId};
+use muster_model::control::{Claimant, JoinClaim};
 
 use super::*;
 use crate::format::{

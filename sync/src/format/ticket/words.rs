@@ -1,6 +1,6 @@
 //! Six words that two people compare aloud.
 
-use muster_model::ids::{DeviceId, WorkspaceId};
+use muster_base::ids::{DeviceId, WorkspaceId};
 
 /// 256 words, one a line, easy to say and hard to mishear.
 const WORDS: &str = include_str!("../../../../assets/verification-words.txt");

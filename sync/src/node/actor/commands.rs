@@ -1,11 +1,10 @@
 //! Commands that need more than one call on an open workspace. [`NodeHandle`](crate::node::NodeHandle) documents them.
 
+use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_model::{
     control::op::RenameTarget,
     edit::Edit,
-    ids::WorkspaceId,
     intent::PlannedInvitation,
-    names::is_same_name,
     refusal::{NamedItem, Refusal},
 };
 

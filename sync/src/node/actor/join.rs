@@ -6,7 +6,7 @@
 
 use std::{collections::btree_map::Entry, fs, path::PathBuf, time::Duration};
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 
 use super::NodeActor;
 use crate::{

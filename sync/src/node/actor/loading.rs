@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, fs};
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 
 use super::NodeActor;
 use crate::{

@@ -8,11 +8,10 @@
 
 use std::path::Path;
 
+use muster_base::ids::{MemberId, WorkspaceId};
 use muster_model::{
     control::op::{DeviceCard, Role},
-    ids::{MemberId, WorkspaceId},
-    names::checked_name,
-    refusal::{NamedItem, Refusal},
+    refusal::{NamedItem, Refusal, checked_name},
 };
 
 use super::{NodeActor, join::JoinAttempt};

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 
 use super::{Turn, TurnError, readable_files};
 use crate::{

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{ids::DeviceId, workspace::Member};
+use muster_base::ids::DeviceId;
+use muster_model::workspace::Member;
 
 use super::{ADDRESSES, OWN_ADDRESS, OpenWorkspace};
 use crate::{

@@ -1,12 +1,11 @@
 //! Attached files: messages of peers about them, and commands of the user.
 
+use muster_base::{ids::FileId, time::Date};
 use muster_model::{
-    evidence::{Evidence, FileRef},
-    ids::FileId,
     intent::{AddEvidence, EditPlan, Intent as _, IntentContext, RecordCheck},
     refusal::Refusal,
-    time::Date,
 };
+use muster_scoring::evidence::{Evidence, FileRef};
 
 use super::{LinkId, OpenWorkspace, connections::MAX_QUEUED_FRAMES};
 use crate::{

@@ -1,9 +1,7 @@
 //! Export of bundles, and the replies that imported ones call for.
 
-use muster_model::{
-    ids::{DeviceId, MemberId},
-    refusal::Refusal,
-};
+use muster_base::ids::{DeviceId, MemberId};
+use muster_model::refusal::Refusal;
 
 use super::OpenWorkspace;
 use crate::{

@@ -6,7 +6,7 @@
 
 use std::{collections::VecDeque, sync::Arc};
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use tokio::sync::{
     mpsc::{self, error::TrySendError},
     oneshot,

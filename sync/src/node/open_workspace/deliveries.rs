@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId};
+use muster_base::ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId};
 
 use super::OpenWorkspace;
 use crate::{

@@ -5,11 +5,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId},
-    refusal::Refusal,
     time::Timestamp,
 };
+use muster_model::refusal::Refusal;
 
 use super::OpenWorkspace;
 use crate::{

@@ -9,7 +9,7 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use serde::{Deserialize, Serialize};
 
 use super::OpenWorkspace;

@@ -5,7 +5,7 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use tokio::task::{AbortHandle, JoinSet};
 
 use super::{LinkId, OpenWorkspace, RequestStamp, switches::RelayTrial};

@@ -3,7 +3,7 @@
 //! A device reports its [`Holdings`] in two ways: by a signed receipt, or by a connection on which both sides had the
 //! same envelopes. The latest report of each kind is kept, because receipts can arrive late.
 
-use muster_model::ids::{DeviceId, FileId, MemberId};
+use muster_base::ids::{DeviceId, FileId, MemberId};
 
 use super::{LAST_SEEN, LastSeen, OpenWorkspace, to_usize};
 use crate::{

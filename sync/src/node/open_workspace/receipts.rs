@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use muster_model::{ids::DeviceId, time::Timestamp};
+use muster_base::{ids::DeviceId, time::Timestamp};
 
 use super::{LinkId, OpenWorkspace};
 use crate::{

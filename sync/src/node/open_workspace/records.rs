@@ -5,7 +5,8 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
+use muster_base::ids::EnvelopeId;
+use muster_model::workspace::warning::EnvelopeFlaw;
 
 use super::{LinkId, OpenWorkspace};
 use crate::{

@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeSet, fs};
 
-use muster_model::ids::DeviceId;
+use muster_base::ids::DeviceId;
 use zeroize::Zeroizing;
 
 use super::OpenWorkspace;

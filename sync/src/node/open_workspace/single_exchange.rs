@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use muster_model::{ids::DeviceId, time::Timestamp};
+use muster_base::{ids::DeviceId, time::Timestamp};
 
 use super::{OpenWorkspace, connections::PeerLink};
 use crate::{

@@ -6,7 +6,8 @@
 
 use std::time::Duration;
 
-use muster_model::{control::op::SyncSwitch, ids::EnvelopeId, rights::Permission};
+use muster_base::ids::EnvelopeId;
+use muster_model::{control::op::SyncSwitch, rights::Permission};
 use serde::{Deserialize, Serialize};
 
 use super::{OpenWorkspace, SETTINGS, connections::PeerLink};

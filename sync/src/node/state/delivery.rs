@@ -6,9 +6,9 @@
 //! **Invariant:** a submission is delivered only while a current device of a current facilitator is known to have it,
 //! with every answer that it pins. That knowledge comes from the device itself, by a connection or a signed receipt.
 
+use muster_base::ids::MemberId;
 use muster_model::{
     control::op::Role,
-    ids::MemberId,
     workspace::{Member, Review, ReviewState, Workspace},
 };
 

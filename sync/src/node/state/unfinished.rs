@@ -9,7 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 
 use crate::store::folder;
 

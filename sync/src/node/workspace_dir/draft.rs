@@ -28,7 +28,7 @@ pub(in crate::node) fn write_draft(
 
 #[cfg(test)]
 mod tests {
-    use muster_model::ids::WorkspaceId;
+    use muster_base::ids::WorkspaceId;
 
     use super::*;
     use crate::format::keys::identity::Identity;

@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{control::op::ControlOp, ids::EnvelopeId, time::Timestamp};
+use muster_base::{ids::EnvelopeId, time::Timestamp};
+use muster_model::control::op::ControlOp;
 
 use super::ErasedContent;
 use crate::{

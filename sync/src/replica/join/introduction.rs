@@ -7,7 +7,7 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use serde::{Deserialize, Serialize};
 
 use crate::{

@@ -9,16 +9,18 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{EnvelopeId, KeyId, MemberId, ReviewId, WorkspaceId},
+    names::is_same_name,
+    time::Timestamp,
+    version::OtherFormat,
+};
 use muster_model::{
     control::{
         fold::{MarkReason, RecoveryCodeStatus},
         op::ControlOp,
     },
-    ids::{EnvelopeId, KeyId, MemberId, ReviewId, WorkspaceId},
-    names::is_same_name,
     refusal::Refusal,
-    time::Timestamp,
-    version::OtherFormat,
     words::WordsScope,
     workspace::Member,
 };

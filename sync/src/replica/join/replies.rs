@@ -6,14 +6,16 @@
 //!
 //! **Invariant:** the keys of a reply open nothing before its author is admitted.
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_model::{
     control::{
         Claimant, JoinClaim,
         op::{ControlOp, DeviceCard, ReplyClaim, Role},
     },
-    ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
     refusal::Refusal,
-    time::Timestamp,
     workspace::ReviewState,
 };
 use serde::{Deserialize, Serialize};

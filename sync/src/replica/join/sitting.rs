@@ -8,19 +8,21 @@
 
 use std::sync::Arc;
 
+use muster_base::{
+    ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId, StreamId},
+    time::Timestamp,
+};
 use muster_model::{
     control::{
         JoinClaim,
         fold::RejectReason,
         op::{ControlBody, ControlEntry, ControlOp, DeviceCard, ReplyClaim, Role},
     },
-    framework::{Framework, Node, shipped_framework},
-    ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId, StreamId},
     refusal::Refusal,
-    time::Timestamp,
     words::WordsEdit,
     workspace::{Invite, Review, ReviewState, views::WorkspaceViews},
 };
+use muster_scoring::framework::{Framework, Node, shipped_framework};
 use serde::{Deserialize, Serialize};
 
 use crate::{

@@ -8,14 +8,16 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{DeviceId, KeyId},
+    time::Timestamp,
+};
 use muster_model::{
     control::{
         fold::ControlState,
         op::{DeviceCard, Role, WrappedKey},
     },
-    ids::{DeviceId, KeyId},
     refusal::Refusal,
-    time::Timestamp,
     workspace::Member,
 };
 

@@ -1,12 +1,14 @@
 //! Lane keys in the control history. A member *announces* the keys under which their levels count. Once a review is no longer
 //! secret, the keys are *published*: an operation holds the key itself, for all members.
 
+use muster_base::{
+    ids::{EnvelopeId, KeyId, MemberId, ReviewId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::{ControlOp, Role},
-    ids::{EnvelopeId, KeyId, MemberId, ReviewId},
     refusal::Refusal,
     rights::Permission,
-    time::Timestamp,
     workspace::ReviewState,
 };
 

@@ -8,12 +8,12 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::ids::{DeviceId, EnvelopeId, KeyId, MemberId, ReviewId, WorkspaceId};
 use muster_model::{
     control::{
         fold::ControlState,
         op::{ControlOp, WrappedKey},
     },
-    ids::{DeviceId, EnvelopeId, KeyId, MemberId, ReviewId, WorkspaceId},
     workspace::views::WorkspaceViews,
 };
 

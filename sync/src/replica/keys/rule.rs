@@ -14,14 +14,13 @@
 
 use std::ops::Deref;
 
+use muster_base::{ids::WorkspaceId, time::Timestamp};
 use muster_model::{
     control::{
         fold::{ControlState, NamedKeys, RejectReason},
         op::Role,
     },
-    ids::WorkspaceId,
     refusal::Refusal,
-    time::Timestamp,
     words::{WordsScope, WordsStream},
 };
 

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{DeviceId, EnvelopeId, StreamId, WorkspaceId};
 use muster_model::{
-    ids::{DeviceId, EnvelopeId, StreamId, WorkspaceId},
     refusal::Refusal,
     workspace::views::{LogLink, WorkspaceViews},
 };

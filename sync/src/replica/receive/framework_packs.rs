@@ -3,11 +3,9 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use muster_model::{
-    framework::{self, Framework},
-    ids::FrameworkHash,
-    workspace::warning::PackFlaw,
-};
+use muster_base::ids::FrameworkHash;
+use muster_model::workspace::warning::PackFlaw;
+use muster_scoring::framework::{self, Framework};
 use serde::{Deserialize, Serialize};
 
 use crate::format::{

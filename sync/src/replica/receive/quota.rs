@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::ids::DeviceId;
+use muster_base::ids::DeviceId;
 
 /// Most record bytes of one member's device. A person who sends 1,200 answers one by one needs 0.6 MB.
 const MAX_PER_DEVICE: u64 = 64 * 1024 * 1024;

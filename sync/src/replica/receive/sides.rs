@@ -5,7 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{control::op::ControlOp, ids::EnvelopeId, refusal::Refusal, time::Timestamp};
+use muster_base::{ids::EnvelopeId, time::Timestamp};
+use muster_model::{control::op::ControlOp, refusal::Refusal};
 
 use crate::{
     format::encoding::decode_exact,

@@ -1,8 +1,8 @@
 //! Tests of bundles: an import has the same effect as an exchange over the network.
 
+use muster_base::ids::StreamId;
 use muster_model::{
     control::op::{ControlBody, ControlOp, LogCutoff},
-    ids::StreamId,
     workspace::snapshot_diff::SnapshotDiff,
 };
 

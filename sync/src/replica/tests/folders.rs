@@ -4,11 +4,13 @@ mod backups;
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{EnvelopeId, ReviewId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
-    ids::{EnvelopeId, ReviewId},
-    time::Timestamp,
 };
 
 use super::{

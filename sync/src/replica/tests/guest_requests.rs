@@ -142,7 +142,7 @@ fn the_route_and_the_time_of_asking_are_kept_without_changing_the_code() {
     let mut it = Asking::new();
     let (review, member) = (it.review, it.dora);
     let code = it.ask(Some("dora@example.com")).code(review, member);
-    let sheet = Some(muster_model::answer::AnswerRoute::Sheet);
+    let sheet = Some(muster_scoring::answer::AnswerRoute::Sheet);
     let mut record = |route, entry| {
         let asked = AskedMember { member, address: None, route, entry };
         let book = it.ana.record_requests(review, &[asked], NOW).unwrap();

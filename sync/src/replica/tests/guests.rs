@@ -2,12 +2,9 @@
 //!
 //! Each device that records for a guest holds a stand-in device for them, which is listed in the guest's `devices`.
 
-use muster_model::{
-    answer::{AnswerRoute, Recording},
-    edit::GuestEdit,
-    time::Date,
-    workspace::Member,
-};
+use muster_base::time::Date;
+use muster_model::{edit::GuestEdit, workspace::Member};
+use muster_scoring::answer::{AnswerRoute, Recording};
 
 use super::*;
 

@@ -134,10 +134,7 @@ fn other_files_are_rejected_with_the_reason() {
     assert!(matches!(refused(&file[..60]), BundleError::Damaged));
     let mut newer = file.clone();
     newer[13] += 1;
-    assert_eq!(
-        refused(&newer),
-        BundleError::OtherFormat(muster_model::version::OtherFormat::Newer)
-    );
+    assert_eq!(refused(&newer), BundleError::OtherFormat(muster_base::version::OtherFormat::Newer));
     let long = [&file[..46], &vec![0x40; 0x4042]].concat();
     assert_eq!(refused(&long), BundleError::TooLarge);
 }

@@ -1,9 +1,7 @@
 //! Tests of joining: the signed name counts, and only one device admits unasked.
 
-use muster_model::{
-    control::op::{ControlBody, ControlOp},
-    ids::StreamId,
-};
+use muster_base::ids::StreamId;
+use muster_model::control::op::{ControlBody, ControlOp};
 
 use super::*;
 use crate::format::envelope::EnvelopeKind;

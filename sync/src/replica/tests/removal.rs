@@ -4,13 +4,13 @@
 //! A removed device's envelopes count as far as the remover had received them. Later ones count when an owner
 //! accepts them.
 
+use muster_base::ids::{ActionId, DeviceId};
 use muster_model::{
-    answer::AnswerState,
     control::op::{ControlOp, WorkDecision, WrappedKey},
-    edit::{Agreement, Decision},
-    ids::{ActionId, DeviceId},
+    edit::Agreement,
     words::{Subject, WordsScope},
 };
+use muster_scoring::{answer::AnswerState, judgement::Decision};
 
 use super::*;
 use crate::{

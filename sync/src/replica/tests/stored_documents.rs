@@ -1,13 +1,16 @@
 //! Tests of documents that are stored and loaded on demand.
 
 use muster_model::control::op::RenameTarget;
-use std::sync::{
-    Arc,
-    atomic::{AtomicUsize, Ordering},
+use std::{
+    fs,
+    path::Path,
+    sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    },
 };
-use std::{fs, path::Path};
 
-use muster_model::ids::StreamId;
+use muster_base::ids::StreamId;
 
 use super::*;
 use crate::{

@@ -1,10 +1,10 @@
 //! Tests of unread reviews whose summary is false, or whose log can't be read.
 
+use muster_base::ids::{AssessmentId, ReviewId};
 use muster_model::{
     control::op::{ControlOp, Secrecy},
     document::BoardEdit,
     edit::Edit,
-    ids::{AssessmentId, ReviewId},
     signing::{SignatureStatus, SignedPart},
     workspace::{summary::SignedSummary, warning::Warning},
 };

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use muster_model::ids::StreamId;
+use muster_base::ids::StreamId;
 
 use muster_model::words::WordsEdit;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::{EditId, StreamId};
 use muster_model::{
     control::op::ControlOp,
-    ids::{EditId, StreamId},
     intent::{Caution, Intent as _, IntentContext, Reveal},
     rights::Permission,
     signing::{MissingInput, SignatureStatus, SignedPart},

@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    answer::AnswerRoute,
     control::op::ControlOp,
-    edit::{Agreement, Decision, GuestEdit},
-    evidence::Evidence,
+    edit::{Agreement, GuestEdit},
     signing::SignatureStatus,
     words::{AnswerField, Subject, TextContent, WordsEdit, WordsScope},
 };
+use muster_scoring::{answer::AnswerRoute, evidence::Evidence, judgement::Decision};
 
 use super::*;
 use crate::{

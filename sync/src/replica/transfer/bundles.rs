@@ -2,10 +2,12 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use muster_model::{
-    control::op::Role,
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, WorkspaceId},
     time::Timestamp,
+};
+use muster_model::{
+    control::op::Role,
     workspace::{snapshot_diff::SnapshotDiff, warning::EnvelopeFlaw},
 };
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::ids::{DeviceId, EnvelopeId};
+use muster_base::ids::{DeviceId, EnvelopeId};
 
 use crate::replica::{Replica, WriteError};
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
-    control::op::{ControlOp, SyncSwitch},
+use muster_base::{
     ids::{DeviceId, EnvelopeId},
     time::Timestamp,
 };
+use muster_model::control::op::{ControlOp, SyncSwitch};
 
 use crate::{
     format::direct_sync::DirectSync,

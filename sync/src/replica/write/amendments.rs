@@ -1,6 +1,10 @@
 //! Amendments of a review: accepting a late submission, and excluding the answers of a removed member. Also the
 //! correction that makes them possible again.
 
+use muster_base::{
+    ids::{EditId, MemberId, ReviewId},
+    time::Timestamp,
+};
 use muster_model::{
     control::{
         fold::RejectReason,
@@ -8,9 +12,7 @@ use muster_model::{
     },
     document::BoardEdit,
     edit::{Edit, GuestEdit},
-    ids::{EditId, MemberId, ReviewId},
     refusal::Refusal,
-    time::Timestamp,
     workspace::{ReviewState, Workspace},
 };
 

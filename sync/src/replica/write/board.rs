@@ -2,21 +2,22 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
+    time::Timestamp,
+};
 use muster_model::{
-    answer::Answer,
     control::op::Role,
     document::{Board, BoardEdit, DocumentKind, InvalidEdit, SharedDocument},
     edit::Agreement,
-    ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
     plan::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
     refusal::Refusal,
     revision::Revision,
     rights::Permission,
-    setting::Setting,
-    time::Timestamp,
     words::{Subject, WordsScope},
     workspace::ReviewState,
 };
+use muster_scoring::{answer::Answer, setting::Setting};
 
 use super::{WriteError, WriteResult, refuse_edit, unsent::EditTarget};
 use crate::replica::{Audience, Replica};

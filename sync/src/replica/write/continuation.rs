@@ -7,19 +7,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    ids::{AssessmentId, MemberId, NodeId, ReviewId, StreamId},
+    time::Timestamp,
+};
 use muster_model::{
-    answer::Answer,
     control::op::{ControlOp, RenameTarget, ReviewDate, Role},
     document::{BoardEdit, DocumentKind, Lane, SharedDocument},
     edit::{Agreement, Edit, SharedDecision},
-    ids::{AssessmentId, MemberId, NodeId, ReviewId, StreamId},
-    judgement::{CarriedContent, Check, JudgementKey, JudgementValue},
     plan::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
     refusal::Refusal,
-    setting::{ReviewSettings, Setting, SettingKey},
-    time::Timestamp,
     words::WordsEdit,
     workspace::{Member, Review, Workspace},
+};
+use muster_scoring::{
+    answer::Answer,
+    judgement::{CarriedContent, Check, JudgementKey, JudgementValue},
+    setting::{ReviewSettings, Setting, SettingKey},
 };
 
 use super::{WriteResult, judgement::MAX_SETTINGS, unsent::EditTarget};

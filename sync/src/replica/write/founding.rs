@@ -3,12 +3,13 @@
 //! There are three: the *genesis* operation, whose envelope id becomes the workspace's id; the first control and group keys,
 //! encrypted for the founder's device and the recovery code; and the operation that names them.
 
+use muster_base::{
+    ids::{StreamId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::{ControlBody, ControlOp, RightsDigest, Role},
-    ids::{StreamId, WorkspaceId},
-    names::checked_name,
-    refusal::NamedItem,
-    time::Timestamp,
+    refusal::{NamedItem, checked_name},
 };
 
 use crate::{

@@ -8,12 +8,14 @@ use std::{
     iter::{self, Peekable},
 };
 
-use muster_model::{
-    edit::{Contact, Edit, GuestEdit},
+use muster_base::{
     ids::{MemberId, ReviewId},
     names::is_same_name,
-    refusal::{NamedItem, Refusal},
     time::Timestamp,
+};
+use muster_model::{
+    edit::{Contact, Edit, GuestEdit},
+    refusal::{NamedItem, Refusal},
     workspace::ReviewState,
 };
 

@@ -6,21 +6,23 @@
 use std::collections::BTreeMap;
 
 use data_encoding::BASE64;
+use muster_base::{
+    ids::{AssessmentId, DeviceId, KeyId, ReviewId},
+    names::is_same_name,
+    time::Timestamp,
+};
 use muster_model::{
-    answer::AnswerRoute,
     control::{
         fold::{ControlState, RejectReason},
         op::Role,
     },
     document::BoardEdit,
     edit::Contact,
-    ids::{AssessmentId, DeviceId, KeyId, ReviewId},
-    names::is_same_name,
     plan::ActionAssignee,
     refusal::Refusal,
-    time::Timestamp,
     words::{Subject, WordsScope},
 };
+use muster_scoring::answer::AnswerRoute;
 use serde::{Deserialize, Serialize};
 
 use super::refuse_edit;

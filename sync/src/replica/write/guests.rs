@@ -4,19 +4,21 @@
 //! that records for them. The recorder derives the stand-in's keys from its own seed and the invitation that
 //! admits it, and signs with them. To other members it looks like any other device of a member.
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
+    names::is_same_name,
+    time::Timestamp,
+};
 use muster_model::{
-    answer::{Answer, Recording},
     control::{
         fold::RejectReason,
         op::{ControlOp, DeviceCard, Role},
     },
     edit::{Edit, GuestEdit},
-    ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
-    names::{checked_name, is_same_name},
-    refusal::{NamedItem, Refusal},
-    time::Timestamp,
+    refusal::{NamedItem, Refusal, checked_name},
     workspace::ReviewState,
 };
+use muster_scoring::answer::{Answer, Recording};
 
 use super::{WriteResult, refuse_edit};
 use crate::{

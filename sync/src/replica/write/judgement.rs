@@ -1,17 +1,18 @@
 //! Judgement that a facilitator's device writes along with an edit: copies from the previous review, own tests as
 //! checks, and the comparison that is signed.
 
+use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
     control::{fold::ReviewRecord, op::Role},
     document::BoardEdit,
     edit::Edit,
-    ids::ReviewId,
-    judgement::{JudgementKey, JudgementValue},
     plan::FollowUpKey,
     refusal::Refusal,
-    setting::Setting,
-    time::Timestamp,
     workspace::{Review, ReviewState, summary::SignedSummary},
+};
+use muster_scoring::{
+    judgement::{JudgementKey, JudgementValue},
+    setting::Setting,
 };
 
 use crate::replica::{Replica, WriteError};

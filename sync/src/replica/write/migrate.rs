@@ -1,13 +1,12 @@
 //! Migration of an assessment to another version of its framework, in one step.
 
+use muster_base::{ids::AssessmentId, time::Timestamp};
 use muster_model::{
     compare::{carry_over::carry_over, versions::is_version_of},
     edit::Edit,
-    framework::Framework,
-    ids::AssessmentId,
     refusal::Refusal,
-    time::Timestamp,
 };
+use muster_scoring::framework::Framework;
 
 use super::{WriteResult, refuse_edit};
 use crate::replica::Replica;

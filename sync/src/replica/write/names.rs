@@ -1,12 +1,13 @@
 //! Renaming of workspaces, members, devices, assessments and reviews, and the checks that a name is valid and not
 //! taken.
 
+use muster_base::{
+    ids::{AssessmentId, ReviewId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::{ControlOp, RenameTarget},
-    ids::{AssessmentId, ReviewId},
-    names::checked_name,
-    refusal::{NamedItem, Refusal},
-    time::Timestamp,
+    refusal::{NamedItem, Refusal, checked_name},
 };
 
 use super::{WriteResult, refuse_edit};

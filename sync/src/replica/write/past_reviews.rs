@@ -2,17 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    answer::AnswerRoute,
-    control::op::ReviewDate,
-    edit::{Edit, GuestEdit, ImportedContent},
+use muster_base::{
     ids::{MemberId, ReviewId},
     names::is_same_name,
-    plan::{ActionEntry, FollowUpKey},
-    refusal::Refusal,
-    setting::Setting,
     time::{Date, Timestamp},
 };
+use muster_model::{
+    control::op::ReviewDate,
+    edit::{Edit, GuestEdit, ImportedContent},
+    plan::{ActionEntry, FollowUpKey},
+    refusal::Refusal,
+};
+use muster_scoring::{answer::AnswerRoute, setting::Setting};
 
 use super::WriteResult;
 use crate::replica::{Replica, WriteError};

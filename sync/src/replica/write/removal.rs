@@ -7,11 +7,13 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, MemberId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::{ControlBody, ControlOp, LogCutoff, Role, WorkDecision},
-    ids::{DeviceId, EnvelopeId, MemberId},
     refusal::Refusal,
-    time::Timestamp,
     workspace::views::LateEnvelope,
 };
 

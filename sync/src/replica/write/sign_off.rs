@@ -1,12 +1,10 @@
 //! Signing a review off, and finishing it.
 
+use muster_base::{ids::ReviewId, names::printable_lines, time::Timestamp};
 use muster_model::{
     control::op::{ControlOp, Endorsement, SignedState},
-    ids::ReviewId,
-    names::printable_lines,
     refusal::{LimitedText, Refusal},
     signing::{MAX_NOTE, SignatureClaim, outcome_digest},
-    time::Timestamp,
 };
 
 use super::{WriteResult, refuse_edit};

@@ -8,14 +8,16 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{
+    ids::{DeviceId, EditId, EnvelopeId, MemberId, ReviewId, StreamId},
+    time::Timestamp,
+};
 use muster_model::{
     control::{
         fold::{LaneSubmission, ReviewRecord},
         op::{ControlOp as Op, Role},
     },
-    ids::{DeviceId, EditId, EnvelopeId, MemberId, ReviewId, StreamId},
     refusal::Refusal,
-    time::Timestamp,
     workspace::ReviewState,
 };
 

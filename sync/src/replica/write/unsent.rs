@@ -14,11 +14,13 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::{
+    ids::{EnvelopeId, ReviewId, StreamId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_model::{
     control::op::Role,
-    ids::{EnvelopeId, ReviewId, StreamId, WorkspaceId},
     refusal::Refusal,
-    time::Timestamp,
     words::{TextContent, WordsStream},
     workspace::warning::Warning,
 };

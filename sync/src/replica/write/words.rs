@@ -2,22 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    ids::{MemberId, NodeId, ReviewId, StreamId},
+    time::{Date, Timestamp},
+};
 use muster_model::{
-    answer::{Answer, AnswerRoute, AnswerValue},
     control::{
         fold::{RejectReason, ReviewRecord},
         op::{ControlOp, Role},
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
-    ids::{MemberId, NodeId, ReviewId, StreamId},
     intent::check_answer,
     refusal::Refusal,
-    time::{Date, Timestamp},
     words::{
         AnswerField, LineTopic, Subject, TextContent, UnclearLine, WordsEdit, WordsScope,
         WordsStream,
     },
 };
+use muster_scoring::answer::{Answer, AnswerRoute, AnswerValue};
 
 use super::{WriteResult, refuse_edit, unsent::EditTarget};
 use crate::replica::{Replica, WriteError};

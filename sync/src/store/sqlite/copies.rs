@@ -4,7 +4,7 @@
 //! Such a record may not have reached another device yet, and its author's later envelopes can't be read without it.
 //! The records of other authors come back from them.
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use rusqlite::Connection;
 
 use crate::store::StoreError;

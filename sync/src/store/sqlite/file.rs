@@ -14,7 +14,7 @@ use std::{
     time::Duration,
 };
 
-use muster_model::version::{FORMAT, OtherFormat};
+use muster_base::version::{FORMAT, OtherFormat};
 use rusqlite::{Connection, ErrorCode, MAIN_DB, OpenFlags, config::DbConfig};
 
 use super::SqliteStore;

@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, fs};
 
 use expect_test::{Expect, expect};
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 
 use super::*;
 use crate::{

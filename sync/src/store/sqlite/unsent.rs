@@ -1,6 +1,6 @@
 //! The tables of unsent edits. They have few rows, and therefore no index.
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use rusqlite::Connection;
 
 use crate::{

@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use muster_model::{
+use muster_base::ids::{FileId, MemberId, NodeId, ReviewId};
+use muster_model::workspace::Workspace;
+use muster_scoring::{
     answer::AnswerState,
     evidence::{Evidence, FileRef},
-    ids::{FileId, MemberId, NodeId, ReviewId},
-    workspace::Workspace,
 };
 
 /// A file that a readable answer refers to.

@@ -18,7 +18,7 @@ use std::{
     time::Duration,
 };
 
-use muster_model::ids::FileId;
+use muster_base::ids::FileId;
 
 use super::session::ProtocolViolation;
 use crate::{

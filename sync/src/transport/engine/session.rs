@@ -28,7 +28,7 @@ mod round;
 
 use std::time::Duration;
 
-use muster_model::ids::{DeviceId, EnvelopeId};
+use muster_base::ids::{DeviceId, EnvelopeId};
 
 use self::{
     record_requests::RecordRequests,

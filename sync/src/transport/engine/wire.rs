@@ -8,7 +8,7 @@
 
 mod disconnect_reason;
 
-use muster_model::ids::{EnvelopeId, FileId};
+use muster_base::ids::{EnvelopeId, FileId};
 use serde::{Deserialize, Serialize};
 
 pub use self::disconnect_reason::DisconnectReason;

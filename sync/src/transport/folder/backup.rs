@@ -8,7 +8,7 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::{
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId},
     time::Timestamp,
 };

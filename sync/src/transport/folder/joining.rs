@@ -7,10 +7,8 @@
 //! A refusal isn't signed, because a newcomer knows no member's key. So it is only shown, and the newcomer keeps
 //! waiting.
 
-use muster_model::{
-    control::op::DeviceCard,
-    ids::{DeviceId, EnvelopeId, WorkspaceId},
-};
+use muster_base::ids::{DeviceId, EnvelopeId, WorkspaceId};
+use muster_model::control::op::DeviceCard;
 
 use super::{FolderKind, FolderSync, ReadFiles, hex_prefix, notices::MOVE_MAGIC};
 use crate::{

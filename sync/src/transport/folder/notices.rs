@@ -10,11 +10,11 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
-    control::op::Role,
+use muster_base::{
     ids::{DeviceId, WorkspaceId},
     time::Timestamp,
 };
+use muster_model::control::op::Role;
 use serde::{Deserialize, Serialize};
 
 use super::{

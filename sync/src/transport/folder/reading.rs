@@ -2,10 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    control::op::Role, ids::DeviceId, refusal::Refusal, time::Timestamp, version::OtherFormat,
-    workspace::warning::EnvelopeFlaw,
-};
+use muster_base::{ids::DeviceId, time::Timestamp, version::OtherFormat};
+use muster_model::{control::op::Role, refusal::Refusal, workspace::warning::EnvelopeFlaw};
 
 use super::{
     Attachments, BundleIndex, DAY_MS, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync,

@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
-    control::op::Role,
+use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, MemberId},
     time::Timestamp,
 };
+use muster_model::control::op::Role;
 
 use super::{
     Attachments, BundleIndex, DAY_MS, Erased, FileContent, FileFlaw, FileStamp, FolderKind,

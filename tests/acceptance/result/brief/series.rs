@@ -4,9 +4,9 @@ use std::fs;
 
 use muster_model::{
     intent::{HideJudgement, WriteJudgement},
-    judgement::JudgementKey,
     revision::ShownTexts,
 };
+use muster_scoring::judgement::JudgementKey;
 
 use super::{answer_all, brief, finding_titles, next_step, report, review_with};
 use crate::{

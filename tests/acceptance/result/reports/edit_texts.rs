@@ -1,11 +1,13 @@
 //! Texts and choices of each edit, which a report must contain.
 
+use muster_base::ids::NodeId;
 use muster_model::{
-    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue},
-    edit::{Agreement, Decision, Edit, GuestEdit},
-    ids::NodeId,
-    judgement::JudgementValue,
+    edit::{Agreement, Edit, GuestEdit},
     plan::{ActionAssignee, ActionEntry, ActionOrigin, FollowUpValue},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue},
+    judgement::{Decision, JudgementValue},
     setting::{Setting, TargetLevel},
 };
 

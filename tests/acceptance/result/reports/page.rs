@@ -1,8 +1,7 @@
 //! The page for the board over time. `tests/laws` recomputes its figures and measures its size.
 
-use muster_model::{
-    edit::Edit, ids::ActionId, intent::RequestDecision, plan::ActionEntry, time::Date,
-};
+use muster_base::{ids::ActionId, time::Date};
+use muster_model::{edit::Edit, intent::RequestDecision, plan::ActionEntry};
 use muster_report::{ReportFormat, ReportKind, ReportOptions};
 use muster_world::NOW;
 

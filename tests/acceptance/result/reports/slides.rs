@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::ActionId;
 use muster_core::text::i18n::Locale;
 use muster_model::{
     control::op::Secrecy,
     edit::Edit,
-    ids::ActionId,
     plan::{ActionAssignee, ActionEntry},
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo};

@@ -1,15 +1,18 @@
 //! Attack on a closed, signed review: Mallory, a facilitator with a modified program, tries to change its result.
 
+use muster_base::ids::{EditId, NodeId, OptionId, ReviewId};
 use muster_model::{
-    answer::AnswerValue,
     control::op::{ControlOp, Role, Secrecy},
     document::BoardEdit,
-    edit::{Agreement, Decision, Edit},
-    framework::Node,
-    ids::{EditId, NodeId, OptionId, ReviewId},
-    setting::{Setting, TargetLevel},
+    edit::{Agreement, Edit},
     signing::SignOffProgress,
     workspace::Workspace,
+};
+use muster_scoring::{
+    answer::AnswerValue,
+    framework::Node,
+    judgement::Decision,
+    setting::{Setting, TargetLevel},
 };
 use muster_world::{
     insider::{Insider, empty_finish},

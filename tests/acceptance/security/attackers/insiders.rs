@@ -1,17 +1,19 @@
 //! Attacks by members and former members, over real connections.
 
+use muster_base::{
+    ids::{MemberId, ReviewId},
+    time::Timestamp,
+};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::{
         fold::RejectReason,
         op::{ControlOp, Role, Secrecy},
     },
     edit::Edit,
-    ids::{MemberId, ReviewId},
     intent::PlannedInvitation,
-    time::Timestamp,
     workspace::{LaneView, Workspace, warning::Warning},
 };
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::{
         bundle::{self, BundleLock},
@@ -219,7 +221,7 @@ async fn a_facilitator_can_neither_omit_nor_replace_answers() {
     let swapped = muster_model::control::op::RevealedLane {
         member: member(&snapshot, "Ana"),
         key: Some([7; 32]),
-        heads: vec![muster_model::ids::EditId::from_bytes([7; 32])],
+        heads: vec![muster_base::ids::EditId::from_bytes([7; 32])],
     };
     let written = insider.forge_op(ControlOp::Reveal { review: *review, lanes: vec![swapped] });
     assert_eq!(mallory.push(&ana_address, &written).await, None);

@@ -2,7 +2,7 @@
 
 use std::{collections::VecDeque, time::Duration};
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use muster_sync::{
     format::{
         address::DeviceAddress, envelope::SealedEnvelope, index::DevicePrefix,

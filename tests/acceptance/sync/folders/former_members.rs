@@ -1,6 +1,6 @@
 //! People who are no members any more, and still reach the shared folder.
 
-use muster_model::ids::WorkspaceId;
+use muster_base::ids::WorkspaceId;
 use muster_sync::{
     format::{crypto_provider::SystemCrypto, keys::identity::Identity},
     store::{EnvelopeStore as _, SqliteStore},

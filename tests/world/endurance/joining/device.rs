@@ -2,9 +2,9 @@
 
 use std::{path::Path, sync::Arc, time::Duration};
 
+use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_model::{
     edit::Edit,
-    ids::{ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
     workspace::Workspace,
 };

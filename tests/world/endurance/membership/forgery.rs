@@ -1,9 +1,7 @@
 //! The attempt of a former member or facilitator to have the others seal with keys that they made.
 
-use muster_model::{
-    control::op::{ControlBody, ControlOp, Role, WrappedKey},
-    ids::StreamId,
-};
+use muster_base::ids::StreamId;
+use muster_model::control::op::{ControlBody, ControlOp, Role, WrappedKey};
 use muster_sync::{
     format::{
         envelope::EnvelopeKind,

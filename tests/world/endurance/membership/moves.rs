@@ -1,9 +1,9 @@
 //! The moves of the check, each made through the replica's public interface.
 
+use muster_base::ids::MemberId;
 use muster_model::{
     control::op::{Role, WorkDecision},
     edit::{Edit, GuestEdit},
-    ids::MemberId,
 };
 use muster_sync::{
     format::{join_request::JoinRequest, keys::identity::RecoverySecret, ticket::Ticket},

@@ -2,12 +2,12 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
 use muster_model::{
     control::{
         fold::DisputeState,
         op::{Role, Secrecy},
     },
-    ids::{DeviceId, EnvelopeId, MemberId, ReviewId},
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::{

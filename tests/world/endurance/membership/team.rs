@@ -2,13 +2,13 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::ids::{EnvelopeId, ReviewId, WorkspaceId};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
     edit::Edit,
-    ids::{EnvelopeId, ReviewId, WorkspaceId},
     workspace::ReviewState,
 };
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::{
         crypto_provider::CryptoProvider,

@@ -1,13 +1,15 @@
 //! The discussion of a review, and the findings and actions that follow from it.
 
+use muster_base::ids::{ActionId, NodeId, ReviewId};
 use muster_model::{
-    answer::Answer,
-    edit::{Decision, Edit},
-    ids::{ActionId, NodeId, ReviewId},
+    edit::Edit,
     intent::{Agree, ChangeActions, ChangeFindings, FindingChange, WriteJudgement},
-    judgement::JudgementKey,
     plan::{ActionAssignee, ActionEntry, ActionState},
     revision::ShownTexts,
+};
+use muster_scoring::{
+    answer::Answer,
+    judgement::{Decision, JudgementKey},
 };
 
 use super::{FACILITATOR, Series, answers, sentence};

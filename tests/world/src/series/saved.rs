@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path};
 
-use muster_model::ids::{ReviewId, WorkspaceId};
+use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_sync::{
     format::{envelope::SealedEnvelope, keys::identity::Identity},
     node,

@@ -3,15 +3,15 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::ActionId;
 use muster_model::{
-    answer::AnswerValue,
     control::op::Secrecy,
-    edit::{Agreement, Decision, Edit},
-    ids::ActionId,
+    edit::{Agreement, Edit},
     plan::{ActionEntry, ActionState},
     signing::SignatureStatus,
     workspace::Workspace,
 };
+use muster_scoring::{answer::AnswerValue, judgement::Decision};
 
 use super::Simulation;
 use crate::rng::SeededRng;

@@ -4,10 +4,10 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{DeviceId, MemberId};
 use muster_model::{
     control::op::{Role, Secrecy},
     edit::{Agreement, Edit},
-    ids::{DeviceId, MemberId},
     workspace::{LaneAccess, Review, ReviewState, Workspace},
 };
 

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use muster_model::{edit::Edit, ids::EnvelopeId, words::WordsEdit};
+use muster_base::ids::EnvelopeId;
+use muster_model::{edit::Edit, words::WordsEdit};
 use muster_sync::format::envelope::{SealedEnvelope, VerifiedEnvelope};
 
 use super::Simulation;

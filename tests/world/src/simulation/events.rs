@@ -5,13 +5,15 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::{EnvelopeId, NodeId};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     control::op::Role,
     edit::Edit,
-    evidence::Evidence,
-    ids::{EnvelopeId, NodeId},
     workspace::{ReviewState, Workspace},
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    evidence::Evidence,
 };
 use muster_sync::replica::{PackedFiles, WriteError};
 

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{EnvelopeId, NodeId};
 use muster_model::{
-    answer::AnswerRoute,
     control::op::Secrecy,
     edit::{Edit, GuestEdit},
-    ids::{EnvelopeId, NodeId},
     workspace::{Workspace, warning::Warning},
 };
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::replica::WriteError;
 
 use super::{Simulation, events::answer_with_evidence};

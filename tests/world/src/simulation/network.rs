@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 use muster_sync::{
     replica::WriteError,
     transport::engine::{

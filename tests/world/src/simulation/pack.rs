@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 
 const HEAD: &str = r#"muster_pack: 1
 id: small

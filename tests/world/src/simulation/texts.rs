@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::Name;
 use muster_model::{
     edit::Edit,
-    ids::Name,
-    judgement::{Finding, JudgementKey, JudgementValue},
     revision::{Revision, TextField},
     workspace::Workspace,
 };
+use muster_scoring::judgement::{Finding, JudgementKey, JudgementValue};
 
 use super::Simulation;
 use crate::rng::SeededRng;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::ids::{DeviceId, EnvelopeId, StreamId};
+use muster_base::ids::{DeviceId, EnvelopeId, StreamId};
 use muster_sync::{
     format::envelope::{EnvelopeKind, SealedEnvelope},
     replica::Sealing,

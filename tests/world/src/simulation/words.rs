@@ -2,14 +2,14 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::ids::{EnvelopeId, MemberId, NodeId};
 use muster_model::{
-    answer::AnswerState,
     control::op::Role,
     edit::Edit,
-    ids::{EnvelopeId, MemberId, NodeId},
     words::{Text, TextContent, WordsEdit, WordsScope},
     workspace::Workspace,
 };
+use muster_scoring::answer::AnswerState;
 use muster_sync::format::{
     envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope},
     index::placeholder_id,

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use muster_model::ids::{MemberId, WorkspaceId};
+use muster_base::ids::{MemberId, WorkspaceId};
 use muster_sync::{
     format::{
         envelope::VerifiedEnvelope,

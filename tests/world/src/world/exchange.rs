@@ -2,7 +2,8 @@
 
 use std::{collections::VecDeque, time::Duration};
 
-use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
+use muster_base::ids::EnvelopeId;
+use muster_model::workspace::warning::EnvelopeFlaw;
 use muster_sync::{
     replica::{IngestResult, Replica},
     store::StoreError,

@@ -10,12 +10,12 @@
 //! ben -3- ana                                 they sync; the connection breaks after three messages
 //! ```
 
+use muster_base::ids::ReviewId;
 use muster_model::{
-    answer::{AnswerState, AnswerValue},
     edit::Edit,
-    ids::ReviewId,
     workspace::{LaneAccess, LaneView, Review, Workspace},
 };
+use muster_scoring::answer::{AnswerState, AnswerValue};
 
 use super::{Interruption, SampleAnswer, World};
 use crate::rng::SeededRng;
@@ -120,7 +120,7 @@ impl World {
     /// Describes the current values of an answer, smallest first.
     fn describe_values(
         &self,
-        question: &muster_model::ids::NodeId,
+        question: &muster_base::ids::NodeId,
         answer_state: &AnswerState,
     ) -> String {
         let options = self.framework.node(question).and_then(|it| self.framework.scale_of(it));

@@ -1,11 +1,10 @@
 //! Asks the respondent's questions one by one. Each answer is saved at once, so the next run resumes after it.
 
 use inquire::{InquireError, Select, Text};
-use muster_model::{
+use muster_model::{answer_patch::AnswerPatch, progress::required_questions};
+use muster_scoring::{
     answer::AnswerValue,
-    answer_patch::AnswerPatch,
     framework::{Node, OpenAnswerKind, Scale},
-    progress::required_questions,
 };
 
 use super::{Args, number_in_words, parse_value, respondent, show, stored_answer};

@@ -1,9 +1,9 @@
 //! Prints a question and the respondent's answer.
 
 use muster_core::{result::brief, text::labels};
-use muster_model::{
+use muster_model::compare::versions::QuestionChange;
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
-    compare::versions::QuestionChange,
     framework::{Framework, Node},
 };
 use muster_system::local_time;

@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::folder,
     text::advice::{self, Advice},
 };
-use muster_model::ids::WorkspaceId;
 use muster_sync::{
     node::{NodeHandle, clock, command::CommandError, state::NodeState},
     transport::folder::{FileFlaw, FolderKind},

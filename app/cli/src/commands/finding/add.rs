@@ -1,9 +1,7 @@
 //! `muster finding add`.
 
-use muster_model::{
-    ids::Name,
-    intent::{ChangeFindings, FindingChange},
-};
+use muster_base::ids::Name;
+use muster_model::intent::{ChangeFindings, FindingChange};
 use muster_sync::format::randomness::new_action_id;
 
 use crate::{

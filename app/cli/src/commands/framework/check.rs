@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use muster_core::{setup::framework::FrameworkView, text::labels};
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 use serde_json::json;
 
 use crate::{

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use muster_core::setup::{framework::FrameworkView, library};
 use muster_formats::export;
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 
 use crate::{
     arguments::files,

@@ -1,7 +1,7 @@
 //! `muster framework list`.
 
 use muster_core::setup::{framework::FrameworkView, library};
-use muster_model::framework::shipped_framework;
+use muster_scoring::framework::shipped_framework;
 use serde_json::json;
 
 use crate::{

@@ -2,7 +2,8 @@
 
 use muster_core::people::add_people::AddPeople;
 use muster_intake::ask::people_list::ListedPerson;
-use muster_model::{answer::AnswerRoute, intent::AddGuests, rights::Permission, sharing::Newcomer};
+use muster_model::{intent::AddGuests, rights::Permission, sharing::Newcomer};
+use muster_scoring::answer::AnswerRoute;
 use serde_json::json;
 
 use crate::{

@@ -1,13 +1,13 @@
 //! `muster member edit`.
 
+use muster_base::ids::MemberId;
 use muster_core::people::assignment;
 use muster_model::{
     control::op::RenameTarget,
-    ids::MemberId,
     intent::{Assign, Intent, Rename, SetRole, WriteJudgement},
-    judgement::JudgementKey,
     revision::ShownTexts,
 };
+use muster_scoring::judgement::JudgementKey;
 use serde_json::json;
 
 use crate::{

@@ -1,8 +1,8 @@
 //! `muster member remove`.
 
+use muster_base::ids::MemberId;
 use muster_core::text::advice::RemovedAuthor;
 use muster_model::{
-    ids::MemberId,
     intent::{RemoveMember, RevokeDevice},
     rights::Permission,
 };

@@ -1,7 +1,7 @@
 //! `muster org delete`.
 
+use muster_base::ids::WorkspaceId;
 use muster_core::text::{i18n::tr, labels};
-use muster_model::ids::WorkspaceId;
 use muster_sync::node::state::UnopenedWorkspace;
 use serde_json::json;
 

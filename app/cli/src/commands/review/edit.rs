@@ -5,12 +5,10 @@ use std::collections::BTreeSet;
 use muster_core::{collect::status::ReviewSummary, result::brief::Brief, text::labels};
 use muster_model::{
     control::op::RenameTarget,
-    framework::Framework,
     intent::{ChangeSettings, EditPlan, Rename, RequestDecision, SetDue, WriteJudgement},
-    judgement::JudgementKey,
     revision::TextField,
-    setting::Setting,
 };
+use muster_scoring::{framework::Framework, judgement::JudgementKey, setting::Setting};
 use muster_system::local_time;
 
 use crate::{

@@ -2,12 +2,13 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_base::time::Date;
 use muster_core::import::{
     import_table::ImportTable,
     table_import::{TableImport, TableUse},
 };
 use muster_formats::{SourceFile, sheet};
-use muster_model::{rights::Permission, time::Date};
+use muster_model::rights::Permission;
 
 use crate::{
     arguments::{self, find},

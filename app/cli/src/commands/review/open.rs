@@ -1,5 +1,9 @@
 //! `muster review open`.
 
+use muster_base::{
+    ids::{MemberId, NodeId},
+    time::Date,
+};
 use muster_core::{
     collect::status::ReviewSummary,
     setup::defaults::{self, QuestionSet},
@@ -7,14 +11,12 @@ use muster_core::{
 };
 use muster_model::{
     control::op::Secrecy,
-    framework::Framework,
-    ids::{MemberId, NodeId},
     intent::{CreateAssessment, RemoveReview, ReviewedAssessment},
     refusal::Refusal,
     rights::Permission,
-    time::Date,
     workspace::Workspace,
 };
+use muster_scoring::framework::Framework;
 use muster_system::local_time;
 
 use crate::{

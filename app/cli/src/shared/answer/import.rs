@@ -4,6 +4,7 @@
 
 use std::{collections::BTreeMap, path::Path, sync::Arc};
 
+use muster_base::ids::NodeId;
 use muster_core::{
     import::{
         import_table::RecordTable,
@@ -16,11 +17,8 @@ use muster_formats::{
     sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
 };
 use muster_intake::response::{describe, preview::AnswerChange};
-use muster_model::{
-    evidence::Evidence,
-    ids::NodeId,
-    intent::{ImportSheet, SheetDoubt, SheetOrigin},
-};
+use muster_model::intent::{ImportSheet, SheetDoubt, SheetOrigin};
+use muster_scoring::evidence::Evidence;
 
 use super::{
     former_basis, own_answers,

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_base::names::is_same_name;
 use muster_core::text::{i18n::tr, labels};
 use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
@@ -9,9 +10,8 @@ use muster_intake::response::{
     read_files,
     sender::SenderDoubt,
 };
-use muster_model::{
-    answer::AnswerRoute, names::is_same_name, rights::Permission, workspace::Workspace,
-};
+use muster_model::{rights::Permission, workspace::Workspace};
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::{format::request_book::RequestSettings, node::clock};
 use muster_system::local_time;
 

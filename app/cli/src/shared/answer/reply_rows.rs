@@ -5,10 +5,8 @@ use muster_intake::response::{
     AnswerChoice, ReceivedResponse, describe,
     preview::{IntakePreview, PreviewRow, PreviewedResponse, RowState},
 };
-use muster_model::{
-    framework::{Framework, Node},
-    workspace::Workspace,
-};
+use muster_model::workspace::Workspace;
+use muster_scoring::framework::{Framework, Node};
 
 use crate::output::{CliOutput, failure::Failure};
 

@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeMap, path::Path};
 
+use muster_base::ids::NodeId;
 use muster_core::text::labels;
 use muster_formats::sheet::{self, SheetForm};
-use muster_model::{
-    answer::Answer, framework::Node, ids::NodeId, workspace::visible::for_respondent,
-};
+use muster_model::workspace::visible::for_respondent;
+use muster_scoring::{answer::Answer, framework::Node};
 use serde_json::json;
 
 use super::{own_answers, own_questions};

@@ -2,6 +2,11 @@
 
 use std::sync::Arc;
 
+use muster_base::{
+    exact::Exact,
+    ids::{AssessmentId, ReviewId},
+    names::is_same_name,
+};
 use muster_core::{
     import::{
         import_table::TableRead,
@@ -14,13 +19,8 @@ use muster_formats::{
     SourceFile,
     answer_table::{SourceScale, TableDoubt},
 };
-use muster_model::{
-    framework::Framework,
-    ids::{AssessmentId, ReviewId},
-    names::is_same_name,
-    scoring::Exact,
-    workspace::Workspace,
-};
+use muster_model::workspace::Workspace;
+use muster_scoring::framework::Framework;
 
 use super::reply_rows::RowOptions;
 use crate::{

@@ -2,8 +2,8 @@
 
 use std::{sync::Arc, time::Duration};
 
+use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_core::{setup::folder::shared_folder, text::advice};
-use muster_model::ids::{ReviewId, WorkspaceId};
 use muster_sync::{
     format::address::NetworkMode,
     node::{

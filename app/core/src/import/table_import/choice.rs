@@ -2,11 +2,13 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::{ids::NodeId, time::Date};
 use muster_formats::answer_table::{
     CellEdit, CellPosition, ColumnMeaning, LevelChoice, QuestionsIn, SkipReason, SourceScale,
     TabRange, TableDoubt, TableKind, TableLayout,
 };
-use muster_model::{answer::AnswerRoute, ids::NodeId, plan::ActionState, time::Date};
+use muster_model::plan::ActionState;
+use muster_scoring::answer::AnswerRoute;
 
 use super::{TableImport, TableUse, plan_changes::OlderValues};
 use crate::{import::mapping::MappingView, text::i18n::tr};

@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use muster_formats::answer_table::{
-    AnswerKey, CellEdit, ColumnMeaning, LevelChoice, MappedValue, PersonMatch, QuestionsIn,
-    SkipReason, TableAnswer, TableDoubt, TableKind,
+use muster_base::{exact::Exact, names::is_same_name};
+use muster_formats::{
+    ImportError, ImportProblem,
+    answer_table::{
+        AnswerKey, CellEdit, ColumnMeaning, LevelChoice, MappedValue, PersonMatch, QuestionsIn,
+        SkipReason, TableAnswer, TableDoubt, TableKind,
+    },
 };
-use muster_formats::{ImportError, ImportProblem};
-use muster_model::{answer::AnswerValue, names::is_same_name, scoring::Exact};
+use muster_scoring::answer::AnswerValue;
 use muster_system::local_time;
 
 use super::{

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use muster_formats::answer_table::ActionRow;
-use muster_model::{
-    framework::Framework,
+use muster_base::{
     ids::{ActionId, AssessmentId},
     names::{is_reserved_name, is_same_name},
-    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
     time::Date,
+};
+use muster_formats::answer_table::ActionRow;
+use muster_model::{
+    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
     workspace::{Member, Workspace},
 };
+use muster_scoring::framework::Framework;
 use muster_sync::format::randomness::new_action_id;
 use muster_system::local_time;
 

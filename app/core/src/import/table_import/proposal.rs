@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use muster_formats::answer_table::{ColumnMeaning, SkipReason, TableKind, TableMapping};
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 
 use super::{TableImport, TableUse};
 

@@ -3,16 +3,18 @@
 
 use std::sync::Arc;
 
-use muster_model::{
-    answer::{Answer, AnswerRoute, Recording},
-    edit::Contact,
+use muster_base::{
     ids::{MemberId, NodeId},
-    intent::{Assign, GuestSource, ImportGuest, ImportReplies, RecordAnswers, SheetOrigin},
     names::is_same_name,
-    progress::Progress,
     time::{Date, Timestamp},
+};
+use muster_model::{
+    edit::Contact,
+    intent::{Assign, GuestSource, ImportGuest, ImportReplies, RecordAnswers, SheetOrigin},
+    progress::Progress,
     workspace::{Review, ReviewState},
 };
+use muster_scoring::answer::{Answer, AnswerRoute, Recording};
 use muster_system::local_time;
 
 use super::TableImport;

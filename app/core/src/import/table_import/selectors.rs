@@ -2,18 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{exact::Exact, ids::NodeId, names::is_same_name};
 use muster_formats::answer_table::{
     ActionColumn, ActionRow, CellPosition, ColumnMeaning, LevelChoice, MappedValue, PersonMatch,
     SkipReason, SourceScale, StatusWord, TableDoubt, TableKind, TablePerson, all_statuses,
 };
-use muster_model::{
-    answer::AnswerValue,
-    framework::Scale,
-    ids::NodeId,
-    names::is_same_name,
-    plan::{ActionEntry, ActionField},
-    scoring::Exact,
-};
+use muster_model::plan::{ActionEntry, ActionField};
+use muster_scoring::{answer::AnswerValue, framework::Scale};
 
 use super::{TableChoice, TableImport, TableUse};
 use crate::{

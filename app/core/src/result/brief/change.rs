@@ -2,15 +2,14 @@
 
 use std::cmp::Ordering;
 
-use muster_model::{
-    compare::{
-        causes::{Cause, Causes, MovedQuestion},
-        retrospect::{PastResult, Retrospect},
-    },
+use muster_base::{exact::Exact, ids::NodeId, time::Date};
+use muster_model::compare::{
+    causes::{Cause, Causes, MovedQuestion},
+    retrospect::{PastResult, Retrospect},
+};
+use muster_scoring::{
     framework::{Framework, Node, RulePlace},
-    ids::NodeId,
-    scoring::{Exact, ReviewOutcome, Tier},
-    time::Date,
+    scoring::{ReviewOutcome, Tier},
 };
 use serde::Serialize;
 

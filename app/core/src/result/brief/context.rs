@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
+use muster_base::exact::Exact;
+use muster_model::workspace::{Review, Workspace, visible::is_from_interview};
+use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::AnswerValue,
     framework::{Barrier, BenchmarkFigure, Framework, Node, OpenAnswerKind},
-    scoring::{Exact, QuestionValue, ReviewOutcome},
-    workspace::{Review, Workspace, visible::is_from_interview},
+    scoring::{QuestionValue, ReviewOutcome},
 };
 use serde::Serialize;
 

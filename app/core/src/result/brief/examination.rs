@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::{ids::NodeId, time::Date};
 use muster_model::{
+    checks::CheckReason,
+    workspace::{Review, Workspace},
+};
+use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::AnswerValue,
-    checks::CheckReason,
     framework::{Framework, Node},
-    ids::NodeId,
     judgement::{CarriedContent, Check, CheckMethod, JudgementKey, JudgementValue},
-    time::Date,
-    workspace::{Review, Workspace},
 };
 use serde::Serialize;
 

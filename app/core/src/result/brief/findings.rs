@@ -2,20 +2,24 @@
 
 use std::fmt;
 
-use muster_model::{
-    advice::{self, QuestionStanding, find_standing},
-    answer::AnswerValue,
-    findings::{FindingState, ReviewFinding},
-    framework::{Framework, ScaleOption},
+use muster_base::{
     ids::{Name, NodeId, OptionId},
-    judgement::{JudgementKey, JudgementValue, Severity},
+    time::Date,
+};
+use muster_model::{
+    findings::{FindingState, ReviewFinding},
     plan::{
         Action, ActionEntry, ActionOrigin, ActionState, AddressedFinding, MAX_TITLE, sort_actions,
     },
     revision::{ShownTexts, TextField},
-    scoring::explanation::{ValueNote, ValueSource},
-    time::Date,
     workspace::{Review, Workspace},
+};
+use muster_scoring::{
+    advice::{self, QuestionStanding, find_standing},
+    answer::AnswerValue,
+    framework::{Framework, ScaleOption},
+    judgement::{JudgementKey, JudgementValue, Severity},
+    scoring::explanation::{ValueNote, ValueSource},
 };
 use serde::Serialize;
 

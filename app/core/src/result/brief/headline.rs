@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use muster_model::{
     basis::QuestionCounts,
+    workspace::{Review, Workspace},
+};
+use muster_scoring::{
     framework::{Framework, HeadlineField},
     scoring::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
-    workspace::{Review, Workspace},
 };
 
 use super::{ScoredReview, Statement, scores::ScoreFormat};

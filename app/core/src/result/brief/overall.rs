@@ -1,6 +1,7 @@
 //! The overall score among the tiers.
 
-use muster_model::{framework::HeadlineField, gaps, ids::NodeId, scoring::Exact};
+use muster_base::{exact::Exact, ids::NodeId};
+use muster_scoring::{framework::HeadlineField, gaps};
 
 use super::{BriefSource, ScoredReview, change::comparable_score, headline, reasons};
 use crate::text::labels;

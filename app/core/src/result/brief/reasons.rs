@@ -1,11 +1,11 @@
 //! Reasons for a tier as sentences: why it is reached, and what the next one needs.
 
-use muster_model::{
+use muster_base::{exact::Exact, ids::NodeId};
+use muster_scoring::{
     framework::{Framework, HeadlineField},
     gaps,
-    ids::NodeId,
     scoring::{
-        ConditionOutcome, Exact, LadderOutcome, RungOutcome,
+        ConditionOutcome, LadderOutcome, RungOutcome,
         explanation::{Clause, ConditionText, FigureBound},
     },
 };

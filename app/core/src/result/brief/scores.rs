@@ -2,12 +2,15 @@
 
 use std::cmp::Reverse;
 
-use muster_model::{
-    compare::retrospect::PastResult,
+use muster_base::{
+    exact::Exact,
+    ids::{MeasureId, NodeId, RungId},
+};
+use muster_model::compare::retrospect::PastResult;
+use muster_scoring::{
     framework::{Condition, ConditionLimit, Framework, HeadlineField, Node},
     gaps,
-    ids::{MeasureId, NodeId, RungId},
-    scoring::{Exact, FigureLimits, MeasureOutcome, ReviewOutcome},
+    scoring::{FigureLimits, MeasureOutcome, ReviewOutcome},
     setting::TargetLevel,
 };
 use serde::Serialize;

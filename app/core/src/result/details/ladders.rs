@@ -4,7 +4,7 @@
 //! A ladder is a framework's list of tiers. Each tier is a rung, and has the conditions to reach it. The main ladder is
 //! the one for the overall result.
 
-use muster_model::{
+use muster_scoring::{
     framework::Framework,
     scoring::{
         ConditionOutcome, FigureLimits, LadderOutcome, ProvisionalTiers, ReviewOutcome, Tier,

@@ -1,9 +1,7 @@
 //! Points of the trend chart: the overall result of each review of an assessment.
 
-use muster_model::{
-    framework::{Framework, RulePlace},
-    workspace::{Review, Workspace},
-};
+use muster_model::workspace::{Review, Workspace};
+use muster_scoring::framework::{Framework, RulePlace};
 
 use crate::{
     charts::trend::TrendReview,

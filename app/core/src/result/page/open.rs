@@ -2,13 +2,13 @@
 
 use std::cmp::Reverse;
 
-use muster_model::{
+use muster_base::{
     ids::{MemberId, Name},
-    judgement::Severity,
     money::CostTotal,
-    plan::ActionAssignee,
     time::Date,
 };
+use muster_model::plan::ActionAssignee;
+use muster_scoring::judgement::Severity;
 use serde::Serialize;
 
 use super::PageSource;

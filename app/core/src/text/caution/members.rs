@@ -1,9 +1,7 @@
 //! Sentences about the cautions that concern members and their devices.
 
-use muster_model::{
-    ids::{DeviceId, MemberId},
-    workspace::Workspace,
-};
+use muster_base::ids::{DeviceId, MemberId};
+use muster_model::workspace::Workspace;
 
 use crate::{
     people::marked_devices,

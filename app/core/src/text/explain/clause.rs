@@ -3,12 +3,10 @@
 //! The requirement of a condition is worded in the sibling module `conditions`. A *place* is a node of the framework,
 //! such as a dimension.
 
-use muster_model::{
+use muster_base::exact::Exact;
+use muster_scoring::{
     framework::CombineMethod,
-    scoring::{
-        Exact,
-        explanation::{Clause, ListedNames, ValueExplanation, ValueNote, ValueSource},
-    },
+    scoring::explanation::{Clause, ListedNames, ValueExplanation, ValueNote, ValueSource},
 };
 
 use super::{describe_condition, format_beside_limit};

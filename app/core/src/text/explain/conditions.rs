@@ -1,11 +1,9 @@
 //! Sentences that state the requirement of a condition, such as “Staffing is at least 3”.
 
-use muster_model::{
+use muster_base::exact::Exact;
+use muster_scoring::{
     framework::InputFilter,
-    scoring::{
-        Exact,
-        explanation::{ConditionText, ExcusedQuestion, FigureBound},
-    },
+    scoring::explanation::{ConditionText, ExcusedQuestion, FigureBound},
 };
 
 use super::format_exact;

@@ -1,9 +1,9 @@
 //! Problems of an import and their remedies. The most frequent ones are translated, the others are in English only.
 
+use muster_base::ids::Name;
 use muster_formats::{
     FrameworkWithWording, ImportFault, ImportHint, ImportProblem, WordingError, sheet::SheetProblem,
 };
-use muster_model::ids::Name;
 
 use crate::text::{
     i18n::{tr, tr_or},
@@ -145,7 +145,7 @@ pub fn import_remedy(it: &ImportHint) -> String {
 #[cfg(test)]
 mod tests {
     use muster_formats::sheet::read_answers;
-    use muster_model::framework::shipped_framework;
+    use muster_scoring::framework::shipped_framework;
 
     use super::*;
     use crate::text::i18n::{Locale, with_locale};

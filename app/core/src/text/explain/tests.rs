@@ -9,20 +9,19 @@ use std::{
 };
 
 use expect_test::expect_file;
-use muster_model::{
+use muster_base::{ids::MemberId, time::Date};
+use muster_model::control::{
+    history_event::{EventKind, HistoryEvent, InviteDescription, NameSummary, RenamedItem},
+    op::Role,
+};
+use muster_scoring::{
     answer::Answer,
-    control::{
-        history_event::{EventKind, HistoryEvent, InviteDescription, NameSummary, RenamedItem},
-        op::Role,
-    },
     framework::{CombineMethod, InputFilter, shipped_frameworks},
-    ids::MemberId,
     scoring::{
         ReviewOutcome, ScoringInputs,
         explanation::{ConditionText, ExcusedQuestion, FigureBound, ListedNames, ValueSource},
         score_review,
     },
-    time::Date,
 };
 
 use super::*;
@@ -47,7 +46,7 @@ fn outcomes() -> Vec<ReviewOutcome> {
                 let Some(scale) = framework.scale_of(node) else { continue };
                 let n = scale.options.len();
                 let option = &scale.options[(index * 7 + answered_thirds) % n];
-                let value = muster_model::answer::AnswerValue::Option(option.id.clone());
+                let value = muster_scoring::answer::AnswerValue::Option(option.id.clone());
                 if index % 3 < answered_thirds
                     && framework.check_answer(&node.id, &Answer::new(value.clone())).is_ok()
                 {

@@ -8,10 +8,10 @@
 #[cfg(test)]
 mod tests;
 
+use muster_base::ids::DeviceId;
 use muster_model::{
     control::{history_event::NameSummary, op::AuthoredOperation},
     document::EditError,
-    ids::DeviceId,
     intent::Invitee,
     signing::SignedPart,
     workspace::{

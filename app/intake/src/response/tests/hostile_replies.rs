@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, Write as _};
 
-use muster_model::framework;
+use muster_scoring::framework;
 use proptest::{prelude::*, sample::Index};
 
 use super::summary;

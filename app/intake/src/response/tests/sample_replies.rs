@@ -4,7 +4,7 @@ use std::{fmt::Write as _, sync::Arc};
 
 use data_encoding::BASE64;
 use muster_core::text::i18n::Locale;
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 
 use super::{request_text, wrap_lines};
 

@@ -1,11 +1,11 @@
 //! The slide with the open actions on a time axis, and their cost.
 
+use muster_base::{money::CostTotal, time::Date};
 use muster_core::{
     plan::{PlanAction, PlanView},
     result::page::OpenItem,
     text::{day::format_near_day, i18n::tr, money::format_sums},
 };
-use muster_model::{money::CostTotal, time::Date};
 
 use crate::{
     compose::join_filled,

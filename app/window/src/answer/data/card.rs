@@ -1,16 +1,16 @@
 //! Model of the current question on Answer: its levels, the answer, and the previous one.
 
+use muster_base::ids::{NodeId, OptionId};
 use muster_core::{
     collect::interview::EarlierRating,
     plan::RoutineTest,
     result::brief,
     text::{i18n::tr, labels},
 };
-use muster_model::{
+use muster_model::compare::{succession::PreviousAnswer, versions::QuestionChange};
+use muster_scoring::{
     answer::{Answer, AnswerState, AnswerValue},
-    compare::{succession::PreviousAnswer, versions::QuestionChange},
     framework::{Node, OpenAnswerKind, Permission},
-    ids::{NodeId, OptionId},
 };
 
 use super::AnswerContext;

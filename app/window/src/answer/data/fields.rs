@@ -3,15 +3,13 @@
 //! Another device may change the stored answer while the user types. So the input remembers the answer that it is based
 //! on, and is merged with the stored answer when it is saved.
 
+use muster_base::{exact::Exact, time::Date};
 use muster_core::text::{day, i18n::tr, labels, number::parse_typed_number};
-use muster_model::{
+use muster_model::{answer_patch::AnswerPatch, intent::check_answer};
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
-    answer_patch::AnswerPatch,
     evidence::Evidence,
     framework::{Framework, answer_check::AnswerError},
-    intent::check_answer,
-    scoring::Exact,
-    time::Date,
 };
 use serde::{Deserialize, Serialize};
 
@@ -340,7 +338,7 @@ mod tests {
             conflicting_answers: Vec::new(),
             is_saving: false,
         };
-        let framework = muster_model::framework::shipped_framework("five-dimensions").unwrap();
+        let framework = muster_scoring::framework::shipped_framework("five-dimensions").unwrap();
         fields.checked(&framework, &card, today())
     }
 

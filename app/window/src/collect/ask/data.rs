@@ -1,5 +1,6 @@
 //! Model of the dialog for asking: the people, and the mails that they get.
 
+use muster_base::{ids::MemberId, time::Date};
 use muster_core::{
     collect::duration::Workload,
     text::{i18n::tr, labels},
@@ -9,11 +10,7 @@ use muster_intake::{
     form::uses_form,
     status,
 };
-use muster_model::{
-    ids::MemberId,
-    time::Date,
-    workspace::{Review, Workspace},
-};
+use muster_model::workspace::{Review, Workspace};
 use muster_sync::format::request_book::{AskedOwner, Letter, RequestBook};
 
 /// A person who gets a mail.

@@ -3,12 +3,12 @@
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
+use muster_base::ids::ReviewId;
 use muster_core::{text::i18n::tr, use_case::Outcome};
 use muster_intake::{
     ask::RequestsWritten,
     form::{self, WriteForm},
 };
-use muster_model::ids::ReviewId;
 use muster_sync::format::request_book::{FormRecord, FormTool, RequestBook};
 
 use super::AskDialog;

@@ -1,11 +1,12 @@
 //! The part of a row that says what became of the mails to a person.
 
+use muster_base::ids::MemberId;
 use muster_core::text::i18n::tr;
 use muster_intake::{
     ask::contact::{ContactState, ContactStatus},
     response::waiting,
 };
-use muster_model::{ids::MemberId, rights::Permission};
+use muster_model::rights::Permission;
 use muster_sync::format::request_book::AskedMember;
 
 use super::{CollectContext, CollectRow, RowStage, row::describe_silence};

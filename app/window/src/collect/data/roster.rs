@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::time::Timestamp;
 use muster_core::{
     people::{invite::open_invitation, members::why_unusable},
     text::{i18n::tr, labels},
@@ -9,7 +10,6 @@ use muster_core::{
 use muster_model::{
     control::op::RenameTarget,
     rights::Permission,
-    time::Timestamp,
     workspace::{Invite, Member, Workspace},
 };
 use muster_sync::node::state::SyncedWorkspace;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{InviteId, MemberId, NodeId};
 use muster_core::{
     people::{
         assignment, devices,
@@ -15,13 +16,12 @@ use muster_intake::ask::{
     request::{has_submission, questions_for},
 };
 use muster_model::{
-    answer::AnswerRoute,
-    ids::{InviteId, MemberId, NodeId},
     intent::ClearAnswers,
     progress::Progress,
     rights::Permission,
     workspace::{Invite, Member, amendments::LateRemedy},
 };
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::format::request_book::AskedMember;
 
 use super::{CollectContext, contact, roster};

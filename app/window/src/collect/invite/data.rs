@@ -1,10 +1,10 @@
 //! Model of invitations that are being made.
 
+use muster_base::time::Timestamp;
 use muster_core::{setup::folder, text::refusal};
 use muster_model::{
     edit::Contact,
     intent::{CreateTicket, IntentContext, PlannedInvitation},
-    time::Timestamp,
     workspace::Workspace,
 };
 use muster_sync::{format::ticket::Ticket, node::state::SyncState};

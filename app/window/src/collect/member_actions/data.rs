@@ -1,5 +1,6 @@
 //! Actions on members and devices: the rights they need, and the texts of their dialogs.
 
+use muster_base::ids::{DeviceId, MemberId};
 use muster_core::{
     setup::folder,
     text::{
@@ -10,7 +11,6 @@ use muster_core::{
     },
 };
 use muster_model::{
-    ids::{DeviceId, MemberId},
     intent::Caution,
     rights::Permission,
     workspace::{Member, Workspace},

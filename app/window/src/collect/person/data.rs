@@ -3,6 +3,7 @@
 //! **Invariant:** a member is shown with “has everything” only if one of their devices has reported it. An exchange
 //! without errors isn't enough.
 
+use muster_base::{ids::DeviceId, time::Timestamp};
 use muster_core::{
     people::{
         marked_devices,
@@ -13,8 +14,6 @@ use muster_core::{
 };
 use muster_model::{
     control::op::DeviceCard,
-    ids::DeviceId,
-    time::Timestamp,
     workspace::{Invite, Member, Workspace},
 };
 use muster_report::IssuerCode;

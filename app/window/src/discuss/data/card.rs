@@ -1,6 +1,10 @@
 //! Model of the current question on Discuss: its levels, the respondents' answers, the recorded agreed answers and the
 //! comments.
 
+use muster_base::{
+    ids::{MemberId, NodeId, OptionId},
+    time::Timestamp,
+};
 use muster_core::{
     result::brief::BriefCheck,
     text::{
@@ -8,14 +12,12 @@ use muster_core::{
         labels::{self, PersonLabel},
     },
 };
-use muster_model::{
+use muster_model::workspace::{Review, Workspace};
+use muster_scoring::{
     answer::AnswerValue,
-    edit::Decision,
     framework::{Framework, Node, Permission},
-    ids::{MemberId, NodeId, OptionId},
+    judgement::Decision,
     scoring::QuestionValue,
-    time::Timestamp,
-    workspace::{Review, Workspace},
 };
 
 use super::AgreementChoice;

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::{MemberId, OptionId};
 use muster_core::{
     discuss::discussion::decision_with_dissent,
     text::{i18n::tr, refusal},
 };
 use muster_model::{
-    answer::AnswerValue,
-    edit::Decision,
-    framework::answer_check::AnswerError,
-    ids::{MemberId, OptionId},
     intent::{Agree, EditPlan, Intent as _, IntentContext},
     refusal::Refusal,
     workspace::Review,
+};
+use muster_scoring::{
+    answer::AnswerValue, framework::answer_check::AnswerError, judgement::Decision,
 };
 use serde::{Deserialize, Serialize};
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::{NodeId, OptionId};
 use muster_core::{
     collect::{file_status, participation, recording},
     discuss::discussion::{AgreementState, agreement_state, describe_disagreement},
@@ -11,16 +12,15 @@ use muster_core::{
         rich_text,
     },
 };
-use muster_model::{
+use muster_model::workspace::{
+    LaneAccess, LaneView, Review, Workspace,
+    visible::{Reading, has_private_words},
+};
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     disagreement::Disagreement,
-    edit::Decision,
     framework::{Framework, Node},
-    ids::{NodeId, OptionId},
-    workspace::{
-        LaneAccess, LaneView, Review, Workspace,
-        visible::{Reading, has_private_words},
-    },
+    judgement::Decision,
 };
 
 use crate::widgets::table::RowOrder;

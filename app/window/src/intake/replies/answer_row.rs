@@ -6,7 +6,7 @@ use muster_intake::response::{
     AnswerChoice, ReceivedAnswer, describe,
     preview::{PreviewRow, RowState},
 };
-use muster_model::{
+use muster_scoring::{
     answer::AnswerValue,
     framework::{Framework, Node, OpenAnswerKind, Permission, Scale},
 };

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{Name, NodeId};
 use muster_core::{
     charts::scores::{ScoreChart, ScoreChartRow},
     people::assignment::count_selected,
@@ -9,11 +10,10 @@ use muster_core::{
     setup::framework::questions_below,
     text::{i18n::tr, labels},
 };
-use muster_model::{
+use muster_model::workspace::{Review, Workspace};
+use muster_scoring::{
     framework::{Framework, Node, settings::AvailableTarget},
-    ids::{Name, NodeId},
     setting::{EffectiveSetting, TargetLevel},
-    workspace::{Review, Workspace},
 };
 
 /// The targets, and the settings of the review.
@@ -114,7 +114,7 @@ fn target_chart(framework: &Framework, brief: Option<&Brief>) -> ScoreChart {
 
 fn baseline_choices(review: &Review, framework: &Framework) -> Vec<BaselineChoice> {
     let chosen = review.settings.baselines();
-    let choice = |(id, baseline): (&Name, &muster_model::framework::Baseline)| {
+    let choice = |(id, baseline): (&Name, &muster_scoring::framework::Baseline)| {
         let title = framework.localized(&baseline.title);
         let selected = BTreeSet::from([id.clone()]);
         let n = count_selected(framework, Some(&review.settings), &selected);

@@ -2,18 +2,16 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_base::time::Date;
 use muster_core::{
     import::file_kind::client_file_name,
     result::overview::site_name,
     text::i18n::{self, Locale, tr},
 };
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::{
-    framework::Framework,
-    time::Date,
-    workspace::{Review, Workspace},
-};
+use muster_model::workspace::{Review, Workspace};
 use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo, share::ShareReport};
+use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
 

@@ -1,11 +1,11 @@
 //! Model of the sign-off on Result: signatures and requests to sign.
 
+use muster_base::ids::MemberId;
 use muster_core::{
     result::sign_off::{self, SignOffRow, SignOffRowState},
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    ids::MemberId,
     rights::Permission,
     signing::{SignOff, SignOffProgress},
     workspace::{Review, Workspace},

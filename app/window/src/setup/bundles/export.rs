@@ -3,11 +3,11 @@
 use std::path::PathBuf;
 
 use egui::Ui;
+use muster_base::ids::{MemberId, WorkspaceId};
 use muster_core::{
     import::file_kind::FileKind,
     text::{advice::Advice, i18n::tr, labels},
 };
-use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::node::command::ExportedFile;
 use muster_system::output_files;
 

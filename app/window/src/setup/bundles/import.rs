@@ -5,12 +5,12 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
+use muster_base::ids::{MemberId, WorkspaceId};
 use muster_core::{
     collect::delivery,
     navigation::screen::Screen,
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
 };
-use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::{
     format::bundle::{LockKind, Passphrase},
     node::command::{BundleImportMode, ImportedBundle},

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::{NodeId, WorkspaceId};
 use muster_core::{
     collect::duration,
     text::{
@@ -9,12 +10,8 @@ use muster_core::{
         labels,
     },
 };
-use muster_model::{
-    framework::{Framework, Node, OpenAnswerKind, RulePlace},
-    ids::{NodeId, WorkspaceId},
-    progress::required_questions,
-    workspace::Workspace,
-};
+use muster_model::{progress::required_questions, workspace::Workspace};
+use muster_scoring::framework::{Framework, Node, OpenAnswerKind, RulePlace};
 use muster_sync::node::state::NodeState;
 
 use crate::page::packs::FrameworkPacks;
@@ -100,7 +97,7 @@ impl FrameworkCard {
     pub fn new(framework_use: &FrameworkUse, node_state: &NodeState) -> Self {
         let framework = &framework_use.framework;
         let pack = framework.pack();
-        let is_shipped = muster_model::framework::shipped_framework(pack.id.as_str())
+        let is_shipped = muster_scoring::framework::shipped_framework(pack.id.as_str())
             .is_some_and(|it| it.hash() == framework.hash());
         let origin = match (is_shipped, framework_use.is_imported) {
             (true, _) => FrameworkOrigin::Shipped,
@@ -270,7 +267,7 @@ fn answer_format(framework: &Framework, question: &Node) -> AnswerFormat {
 
 #[cfg(test)]
 mod tests {
-    use muster_model::framework::shipped_frameworks;
+    use muster_scoring::framework::shipped_frameworks;
 
     use super::*;
 

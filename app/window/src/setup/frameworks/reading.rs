@@ -18,7 +18,8 @@ use muster_formats::{
     FrameworkWithWording, GroupMode, ImportError, ImportFault, ImportOptions, ImportProblem,
     ImportedFramework, SourceFile,
 };
-use muster_model::{crosswalk::Crosswalk, framework::Framework};
+use muster_model::crosswalk::Crosswalk;
+use muster_scoring::framework::Framework;
 use muster_system::input_files;
 
 /// A file that was read.

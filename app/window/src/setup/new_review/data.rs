@@ -8,19 +8,20 @@ mod question_selection;
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_base::{
+    ids::{AssessmentId, FrameworkHash, Name},
+    time::Date,
+};
 use muster_core::{
     setup::defaults,
     text::{day, i18n::tr, labels},
 };
 use muster_model::{
     control::op::Secrecy,
-    framework::Framework,
-    ids::{AssessmentId, FrameworkHash, Name},
     intent::{CreateAssessment, Migrate, OpenReview, ReviewedAssessment},
-    setting::ReviewSettings,
-    time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
+use muster_scoring::{framework::Framework, setting::ReviewSettings};
 use serde::{Deserialize, Serialize};
 
 pub use assessment_choice::AssessmentChoice;

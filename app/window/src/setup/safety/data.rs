@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
+use muster_base::ids::WorkspaceId;
 use muster_core::{setup::safety::WorkspaceSafety, text::i18n::tr};
-use muster_model::ids::WorkspaceId;
 use muster_sync::{format::bundle::Passphrase, node::state::SafetyStep, store::KeyProtection};
 use muster_system::data_location::DataFolderKind;
 

@@ -1,11 +1,10 @@
 //! Model of the dialogs that correct something: typed names and dates.
 
+use muster_base::{ids::ReviewId, time::Date};
 use muster_core::text::{day, labels};
 use muster_model::{
     control::op::RenameTarget,
-    ids::ReviewId,
     intent::{Corrections, Rename, SetDue},
-    time::Date,
     workspace::{Review, Workspace},
 };
 

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use egui::Ui;
+use muster_base::ids::{FrameworkHash, NodeId, ReviewId};
 use muster_core::{
     navigation::{self, screen::Screen},
     setup::defaults,
     text::i18n::tr,
 };
 use muster_model::{
-    ids::{FrameworkHash, NodeId, ReviewId},
     intent::{
         ChangeSettings, CorrectReview, DiscardCorrection, EditPlan, EraseNotes, ExtendReview,
         RemoveReview, RestoreReview,

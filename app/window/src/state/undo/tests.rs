@@ -2,13 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    answer::{AnswerState, AnswerValue, AnswerVersion},
-    control::op::Secrecy,
+use muster_base::{
     ids::{DeviceId, EditId},
     time::Timestamp,
+};
+use muster_model::{
+    control::op::Secrecy,
     workspace::{LaneAccess, LaneView, Review, ReviewContent, ReviewState},
 };
+use muster_scoring::answer::{AnswerState, AnswerValue, AnswerVersion};
 
 use super::*;
 

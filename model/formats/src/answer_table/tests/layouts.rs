@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use muster_model::{answer::short_code, framework::Node};
+use muster_scoring::{answer::short_code, framework::Node};
 use proptest::{bool::weighted, sample::select, test_runner::TestRunner};
 
 use super::*;

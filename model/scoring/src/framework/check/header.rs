@@ -1,11 +1,10 @@
 //! Checks of everything in a pack besides its nodes, scales and scoring rules: title, languages, headline, barriers,
 //! benchmarks, crosswalk, repeated activities and baselines.
 
+use muster_base::ids::{Name, NodeId};
+
 use super::{PACK_KEYS, PackChecker, shorten};
-use crate::{
-    framework::{HeadlineField, problem::ValuePath},
-    ids::{Name, NodeId},
-};
+use crate::framework::{HeadlineField, problem::ValuePath};
 
 impl PackChecker<'_, '_, '_> {
     pub(super) fn check_header(&mut self) {

@@ -3,14 +3,15 @@
 //! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
 //! keys of conditions are explained in `framework/rules/ladders.rs`.
 
-use super::PackChecker;
-use crate::{
-    framework::{
-        Condition, ConditionLimit, EvidenceCondition, InputFilter, Ladder, MeasureCondition,
-        RulePlace, ScaleOption, UnmetException, UnmetLimit, problem::ValuePath,
-    },
+use muster_base::{
+    exact::Exact,
     ids::{LadderId, MeasureId, NodeId, RungId},
-    scoring::Exact,
+};
+
+use super::PackChecker;
+use crate::framework::{
+    Condition, ConditionLimit, EvidenceCondition, InputFilter, Ladder, MeasureCondition, RulePlace,
+    ScaleOption, UnmetException, UnmetLimit, problem::ValuePath,
 };
 
 /// The ladder that contains a condition, and its position in the pack.

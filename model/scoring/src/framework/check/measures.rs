@@ -3,14 +3,15 @@
 //! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
 //! keys of measures are explained in `framework/rules/measures.rs`.
 
+use muster_base::{exact::Exact, ids::OptionId};
+
 use super::{PackChecker, shorten};
 use crate::{
     framework::{
         BlankPolicy, CountCriterion, Measure, MeasureSource, NaPolicy, Node, Operator, OptionField,
         Permission, RulePlace, ScaleOption, WeightSource, problem::ValuePath,
     },
-    ids::OptionId,
-    scoring::{Exact, measure_inputs::InputSource},
+    scoring::measure_inputs::InputSource,
 };
 
 impl<'a> PackChecker<'a, '_, '_> {

@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{NodeId, OptionId};
+
 use super::{NODE_KEYS, PackChecker, shorten};
-use crate::{
-    framework::{Node, problem::ValuePath},
-    ids::{NodeId, OptionId},
-};
+use crate::framework::{Node, problem::ValuePath};
 
 impl PackChecker<'_, '_, '_> {
     pub(super) fn check_nodes(&mut self) {

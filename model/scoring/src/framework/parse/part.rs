@@ -5,15 +5,13 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::ids::Name;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use serde_path_to_error::Segment;
 
 use super::tree::{LocatedValue, TableEntry};
-use crate::{
-    framework::problem::{PackProblems, ValuePath},
-    ids::Name,
-};
+use crate::framework::problem::{PackProblems, ValuePath};
 
 /// Reads the list under `key` item by item. A missing list is empty.
 pub(crate) fn read_list<T>(

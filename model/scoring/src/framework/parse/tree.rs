@@ -190,7 +190,7 @@ fn unchanged_float_value(text: &str) -> Value {
     number.filter(|it| it.to_string() == text).map_or_else(|| string_value(text), Value::Number)
 }
 
-/// Converts an integer to JSON. One that doesn't fit 64 bits becomes text, which [`Exact`](crate::scoring::Exact)
+/// Converts an integer to JSON. One that doesn't fit 64 bits becomes text, which [`Exact`](muster_base::exact::Exact)
 /// reads.
 fn integer_value(text: &str) -> Value {
     let plain = text.strip_prefix('+').unwrap_or(text);

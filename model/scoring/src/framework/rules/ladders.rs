@@ -5,14 +5,14 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    exact::Exact,
+    ids::{LadderId, MeasureId, Name, NodeId, OptionId, RungId},
+};
 use serde::{Deserialize, Serialize};
 
 use super::{InputFilter, RulePlace};
-use crate::{
-    framework::LocalizedText,
-    ids::{LadderId, MeasureId, Name, NodeId, OptionId, RungId},
-    scoring::Exact,
-};
+use crate::framework::LocalizedText;
 
 /// An ordered list of rungs, such as tiers or maturity levels. The result is the highest rung reached.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

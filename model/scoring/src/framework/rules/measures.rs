@@ -6,14 +6,14 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    exact::Exact,
+    ids::{MeasureId, Name, NodeId, OptionId, ScaleId},
+};
 use serde::{Deserialize, Serialize};
 
 use super::RulePlace;
-use crate::{
-    framework::LocalizedText,
-    ids::{MeasureId, Name, NodeId, OptionId, ScaleId},
-    scoring::Exact,
-};
+use crate::framework::LocalizedText;
 
 word_enum!(
     /// Calculation of a measure.

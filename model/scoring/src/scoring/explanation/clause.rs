@@ -3,8 +3,9 @@
 //! A *place* is a node at which a measure or ladder is computed. A *record* is here a dated piece of evidence. A *fact*
 //! is a number that is entered for a review outside its questions, such as the number of incidents.
 
+use muster_base::{exact::Exact, ids::Name, time::Date};
+
 use super::{ConditionText, ValueSource};
-use crate::{ids::Name, scoring::Exact, time::Date};
 
 /// A statement about a condition, or about a missing figure.
 #[derive(Debug, Clone, PartialEq, Eq)]

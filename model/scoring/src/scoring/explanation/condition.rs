@@ -1,6 +1,8 @@
 //! Descriptions of conditions, such as “overall at least 2.6”.
 
-use crate::{framework::InputFilter, scoring::Exact};
+use muster_base::exact::Exact;
+
+use crate::framework::InputFilter;
 
 /// Description of a condition, with the names used by the framework.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,9 +1,8 @@
 //! Description of a measure's rule, such as “weighted mean of 8 questions”.
 
-use crate::{
-    framework::{BlankPolicy, Operator},
-    scoring::Exact,
-};
+use muster_base::exact::Exact;
+
+use crate::framework::{BlankPolicy, Operator};
 
 /// Description of a measure's rule at a node.
 #[derive(Debug, Clone, PartialEq)]

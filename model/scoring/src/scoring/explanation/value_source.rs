@@ -2,7 +2,9 @@
 //!
 //! A *voice* is one person's answer.
 
-use crate::{framework::CombineMethod, scoring::Exact};
+use muster_base::exact::Exact;
+
+use crate::framework::CombineMethod;
 
 /// Source of a question's value, with notes.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -11,6 +11,11 @@
 
 mod questions;
 
+use muster_base::{
+    exact::Exact,
+    ids::{LadderId, MeasureId, RungId},
+};
+
 use self::questions::UnfulfilledQuestions;
 use super::{
     LadderContext, LadderEvaluation, LadderEvaluations, ladder_title, reaches_rung, rung_name,
@@ -21,9 +26,8 @@ use crate::{
         EmptyConditionResult, FactCondition, Ladder, LadderCondition, MeasureCondition, Operator,
         Rung,
     },
-    ids::{LadderId, MeasureId, RungId},
     scoring::{
-        ConditionOutcome, Exact, RungOutcome,
+        ConditionOutcome, RungOutcome,
         explanation::{Clause, ClauseList, ConditionText, FigureBound},
         figure,
         flat_framework::FlatFramework,

@@ -9,11 +9,13 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::exact::Exact;
+
 use super::{RangeContext, RangeEnd, ValueRanges, rungs::RungRanges};
 use crate::{
     framework::{Scale, ScaleOption},
     scoring::{
-        Exact, ProvisionalTiers,
+        ProvisionalTiers,
         evaluation::{Evaluation, EvaluationContext},
         ladder,
         respondents::{CombinedValue, QuestionItem, QuestionState},

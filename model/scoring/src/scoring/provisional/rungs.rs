@@ -10,6 +10,8 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::exact::Exact;
+
 use super::{RangeContext, ValueRange, ValueRanges};
 use crate::{
     framework::{
@@ -18,7 +20,6 @@ use crate::{
         MeasureCondition, Permission, Scale, UnmetLimit,
     },
     scoring::{
-        Exact,
         evaluation::EvaluationContext,
         flat_framework::FlatFramework,
         ladder::{matching_dates, may_be_unmet, may_get_evidence},

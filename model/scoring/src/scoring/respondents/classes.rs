@@ -2,13 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{MemberId, OptionId},
+    time::Date,
+};
+
 use super::QuestionContext;
 use crate::{
     answer::AnswerValue,
     framework::ProofKind,
-    ids::{MemberId, OptionId},
     scoring::{ScoringInputs, flat_framework::FlatFramework},
-    time::Date,
 };
 
 /// All properties of an answer and its author on which a tier can depend.

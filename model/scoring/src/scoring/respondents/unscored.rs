@@ -1,10 +1,10 @@
 //! Questions that aren't scored: open questions, and questions outside the baselines.
 
+use muster_base::exact::{self, Exact};
+
 use crate::{
     answer::AnswerValue,
-    scoring::{
-        Exact, QuestionAnswers, QuestionOutcome, QuestionValue, exact, explanation::ValueSource,
-    },
+    scoring::{QuestionAnswers, QuestionOutcome, QuestionValue, explanation::ValueSource},
 };
 
 /// Summarises the answers to an open question.

@@ -4,12 +4,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, OptionId},
+};
+
 use super::QuestionContext;
 use crate::{
     answer::{Answer, AnswerValue},
     framework::CombineMethod,
-    ids::{MemberId, OptionId},
-    scoring::Exact,
 };
 
 /// Numbers of answers to a question.

@@ -2,7 +2,8 @@
 
 use std::fmt::Debug;
 
-use muster_scoring::scoring::{Exact, QuestionOutcome};
+use muster_base::exact::Exact;
+use muster_scoring::scoring::QuestionOutcome;
 
 /// Returns the `Debug` text of `data` with plain numbers, and without quotation marks and empty fields.
 pub(super) fn data_text(data: &impl Debug) -> String {

@@ -4,14 +4,17 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::{
+    ids::{AssessmentId, DeviceId, MemberId, ReviewId},
+    time::Date,
+};
+
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
 use crate::{
     control::{
         fold::state::{ControlState, NameHistory},
         op::RenameTarget,
     },
-    ids::{AssessmentId, DeviceId, MemberId, ReviewId},
-    time::Date,
     workspace::{Assessment, ReviewState},
 };
 

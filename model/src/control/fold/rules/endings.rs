@@ -6,10 +6,11 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::ids::{EditId, MemberId, ReviewId};
+
 use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::{
     control::{fold::state::LaneRecord, op::RevealedLane},
-    ids::{EditId, MemberId, ReviewId},
     workspace::{
         ReviewAlarm, ReviewState,
         amendments::{Amendment, AmendmentKind},

@@ -2,15 +2,18 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_base::{
+    ids::{EnvelopeId, MemberId, ReviewId},
+    map_diff,
+    names::printable_lines,
+};
+
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line_or_empty};
 use crate::{
     control::{
         fold::{FinishRecord, ReviewRecord, SignatureRecord, finishes::Reopening},
         op::{ControlOp, Endorsement, Role, SignedState},
     },
-    ids::{EnvelopeId, MemberId, ReviewId},
-    map_diff,
-    names::printable_lines,
     signing::MAX_NOTE,
     workspace::{ReviewState, corrections::Correction},
 };

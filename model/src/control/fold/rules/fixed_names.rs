@@ -4,10 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::{EnvelopeId, MemberId};
+
 use super::PendingOperation;
 use crate::{
     control::{fold::ReviewRecord, op::RenameTarget},
-    ids::{EnvelopeId, MemberId},
     workspace::fixed_names::FixedNames,
 };
 

@@ -3,6 +3,8 @@
 //! An admission counts if its author has the right to invite that person, even with an invitation that is withdrawn, used
 //! or expired: they could as well have made a new one. Any member may pass on a request.
 
+use muster_base::ids::{DeviceId, EnvelopeId, InviteId, MemberId, NodeId};
+
 use super::{
     OperationAuthor, PendingOperation, RejectReason, RevocationKind, single_line,
     single_line_or_empty,
@@ -12,7 +14,6 @@ use crate::{
         fold::{Claimant, FolderSwitch, JoinClaim, RecoveryCode, invitations::LastingInvite},
         op::{ControlOp, DeviceCard, Role, SyncSwitch},
     },
-    ids::{DeviceId, EnvelopeId, InviteId, MemberId, NodeId},
     workspace::{Invite, JoinRequest, Member, WaitReason},
 };
 

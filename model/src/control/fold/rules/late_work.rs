@@ -1,10 +1,9 @@
 //! Work that is concurrent with a revocation of its author, and an owner's decision on it.
 
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId};
+
 use super::{OperationAuthor, PendingOperation, RejectReason};
-use crate::{
-    control::op::{ControlOp, Role, WorkDecision},
-    ids::{DeviceId, EnvelopeId, MemberId},
-};
+use crate::control::op::{ControlOp, Role, WorkDecision};
 
 impl PendingOperation<'_> {
     /// Accepts or declines late envelopes. If owners disagree, they count.

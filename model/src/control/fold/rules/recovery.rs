@@ -1,12 +1,11 @@
 //! Rules for the recovery code, and for devices that their member didn't admit.
 
+use muster_base::ids::{DeviceId, InviteId, MemberId};
+
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line};
-use crate::{
-    control::{
-        fold::{Claimant, DeviceMark, JoinClaim, MarkReason, RecoveryCode, SuspendedRecovery},
-        op::{DeviceCard, Role},
-    },
-    ids::{DeviceId, InviteId, MemberId},
+use crate::control::{
+    fold::{Claimant, DeviceMark, JoinClaim, MarkReason, RecoveryCode, SuspendedRecovery},
+    op::{DeviceCard, Role},
 };
 
 impl PendingOperation<'_> {

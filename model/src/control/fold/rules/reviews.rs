@@ -7,6 +7,11 @@ use std::{
     sync::Arc,
 };
 
+use muster_base::{
+    ids::{AssessmentId, EditId, FrameworkHash, MemberId, NodeId, ReviewId},
+    time::Date,
+};
+
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
 use crate::{
     control::{
@@ -16,8 +21,6 @@ use crate::{
         },
         op::{ControlOp, Role},
     },
-    ids::{AssessmentId, EditId, FrameworkHash, MemberId, NodeId, ReviewId},
-    time::Date,
     workspace::{Assessment, ReviewState},
 };
 

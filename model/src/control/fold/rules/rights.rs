@@ -9,6 +9,8 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::{EnvelopeId, InviteId, MemberId, ReviewId};
+
 use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::{
     control::{
@@ -18,7 +20,6 @@ use crate::{
         },
         op::{DeviceCard, LogCutoff, Role},
     },
-    ids::{EnvelopeId, InviteId, MemberId, ReviewId},
     workspace::Invite,
 };
 

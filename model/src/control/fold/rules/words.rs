@@ -1,12 +1,11 @@
 //! Rules for withdrawing and erasing words. All apply to closed and signed reviews too.
 
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
+
 use super::{OperationAuthor, PendingOperation, RejectReason};
-use crate::{
-    control::{
-        fold::{ErasureOrder, WithdrawnTexts},
-        op::Role,
-    },
-    ids::{DeviceId, EnvelopeId, MemberId, ReviewId},
+use crate::control::{
+    fold::{ErasureOrder, WithdrawnTexts},
+    op::Role,
 };
 
 impl PendingOperation<'_> {

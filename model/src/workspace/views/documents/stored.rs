@@ -11,12 +11,12 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
+use muster_base::ids::{DeviceId, EditId, KeyId, StreamId};
 use serde::{Deserialize, Serialize};
 
 use super::{DocumentChange, DocumentStore, DocumentStream};
 use crate::{
     document::{DocumentKind, SharedDocument},
-    ids::{DeviceId, EditId, KeyId, StreamId},
     workspace::views::WorkspaceViews,
 };
 

@@ -1,12 +1,10 @@
 //! The fingerprint of fixed inputs. Devices with different versions compare it, so it must never change.
 
 use expect_test::expect;
+use muster_scoring::setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, TargetLevel};
 
 use super::{super::fingerprint::FingerprintInputs, *};
-use crate::{
-    setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, TargetLevel},
-    workspace::BoardView,
-};
+use crate::workspace::BoardView;
 
 fn setting<T>(values: Vec<Option<T>>) -> EffectiveSetting<T> {
     let by = Some(MemberId::from_bytes([9; 16]));

@@ -3,11 +3,11 @@
 //! [`Story`] explains the scripts of the team and its reviews.
 
 use expect_test::expect;
+use muster_base::ids::ActionId;
+use muster_scoring::gaps;
 
 use super::*;
 use crate::{
-    gaps,
-    ids::ActionId,
     plan::{self, ActionAssignee, ActionEntry, ActionField, ActionState},
     workspace::snapshot_diff::SnapshotDiff,
 };

@@ -4,12 +4,10 @@
 //! `restore` of the review `r` with level 3.
 
 use expect_test::expect;
+use muster_scoring::setting::{ReviewSettings, Setting, TargetLevel};
 
 use super::*;
-use crate::{
-    control::op::ReviewDate,
-    setting::{ReviewSettings, Setting, TargetLevel},
-};
+use crate::control::op::ReviewDate;
 
 /// Returns the framework of the other tests with baselines and a fact.
 fn extended_pack() -> Framework {

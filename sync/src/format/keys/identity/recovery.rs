@@ -9,7 +9,8 @@
 use std::fmt;
 
 use data_encoding::{Encoding, Specification};
-use muster_model::{control::op::DeviceCard, ids::DeviceId};
+use muster_base::ids::DeviceId;
+use muster_model::control::op::DeviceCard;
 use zeroize::{ZeroizeOnDrop, Zeroizing};
 
 use super::Identity;

@@ -3,7 +3,7 @@
 //!
 //! All statements share one signing context, so callers must make their bytes distinguishable from those of other uses.
 
-use muster_model::ids::DeviceId;
+use muster_base::ids::DeviceId;
 
 use super::{Signer, is_valid_signature};
 

@@ -2,10 +2,8 @@
 
 use super::*;
 use crate::format::envelope::EnvelopeKind;
-use muster_model::{
-    control::op::{ControlBody, RenameTarget},
-    ids::StreamId,
-};
+use muster_base::ids::StreamId;
+use muster_model::control::op::{ControlBody, RenameTarget};
 
 #[test]
 fn concurrent_removals_by_two_owners_end_with_a_key_that_no_removed_member_has() {

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 
 use super::{MAX_INVALID, MAX_UNSTORED, ProtocolViolation, total_length};
 use crate::{

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 
 use super::{ProtocolViolation, RecordRequests, ReplicaState, WINDOW, total_length};
 use crate::transport::engine::wire::{MessagePart, SyncMessage};

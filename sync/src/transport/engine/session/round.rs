@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::ids::EnvelopeId;
+use muster_base::ids::EnvelopeId;
 
 use super::{ProtocolViolation, SessionAction};
 use crate::{

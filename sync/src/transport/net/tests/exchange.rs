@@ -10,7 +10,7 @@ use crate::transport::engine::{
         tests::replica::{Replica, entry},
     },
 };
-use muster_model::ids::DeviceId;
+use muster_base::ids::DeviceId;
 
 /// Runs a session until nothing is left to exchange. Then the dialling side closes the connection.
 async fn run_session(replica: &mut Replica, device: u8, by: DialledBy, link: PeerConnection) {

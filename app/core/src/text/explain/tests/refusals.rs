@@ -1,16 +1,16 @@
 //! Tests of the sentences about refused edits, invalid input and failed imports.
 
+use muster_base::version::OtherFormat;
 use muster_formats::{ImportFault, ImportHint};
 use muster_model::{
     control::fold::RejectReason,
     document::InvalidEdit,
-    framework::{
-        answer_check::{AcceptedInput, AnswerError, AnswerPart},
-        settings::SettingError,
-    },
     plan::PlanError,
     refusal::{NamedItem, Refusal},
-    version::OtherFormat,
+};
+use muster_scoring::framework::{
+    answer_check::{AcceptedInput, AnswerError, AnswerPart},
+    settings::SettingError,
 };
 use muster_sync::{
     format::{

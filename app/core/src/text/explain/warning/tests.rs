@@ -1,12 +1,12 @@
 //! Tests of the warnings: in English they equal `tests/warnings.txt`, and in German they contain no English words.
 
+use muster_base::ids::{DeviceId, EditId, EnvelopeId, KeyId, MemberId};
 use muster_model::{
     control::{
         fold::RejectReason,
         history_event::{EventKind, HistoryEvent},
     },
     document::EditError,
-    ids::{DeviceId, EditId, EnvelopeId, KeyId, MemberId},
     signing::SignedPart,
     workspace::{
         ExpiredChanges, ReviewAlarm,

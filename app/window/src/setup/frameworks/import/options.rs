@@ -9,7 +9,7 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_core::text::{explain, i18n::tr};
 use muster_formats::{FrameworkWithWording, GroupMode, ImportedFramework, SourceFormat};
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 
 use super::parse_again;
 use crate::{

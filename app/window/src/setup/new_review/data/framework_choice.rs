@@ -6,10 +6,8 @@ use muster_core::{
     setup::defaults,
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    framework::{Framework, shipped_framework},
-    workspace::Workspace,
-};
+use muster_model::workspace::Workspace;
+use muster_scoring::framework::{Framework, shipped_framework};
 
 use super::question_selection::count_questions;
 

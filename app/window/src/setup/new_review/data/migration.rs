@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use muster_base::ids::{AssessmentId, FrameworkHash, NodeId};
 use muster_core::{
     setup::migration::{changed_rule_names, skip_reason},
     text::{
@@ -12,11 +13,9 @@ use muster_core::{
 };
 use muster_model::{
     compare::versions::{self, AnswerMigration, MatchedBy, QuestionChange, QuestionMatch},
-    framework::Framework,
-    ids::{AssessmentId, FrameworkHash, NodeId},
-    scoring::ScoringInputs,
     workspace::{Assessment, Review, Workspace},
 };
+use muster_scoring::{framework::Framework, scoring::ScoringInputs};
 
 /// Inputs that a preview depends on. While they are the same, it isn't computed again.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -89,7 +88,7 @@ impl MigrationPreview {
     pub fn new(workspace: &Workspace, assessment: &Assessment, to: &Framework) -> Option<Self> {
         let from = workspace.frameworks.get(&assessment.framework)?;
         let last = last_review_of(workspace, assessment.id);
-        let no_inputs = || ScoringInputs::new(muster_model::time::Date::of_days(0));
+        let no_inputs = || ScoringInputs::new(muster_base::time::Date::of_days(0));
         let inputs = last.and_then(|it| it.inputs.as_deref().cloned()).unwrap_or_else(no_inputs);
         let migration = versions::migrate_answers(from, to, &inputs);
         Some(Self {

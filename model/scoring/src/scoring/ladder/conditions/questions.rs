@@ -3,6 +3,8 @@
 //! Questions are given by their node index in the `FlatFramework`. A *blank* question has no answer that counts yet.
 //! In the names of clauses, a *record* is a dated piece of evidence.
 
+use muster_base::{exact::Exact, ids::NodeId, time::Date};
+
 use super::{ConditionEvaluator, EvaluatedCondition};
 use crate::{
     answer::{Answer, AnswerBasis},
@@ -10,15 +12,12 @@ use crate::{
         AnsweredCondition, EvidenceCondition, InputFilter, LadderBlankPolicy, LadderNaPolicy,
         UnmetException, UnmetLimit,
     },
-    ids::NodeId,
     scoring::{
-        Exact,
         explanation::{Clause, ConditionText, ExcusedQuestion, ListedNames},
         flat_framework::FlatFramework,
         ladder::{answers_needing_evidence, matching_dates, may_be_unmet, may_get_evidence},
         respondents::QuestionState,
     },
-    time::Date,
 };
 
 /// Questions that keep a condition from holding.

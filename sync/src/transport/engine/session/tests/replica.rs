@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::ids::{DeviceId, EnvelopeId};
+use muster_base::ids::{DeviceId, EnvelopeId};
 
 use super::{EnvelopeIndex, SessionInput, total_length};
 use crate::format::index::IndexEntry;

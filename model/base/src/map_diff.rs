@@ -28,3 +28,6 @@ pub fn differing_keys<'a, K: Ord, V>(
         }
     })
 }
+
+#[cfg(test)]
+mod tests;

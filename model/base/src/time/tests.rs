@@ -1,6 +1,6 @@
 //! Tests of dates and timestamps.
 
-use muster_scoring::time::*;
+use super::*;
 
 #[test]
 fn every_day_of_four_centuries_converts_to_a_day_count_and_back() {

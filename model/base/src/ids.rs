@@ -5,9 +5,9 @@
 //!
 //! **Invariant:** an id never changes, neither when its object is renamed nor when it moves in a list.
 
-use std::{cmp::Ordering, fmt, str::FromStr, sync::Arc};
+use std::{borrow::Cow, cmp::Ordering, fmt, str::FromStr, sync::Arc};
 
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 
 /// Reason why a text isn't a valid id.
@@ -330,3 +330,16 @@ pub type MeasureId = Name;
 pub type LadderId = Name;
 /// A rung of a ladder: on the framework's main ladder, a tier.
 pub type RungId = Name;
+
+impl JsonSchema for Name {
+    fn schema_name() -> Cow<'static, str> {
+        "Name".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        json_schema!({"type": "string", "minLength": 1, "maxLength": Self::MAX})
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -4,6 +4,7 @@
 //! only: [`Exact::for_drawing`], and cells of workbooks, which are converted from the decimal text.
 
 use std::{
+    borrow::Cow,
     cmp::Ordering,
     fmt,
     iter::Sum,
@@ -13,6 +14,7 @@ use std::{
 
 use num_rational::BigRational;
 use num_traits::{One as _, Pow as _, Signed as _, ToPrimitive as _, Zero as _};
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{
     Deserialize, Deserializer, Serialize, Serializer,
     de::{Error as _, Visitor},
@@ -49,7 +51,7 @@ impl Exact {
     pub const MAX_DIGITS: usize = 64;
 
     /// Maximum size in bits of the numerator and denominator of a computed number.
-    pub(crate) const MAX_BITS: u64 = 8192;
+    pub const MAX_BITS: u64 = 8192;
 
     /// Maximum number of decimal places. Numbers that need more are written as fractions.
     const MAX_PLACES: u32 = 60;
@@ -176,7 +178,7 @@ impl Exact {
 
     /// Returns whether numerator and denominator have at most [`Self::MAX_BITS`] bits. Larger numbers would let a
     /// hostile framework make scoring arbitrarily slow.
-    pub(crate) fn is_manageable(&self) -> bool {
+    pub fn is_manageable(&self) -> bool {
         match &self.0 {
             ExactForm::Small(..) => true,
             ExactForm::Big(it) => {
@@ -187,7 +189,7 @@ impl Exact {
 
     /// Returns whether its numerator has at most `bits` bits, and it has at most `places` decimal places or a
     /// denominator of at most `max_denominator`.
-    pub(crate) fn is_simple(&self, places: u32, max_denominator: u32, bits: u64) -> bool {
+    pub fn is_simple(&self, places: u32, max_denominator: u32, bits: u64) -> bool {
         let number = self.to_rational();
         let is_decimal = self.rounded(places) == *self;
         number.numer().bits() <= bits && (is_decimal || *number.denom() <= max_denominator.into())
@@ -195,7 +197,7 @@ impl Exact {
 
     /// Returns numerator and denominator if it is in small form. The product of two such parts always fits 128 bits.
     /// Arithmetic in this file names the parts of its operands a/b and c/d.
-    pub(crate) fn small_parts(&self) -> Option<(i128, i128)> {
+    pub fn small_parts(&self) -> Option<(i128, i128)> {
         match &self.0 {
             ExactForm::Small(numerator, denominator) => {
                 Some(((*numerator).into(), (*denominator).into()))
@@ -407,7 +409,7 @@ impl Sum for Exact {
 }
 
 /// Converts a fraction with a positive denominator to a number in small form, if it fits.
-pub(crate) fn from_fraction(numerator: i128, denominator: i128) -> Option<Exact> {
+pub fn from_fraction(numerator: i128, denominator: i128) -> Option<Exact> {
     let divisor = if denominator == 1 {
         1
     } else {
@@ -435,13 +437,35 @@ fn greatest_common_divisor(numerator: i128, denominator: i128) -> i128 {
 }
 
 /// Returns the median of `sorted`.
-pub(crate) fn median(sorted: &[Exact]) -> Option<Exact> {
+pub fn median(sorted: &[Exact]) -> Option<Exact> {
     let half = sorted.len() / 2;
     let upper = sorted.get(half)?;
     if sorted.len() % 2 == 1 {
         return Some(upper.clone());
     }
     Some(sorted.get(half.checked_sub(1)?)?.midpoint(upper))
+}
+
+impl JsonSchema for Exact {
+    fn schema_name() -> Cow<'static, str> {
+        "Exact".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let (description, types): (_, &[_]) = if generator.contract().is_serialize() {
+            (
+                "An exact number as text: a decimal such as 2.6, or else a fraction such as 7/3.",
+                &["string"],
+            )
+        } else {
+            ("A whole number, or a decimal or fraction in quotes.", &["string", "integer"])
+        };
+        json_schema!({
+            "description": description,
+            "type": types,
+            "pattern": "^-?[0-9]+([./][0-9]+)?$",
+        })
+    }
 }
 
 #[cfg(test)]

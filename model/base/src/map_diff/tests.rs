@@ -1,7 +1,8 @@
 //! Tests of the comparison of two maps.
 
-use muster_scoring::map_diff::differing_keys;
 use proptest::prelude::*;
+
+use super::*;
 
 proptest! {
     #[test]

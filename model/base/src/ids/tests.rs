@@ -1,6 +1,6 @@
 //! Tests of ids and names.
 
-use muster_scoring::ids::*;
+use super::*;
 
 #[test]
 fn an_id_is_read_back_from_text_json_and_bytes() {

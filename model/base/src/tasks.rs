@@ -17,7 +17,7 @@ impl Default for TaskRunner {
 
 impl TaskRunner {
     /// Returns the result of `work` for each of `items`, in their order.
-    pub(crate) fn map<T: Send, R: Send>(
+    pub fn map<T: Send, R: Send>(
         self,
         items: impl IntoIterator<Item = T>,
         work: impl Fn(T) -> R + Sync,

@@ -176,3 +176,6 @@ impl From<Date> for String {
         date.to_string()
     }
 }
+
+#[cfg(test)]
+mod tests;

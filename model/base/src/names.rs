@@ -4,8 +4,6 @@ use std::collections::BTreeMap;
 
 use unicode_normalization::UnicodeNormalization as _;
 
-use crate::refusal::{LONGEST_NAME, NamedItem, Refusal};
-
 /// Cyrillic, Greek and other letters, and below each the Latin letter that it looks like.
 const LOOKALIKES: [(&str, &str); 4] = [
     ("АВЕЅІЈКМНОРСТУХԚԜҮӀ", "ABESIJKMHOPCTYXQWYI"),
@@ -20,19 +18,6 @@ const RESERVED_NAMES: [&str; 2] = ["me", "myself"];
 /// Returns whether `name` refers to the user, like `me`.
 pub fn is_reserved_name(name: &str) -> bool {
     RESERVED_NAMES.contains(&name)
-}
-
-/// Returns `name` without spaces around it, or refuses it. Only a scope may be empty.
-pub fn checked_name(name: &str, what: NamedItem) -> Result<String, Refusal> {
-    let name = name.trim();
-    let is_missing = name.is_empty() && what != NamedItem::Scope;
-    if is_missing || name.chars().count() > LONGEST_NAME || name.chars().any(char::is_control) {
-        return Err(Refusal::BadName { what, most: LONGEST_NAME });
-    }
-    if what == NamedItem::Member && is_reserved_name(name) {
-        return Err(Refusal::OwnName { name: name.to_owned() });
-    }
-    Ok(name.to_owned())
 }
 
 /// Returns whether two names are the same to a reader: case, invisible characters and the number of spaces make no
@@ -59,7 +44,7 @@ pub fn look_alike(one: &str, other: &str) -> bool {
 }
 
 /// Returns for each name the position of the first one that it [looks like](look_alike), which may be its own.
-pub(crate) fn first_lookalikes(names: &[&str]) -> Vec<usize> {
+pub fn first_lookalikes(names: &[&str]) -> Vec<usize> {
     let (mut by_words, mut by_shapes) = (BTreeMap::new(), BTreeMap::new());
     let mut positions = Vec::new();
     for (position, name) in names.iter().enumerate() {

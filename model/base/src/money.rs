@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use crate::scoring::Exact;
+use crate::exact::Exact;
 
 /// Codes of ISO 4217 that can be typed. Other words, such as “Mio”, must not pass as a currency. Currencies with three
 /// decimals are left out.

@@ -1,0 +1,14 @@
+//! Small values and helpers that every other package of Muster uses: ids, time, names, exact numbers and money.
+//!
+//! **Invariant:** no input or output, no clock and no randomness.
+
+pub mod derived;
+pub mod exact;
+pub mod ids;
+pub mod map_diff;
+pub mod money;
+pub mod names;
+pub mod tasks;
+pub mod time;
+pub mod version;
+pub mod work;
