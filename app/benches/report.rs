@@ -30,10 +30,10 @@ use muster_model::{
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
 use muster_scoring::{
+    advice::disagreement,
     answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
-    disagreement,
     framework::Framework,
-    scoring::{Firmness, ScoringInputs, score_review},
+    score::{Firmness, ScoringInputs, score_review},
 };
 
 /// Time at which everything in the test data happens.
@@ -295,7 +295,7 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         fixed_names: None,
         summary: None,
         content: ReviewContent {
-            settings: muster_scoring::setting::ReviewSettings::default(),
+            settings: muster_scoring::answer::setting::ReviewSettings::default(),
             inputs_hash: "00".repeat(32),
             fingerprint: "AAAA-BBBB-CCCC-DDDD".to_owned(),
             lanes,

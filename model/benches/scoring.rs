@@ -7,10 +7,10 @@ use std::{collections::BTreeMap, fmt::Write as _, sync::Arc};
 use divan::{Bencher, black_box};
 use muster_base::ids::{MemberId, NodeId};
 use muster_scoring::{
+    advice::disagreement,
     answer::{Answer, AnswerValue},
-    disagreement,
     framework::{Framework, shipped_framework},
-    scoring::{ScoredReview, ScoringInputs, score_review},
+    score::{ScoredReview, ScoringInputs, score_review},
 };
 
 fn main() {

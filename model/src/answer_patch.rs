@@ -1,10 +1,7 @@
 //! Changes to single fields of an answer. Typed input, arguments, sheets and replies are all merged with the stored
 //! answer here.
 
-use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    evidence::Evidence,
-};
+use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence};
 
 /// New values for some fields of an answer. A field that is `None` keeps its stored value.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

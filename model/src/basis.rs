@@ -1,10 +1,9 @@
 //! The basis of a result: the questions that were rated, those that weren't, and the evidence behind the ratings.
 
 use muster_scoring::{
-    answer::Answer,
+    answer::{Answer, judgement::CheckMethod},
     framework::Framework,
-    judgement::CheckMethod,
-    scoring::{QuestionValue, ReviewOutcome, ScoringInputs, explanation::ValueSource},
+    score::{QuestionValue, ReviewOutcome, ScoringInputs, explanation::ValueSource},
 };
 use serde::Serialize;
 

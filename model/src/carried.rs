@@ -8,12 +8,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{MemberId, NodeId, OptionId};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
-    answer::{Answer, AnswerValue},
-    framework::Framework,
-    judgement::{
-        Carried, CarriedContent, CarriedKey, ChosenLevels, Decision, JudgementKey, JudgementValue,
+    answer::{
+        Answer, AnswerValue,
+        judgement::{
+            Carried, CarriedContent, CarriedKey, ChosenLevels, Decision, JudgementKey,
+            JudgementValue,
+        },
+        setting::{ReviewSettings, Setting},
     },
-    setting::{ReviewSettings, Setting},
+    framework::Framework,
 };
 
 use crate::{

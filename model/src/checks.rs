@@ -8,13 +8,15 @@ use std::{cmp::Ordering, collections::BTreeMap, iter::once, sync::Arc};
 use muster_base::ids::{MemberId, NodeId, OptionId};
 use muster_scoring::{
     advice::{self, QuestionStanding},
-    answer::{Answer, AnswerBasis, AnswerValue},
-    framework::Framework,
-    judgement::{
-        Carried, CarriedContent, CarriedKey, Check, CheckMethod, FindingStatus, JudgementKey,
-        JudgementValue,
+    answer::{
+        Answer, AnswerBasis, AnswerValue,
+        judgement::{
+            Carried, CarriedContent, CarriedKey, Check, CheckMethod, FindingStatus, JudgementKey,
+            JudgementValue,
+        },
     },
-    scoring::{QuestionValue, ScoringInputs, score_review},
+    framework::Framework,
+    score::{QuestionValue, ScoringInputs, score_review},
 };
 use serde::Serialize;
 

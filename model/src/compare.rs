@@ -20,7 +20,7 @@ use muster_base::{
 };
 use muster_scoring::{
     framework::Framework,
-    scoring::{ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome, Tier},
+    score::{ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome, Tier},
 };
 use serde::Serialize;
 

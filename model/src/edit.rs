@@ -9,8 +9,8 @@ use muster_base::{
     },
     time::{Date, Timestamp},
 };
-use muster_scoring::{
-    answer::{Answer, AnswerRoute, AnswerValue},
+use muster_scoring::answer::{
+    Answer, AnswerRoute, AnswerValue,
     imported::SourceNumbers,
     judgement::{Decision, JudgementKey, JudgementValue},
     setting::{Setting, TargetLevel},

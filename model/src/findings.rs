@@ -11,13 +11,15 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use muster_base::ids::{Name, NodeId};
 use muster_scoring::{
     advice::{self, QuestionStanding, find_standing},
-    framework::Framework,
-    judgement::{
-        Carried, CarriedContent, CarriedKey, Finding, FindingStatus, JudgementKey, JudgementValue,
-        Severity,
+    answer::{
+        judgement::{
+            Carried, CarriedContent, CarriedKey, Finding, FindingStatus, JudgementKey,
+            JudgementValue, Severity,
+        },
+        setting::Setting,
     },
-    scoring::ScoringInputs,
-    setting::Setting,
+    framework::Framework,
+    score::ScoringInputs,
 };
 use serde::Serialize;
 

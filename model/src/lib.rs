@@ -29,7 +29,7 @@
 //! use muster_scoring::{
 //!     answer::{Answer, AnswerValue},
 //!     framework::shipped_framework,
-//!     scoring::{ScoringInputs, score_review},
+//!     score::{ScoringInputs, score_review},
 //! };
 //!
 //! let framework = shipped_framework("five-dimensions").ok_or("no such framework")?;

@@ -14,7 +14,7 @@ use muster_base::{
     money::{Currency, Money},
     time::{Date, Timestamp},
 };
-use muster_scoring::{framework::Framework, gaps::Gaps, judgement::FindingStatus};
+use muster_scoring::{advice::gaps::Gaps, answer::judgement::FindingStatus, framework::Framework};
 use serde::{Deserialize, Serialize};
 
 pub use self::{

@@ -3,7 +3,7 @@
 //! The reason is data. Its sentence is in `assets/locales`, and `muster_core` writes it.
 
 use muster_base::{ids::NodeId, names::is_reserved_name, time::Date};
-use muster_scoring::framework::{answer_check::AnswerError, settings::SettingError};
+use muster_scoring::answer::{check::AnswerError, setting::supported::SettingError};
 
 use crate::{
     control::fold::RejectReason, document::InvalidEdit, plan::PlanError, rights::Permission,

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::{JudgementKey, JudgementValue},
     setting::Setting,
 };

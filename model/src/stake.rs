@@ -2,7 +2,7 @@
 //!
 //! **Invariant:** the rule reads the answers as they were given, so deciding one question never adds another.
 
-use muster_scoring::disagreement::Disagreement;
+use muster_scoring::advice::disagreement::Disagreement;
 use serde::Serialize;
 
 use crate::{findings::FIRST_LIST, workspace::Review};
@@ -45,10 +45,10 @@ mod tests {
 
     use muster_base::ids::NodeId;
     use muster_scoring::{
+        advice::disagreement::find_disagreements,
         answer::{Answer, AnswerValue},
-        disagreement::find_disagreements,
         framework::{Framework, Node, shipped_framework},
-        scoring::{ScoringInputs, score_review},
+        score::{ScoringInputs, score_review},
     };
     use proptest::{collection::vec, prelude::*};
 

@@ -13,7 +13,7 @@ use muster_base::{
     ids::{ActionId, AssessmentId, DeviceId, EditId, FileId, MemberId, NodeId, ReviewId, StreamId},
     time::Timestamp,
 };
-use muster_scoring::{answer::AnswerRoute, evidence::Evidence};
+use muster_scoring::answer::{AnswerRoute, evidence::Evidence};
 use serde::{Deserialize, Serialize};
 
 pub use self::answers::AnswerWords;

@@ -37,11 +37,10 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_scoring::{
-    answer::{Answer, AnswerState, PastAnswer},
-    disagreement::{self, Disagreement},
+    advice::disagreement::{self, Disagreement},
+    answer::{Answer, AnswerState, PastAnswer, setting::ReviewSettings},
     framework::Framework,
-    scoring::{Firmness, QuestionAnswers, ReviewOutcome, ScoringInputs},
-    setting::ReviewSettings,
+    score::{Firmness, QuestionAnswers, ReviewOutcome, ScoringInputs},
 };
 use serde::{Deserialize, Serialize};
 

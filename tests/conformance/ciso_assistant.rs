@@ -22,7 +22,7 @@ use muster_base::exact::Exact;
 use muster_scoring::{
     answer::Answer,
     framework::Framework,
-    scoring::{QuestionOutcome, QuestionValue, explanation::ValueSource},
+    score::{QuestionOutcome, QuestionValue, explanation::ValueSource},
 };
 use serde_json::{Map, Value, json};
 

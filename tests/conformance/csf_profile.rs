@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::exact::Exact;
-use muster_scoring::{framework::Framework, scoring::ReviewOutcome};
+use muster_scoring::{framework::Framework, score::ReviewOutcome};
 use serde_json::{Value, json};
 
 use crate::{

@@ -15,10 +15,9 @@
 
 use muster_base::{exact::Exact, time::Date};
 use muster_scoring::{
-    answer::Answer,
-    evidence::Evidence,
+    answer::{Answer, evidence::Evidence},
     framework::Framework,
-    scoring::{QuestionValue, explanation::ValueNote},
+    score::{QuestionValue, explanation::ValueNote},
 };
 use serde_json::{Value, json};
 

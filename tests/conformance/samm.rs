@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_scoring::{framework::Framework, scoring::ReviewOutcome};
+use muster_scoring::{framework::Framework, score::ReviewOutcome};
 use serde_json::{Value, json};
 
 use crate::{

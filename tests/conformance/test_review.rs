@@ -9,7 +9,7 @@ use muster_base::{
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
-    scoring::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
+    score::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
 };
 use serde_json::{Map, Value, json};
 

@@ -3,7 +3,7 @@
 use std::{fs, path::Path};
 
 use egui::Key;
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 
 use super::User;
 use crate::{shows, shows_text};

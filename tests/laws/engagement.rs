@@ -9,7 +9,7 @@ use muster_model::{
     intent::CorrectReview,
     plan::{ActionEntry, ActionState},
 };
-use muster_scoring::judgement::{
+use muster_scoring::answer::judgement::{
     CheckMethod::{Document, Tested},
     FindingStatus,
     Severity::{Critical, High},

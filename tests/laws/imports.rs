@@ -17,8 +17,8 @@ use muster_model::{
     intent::{ImportReview, Intent as _, IntentContext, ReviewedAssessment},
 };
 use muster_scoring::{
+    answer::imported::SourceNumbers,
     framework::{Framework, Node, shipped_framework, shipped_frameworks},
-    imported::SourceNumbers,
 };
 use muster_world::{NOW, World, rng::SeededRng};
 

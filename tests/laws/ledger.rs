@@ -17,11 +17,13 @@ use muster_model::{
     plan::{ActionState, Estimate},
 };
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    evidence::Evidence,
+    answer::{
+        Answer, AnswerBasis, AnswerValue,
+        evidence::Evidence,
+        judgement::{Check, FindingStatus},
+    },
     framework::{Framework, Node, ScaleOption},
-    judgement::{Check, FindingStatus},
-    scoring::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
+    score::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
 };
 
 use crate::rules::Cap;

@@ -10,7 +10,7 @@ use muster_core::{
     text::{day::format_near_day, money::format_sums},
 };
 use muster_model::{plan::ActionState, workspace::Workspace};
-use muster_scoring::judgement::{FindingStatus, Severity};
+use muster_scoring::answer::judgement::{FindingStatus, Severity};
 
 use crate::{
     ledger::{Ledger, Round, SECRET, Task},

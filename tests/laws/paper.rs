@@ -21,9 +21,8 @@ use muster_model::{
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
+    answer::{Answer, AnswerValue, judgement::JudgementKey},
     framework::{Framework, shipped_frameworks},
-    judgement::JudgementKey,
 };
 use muster_world::{NOW, World};
 

@@ -13,8 +13,8 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_scoring::{
-    judgement::{Check, Severity},
-    scoring::QuestionValue,
+    answer::judgement::{Check, Severity},
+    score::QuestionValue,
 };
 
 use crate::ledger::{Judged, Ledger, Round, Said};

@@ -24,10 +24,12 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_scoring::{
-    answer::{Answer, AnswerRoute, AnswerValue},
+    answer::{
+        Answer, AnswerRoute, AnswerValue,
+        judgement::{Check, CheckMethod, Decision, FindingStatus},
+        setting::{Setting, TargetLevel},
+    },
     framework::Framework,
-    judgement::{Check, CheckMethod, Decision, FindingStatus},
-    setting::{Setting, TargetLevel},
 };
 use muster_world::{NOW, World, rng::SeededRng};
 

@@ -9,8 +9,8 @@ use muster_base::{
 use muster_core::result::brief::{Statement, Trend};
 use muster_model::plan::ActionState;
 use muster_scoring::{
+    answer::judgement::CheckMethod,
     framework::{Condition, ConditionLimit, RulePlace},
-    judgement::CheckMethod,
 };
 
 use crate::{

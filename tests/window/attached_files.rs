@@ -10,8 +10,8 @@ use egui_kittest::{
 use muster_base::ids::FileId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
-use muster_scoring::{
-    answer::Answer,
+use muster_scoring::answer::{
+    Answer,
     evidence::{Evidence, FileRef},
 };
 use muster_sync::{

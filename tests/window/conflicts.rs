@@ -15,10 +15,7 @@ use muster_model::{
         conflict::{ConflictContent, ConflictingValue},
     },
 };
-use muster_scoring::{
-    answer::{AnswerValue, AnswerVersion},
-    judgement::Decision,
-};
+use muster_scoring::answer::{AnswerValue, AnswerVersion, judgement::Decision};
 use muster_sync::node::state::NodeState;
 use muster_window::app::App;
 

@@ -14,10 +14,7 @@ use muster_model::{
         decisions::{AgreementStatus, PastAgreement},
     },
 };
-use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    judgement::Decision,
-};
+use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 use muster_window::{app::App, bridge::requests::History};
 
 use super::{

@@ -9,7 +9,7 @@ use egui_kittest::{
 };
 use muster_core::navigation::screen::Screen;
 use muster_model::{control::op::Secrecy, edit::Agreement, workspace::ReviewState};
-use muster_scoring::judgement::Decision;
+use muster_scoring::answer::judgement::Decision;
 use muster_window::app::App;
 
 use super::{

@@ -449,7 +449,7 @@ pub(super) fn open_review(
         fixed_names: None,
         summary: None,
         content: ReviewContent {
-            settings: muster_scoring::setting::ReviewSettings::default(),
+            settings: muster_scoring::answer::setting::ReviewSettings::default(),
             sealed: true,
             lanes: lanes.collect(),
             ..ReviewContent::default()

@@ -10,7 +10,7 @@ use muster_model::{
     edit::{Agreement, Edit},
     workspace::{ReviewState, Workspace},
 };
-use muster_scoring::{answer::AnswerValue, judgement::Decision};
+use muster_scoring::answer::{AnswerValue, judgement::Decision};
 use muster_sync::{
     format::address::NetworkMode,
     node::{

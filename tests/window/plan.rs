@@ -22,9 +22,11 @@ use muster_model::{
     workspace::{Review, ReviewState},
 };
 use muster_scoring::{
-    answer::{Answer, AnswerBasis},
+    answer::{
+        Answer, AnswerBasis,
+        setting::{Setting, TargetLevel},
+    },
     framework::shipped_frameworks,
-    setting::{Setting, TargetLevel},
 };
 use muster_sync::node::state::NodeState;
 use muster_window::{

@@ -15,7 +15,7 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_report::{IssuerCode, signed_file};
-use muster_scoring::judgement::Decision;
+use muster_scoring::answer::judgement::Decision;
 use muster_window::{app::App, files};
 use tempfile::TempDir;
 use tokio::join;

@@ -13,8 +13,8 @@ use muster_model::{
     workspace::{Review, ReviewState},
 };
 use muster_scoring::{
+    answer::setting::{ReviewSettings, TargetLevel},
     framework::{Framework, shipped_framework},
-    setting::{ReviewSettings, TargetLevel},
 };
 use muster_sync::node::state::NodeState;
 use muster_window::{

@@ -11,12 +11,14 @@ use muster_model::{
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
 use muster_scoring::{
-    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
-    disagreement,
+    advice::disagreement,
+    answer::{
+        Answer, AnswerState, AnswerValue, AnswerVersion,
+        judgement::{Check, CheckMethod},
+        setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
+    },
     framework::{Framework, shipped_frameworks},
-    judgement::{Check, CheckMethod},
-    scoring::{self, ScoringInputs},
-    setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
+    score::{self, ScoringInputs},
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 
@@ -212,7 +214,7 @@ impl TestReview {
         let targets = self.framework.question_targets(&settings.targets());
         let baselines = settings.baselines();
         let inputs = ScoringInputs { roles, targets, baselines, ..inputs };
-        self.review.result = Some(Arc::new(scoring::score_review(&self.framework, &inputs)));
+        self.review.result = Some(Arc::new(score::score_review(&self.framework, &inputs)));
         self.review.disagreements =
             disagreement::find_disagreements(&self.framework, &inputs).into();
         self.review.inputs = Some(Arc::new(inputs));

@@ -23,7 +23,7 @@ use muster_model::{
     },
     workspace::{Review, ReviewState, Workspace, summary::ResolvedFinding},
 };
-use muster_scoring::judgement::{FindingStatus, JudgementKey};
+use muster_scoring::answer::judgement::{FindingStatus, JudgementKey};
 use muster_system::local_time;
 use serde::{Serialize, Serializer};
 

@@ -20,8 +20,8 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_scoring::{
+    advice::gaps::{self, Gaps},
     framework::Framework,
-    gaps::{self, Gaps},
 };
 
 /// Computes the gaps of `review`; empty if there is no result.

@@ -12,7 +12,7 @@ use muster_model::{
     },
     revision::ShownTexts,
 };
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::{CheckMethod, Decision, JudgementKey, Severity},
     setting::{Setting, TargetLevel},
 };

@@ -7,7 +7,7 @@ use muster_core::{
     charts::{ChartScene, colors::PAPER},
     text::i18n::tr,
 };
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 
 use super::{logo::Logo, options::ReportSection, page::PrintedPage};
 

@@ -20,7 +20,7 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_pdf_call::PdfError;
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 
 use super::{
     ReportError,

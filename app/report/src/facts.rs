@@ -27,9 +27,9 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_scoring::{
+    answer::judgement::JudgementKey,
     framework::Framework,
-    judgement::JudgementKey,
-    scoring::{Coverage, DimensionOutcome},
+    score::{Coverage, DimensionOutcome},
 };
 use muster_system::local_time;
 use serde::Serialize;

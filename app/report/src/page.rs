@@ -15,7 +15,7 @@ use muster_core::{
         labels::{self, join_filled},
     },
 };
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 use serde::Serialize;
 
 use self::limits::Limits;

@@ -22,7 +22,7 @@ use muster_model::{
     revision::ShownTexts,
     workspace::{Review, Workspace},
 };
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 use muster_system::{input_files, output_files};
 
 use crate::{logo::Logo, template};

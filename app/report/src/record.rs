@@ -18,7 +18,7 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::workspace::LaneView;
-use muster_scoring::scoring::ReviewOutcome;
+use muster_scoring::score::ReviewOutcome;
 use serde::{Serialize, Serializer};
 
 pub(super) use self::{

@@ -5,6 +5,9 @@
 //!
 //! **Invariant:** a step is one level. The order doesn't depend on what would change the tier.
 
+pub mod disagreement;
+pub mod gaps;
+
 use std::cmp::Reverse;
 
 use muster_base::{
@@ -13,9 +16,9 @@ use muster_base::{
 };
 
 use crate::{
-    framework::{Framework, Node, ScaleOption},
-    judgement::Severity,
-    scoring::{DimensionOutcome, ReviewOutcome, ScoringInputs},
+    answer::judgement::Severity,
+    framework::{Framework, Node, ScaleOption, presentation::Barrier},
+    score::{DimensionOutcome, QuestionValue, ReviewOutcome, ScoringInputs},
 };
 
 /// An answered question with its place on its scale.
@@ -209,4 +212,17 @@ fn standing<'a>(
         target: target.and_then(position),
         levels,
     })
+}
+
+impl Barrier {
+    /// Returns whether it applies to `outcome`. It doesn't while none of its questions has a value.
+    pub fn applies_to(&self, outcome: &ReviewOutcome) -> bool {
+        let value = |id: &NodeId| match &outcome.questions.get(id)?.value {
+            QuestionValue::Value { value, .. } => value.as_ref(),
+            QuestionValue::NotApplicable | QuestionValue::Blank => None,
+        };
+        let values: Vec<&Exact> = self.questions.iter().filter_map(value).collect();
+        let sum: Exact = values.iter().copied().sum();
+        sum.checked_div(&Exact::count(values.len())).is_some_and(|it| it < self.below)
+    }
 }

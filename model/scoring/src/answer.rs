@@ -1,6 +1,11 @@
-//! One respondent's answer to one question.
+//! One respondent's answer to one question. The modules below hold everything else that people enter.
 
+pub mod check;
+pub mod evidence;
+pub mod imported;
+pub mod judgement;
 pub(crate) mod level;
+pub mod setting;
 mod short_code;
 
 use std::sync::Arc;
@@ -12,7 +17,7 @@ use muster_base::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::evidence::Evidence;
+use self::evidence::Evidence;
 pub use short_code::short_code;
 
 /// Value of an answer. An unanswered question has no value.

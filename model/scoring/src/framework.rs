@@ -6,19 +6,18 @@
 //!
 //! A *pack* is the content of a framework file ([`Pack`]). A [`Framework`] is a checked pack with its hash.
 
-pub mod answer_check;
 pub mod canonical;
 pub mod check;
+pub(crate) mod flat;
 mod level;
 pub mod parse;
-mod presentation;
+pub(crate) mod presentation;
 pub mod problem;
 mod proof;
 mod received;
 mod rules;
 #[cfg(test)]
 mod schema;
-pub mod settings;
 pub mod shipped;
 
 use std::{

@@ -10,12 +10,12 @@
 //!
 //! 1. A [`Framework`](framework::Framework) is a checked pack: a tree of questions, their scales, and the rules for
 //!    scores and tiers. The rules are data, so a new framework needs no code.
-//! 2. [`ScoringInputs`](scoring::ScoringInputs) holds everything else that a result depends on: answers, decisions,
+//! 2. [`ScoringInputs`](self::score::ScoringInputs) holds everything else that a result depends on: answers, decisions,
 //!    checks, targets, and the day on which evidence is judged.
-//! 3. [`score_review`](scoring::score_review) gives each question one value. A check outranks a decision, and a decision
+//! 3. [`score_review`](self::score::score_review) gives each question one value. A check outranks a decision, and a decision
 //!    outranks the answers. Scores and tiers follow from those values, as [exact fractions](muster_base::exact::Exact).
 //!
-//! Scoring can't fail. If answers are missing, the outcome says so. [`advice`], [`gaps`] and [`disagreement`] read an
+//! Scoring can't fail. If answers are missing, the outcome says so. [`advice`] reads an
 //! outcome to find out what to improve and what to discuss.
 //!
 //! # Example
@@ -27,7 +27,7 @@
 //! use muster_scoring::{
 //!     answer::{Answer, AnswerValue},
 //!     framework::shipped_framework,
-//!     scoring::{ScoringInputs, score_review},
+//!     score::{ScoringInputs, score_review},
 //! };
 //!
 //! let framework = shipped_framework("five-dimensions").ok_or("no such framework")?;
@@ -54,11 +54,5 @@
 
 pub mod advice;
 pub mod answer;
-pub mod disagreement;
-pub mod evidence;
 pub mod framework;
-pub mod gaps;
-pub mod imported;
-pub mod judgement;
-pub mod scoring;
-pub mod setting;
+pub mod score;

@@ -5,9 +5,11 @@
 
 use muster_base::ids::{ActionId, NodeId};
 use muster_scoring::{
+    answer::{
+        judgement::JudgementKey,
+        setting::{ReviewSettings, Setting, SettingKey},
+    },
     framework::Framework,
-    judgement::JudgementKey,
-    setting::{ReviewSettings, Setting, SettingKey},
 };
 
 use super::successor_nodes::SuccessorNodes;

@@ -18,7 +18,7 @@ use muster_base::{
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::{Framework, Scale},
-    scoring::{QuestionAnswers, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
+    score::{QuestionAnswers, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
 };
 use serde::{Deserialize, Serialize};
 

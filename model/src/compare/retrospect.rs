@@ -17,7 +17,7 @@ use muster_base::{
 };
 use muster_scoring::{
     framework::Framework,
-    scoring::{QuestionValue, Tier},
+    score::{QuestionValue, Tier},
 };
 use serde::{Deserialize, Serialize};
 

@@ -8,7 +8,7 @@ use expect_test::expect;
 use muster_base::ids::{MemberId, Name};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
-    scoring::{ScoringInputs, score_review},
+    score::{ScoringInputs, score_review},
 };
 use proptest::prelude::*;
 

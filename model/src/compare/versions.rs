@@ -15,7 +15,7 @@ use muster_base::ids::{MemberId, NodeId, OptionId};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::{Framework, Node},
-    scoring::ScoringInputs,
+    score::ScoringInputs,
 };
 use serde::Serialize;
 

@@ -19,7 +19,7 @@ use muster_base::{
     ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
     time::Timestamp,
 };
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::JudgementKey,
     setting::{Setting, SettingKey},
 };

@@ -1,6 +1,6 @@
 //! Detection of entries that this version doesn't read completely.
 
-use muster_scoring::evidence::{Evidence, EvidenceContent};
+use muster_scoring::answer::evidence::{Evidence, EvidenceContent};
 use serde::Serialize;
 use serde_json::Value;
 

@@ -13,8 +13,8 @@ use muster_base::{
     ids::{EditId, NodeId},
     time::Timestamp,
 };
-use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerState, AnswerValue, AnswerVersion, PastAnswer, Recording},
+use muster_scoring::answer::{
+    Answer, AnswerBasis, AnswerState, AnswerValue, AnswerVersion, PastAnswer, Recording,
     evidence::Evidence,
 };
 use serde::{Deserialize, Deserializer, Serialize, de::DeserializeOwned};

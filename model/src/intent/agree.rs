@@ -1,10 +1,7 @@
 //! Recording and withdrawing agreed answers, and commenting on questions.
 
 use muster_base::ids::{MemberId, NodeId, ReviewId};
-use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    judgement::Decision,
-};
+use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 
 use super::{Caution, EditPlan, Intent, IntentContext, check_answer};
 use crate::{
@@ -147,7 +144,7 @@ impl Intent for CommentOnQuestion {
 
 #[cfg(test)]
 mod tests {
-    use muster_scoring::framework::answer_check::AnswerError;
+    use muster_scoring::answer::check::AnswerError;
 
     use super::*;
     use crate::{

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::ids::{AssessmentId, ReviewId};
-use muster_scoring::setting::Setting;
+use muster_scoring::answer::setting::Setting;
 
 use super::{EditPlan, Intent, IntentContext};
 use crate::{edit::Edit, refusal::Refusal, rights::Permission, workspace::Review};

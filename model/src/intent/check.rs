@@ -4,8 +4,8 @@ use muster_base::{
     ids::{NodeId, OptionId, ReviewId},
     time::Date,
 };
-use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
+use muster_scoring::answer::{
+    Answer, AnswerBasis, AnswerValue,
     evidence::Evidence,
     judgement::{CarriedContent, CarriedKey, Check, CheckMethod, JudgementKey, JudgementValue},
 };

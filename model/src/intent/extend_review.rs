@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::time::Date;
-use muster_scoring::{judgement::JudgementKey, setting::Setting};
+use muster_scoring::answer::{judgement::JudgementKey, setting::Setting};
 
 use super::{EditPlan, Intent, IntentContext, OpenReview};
 use crate::{

@@ -2,8 +2,9 @@
 
 use muster_base::ids::ReviewId;
 use muster_scoring::{
+    answer::judgement::{JudgementKey, JudgementValue},
     framework::Framework,
-    judgement::{JudgementKey, JudgementValue, result_mark},
+    score::result_mark,
 };
 
 use super::{

@@ -5,7 +5,7 @@ use muster_base::{
     ids::{ActionId, AssessmentId, Name, ReviewId},
     time::Date,
 };
-use muster_scoring::judgement::FindingStatus;
+use muster_scoring::answer::judgement::FindingStatus;
 
 use super::{
     ChangeActions, ChangeFindings, EditPlan, FindingChange, Intent, IntentContext,

@@ -6,7 +6,7 @@ use muster_base::{ids::MemberId, names::is_same_name, time::Date};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
-    scoring::ScoringInputs,
+    score::ScoringInputs,
 };
 
 use super::{EditPlan, Intent, IntentContext, OpenReview, ReviewedAssessment, check_answer};
@@ -158,7 +158,7 @@ impl Intent for ImportReview {
 #[cfg(test)]
 mod tests {
     use muster_base::exact::Exact;
-    use muster_scoring::imported::SourceNumbers;
+    use muster_scoring::answer::imported::SourceNumbers;
 
     use super::*;
     use crate::{

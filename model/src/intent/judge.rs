@@ -2,8 +2,11 @@
 
 use muster_base::ids::{Name, NodeId, ReviewId};
 use muster_scoring::{
-    judgement::{Finding, FindingStatus, JudgementKey, JudgementValue, Severity, result_mark},
-    setting::{Setting, SettingKey},
+    answer::{
+        judgement::{Finding, FindingStatus, JudgementKey, JudgementValue, Severity},
+        setting::{Setting, SettingKey},
+    },
+    score::result_mark,
 };
 
 use super::{ChangeSettings, EditPlan, Intent, IntentContext};

@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{NodeId, ReviewId};
 use muster_scoring::{
-    framework::{self, Framework, NaPolicy, settings::SettingError},
-    judgement::{JudgementKey, JudgementValue},
-    setting::Setting,
+    answer::{
+        judgement::{JudgementKey, JudgementValue},
+        setting::{Setting, supported::SettingError},
+    },
+    framework::{self, Framework, NaPolicy},
 };
 
 use super::{ChangeSettings, EditPlan, Intent, IntentContext, judge::one_line};

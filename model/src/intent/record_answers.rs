@@ -5,9 +5,8 @@ use muster_base::{
     time::Date,
 };
 use muster_scoring::{
-    answer::{Answer, AnswerRoute},
-    evidence::Evidence,
-    framework::{Framework, Node, answer_check::AnswerError},
+    answer::{Answer, AnswerRoute, check::AnswerError, evidence::Evidence},
+    framework::{Framework, Node},
 };
 
 use super::{EditPlan, ImportReplies, Intent, IntentContext};

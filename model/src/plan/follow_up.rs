@@ -7,7 +7,7 @@ use muster_base::{
     ids::{ActionId, Name, ReviewId},
     time::Date,
 };
-use muster_scoring::judgement::FindingStatus;
+use muster_scoring::answer::judgement::FindingStatus;
 use serde::{Deserialize, Serialize};
 
 use super::{ActionPlan, Estimate};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::{shipped_framework, shipped_frameworks},
-    scoring::{ScoringInputs, score_review},
+    score::{ScoringInputs, score_review},
 };
 use proptest::{collection::vec, option, prelude::*, sample::select};
 

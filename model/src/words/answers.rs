@@ -12,8 +12,8 @@ use muster_base::{
     ids::{EditId, NodeId},
     time::Timestamp,
 };
-use muster_scoring::{
-    answer::{Answer, AnswerState, AnswerValue, AnswerVersion, PastAnswer},
+use muster_scoring::answer::{
+    Answer, AnswerState, AnswerValue, AnswerVersion, PastAnswer,
     evidence::{Evidence, EvidenceContent},
 };
 

@@ -1,7 +1,7 @@
 //! Changes that a closed review refuses, so that the window and the command line don't offer them.
 
 use muster_base::ids::ReviewId;
-use muster_scoring::setting::Setting;
+use muster_scoring::answer::setting::Setting;
 
 use super::{Review, ReviewState, Workspace};
 use crate::edit::Edit;

@@ -2,8 +2,11 @@
 
 use muster_base::ids::MemberId;
 use muster_scoring::{
-    judgement::{JudgementKey, JudgementValue, ReviewOrigin, result_mark},
-    setting::AuthoredSetting,
+    answer::{
+        judgement::{JudgementKey, JudgementValue, ReviewOrigin},
+        setting::AuthoredSetting,
+    },
+    score::result_mark,
 };
 use serde::Serialize;
 

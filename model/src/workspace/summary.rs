@@ -8,7 +8,7 @@ use std::{collections::BTreeSet, iter};
 use muster_base::ids::{FileId, MemberId, Name, NodeId};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
-    evidence::{Evidence, FileRef},
+    answer::evidence::{Evidence, FileRef},
     framework::Framework,
 };
 use serde::{Deserialize, Serialize};

@@ -14,9 +14,11 @@ use muster_base::{
     ids::{EditId, MemberId, NodeId, ReviewId},
 };
 use muster_scoring::{
-    answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
-    evidence::{Evidence, FileRef},
-    scoring,
+    answer::{
+        Answer, AnswerState, AnswerValue, AnswerVersion,
+        evidence::{Evidence, FileRef},
+    },
+    score,
 };
 
 use super::{
@@ -70,7 +72,7 @@ impl Visible {
             if let Some((framework, inputs)) =
                 snapshot.framework_of(&review).zip(review.inputs.clone())
             {
-                let result = Arc::new(scoring::score_review(framework, &inputs));
+                let result = Arc::new(score::score_review(framework, &inputs));
                 review.set_result(framework, inputs, result);
             }
             Arc::make_mut(&mut shown).reviews.insert(review.id, Arc::new(review));

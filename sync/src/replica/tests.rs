@@ -239,7 +239,7 @@ fn three_members_see_equal_answers_only_after_the_reveal() {
         only_review(&shown[0])
             .disagreements
             .iter()
-            .any(muster_scoring::disagreement::Disagreement::is_any)
+            .any(muster_scoring::advice::disagreement::Disagreement::is_any)
     );
 }
 

@@ -39,7 +39,7 @@ use muster_model::{
     words::{Subject, WordsEdit, WordsScope},
     workspace::ReviewState,
 };
-use muster_scoring::{framework::Framework, setting::Setting};
+use muster_scoring::{answer::setting::Setting, framework::Framework};
 
 use self::{guests::with_recording, judgement::judged_review};
 use super::{

@@ -7,7 +7,7 @@ use muster_model::{
     edit::{Agreement, Edit},
     intent::Caution,
 };
-use muster_scoring::{answer::AnswerValue, judgement::Decision};
+use muster_scoring::answer::{AnswerValue, judgement::Decision};
 use muster_sync::{
     format::address::NetworkMode,
     node::{self, command::NodeOptions},

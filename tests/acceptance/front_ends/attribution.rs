@@ -7,7 +7,7 @@ use muster_core::{
     text::i18n::{Locale, with_locale},
 };
 use muster_model::control::op::Secrecy;
-use muster_scoring::judgement::{JudgementKey, JudgementValue};
+use muster_scoring::answer::judgement::{JudgementKey, JudgementValue};
 
 use super::window::Window;
 use crate::support::devices::Device;

@@ -383,7 +383,10 @@ fn a_successor_discards_a_correction_and_inherits_no_author_line() {
     ana.ok(&["--offline", "member", "add", "Dora", "--dimensions", "all"]);
     ana.ok(&["--offline", "answer", QUESTION, "2", "--for", "Dora"]);
     ana.ok(&["--offline", "review", "edit", "--summary", "Hire."]);
-    ana.write_judgement(muster_scoring::judgement::JudgementKey::PreparedBy, "Silva Consulting");
+    ana.write_judgement(
+        muster_scoring::answer::judgement::JudgementKey::PreparedBy,
+        "Silva Consulting",
+    );
     ana.ok(&["--offline", "review", "finish", "--yes"]);
     ana.ok(&["--offline", "member", "hand-over", "Ben", "--yes"]);
     send_bundle(ana, ben);

@@ -6,7 +6,7 @@ use muster_model::{
     intent::{CompleteRoutine, ExtendReview, WithdrawCompletion},
     plan::PlanError,
 };
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 use muster_system::local_time::today;
 use serde_json::json;
 

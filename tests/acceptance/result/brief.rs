@@ -5,7 +5,7 @@ mod series;
 use std::fs;
 
 use muster_model::intent::FindingChange;
-use muster_scoring::judgement::{JudgementKey, Severity};
+use muster_scoring::answer::judgement::{JudgementKey, Severity};
 use serde_json::Value;
 use tempfile::TempDir;
 

@@ -33,8 +33,8 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_report::{FinishedReport, ReportFormat, ReportKind, ReportOptions, ReportSource};
-use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
+use muster_scoring::answer::{
+    Answer, AnswerBasis, AnswerValue,
     judgement::Decision,
     setting::{Setting, TargetLevel},
 };

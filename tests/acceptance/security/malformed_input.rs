@@ -15,9 +15,8 @@ use muster_model::{
     edit::Agreement,
 };
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
+    answer::{Answer, AnswerValue, judgement::Decision},
     framework::Framework,
-    judgement::Decision,
 };
 use muster_sync::{
     format::{

@@ -13,9 +13,8 @@ use muster_model::{
     revision::ShownTexts,
 };
 use muster_scoring::{
+    answer::{judgement::JudgementKey, setting::Setting},
     framework::{Framework, shipped_framework},
-    judgement::JudgementKey,
-    setting::Setting,
 };
 use muster_system::local_time;
 use serde_json::{Value, json};

@@ -14,10 +14,7 @@ use muster_model::{
     intent::EditPlan,
     workspace::{ReviewState, Workspace},
 };
-use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    judgement::Decision,
-};
+use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 use muster_sync::{
     format::address::NetworkMode,
     node::{

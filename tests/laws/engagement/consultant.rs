@@ -24,8 +24,8 @@ use muster_model::{
     revision::ShownTexts,
     workspace::{Review, Workspace},
 };
-use muster_scoring::{
-    answer::{Answer, AnswerRoute, AnswerValue},
+use muster_scoring::answer::{
+    Answer, AnswerRoute, AnswerValue,
     judgement::{CheckMethod, Decision, FindingStatus, JudgementKey, Severity},
     setting::{Setting, TargetLevel},
 };

@@ -6,7 +6,7 @@ use muster_model::{
     intent::{CompleteRoutine, RequestDecision, SetFindingStatus},
     plan::{self, ActionEntry, ActionState},
 };
-use muster_scoring::judgement::FindingStatus;
+use muster_scoring::answer::judgement::FindingStatus;
 
 use super::Series;
 use crate::ledger::{RepeatedTask, Round, Task};

@@ -11,7 +11,7 @@ use muster_model::{
     words::WordsEdit,
     workspace::Workspace,
 };
-use muster_scoring::judgement::FindingStatus;
+use muster_scoring::answer::judgement::FindingStatus;
 use muster_sync::{replica::Replica, store::SqliteStore};
 use muster_world::{
     NOW, World,

@@ -22,10 +22,7 @@ use muster_model::{
     plan::ActionState,
     workspace::Workspace,
 };
-use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    judgement::Decision,
-};
+use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 use muster_sync::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},
     envelope::{

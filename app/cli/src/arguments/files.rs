@@ -6,7 +6,7 @@ use std::{
 };
 
 use muster_core::use_case::CaseError;
-use muster_scoring::evidence::size_in_words;
+use muster_scoring::answer::evidence::size_in_words;
 use muster_sync::format::bundle::Passphrase;
 use muster_system::{
     data_location,

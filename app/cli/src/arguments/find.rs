@@ -15,8 +15,8 @@ use muster_model::{
     workspace::{Assessment, Member, Review, Workspace},
 };
 use muster_scoring::{
-    framework::{Baseline, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget},
-    setting::TargetLevel,
+    answer::setting::{TargetLevel, supported::AvailableTarget},
+    framework::{Baseline, Framework, LocalizedText, Node, ScaleOption},
 };
 use muster_sync::{
     format::keys::identity::IdentityError,

@@ -7,7 +7,10 @@ use muster_model::{
     intent::{Agree, WithdrawAgreement},
     rights::Permission,
 };
-use muster_scoring::{answer::AnswerValue, framework::Node, judgement::Decision};
+use muster_scoring::{
+    answer::{AnswerValue, judgement::Decision},
+    framework::Node,
+};
 use serde_json::json;
 
 use crate::{

@@ -17,8 +17,10 @@ use muster_model::{
     refusal::Refusal,
 };
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue},
-    evidence::{Evidence, MAX_FILE},
+    answer::{
+        Answer, AnswerBasis, AnswerRoute, AnswerValue,
+        evidence::{Evidence, MAX_FILE},
+    },
     framework::{Framework, Node, OpenAnswerKind},
 };
 use muster_sync::node::command::{AttachedFile, AttachedTo};

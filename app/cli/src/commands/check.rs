@@ -11,7 +11,10 @@ use muster_model::{
     intent::{RecordCheck, WithdrawCheck},
     workspace::ReviewState,
 };
-use muster_scoring::{evidence::MAX_FILE, framework::Node, judgement::CheckMethod};
+use muster_scoring::{
+    answer::{evidence::MAX_FILE, judgement::CheckMethod},
+    framework::Node,
+};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use muster_core::text::i18n::tr;
 use muster_model::{intent::Caution, refusal::Refusal, rights::Permission};
-use muster_scoring::framework::{answer_check::AnswerError, settings::SettingError};
+use muster_scoring::answer::{check::AnswerError, setting::supported::SettingError};
 
 /// Returns the command that helps with `refusal`, if there is one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "most refusals need no command")]

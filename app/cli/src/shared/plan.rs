@@ -15,7 +15,7 @@ use muster_model::{
     intent::FindingChange,
     plan::{Action, ActionAssignee, ActionEntry},
 };
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
 
 use crate::{

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, FileId, MemberId};
 use muster_model::workspace::Member;
-use muster_scoring::evidence::{Evidence, EvidenceContent, size_in_words};
+use muster_scoring::answer::evidence::{Evidence, EvidenceContent, size_in_words};
 use muster_sync::{
     node::state::{FileAvailability, SyncedWorkspace},
     transport::attachments::FileStatus,

@@ -5,9 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::MemberId;
 use muster_model::workspace::{Review, Workspace, visible::Seal};
 use muster_scoring::{
-    answer::AnswerValue,
+    answer::{AnswerValue, judgement::CarriedContent},
     framework::{Framework, Node},
-    judgement::CarriedContent,
 };
 
 use crate::text::{i18n::tr, labels};

@@ -11,8 +11,8 @@ use muster_model::{
     workspace::{Review, Workspace, amendments::LateRemedy, decisions::LateDecision},
 };
 use muster_scoring::{
+    answer::setting::{Setting, SettingKey},
     framework::Framework,
-    setting::{Setting, SettingKey},
 };
 
 use crate::{

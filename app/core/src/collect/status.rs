@@ -12,7 +12,7 @@ use muster_model::{
     progress::Progress,
     workspace::{LaneAccess, LaneView, Review, ReviewState, Workspace},
 };
-use muster_scoring::{framework::Framework, scoring::Coverage};
+use muster_scoring::{framework::Framework, score::Coverage};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 use serde::Serialize;

@@ -6,7 +6,9 @@ use muster_model::{
     workspace::{LaneAccess, Review},
 };
 use muster_scoring::{
-    answer::AnswerRoute, disagreement::Disagreement, framework::Node, judgement::Decision,
+    advice::disagreement::Disagreement,
+    answer::{AnswerRoute, judgement::Decision},
+    framework::Node,
 };
 
 use crate::text::{i18n::tr, labels};

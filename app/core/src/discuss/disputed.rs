@@ -6,8 +6,8 @@ use muster_model::{
     workspace::{LaneView, Review, Workspace},
 };
 use muster_scoring::{
+    advice::disagreement::Disagreement,
     answer::{AnswerValue, Recording},
-    disagreement::Disagreement,
     framework::{Framework, Node},
 };
 use serde::Serialize;

@@ -13,8 +13,8 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_scoring::{
+    answer::setting::ReviewSettings,
     framework::{Framework, Node},
-    setting::ReviewSettings,
 };
 
 use crate::{

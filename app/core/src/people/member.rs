@@ -8,7 +8,7 @@ use muster_model::{
     control::op::Role,
     workspace::{Member, Review},
 };
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 use muster_sync::node::state::SyncedWorkspace;
 use serde::Serialize;
 

@@ -7,7 +7,7 @@ use muster_model::{
 };
 use muster_scoring::{
     framework::{Framework, ScaleOption},
-    scoring::QuestionValue,
+    score::QuestionValue,
 };
 
 use crate::text::{i18n::tr, labels};

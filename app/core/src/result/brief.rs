@@ -26,9 +26,9 @@ use muster_model::{
     workspace::{Review, Workspace, visible::Seal},
 };
 use muster_scoring::{
+    answer::judgement::{JudgementKey, JudgementValue},
     framework::Framework,
-    judgement::{JudgementKey, JudgementValue},
-    scoring::{ReviewOutcome, ScoringInputs},
+    score::{ReviewOutcome, ScoringInputs},
 };
 use serde::Serialize;
 

@@ -16,7 +16,7 @@ use muster_model::{
 };
 use muster_scoring::{
     framework::{Framework, RulePlace},
-    scoring::{ReviewOutcome, ScoringInputs, Tier},
+    score::{ReviewOutcome, ScoringInputs, Tier},
 };
 
 use crate::{

@@ -17,7 +17,7 @@ use muster_model::{
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::{Framework, Node, Relation, Scale, shipped_framework},
-    scoring::QuestionValue,
+    score::QuestionValue,
 };
 use serde::Serialize;
 

@@ -13,7 +13,7 @@ use muster_model::{
 };
 use muster_scoring::{
     framework::{BenchmarkFigure, Framework},
-    scoring::{
+    score::{
         ConditionOutcome, DimensionOutcome, LadderOutcome, MeasureOutcome, QuestionValue,
         ReviewOutcome, RungOutcome, Tier,
     },

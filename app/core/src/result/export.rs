@@ -10,9 +10,8 @@ use muster_model::{
     workspace::{LaneView, Review, Workspace, visible::Visible},
 };
 use muster_scoring::{
-    answer::{AnswerBasis, AnswerValue},
+    answer::{AnswerBasis, AnswerValue, judgement::Check},
     framework::{Framework, Node},
-    judgement::Check,
 };
 use serde::Serialize;
 use serde_json::Value;

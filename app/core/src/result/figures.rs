@@ -12,7 +12,7 @@ use muster_model::{
         LaneView, Review, ReviewState, Workspace, amendments::Amendment, decisions::LateDecision,
     },
 };
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::{CarriedContent, JudgementValue},
     setting::Setting,
 };

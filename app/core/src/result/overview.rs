@@ -9,7 +9,7 @@ use muster_base::{
     time::Date,
 };
 use muster_model::workspace::{Review, ReviewState, Workspace};
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
 use serde::Serialize;
 

@@ -17,7 +17,7 @@ use muster_model::{
     findings::FindingState,
     workspace::{Review, Workspace},
 };
-use muster_scoring::{framework::Framework, judgement::Severity};
+use muster_scoring::{answer::judgement::Severity, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;
 

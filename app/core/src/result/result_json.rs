@@ -8,8 +8,8 @@ use muster_base::{
 };
 use muster_model::compare::{ComparedNode, Comparison, ConditionChange, Movement};
 use muster_scoring::{
-    gaps::{DimensionGap, Gaps, NextRung, QuestionGap},
-    scoring::{
+    advice::gaps::{DimensionGap, Gaps, NextRung, QuestionGap},
+    score::{
         ConditionOutcome, Coverage, DimensionOutcome, DueItem, LadderOutcome, MeasureOutcome,
         ProvisionalTiers, QuestionOutcome, QuestionValue, ReviewOutcome, RungOutcome, Tier,
         explanation::Clause,

@@ -2,7 +2,7 @@
 
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_model::workspace::Review;
-use muster_scoring::{framework::Framework, imported::SourceNumbers};
+use muster_scoring::{answer::imported::SourceNumbers, framework::Framework};
 
 use crate::text::{i18n::tr, labels::format_figure};
 

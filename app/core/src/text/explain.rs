@@ -13,7 +13,7 @@ mod warning;
 use muster_base::exact::Exact;
 use muster_scoring::{
     framework::{BlankPolicy, Operator},
-    scoring::{
+    score::{
         ConditionOutcome, RoundedFigure,
         explanation::{Clause, ClauseList, MeasureRule},
     },

@@ -18,11 +18,13 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    framework::{Framework, Node, Scale, settings::AvailableTarget},
-    judgement::{Decision, FindingStatus, JudgementKey, JudgementValue, Severity},
-    scoring::Tier,
-    setting::TargetLevel,
+    answer::{
+        Answer, AnswerBasis, AnswerValue,
+        judgement::{Decision, FindingStatus, JudgementKey, JudgementValue, Severity},
+        setting::{TargetLevel, supported::AvailableTarget},
+    },
+    framework::{Framework, Node, Scale},
+    score::Tier,
 };
 use muster_system::local_time;
 

@@ -7,9 +7,9 @@ use muster_model::{
     refusal::{LimitedText, NamedItem, Refusal},
     rights::Permission,
 };
-use muster_scoring::framework::{
-    answer_check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},
-    settings::{MAX_DIGITS, SettingError},
+use muster_scoring::answer::{
+    check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},
+    setting::supported::{MAX_DIGITS, SettingError},
 };
 
 use super::explain::{describe_flaw, describe_reject_reason};

@@ -10,7 +10,7 @@ use muster_model::{
     words::ERASED_NAME,
     workspace::{Review, Workspace},
 };
-use muster_scoring::scoring::{self, Firmness};
+use muster_scoring::score::{self, Firmness};
 
 use super::i18n::{Locale, tr, with_locale};
 
@@ -83,7 +83,7 @@ fn translate_review(
     let framework = Arc::clone(framework);
     let content = review.content.changed(move |content| {
         if let Some(inputs) = content.inputs.clone() {
-            content.result = Some(Arc::new(scoring::score_review(&framework, &inputs)));
+            content.result = Some(Arc::new(score::score_review(&framework, &inputs)));
             // It names tiers, too.
             content.firmness = DerivedValue::new(move || Firmness::new(&framework, &inputs));
         }

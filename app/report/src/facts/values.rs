@@ -10,7 +10,7 @@ use muster_model::workspace::Review;
 use muster_scoring::{
     answer::AnswerValue,
     framework::Node,
-    scoring::{QuestionOutcome, QuestionValue, ReviewOutcome},
+    score::{QuestionOutcome, QuestionValue, ReviewOutcome},
 };
 use serde::Serialize;
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::time::Date;
 use muster_core::text::{i18n::tr, labels};
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 use serde_json::{Value, json};
 
 use crate::document::{

@@ -12,7 +12,7 @@ use muster_model::{
     control::op::{DeviceCard, Role},
     workspace::{Invite, LaneAccess, Member},
 };
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 use muster_system::local_time;
 use serde::Serialize;
 

@@ -14,10 +14,12 @@ use muster_core::{
 };
 use muster_model::{edit::Agreement, workspace::LaneView};
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue, AnswerVersion, Recording},
-    disagreement::Disagreement,
+    advice::disagreement::Disagreement,
+    answer::{
+        Answer, AnswerBasis, AnswerRoute, AnswerValue, AnswerVersion, Recording,
+        judgement::Decision,
+    },
     framework::{Framework, Node},
-    judgement::Decision,
 };
 use serde::Serialize;
 

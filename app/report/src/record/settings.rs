@@ -11,7 +11,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::text::{i18n::tr, labels};
-use muster_scoring::setting::{AuthoredSetting, EffectiveSetting, TargetLevel};
+use muster_scoring::answer::setting::{AuthoredSetting, EffectiveSetting, TargetLevel};
 use serde::Serialize;
 
 use crate::ReportSource;

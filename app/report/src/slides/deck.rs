@@ -3,7 +3,7 @@
 //! Positions on an axis are shares from 0 to 1. Empty texts aren't drawn.
 
 use muster_core::charts::scores::ScoreChart;
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 
 use crate::{logo::Logo, page::PrintedList};
 

@@ -12,7 +12,7 @@ use muster_model::{
     intent::{AddEvidence, RecordAnswers},
     refusal::Refusal,
 };
-use muster_scoring::evidence::{Evidence, MAX_FILE};
+use muster_scoring::answer::evidence::{Evidence, MAX_FILE};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
 

@@ -10,7 +10,7 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::rights::Permission;
-use muster_scoring::judgement::Decision;
+use muster_scoring::answer::judgement::Decision;
 use muster_sync::node::state::SyncedWorkspace;
 
 use super::{

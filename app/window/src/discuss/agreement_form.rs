@@ -13,7 +13,7 @@ use muster_model::{
     intent::{CommentOnQuestion, WithdrawAgreement},
     workspace::Review,
 };
-use muster_scoring::judgement::Decision;
+use muster_scoring::answer::judgement::Decision;
 
 use super::{
     Drafts,

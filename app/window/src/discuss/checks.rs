@@ -17,9 +17,11 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_scoring::{
-    evidence::MAX_FILE,
+    answer::{
+        evidence::MAX_FILE,
+        judgement::{Check, CheckMethod},
+    },
     framework::Node,
-    judgement::{Check, CheckMethod},
 };
 use muster_sync::node::{
     command::{AttachedFile, AttachedTo, Committed},

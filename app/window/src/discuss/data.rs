@@ -16,7 +16,7 @@ use muster_model::{
     stake::Stake,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_scoring::{disagreement::Disagreement, framework::Framework};
+use muster_scoring::{advice::disagreement::Disagreement, framework::Framework};
 
 use crate::{
     discuss::grid::data::{GridCard, NameDisplay, review_note},

@@ -11,7 +11,7 @@ use egui::{Align, Frame, Layout, Margin, Panel, ScrollArea, Ui, Vec2};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::text::{i18n::tr, labels};
 use muster_model::{plan::ActionOrigin, rights::Permission};
-use muster_scoring::judgement::Decision;
+use muster_scoring::answer::judgement::Decision;
 use muster_sync::node::state::SyncedWorkspace;
 
 use super::Drafts;

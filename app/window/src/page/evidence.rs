@@ -8,7 +8,7 @@ use muster_core::{
     collect::file_status,
     text::{advice::Advice, i18n::tr},
 };
-use muster_scoring::evidence::{Evidence, EvidenceContent};
+use muster_scoring::answer::evidence::{Evidence, EvidenceContent};
 use muster_sync::node::{command::OpenedFile, state::SyncedWorkspace};
 use tempfile::TempDir;
 

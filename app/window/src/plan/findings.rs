@@ -13,7 +13,7 @@ use muster_model::{
     plan::{Action, ActionEntry, ActionField},
     rights::Permission,
 };
-use muster_scoring::judgement::{FindingStatus, Severity};
+use muster_scoring::answer::judgement::{FindingStatus, Severity};
 
 use super::{
     cells::{NewRow, Rows, TypedField, draw_menu},

@@ -17,7 +17,7 @@ use muster_core::{
     text::{i18n::tr, number::parse_typed_number},
 };
 use muster_model::{intent::ChangeSettings, rights::Permission};
-use muster_scoring::setting::Setting;
+use muster_scoring::answer::setting::Setting;
 
 use super::Drafts;
 use crate::{

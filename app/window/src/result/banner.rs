@@ -11,7 +11,7 @@ use muster_core::{
     },
     text::{i18n::tr, labels},
 };
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 
 use super::{Detail, Drafts, ResultPage, ShownReview, editor};
 use crate::{

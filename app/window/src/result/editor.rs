@@ -22,7 +22,7 @@ use muster_model::{
     splice::{merge_texts, move_cursor},
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_scoring::judgement::{FindingStatus, JudgementKey, JudgementValue, Severity};
+use muster_scoring::answer::judgement::{FindingStatus, JudgementKey, JudgementValue, Severity};
 use muster_sync::{format::randomness::new_action_id, node::command::Committed};
 use serde::{Deserialize, Serialize};
 

@@ -10,7 +10,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr, labels},
 };
 use muster_model::rights::Permission;
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 
 use super::{Drafts, ResultPage, ShownReview, cards, editor};
 use crate::{

@@ -12,7 +12,7 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_report::profile;
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 use muster_sync::node::command::Committed;
 
 use super::{Drafts, ShownReview};

@@ -23,8 +23,8 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_scoring::{
+    answer::setting::Setting,
     framework::{Framework, shipped_frameworks},
-    setting::Setting,
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;

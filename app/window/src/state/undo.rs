@@ -12,8 +12,8 @@ use muster_model::{
     words::{LineTopic, WordsEdit},
     workspace::{BoardView, Workspace},
 };
-use muster_scoring::{
-    answer::Answer,
+use muster_scoring::answer::{
+    Answer,
     judgement::JudgementKey,
     setting::{ReviewSettings, Setting},
 };

@@ -4,9 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::exact::Exact;
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
+    answer::{Answer, AnswerValue, imported::SourceNumbers},
     framework::{Node, OpenAnswerKind},
-    imported::SourceNumbers,
 };
 
 use super::{

@@ -7,8 +7,7 @@ use std::{
 
 use muster_base::ids::NodeId;
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    evidence::Evidence,
+    answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence},
     framework::{Framework, Node, OpenAnswerKind, Permission},
 };
 

@@ -3,7 +3,7 @@
 use std::sync::{Arc, LazyLock};
 
 use expect_test::{Expect, expect};
-use muster_scoring::{evidence::Evidence, framework::shipped_framework};
+use muster_scoring::{answer::evidence::Evidence, framework::shipped_framework};
 use proptest::prelude::*;
 
 use super::*;

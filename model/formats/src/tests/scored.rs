@@ -5,7 +5,7 @@ use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
-    scoring::{ScoringInputs, score_review},
+    score::{ScoringInputs, score_review},
 };
 
 use super::import_text;

@@ -6,11 +6,8 @@
 
 use muster_base::ids::NodeId;
 
-use super::{Answer, AnswerValue};
-use crate::{
-    evidence::Evidence,
-    framework::{Framework, NaRequirement, ProofKind},
-};
+use super::{Answer, AnswerValue, evidence::Evidence};
+use crate::framework::{Framework, NaRequirement, ProofKind};
 
 /// Stands for a text that is stored elsewhere.
 pub(crate) const PLACEHOLDER: &str = "…";

@@ -15,9 +15,9 @@ use muster_base::exact::Exact;
 
 use super::{
     Condition, ExtraKeys, InputFilter, LocalizedText, Node, Pack,
+    flat::FlatFramework,
     problem::{PackProblems, ValuePath},
 };
-use crate::scoring::flat_framework::FlatFramework;
 
 const MAX_NODES: usize = 20_000;
 /// Maximum depth of the tree of nodes.

@@ -7,7 +7,6 @@ use muster_base::{
 use serde::{Deserialize, Serialize};
 
 use super::{Framework, LocalizedText, RulePlace};
-use crate::scoring::{QuestionValue, ReviewOutcome};
 
 /// The sentence that states a result, such as “{score} % of the applicable controls are implemented”.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -89,17 +88,4 @@ pub struct Barrier {
     pub questions: Vec<NodeId>,
     /// It applies if the mean value of the answered `questions` is below this.
     pub below: Exact,
-}
-
-impl Barrier {
-    /// Returns whether it applies to `outcome`. It doesn't while none of its questions has a value.
-    pub fn applies_to(&self, outcome: &ReviewOutcome) -> bool {
-        let value = |id: &NodeId| match &outcome.questions.get(id)?.value {
-            QuestionValue::Value { value, .. } => value.as_ref(),
-            QuestionValue::NotApplicable | QuestionValue::Blank => None,
-        };
-        let values: Vec<&Exact> = self.questions.iter().filter_map(value).collect();
-        let sum: Exact = values.iter().copied().sum();
-        sum.checked_div(&Exact::count(values.len())).is_some_and(|it| it < self.below)
-    }
 }

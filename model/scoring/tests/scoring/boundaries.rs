@@ -6,7 +6,7 @@ use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
-    scoring::{ReviewOutcome, ScoringInputs, explanation::Clause, score_review},
+    score::{ReviewOutcome, ScoringInputs, explanation::Clause, score_review},
 };
 
 const DEFAULT_FRAMEWORK: &[u8] =

@@ -11,10 +11,10 @@ use muster_base::{
     ids::{MemberId, Name},
 };
 use muster_scoring::{
+    advice::disagreement::*,
     answer::{Answer, AnswerValue},
-    disagreement::*,
     framework::Framework,
-    scoring::{ScoringInputs, score_review},
+    score::{ScoringInputs, score_review},
 };
 use proptest::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Tests of evidence.
 
 use muster_base::{ids::FileId, time::Date};
-use muster_scoring::evidence::*;
+use muster_scoring::answer::evidence::*;
 
 fn minutes_file() -> FileRef {
     let (id, key) = (FileId::from_bytes([0xab; 32]), [0xcd; 32]);

@@ -1,6 +1,7 @@
 //! Tests of rounded figures.
 
-use muster_scoring::scoring::{
+use muster_base::exact::Exact;
+use muster_scoring::score::{
     explanation::{ClauseList, ConditionText},
     *,
 };

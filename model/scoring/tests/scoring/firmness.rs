@@ -11,7 +11,7 @@ use muster_scoring::{
     advice,
     answer::{Answer, AnswerValue},
     framework::{Framework, shipped_framework},
-    scoring::{
+    score::{
         AnswerChange, Firmness, QuestionValue, ReviewOutcome, ScoringInputs, score_review, what_if,
     },
 };

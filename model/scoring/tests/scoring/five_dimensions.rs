@@ -4,10 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::MemberId;
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    evidence::Evidence,
+    answer::{Answer, AnswerValue, evidence::Evidence},
     framework::{Framework, Node},
-    scoring::{ReviewOutcome, ScoringInputs, score_review},
+    score::{ReviewOutcome, ScoringInputs, score_review},
 };
 
 const PACK: &[u8] = include_bytes!("../../../../assets/frameworks/five-dimensions.yaml");

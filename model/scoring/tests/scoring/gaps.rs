@@ -9,11 +9,10 @@ use muster_base::{
     time::Date,
 };
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
+    advice::gaps::*,
+    answer::{Answer, AnswerValue, setting::TargetLevel},
     framework::shipped_framework,
-    gaps::*,
-    scoring::{self, ScoringInputs, Tier},
-    setting::TargetLevel,
+    score::{self, ScoringInputs, Tier},
 };
 
 fn id(text: &str) -> NodeId {
@@ -38,7 +37,7 @@ fn gaps(pack: &str, answers: &[(&str, &str)], targets: &[(&str, &str)]) -> Gaps 
     let targets: BTreeMap<NodeId, TargetLevel> =
         targets.iter().map(|(node, it)| (id(node), target_level(it))).collect();
     inputs.targets = framework.question_targets(&targets);
-    let outcome = scoring::score_review(&framework, &inputs);
+    let outcome = score::score_review(&framework, &inputs);
     find_gaps(&framework, &inputs, &targets, &outcome)
 }
 

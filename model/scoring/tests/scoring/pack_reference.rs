@@ -4,7 +4,7 @@ use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
-    scoring::{ScoringInputs, score_review},
+    score::{ScoringInputs, score_review},
 };
 
 const REFERENCE: &str = include_str!("../../../../assets/frameworks/README.md");

@@ -13,12 +13,14 @@ mod what_if;
 use std::{fmt::Write as _, sync::Arc};
 
 use expect_test::{Expect, expect};
-use muster_base::ids::{MemberId, Name, OptionId};
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, Name, OptionId},
+};
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    evidence::Evidence,
+    answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence},
     framework::Framework,
-    scoring::{explanation::Clause, *},
+    score::{explanation::Clause, *},
 };
 
 use self::notation::{data_text, source_text};

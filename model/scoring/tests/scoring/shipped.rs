@@ -4,10 +4,9 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::ids::MemberId;
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    evidence::Evidence,
+    answer::{Answer, AnswerValue, evidence::Evidence},
     framework::{Framework, shipped::*},
-    scoring::{ScoringInputs, score_review},
+    score::{ScoringInputs, score_review},
 };
 
 #[test]

@@ -6,10 +6,9 @@ use std::{collections::BTreeMap, fmt::Write as _};
 use expect_test::{Expect, expect};
 use muster_base::ids::MemberId;
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    evidence::Evidence,
+    answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence},
     framework::{self, EvidenceRule, Framework, Permission, Scale},
-    scoring::{ProvisionalTiers, ReviewOutcome, ScoringInputs, Tier, score_review},
+    score::{ProvisionalTiers, ReviewOutcome, ScoringInputs, Tier, score_review},
 };
 
 /// A function that chooses the answer to a question by its position and scale.

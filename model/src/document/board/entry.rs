@@ -4,7 +4,7 @@ use muster_base::{
     ids::{ActionId, KeyId, NodeId, ReviewId},
     work,
 };
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::JudgementKey,
     setting::{Setting, SettingKey},
 };

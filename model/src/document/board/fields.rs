@@ -12,7 +12,7 @@ use muster_base::{
     ids::{DeviceId, EditId, ReviewId},
     time::Timestamp,
 };
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::{Finding, JudgementKey, JudgementValue},
     setting::{Setting, SettingKey},
 };

@@ -1,6 +1,6 @@
 //! The entries of a board that this version knows.
 
-use muster_scoring::setting::SettingKey;
+use muster_scoring::answer::setting::SettingKey;
 
 use super::{
     Board,

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{ActionId, DeviceId, EditId, MemberId};
-use muster_scoring::judgement::FindingStatus;
+use muster_scoring::answer::judgement::FindingStatus;
 
 use super::{
     Board,

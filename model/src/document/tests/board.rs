@@ -1,7 +1,7 @@
 //! Tests of boards: decisions, settings and actions of several people.
 
 use muster_base::ids::{ActionId, MemberId, ReviewId};
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::Decision,
     setting::{Setting, TargetLevel},
 };

@@ -1,7 +1,7 @@
 //! Tests of a finding that several people write.
 
 use muster_base::ids::ReviewId;
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::{Finding, JudgementKey, JudgementValue, Severity},
     setting::{Setting, SettingKey},
 };

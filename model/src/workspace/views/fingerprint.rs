@@ -6,7 +6,7 @@ use muster_base::{
     ids::{EditId, FrameworkHash, MemberId, NodeId, RungId},
     time::Date,
 };
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::JudgementKey,
     setting::{EffectiveSetting, ReviewSettings},
 };

@@ -16,10 +16,12 @@ use muster_base::{
     work,
 };
 use muster_scoring::{
-    answer::AnswerState,
+    answer::{
+        AnswerState,
+        setting::{ReviewSettings, Setting},
+    },
     framework::Framework,
-    scoring::{QuestionAnswers, ScoredReview, ScoringInputs},
-    setting::{ReviewSettings, Setting},
+    score::{QuestionAnswers, ScoredReview, ScoringInputs},
 };
 
 use super::{

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::ids::{AssessmentId, Name, ReviewId};
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::JudgementKey,
     setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, Setting, SettingKey},
 };

@@ -14,10 +14,7 @@ mod submit;
 use std::{fmt::Write as _, sync::LazyLock};
 
 use muster_base::time::Timestamp;
-use muster_scoring::{
-    answer::{Answer, AnswerState, AnswerValue},
-    judgement::Decision,
-};
+use muster_scoring::answer::{Answer, AnswerState, AnswerValue, judgement::Decision};
 
 use super::*;
 use crate::{

@@ -2,8 +2,8 @@
 
 use std::{iter, sync::Arc};
 
-use muster_scoring::{
-    answer::{Answer, AnswerRoute, AnswerState, AnswerValue, AnswerVersion},
+use muster_scoring::answer::{
+    Answer, AnswerRoute, AnswerState, AnswerValue, AnswerVersion,
     evidence::{Evidence, EvidenceContent},
 };
 

@@ -4,7 +4,7 @@
 //! The plaintext begins with its length and is padded with zeros to a multiple of 4 KiB, so that the ciphertext hides
 //! the exact length. A key encrypts one file only.
 
-use muster_scoring::evidence::MAX_FILE;
+use muster_scoring::answer::evidence::MAX_FILE;
 
 use super::{FileError, PIECE_LENGTH, PieceHashes};
 use crate::format::keys::ContentKey;

@@ -5,7 +5,7 @@ use muster_model::{
     intent::{AddEvidence, EditPlan, Intent as _, IntentContext, RecordCheck},
     refusal::Refusal,
 };
-use muster_scoring::evidence::{Evidence, FileRef};
+use muster_scoring::answer::evidence::{Evidence, FileRef};
 
 use super::{LinkId, OpenWorkspace, connections::MAX_QUEUED_FRAMES};
 use crate::{

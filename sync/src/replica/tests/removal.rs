@@ -10,7 +10,7 @@ use muster_model::{
     edit::Agreement,
     words::{Subject, WordsScope},
 };
-use muster_scoring::{answer::AnswerState, judgement::Decision};
+use muster_scoring::answer::{AnswerState, judgement::Decision};
 
 use super::*;
 use crate::{

@@ -8,7 +8,7 @@ use muster_model::{
     signing::SignatureStatus,
     words::{AnswerField, Subject, TextContent, WordsEdit, WordsScope},
 };
-use muster_scoring::{answer::AnswerRoute, evidence::Evidence, judgement::Decision};
+use muster_scoring::answer::{AnswerRoute, evidence::Evidence, judgement::Decision};
 
 use super::*;
 use crate::{

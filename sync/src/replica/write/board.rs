@@ -17,7 +17,7 @@ use muster_model::{
     words::{Subject, WordsScope},
     workspace::ReviewState,
 };
-use muster_scoring::{answer::Answer, setting::Setting};
+use muster_scoring::answer::{Answer, setting::Setting};
 
 use super::{WriteError, WriteResult, refuse_edit, unsent::EditTarget};
 use crate::replica::{Audience, Replica};

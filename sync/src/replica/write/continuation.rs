@@ -20,8 +20,8 @@ use muster_model::{
     words::WordsEdit,
     workspace::{Member, Review, Workspace},
 };
-use muster_scoring::{
-    answer::Answer,
+use muster_scoring::answer::{
+    Answer,
     judgement::{CarriedContent, Check, JudgementKey, JudgementValue},
     setting::{ReviewSettings, Setting, SettingKey},
 };

@@ -10,7 +10,7 @@ use muster_model::{
     refusal::Refusal,
     workspace::{Review, ReviewState, summary::SignedSummary},
 };
-use muster_scoring::{
+use muster_scoring::answer::{
     judgement::{JudgementKey, JudgementValue},
     setting::Setting,
 };

@@ -13,7 +13,7 @@ use muster_model::{
     plan::{ActionEntry, FollowUpKey},
     refusal::Refusal,
 };
-use muster_scoring::{answer::AnswerRoute, setting::Setting};
+use muster_scoring::answer::{AnswerRoute, setting::Setting};
 
 use super::WriteResult;
 use crate::replica::{Replica, WriteError};

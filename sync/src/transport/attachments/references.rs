@@ -4,8 +4,8 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::{FileId, MemberId, NodeId, ReviewId};
 use muster_model::workspace::Workspace;
-use muster_scoring::{
-    answer::AnswerState,
+use muster_scoring::answer::{
+    AnswerState,
     evidence::{Evidence, FileRef},
 };
 

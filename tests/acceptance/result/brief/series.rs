@@ -6,7 +6,7 @@ use muster_model::{
     intent::{HideJudgement, WriteJudgement},
     revision::ShownTexts,
 };
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 
 use super::{answer_all, brief, finding_titles, next_step, report, review_with};
 use crate::{

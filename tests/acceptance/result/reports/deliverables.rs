@@ -398,7 +398,10 @@ fn the_record_describes_the_spread_and_the_origin_of_answers() {
 fn signers_are_named_and_their_notes_stay_in_the_record() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["review", "edit", "--summary", "We need a guard."]);
-    ana.write_judgement(muster_scoring::judgement::JudgementKey::PreparedBy, "Ana, Eva Lind");
+    ana.write_judgement(
+        muster_scoring::answer::judgement::JudgementKey::PreparedBy,
+        "Ana, Eva Lind",
+    );
     ana.ok(&["review", "finish", "--yes", "--note", "Paul is too kind"]);
     assert_has(&page_and_slides(&ana), &["Signed by Ana", "Eva Lind"]);
     assert_lacks(&ana.page(), &["Signed by Ana, Eva"]);

@@ -5,8 +5,8 @@ use muster_model::{
     edit::{Agreement, Edit, GuestEdit},
     plan::{ActionAssignee, ActionEntry, ActionOrigin, FollowUpValue},
 };
-use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue},
+use muster_scoring::answer::{
+    Answer, AnswerBasis, AnswerRoute, AnswerValue,
     judgement::{Decision, JudgementValue},
     setting::{Setting, TargetLevel},
 };

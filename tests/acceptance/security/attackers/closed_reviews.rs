@@ -9,10 +9,12 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_scoring::{
-    answer::AnswerValue,
+    answer::{
+        AnswerValue,
+        judgement::Decision,
+        setting::{Setting, TargetLevel},
+    },
     framework::Node,
-    judgement::Decision,
-    setting::{Setting, TargetLevel},
 };
 use muster_world::{
     insider::{Insider, empty_finish},

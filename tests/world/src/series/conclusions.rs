@@ -7,8 +7,8 @@ use muster_model::{
     plan::{ActionAssignee, ActionEntry, ActionState},
     revision::ShownTexts,
 };
-use muster_scoring::{
-    answer::Answer,
+use muster_scoring::answer::{
+    Answer,
     judgement::{Decision, JudgementKey},
 };
 

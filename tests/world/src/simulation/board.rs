@@ -11,7 +11,7 @@ use muster_model::{
     signing::SignatureStatus,
     workspace::Workspace,
 };
-use muster_scoring::{answer::AnswerValue, judgement::Decision};
+use muster_scoring::answer::{AnswerValue, judgement::Decision};
 
 use super::Simulation;
 use crate::rng::SeededRng;

@@ -11,10 +11,7 @@ use muster_model::{
     edit::Edit,
     workspace::{ReviewState, Workspace},
 };
-use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    evidence::Evidence,
-};
+use muster_scoring::answer::{Answer, AnswerValue, evidence::Evidence};
 use muster_sync::replica::{PackedFiles, WriteError};
 
 use super::{Simulation, SimulationEvent};

@@ -8,7 +8,7 @@ use muster_model::{
     revision::{Revision, TextField},
     workspace::Workspace,
 };
-use muster_scoring::judgement::{Finding, JudgementKey, JudgementValue};
+use muster_scoring::answer::judgement::{Finding, JudgementKey, JudgementValue};
 
 use super::Simulation;
 use crate::rng::SeededRng;

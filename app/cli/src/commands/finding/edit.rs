@@ -1,7 +1,7 @@
 //! `muster finding edit`.
 
 use muster_model::intent::{ChangeFindings, FindingChange, SetFindingStatus};
-use muster_scoring::judgement::FindingStatus;
+use muster_scoring::answer::judgement::FindingStatus;
 
 use crate::{
     arguments::UserConsent,

@@ -7,7 +7,7 @@ use muster_model::{
     intent::{Assign, Intent, Rename, SetRole, WriteJudgement},
     revision::ShownTexts,
 };
-use muster_scoring::judgement::JudgementKey;
+use muster_scoring::answer::judgement::JudgementKey;
 use serde_json::json;
 
 use crate::{

@@ -8,7 +8,10 @@ use muster_model::{
     intent::{ChangeSettings, EditPlan, Rename, RequestDecision, SetDue, WriteJudgement},
     revision::TextField,
 };
-use muster_scoring::{framework::Framework, judgement::JudgementKey, setting::Setting};
+use muster_scoring::{
+    answer::{judgement::JudgementKey, setting::Setting},
+    framework::Framework,
+};
 use muster_system::local_time;
 
 use crate::{

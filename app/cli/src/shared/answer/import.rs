@@ -18,7 +18,7 @@ use muster_formats::{
 };
 use muster_intake::response::{describe, preview::AnswerChange};
 use muster_model::intent::{ImportSheet, SheetDoubt, SheetOrigin};
-use muster_scoring::evidence::Evidence;
+use muster_scoring::answer::evidence::Evidence;
 
 use super::{
     former_basis, own_answers,

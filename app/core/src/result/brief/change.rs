@@ -9,7 +9,7 @@ use muster_model::compare::{
 };
 use muster_scoring::{
     framework::{Framework, Node, RulePlace},
-    scoring::{ReviewOutcome, Tier},
+    score::{ReviewOutcome, Tier},
 };
 use serde::Serialize;
 

@@ -8,7 +8,7 @@ use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::AnswerValue,
     framework::{Barrier, BenchmarkFigure, Framework, Node, OpenAnswerKind},
-    scoring::{QuestionValue, ReviewOutcome},
+    score::{QuestionValue, ReviewOutcome},
 };
 use serde::Serialize;
 

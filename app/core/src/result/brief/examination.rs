@@ -9,9 +9,11 @@ use muster_model::{
 };
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
-    answer::AnswerValue,
+    answer::{
+        AnswerValue,
+        judgement::{CarriedContent, Check, CheckMethod, JudgementKey, JudgementValue},
+    },
     framework::{Framework, Node},
-    judgement::{CarriedContent, Check, CheckMethod, JudgementKey, JudgementValue},
 };
 use serde::Serialize;
 

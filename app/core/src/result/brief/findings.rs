@@ -16,10 +16,12 @@ use muster_model::{
 };
 use muster_scoring::{
     advice::{self, QuestionStanding, find_standing},
-    answer::AnswerValue,
+    answer::{
+        AnswerValue,
+        judgement::{JudgementKey, JudgementValue, Severity},
+    },
     framework::{Framework, ScaleOption},
-    judgement::{JudgementKey, JudgementValue, Severity},
-    scoring::explanation::{ValueNote, ValueSource},
+    score::explanation::{ValueNote, ValueSource},
 };
 use serde::Serialize;
 

@@ -8,7 +8,7 @@ use muster_model::{
 };
 use muster_scoring::{
     framework::{Framework, HeadlineField},
-    scoring::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
+    score::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
 };
 
 use super::{ScoredReview, Statement, scores::ScoreFormat};

@@ -1,7 +1,7 @@
 //! The overall score among the tiers.
 
 use muster_base::{exact::Exact, ids::NodeId};
-use muster_scoring::{framework::HeadlineField, gaps};
+use muster_scoring::{advice::gaps, framework::HeadlineField};
 
 use super::{BriefSource, ScoredReview, change::comparable_score, headline, reasons};
 use crate::text::labels;

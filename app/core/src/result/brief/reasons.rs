@@ -2,9 +2,9 @@
 
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::{
+    advice::gaps,
     framework::{Framework, HeadlineField},
-    gaps,
-    scoring::{
+    score::{
         ConditionOutcome, LadderOutcome, RungOutcome,
         explanation::{Clause, ConditionText, FigureBound},
     },

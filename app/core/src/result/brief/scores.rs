@@ -8,10 +8,10 @@ use muster_base::{
 };
 use muster_model::compare::retrospect::PastResult;
 use muster_scoring::{
+    advice::gaps,
+    answer::setting::TargetLevel,
     framework::{Condition, ConditionLimit, Framework, HeadlineField, Node},
-    gaps,
-    scoring::{FigureLimits, MeasureOutcome, ReviewOutcome},
-    setting::TargetLevel,
+    score::{FigureLimits, MeasureOutcome, ReviewOutcome},
 };
 use serde::Serialize;
 

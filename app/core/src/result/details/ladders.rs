@@ -6,9 +6,7 @@
 
 use muster_scoring::{
     framework::Framework,
-    scoring::{
-        ConditionOutcome, FigureLimits, LadderOutcome, ProvisionalTiers, ReviewOutcome, Tier,
-    },
+    score::{ConditionOutcome, FigureLimits, LadderOutcome, ProvisionalTiers, ReviewOutcome, Tier},
 };
 
 use super::{RungResult, TierBadge, rung_results};

@@ -8,7 +8,7 @@ use muster_base::{
     time::Date,
 };
 use muster_model::plan::ActionAssignee;
-use muster_scoring::judgement::Severity;
+use muster_scoring::answer::judgement::Severity;
 use serde::Serialize;
 
 use super::PageSource;

@@ -6,7 +6,7 @@
 use muster_base::exact::Exact;
 use muster_scoring::{
     framework::CombineMethod,
-    scoring::explanation::{Clause, ListedNames, ValueExplanation, ValueNote, ValueSource},
+    score::explanation::{Clause, ListedNames, ValueExplanation, ValueNote, ValueSource},
 };
 
 use super::{describe_condition, format_beside_limit};

@@ -3,7 +3,7 @@
 use muster_base::exact::Exact;
 use muster_scoring::{
     framework::InputFilter,
-    scoring::explanation::{ConditionText, ExcusedQuestion, FigureBound},
+    score::explanation::{ConditionText, ExcusedQuestion, FigureBound},
 };
 
 use super::format_exact;

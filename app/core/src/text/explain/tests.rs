@@ -17,7 +17,7 @@ use muster_model::control::{
 use muster_scoring::{
     answer::Answer,
     framework::{CombineMethod, InputFilter, shipped_frameworks},
-    scoring::{
+    score::{
         ReviewOutcome, ScoringInputs,
         explanation::{ConditionText, ExcusedQuestion, FigureBound, ListedNames, ValueSource},
         score_review,

@@ -7,9 +7,8 @@ use muster_base::{exact::Exact, time::Date};
 use muster_core::text::{day, i18n::tr, labels, number::parse_typed_number};
 use muster_model::{answer_patch::AnswerPatch, intent::check_answer};
 use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    evidence::Evidence,
-    framework::{Framework, answer_check::AnswerError},
+    answer::{Answer, AnswerBasis, AnswerValue, check::AnswerError, evidence::Evidence},
+    framework::Framework,
 };
 use serde::{Deserialize, Serialize};
 

@@ -14,10 +14,9 @@ use muster_core::{
 };
 use muster_model::workspace::{Review, Workspace};
 use muster_scoring::{
-    answer::AnswerValue,
+    answer::{AnswerValue, judgement::Decision},
     framework::{Framework, Node, Permission},
-    judgement::Decision,
-    scoring::QuestionValue,
+    score::QuestionValue,
 };
 
 use super::AgreementChoice;

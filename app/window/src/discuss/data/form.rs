@@ -12,9 +12,7 @@ use muster_model::{
     refusal::Refusal,
     workspace::Review,
 };
-use muster_scoring::{
-    answer::AnswerValue, framework::answer_check::AnswerError, judgement::Decision,
-};
+use muster_scoring::answer::{AnswerValue, check::AnswerError, judgement::Decision};
 use serde::{Deserialize, Serialize};
 
 use super::AgreeCard;

@@ -17,10 +17,9 @@ use muster_model::workspace::{
     visible::{Reading, has_private_words},
 };
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    disagreement::Disagreement,
+    advice::disagreement::Disagreement,
+    answer::{Answer, AnswerValue, judgement::Decision},
     framework::{Framework, Node},
-    judgement::Decision,
 };
 
 use crate::widgets::table::RowOrder;

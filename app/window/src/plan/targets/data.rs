@@ -12,8 +12,8 @@ use muster_core::{
 };
 use muster_model::workspace::{Review, Workspace};
 use muster_scoring::{
-    framework::{Framework, Node, settings::AvailableTarget},
-    setting::{EffectiveSetting, TargetLevel},
+    answer::setting::{EffectiveSetting, TargetLevel, supported::AvailableTarget},
+    framework::{Framework, Node},
 };
 
 /// The targets, and the settings of the review.

@@ -21,7 +21,7 @@ use muster_model::{
     intent::{CreateAssessment, Migrate, OpenReview, ReviewedAssessment},
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_scoring::{framework::Framework, setting::ReviewSettings};
+use muster_scoring::{answer::setting::ReviewSettings, framework::Framework};
 use serde::{Deserialize, Serialize};
 
 pub use assessment_choice::AssessmentChoice;

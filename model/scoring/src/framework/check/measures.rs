@@ -6,12 +6,9 @@
 use muster_base::{exact::Exact, ids::OptionId};
 
 use super::{PackChecker, shorten};
-use crate::{
-    framework::{
-        BlankPolicy, CountCriterion, Measure, MeasureSource, NaPolicy, Node, Operator, OptionField,
-        Permission, RulePlace, ScaleOption, WeightSource, problem::ValuePath,
-    },
-    scoring::measure_inputs::InputSource,
+use crate::framework::{
+    BlankPolicy, CountCriterion, Measure, MeasureSource, NaPolicy, Node, Operator, OptionField,
+    Permission, RulePlace, ScaleOption, WeightSource, flat::InputSource, problem::ValuePath,
 };
 
 impl<'a> PackChecker<'a, '_, '_> {

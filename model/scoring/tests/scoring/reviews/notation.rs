@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 
 use muster_base::exact::Exact;
-use muster_scoring::scoring::QuestionOutcome;
+use muster_scoring::score::QuestionOutcome;
 
 /// Returns the `Debug` text of `data` with plain numbers, and without quotation marks and empty fields.
 pub(super) fn data_text(data: &impl Debug) -> String {

@@ -3,7 +3,7 @@
 //! [`Story`] explains the scripts. A line of them is `jb ben keys q ben jb openly`: the operation `jb`, by which Ben gives
 //! all members the key `jb` of his answers to the review `q`.
 
-use muster_scoring::setting::Setting;
+use muster_scoring::answer::setting::Setting;
 
 use super::{settings::target, sign_off::revealed_world, *};
 use crate::{

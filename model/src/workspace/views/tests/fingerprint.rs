@@ -1,7 +1,9 @@
 //! The fingerprint of fixed inputs. Devices with different versions compare it, so it must never change.
 
 use expect_test::expect;
-use muster_scoring::setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, TargetLevel};
+use muster_scoring::answer::setting::{
+    AuthoredSetting, EffectiveSetting, ReviewSettings, TargetLevel,
+};
 
 use super::{super::fingerprint::FingerprintInputs, *};
 use crate::workspace::BoardView;

@@ -4,7 +4,7 @@
 
 use expect_test::expect;
 use muster_base::ids::ActionId;
-use muster_scoring::gaps;
+use muster_scoring::advice::gaps;
 
 use super::*;
 use crate::{

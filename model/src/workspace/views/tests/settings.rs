@@ -4,7 +4,7 @@
 //! `restore` of the review `r` with level 3.
 
 use expect_test::expect;
-use muster_scoring::setting::{ReviewSettings, Setting, TargetLevel};
+use muster_scoring::answer::setting::{ReviewSettings, Setting, TargetLevel};
 
 use super::*;
 use crate::control::op::ReviewDate;

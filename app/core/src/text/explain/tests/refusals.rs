@@ -8,9 +8,9 @@ use muster_model::{
     plan::PlanError,
     refusal::{NamedItem, Refusal},
 };
-use muster_scoring::framework::{
-    answer_check::{AcceptedInput, AnswerError, AnswerPart},
-    settings::SettingError,
+use muster_scoring::answer::{
+    check::{AcceptedInput, AnswerError, AnswerPart},
+    setting::supported::SettingError,
 };
 use muster_sync::{
     format::{

@@ -15,7 +15,7 @@ use muster_model::{
     compare::versions::{self, AnswerMigration, MatchedBy, QuestionChange, QuestionMatch},
     workspace::{Assessment, Review, Workspace},
 };
-use muster_scoring::{framework::Framework, scoring::ScoringInputs};
+use muster_scoring::{framework::Framework, score::ScoringInputs};
 
 /// Inputs that a preview depends on. While they are the same, it isn't computed again.
 #[derive(Debug, Clone, PartialEq, Eq)]

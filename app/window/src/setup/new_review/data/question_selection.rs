@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::Name;
 use muster_core::{people::assignment::count_selected, text::i18n::tr};
-use muster_scoring::{framework::Framework, setting::ReviewSettings};
+use muster_scoring::{answer::setting::ReviewSettings, framework::Framework};
 
 /// All questions of a framework, or those of a baseline.
 #[derive(Debug, Clone, PartialEq, Eq)]

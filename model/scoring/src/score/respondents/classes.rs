@@ -10,8 +10,8 @@ use muster_base::{
 use super::QuestionContext;
 use crate::{
     answer::AnswerValue,
-    framework::ProofKind,
-    scoring::{ScoringInputs, flat_framework::FlatFramework},
+    framework::{ProofKind, flat::FlatFramework},
+    score::ScoringInputs,
 };
 
 /// All properties of an answer and its author on which a tier can depend.

@@ -7,10 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{Name, NodeId, OptionId, ReviewId};
 
-use super::{Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption};
+use super::{Setting, TargetLevel};
 use crate::{
-    judgement::JudgementValue,
-    setting::{Setting, TargetLevel},
+    answer::judgement::JudgementValue,
+    framework::{
+        Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption,
+    },
 };
 
 /// Maximum number of characters of a fact.

@@ -9,40 +9,11 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::exact::Exact;
 
-use super::{ScoringInputs, flat_framework::FlatFramework};
-use crate::framework::{Measure, MeasureSource, Pack, RulePlace, WeightSource};
-
-/// Source of a measure's inputs.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum InputSource {
-    /// All questions below; `of: items` in a pack.
-    Items,
-    /// The same measure at the nearest nodes below.
-    Children,
-    /// Measures listed before this one, by position.
-    Measures(Vec<usize>),
-    /// A name that no measure before this one has.
-    Unknown(String),
-}
-
-impl InputSource {
-    /// Returns the input source of the measure at position `index` of `pack`.
-    pub(crate) fn new(pack: &Pack, index: usize) -> Self {
-        let earlier = pack.measures.get(..index).unwrap_or_default();
-        let find = |name: &str| {
-            let found = earlier.iter().position(|it| it.id.as_str() == name);
-            found.ok_or_else(|| name.to_owned())
-        };
-        let found = match pack.measures.get(index).map(|it| &it.of) {
-            Some(source) if source.is_items() => return Self::Items,
-            Some(source) if source.is_children() => return Self::Children,
-            Some(MeasureSource::One(name)) => find(name.as_str()).map(|it| vec![it]),
-            Some(MeasureSource::Many(names)) => names.iter().map(|it| find(it.as_str())).collect(),
-            None => Ok(Vec::new()),
-        };
-        found.map_or_else(Self::Unknown, Self::Measures)
-    }
-}
+use super::ScoringInputs;
+use crate::framework::{
+    Measure, MeasureSource, Pack, RulePlace, WeightSource,
+    flat::{FlatFramework, InputSource},
+};
 
 /// One input of a measure at a node.
 #[derive(Debug, Clone)]
@@ -228,4 +199,20 @@ fn input_weight(
     };
     let weight = node_index.and_then(|it| flat.node(it)).and_then(|it| it.weight.clone());
     weight.unwrap_or_else(Exact::one)
+}
+
+impl<'a> FlatFramework<'a> {
+    /// Lists the nodes of `pack`. Only questions that `inputs` asks count. Unknown baselines are ignored.
+    pub(crate) fn narrowed(pack: &'a Pack, inputs: &ScoringInputs) -> Self {
+        let mut flat = Self::new(pack);
+        let nodes = &flat.nodes;
+        let is_within = |node_index: &usize| {
+            nodes.get(*node_index).is_none_or(|it| {
+                pack.is_in_baselines(&inputs.baselines, &it.node.tags)
+                    && !inputs.left_out.contains(&it.node.id)
+            })
+        };
+        flat.questions.retain(is_within);
+        flat
+    }
 }

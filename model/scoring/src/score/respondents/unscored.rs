@@ -4,7 +4,7 @@ use muster_base::exact::{self, Exact};
 
 use crate::{
     answer::AnswerValue,
-    scoring::{QuestionAnswers, QuestionOutcome, QuestionValue, explanation::ValueSource},
+    score::{QuestionAnswers, QuestionOutcome, QuestionValue, explanation::ValueSource},
 };
 
 /// Summarises the answers to an open question.

@@ -6,8 +6,10 @@ use muster_base::{
     time::Date,
 };
 
-use super::{Framework, Node, OpenAnswerKind, Permission};
-use crate::answer::{Answer, AnswerValue};
+use crate::{
+    answer::{Answer, AnswerValue},
+    framework::{Framework, Node, OpenAnswerKind, Permission},
+};
 
 /// Maximum length of each text of an answer, in KiB: about ten pages.
 pub const MAX_TEXT_KIB: usize = 32;

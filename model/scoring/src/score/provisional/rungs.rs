@@ -17,11 +17,10 @@ use crate::{
     framework::{
         Condition, ConditionLimit, EachCondition, EachLadderCondition, EmptyConditionResult,
         EvidenceCondition, InputFilter, Ladder, LadderCondition, LadderMode, LadderNaPolicy,
-        MeasureCondition, Permission, Scale, UnmetLimit,
+        MeasureCondition, Permission, Scale, UnmetLimit, flat::FlatFramework,
     },
-    scoring::{
+    score::{
         evaluation::EvaluationContext,
-        flat_framework::FlatFramework,
         ladder::{matching_dates, may_be_unmet, may_get_evidence},
         respondents::{QuestionItem, QuestionState},
     },

@@ -12,10 +12,8 @@ use std::{
 
 use muster_base::{exact::Exact, ids::NodeId};
 
-use crate::{
-    framework::{InputFilter, Ladder, Node, Pack, RulePlace, Scale},
-    scoring::ScoringInputs,
-};
+use super::MeasureSource;
+use crate::framework::{InputFilter, Ladder, Node, Pack, RulePlace, Scale};
 
 /// A node with its position in the tree. Nodes are listed in the order of the pack, parents first.
 #[derive(Debug)]
@@ -77,20 +75,6 @@ pub(crate) struct FlatFramework<'a> {
 }
 
 impl<'a> FlatFramework<'a> {
-    /// Lists the nodes of `pack`. Only questions that `inputs` asks count. Unknown baselines are ignored.
-    pub(crate) fn narrowed(pack: &'a Pack, inputs: &ScoringInputs) -> Self {
-        let mut flat = Self::new(pack);
-        let nodes = &flat.nodes;
-        let is_within = |node_index: &usize| {
-            nodes.get(*node_index).is_none_or(|it| {
-                pack.is_in_baselines(&inputs.baselines, &it.node.tags)
-                    && !inputs.left_out.contains(&it.node.id)
-            })
-        };
-        flat.questions.retain(is_within);
-        flat
-    }
-
     /// Lists the nodes of `pack`. All its questions count.
     pub(crate) fn new(pack: &'a Pack) -> Self {
         let mut flat = Self {
@@ -330,5 +314,37 @@ impl<'a> FlatFramework<'a> {
     pub(crate) fn evidence_kinds(&self) -> BTreeSet<&'a str> {
         let questions = self.nodes.iter().filter(|it| it.node.is_question());
         questions.filter_map(|it| Some(it.node.evidence.as_ref()?.kind.as_str())).collect()
+    }
+}
+
+/// Source of a measure's inputs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum InputSource {
+    /// All questions below; `of: items` in a pack.
+    Items,
+    /// The same measure at the nearest nodes below.
+    Children,
+    /// Measures listed before this one, by position.
+    Measures(Vec<usize>),
+    /// A name that no measure before this one has.
+    Unknown(String),
+}
+
+impl InputSource {
+    /// Returns the input source of the measure at position `index` of `pack`.
+    pub(crate) fn new(pack: &Pack, index: usize) -> Self {
+        let earlier = pack.measures.get(..index).unwrap_or_default();
+        let find = |name: &str| {
+            let found = earlier.iter().position(|it| it.id.as_str() == name);
+            found.ok_or_else(|| name.to_owned())
+        };
+        let found = match pack.measures.get(index).map(|it| &it.of) {
+            Some(source) if source.is_items() => return Self::Items,
+            Some(source) if source.is_children() => return Self::Children,
+            Some(MeasureSource::One(name)) => find(name.as_str()).map(|it| vec![it]),
+            Some(MeasureSource::Many(names)) => names.iter().map(|it| find(it.as_str())).collect(),
+            None => Ok(Vec::new()),
+        };
+        found.map_or_else(Self::Unknown, Self::Measures)
     }
 }

@@ -24,13 +24,12 @@ use crate::{
     framework::{
         Condition, ConditionLimit, CountCriterion, EachCondition, EachLadderCondition,
         EmptyConditionResult, FactCondition, Ladder, LadderCondition, MeasureCondition, Operator,
-        Rung,
+        Rung, flat::FlatFramework,
     },
-    scoring::{
+    score::{
         ConditionOutcome, RungOutcome,
         explanation::{Clause, ClauseList, ConditionText, FigureBound},
         figure,
-        flat_framework::FlatFramework,
         measure::{MeasureValue, measure_title},
         measure_inputs::InputOrigin,
         respondents::{QuestionItem, QuestionState},

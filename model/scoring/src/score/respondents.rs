@@ -19,14 +19,17 @@ use muster_base::{exact::Exact, ids::MemberId};
 use super::{
     QuestionAnswers, QuestionOutcome, QuestionValue, ScoringInputs,
     explanation::{ValueExplanation, ValueNote, ValueSource},
-    flat_framework::{FlatFramework, FlatScale},
 };
 use crate::{
-    answer::{Answer, AnswerBasis, AnswerValue, level::MIN_REASON_CHARS},
+    answer::{
+        Answer, AnswerBasis, AnswerValue,
+        judgement::{Check, CheckMethod},
+        level::MIN_REASON_CHARS,
+    },
     framework::{
         AgreedAnswerRule, Measure, NaRequirement, NaRule, Node, Permission, ProofKind, ScaleOption,
+        flat::{FlatFramework, FlatScale},
     },
-    judgement::{Check, CheckMethod},
 };
 pub(crate) use classes::interchangeable_members;
 pub(crate) use unscored::{open_question, outside_baseline};

@@ -18,16 +18,16 @@ use serde::Serialize;
 
 use crate::{
     advice,
+    answer::setting::TargetLevel,
     framework::{
         Condition, ConditionLimit, Framework, Ladder, LadderMode, Node, Operator, ScaleOption,
-        UnmetLimit,
+        UnmetLimit, flat::FlatFramework,
     },
-    scoring::{
+    score::{
         self, AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome,
-        ScoringInputs, Tier, flat_framework::FlatFramework, ladder, live::LiveScoring,
-        measure_inputs::ScoringPlan, respondents::QuestionState,
+        ScoringInputs, Tier, ladder, live::LiveScoring, measure_inputs::ScoringPlan,
+        respondents::QuestionState,
     },
-    setting::TargetLevel,
 };
 
 /// Targets and gaps of a review.
@@ -156,7 +156,7 @@ pub fn outcome_at_targets(
         proven: true,
     };
     let changes: Vec<AnswerChange> = targets.map(change).collect();
-    let mut assumed = scoring::with_changes(framework, inputs, &changes);
+    let mut assumed = score::with_changes(framework, inputs, &changes);
     let exact = inputs.imported_targets.clone();
     assumed.imported.questions.extend(exact.questions.into_iter().filter(|it| applies(&it.0)));
     if exact.groups.is_empty() {
@@ -164,7 +164,7 @@ pub fn outcome_at_targets(
     } else {
         assumed.imported.groups.extend(exact.groups);
     }
-    scoring::score_review(framework, &assumed)
+    score::score_review(framework, &assumed)
 }
 
 /// Returns whether a question or an imported group at or below `node` has a target.

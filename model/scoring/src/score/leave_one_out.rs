@@ -13,7 +13,6 @@ use muster_base::ids::MemberId;
 use super::{
     ScoringInputs, Tier,
     evaluation::{Evaluation, EvaluationContext},
-    flat_framework::FlatFramework,
     ladder::{self, EvidenceDates},
     measure_inputs::ScoringPlan,
     provisional,
@@ -21,7 +20,7 @@ use super::{
 };
 use crate::{
     answer::AnswerValue,
-    framework::{Framework, Node},
+    framework::{Framework, Node, flat::FlatFramework},
 };
 
 /// Everything that measures and ladders take from the answers to one question.

@@ -1,10 +1,12 @@
 //! Settings that facilitators make for a review: targets, baselines that narrow the framework, and facts, which are
 //! numbers counted outside the questions.
 //!
-//! Their [judgement](crate::judgement) is stored in the same way.
+//! Their [judgement](super::judgement) is stored in the same way.
 //!
 //! A setting applies from the review in which it was made, or from the first one. Later reviews inherit it; earlier
 //! ones don't change. Facts, the summary and findings are exceptions: they belong to one review.
+
+pub mod supported;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,11 +18,11 @@ use muster_base::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    framework::{Framework, Node},
+use super::{
     imported::SourceNumbers,
     judgement::{Carried, CarriedContent, CarriedKey, Check, JudgementKey, JudgementValue},
 };
+use crate::framework::{Framework, Node};
 
 /// Target level.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]

@@ -1,7 +1,10 @@
 //! Evidence that must be renewed.
 
-use super::{DueItem, ScoringInputs, flat_framework::FlatFramework};
-use crate::answer::{Answer, AnswerValue};
+use super::{DueItem, ScoringInputs};
+use crate::{
+    answer::{Answer, AnswerValue},
+    framework::flat::FlatFramework,
+};
 
 /// Returns the items that are due, in the order of the framework.
 ///

@@ -10,11 +10,10 @@ use crate::{
     answer::{Answer, AnswerBasis},
     framework::{
         AnsweredCondition, EvidenceCondition, InputFilter, LadderBlankPolicy, LadderNaPolicy,
-        UnmetException, UnmetLimit,
+        UnmetException, UnmetLimit, flat::FlatFramework,
     },
-    scoring::{
+    score::{
         explanation::{Clause, ConditionText, ExcusedQuestion, ListedNames},
-        flat_framework::FlatFramework,
         ladder::{answers_needing_evidence, matching_dates, may_be_unmet, may_get_evidence},
         respondents::QuestionState,
     },

@@ -16,12 +16,14 @@ use muster_base::{exact::Exact, time::Date};
 
 use self::conditions::{ConditionEvaluator, EvaluatedRung};
 use super::{
-    RungOutcome, ScoringInputs, Tier, explanation::Clause, flat_framework::FlatFramework,
-    measure::MeasureValues, measure_inputs::ScoringPlan, respondents::QuestionItem,
+    RungOutcome, ScoringInputs, Tier, explanation::Clause, measure::MeasureValues,
+    measure_inputs::ScoringPlan, respondents::QuestionItem,
 };
 use crate::{
     answer::{Answer, AnswerValue},
-    framework::{Ladder, LadderMode, Node, Rung, Scale, UnmetException, UnmetLimit},
+    framework::{
+        Ladder, LadderMode, Node, Rung, Scale, UnmetException, UnmetLimit, flat::FlatFramework,
+    },
 };
 
 /// Result of a ladder at a node.

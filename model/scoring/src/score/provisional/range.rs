@@ -14,7 +14,7 @@ use muster_base::exact::Exact;
 use super::{RangeContext, RangeEnd, ValueRanges, rungs::RungRanges};
 use crate::{
     framework::{Scale, ScaleOption},
-    scoring::{
+    score::{
         ProvisionalTiers,
         evaluation::{Evaluation, EvaluationContext},
         ladder,

@@ -9,7 +9,7 @@ use crate::{
     advice::rank_questions,
     answer::AnswerValue,
     framework::{Framework, RulePlace, Scale},
-    scoring::{
+    score::{
         ScoringInputs,
         live::LiveScoring,
         measure_inputs::ScoringPlan,

@@ -8,15 +8,13 @@ use std::collections::BTreeMap;
 use muster_base::{exact::Exact, ids::NodeId};
 
 use super::{
-    AnswerChange, ScoringInputs, Tier,
-    flat_framework::FlatFramework,
-    ladder,
+    AnswerChange, ScoringInputs, Tier, ladder,
     live::LiveScoring,
     measure_inputs::ScoringPlan,
     respondents::{self, QuestionItem, QuestionState},
     what_if::with_changes,
 };
-use crate::framework::{Framework, Ladder, ScaleOption};
+use crate::framework::{Framework, Ladder, ScaleOption, flat::FlatFramework};
 
 /// Changes by the position of their question among the scored questions.
 pub(super) type TrialChanges = BTreeMap<usize, AnswerChange>;

@@ -13,8 +13,8 @@ mod evaluation;
 pub mod explanation;
 mod figure;
 mod firmness;
-pub(crate) mod flat_framework;
 mod group_scores;
+mod imported;
 pub(crate) mod ladder;
 mod leave_one_out;
 pub(crate) mod live;
@@ -42,10 +42,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    answer::{Answer, AnswerValue},
+    answer::{Answer, AnswerValue, imported::ImportedFigures, judgement::Check},
     framework::{Framework, Node},
-    imported::ImportedFigures,
-    judgement::Check,
 };
 use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
 pub use figure::{FigureLimits, RoundedFigure};
@@ -387,4 +385,15 @@ pub enum QuestionValue {
     NotApplicable,
     /// No answer counts yet.
     Blank,
+}
+
+/// Returns a short hash of the tier and the scores of `outcome`, to tell whether a summary is out of date.
+pub fn result_mark(outcome: &ReviewOutcome) -> String {
+    let tier = outcome.tier.as_ref().map(|it| it.id.to_string());
+    let overall = outcome.overall().map(|it| &it.value);
+    let scores = overall.into_iter().chain(outcome.dimensions.iter().map(|it| &it.score));
+    let scores = scores.map(|it| it.as_ref().map(ToString::to_string));
+    let parts: Vec<String> =
+        [tier].into_iter().chain(scores).map(Option::unwrap_or_default).collect();
+    blake3::hash(parts.join(" ").as_bytes()).to_hex().chars().take(16).collect()
 }

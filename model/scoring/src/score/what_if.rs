@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use muster_base::ids::{MemberId, NodeId, OptionId};
 
+use super::{ReviewOutcome, ScoringInputs, score_review};
 use crate::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    evidence::Evidence,
+    answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence},
     framework::{AgreedAnswerRule, Framework},
-    scoring::{ReviewOutcome, ScoringInputs, score_review},
 };
 
 /// Maximum number of placeholder respondents for one question. Their ids differ in one byte.

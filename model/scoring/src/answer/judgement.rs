@@ -1,6 +1,6 @@
 //! The facilitator's judgement of a review: a summary, checks, findings, and what is carried over from last time.
 //!
-//! Each part is a [setting](crate::setting::Setting::Judgement), so it is merged, signed and frozen by the closing like
+//! Each part is a [setting](super::setting::Setting::Judgement), so it is merged, signed and frozen by the closing like
 //! the others. Scores depend only on checks, on decisions that are carried over, on questions that are left out, on imported
 //! numbers, and on the roles in a copy's origin.
 //!
@@ -18,9 +18,8 @@ use muster_base::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::{
-    answer::AnswerValue, evidence::Evidence, imported::SourceNumbers, scoring::ReviewOutcome,
-};
+use super::{evidence::Evidence, imported::SourceNumbers};
+use crate::answer::AnswerValue;
 
 /// A part of the judgement.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
@@ -89,7 +88,7 @@ pub enum JudgementValue {
     Text(String),
     Summary {
         text: String,
-        /// The [`result_mark`] of the result that it was written about.
+        /// The [`result_mark`](crate::score::result_mark) of the result that it was written about.
         about: String,
     },
     /// A part that was taken out. It is kept so that Muster's suggestion doesn't return.
@@ -124,7 +123,7 @@ pub struct ReviewOrigin {
     pub workspace: String,
     /// Fingerprint of the original, which its reports show.
     pub fingerprint: String,
-    /// Its [`result_mark`].
+    /// Its [`result_mark`](crate::score::result_mark).
     pub result: String,
     /// Members whose signatures held for that result, with the time of signing.
     pub signers: Vec<(MemberId, Timestamp)>,
@@ -283,15 +282,4 @@ pub enum Severity {
     Medium,
     High,
     Critical,
-}
-
-/// Returns a short hash of the tier and the scores of `outcome`, to tell whether a summary is out of date.
-pub fn result_mark(outcome: &ReviewOutcome) -> String {
-    let tier = outcome.tier.as_ref().map(|it| it.id.to_string());
-    let overall = outcome.overall().map(|it| &it.value);
-    let scores = overall.into_iter().chain(outcome.dimensions.iter().map(|it| &it.score));
-    let scores = scores.map(|it| it.as_ref().map(ToString::to_string));
-    let parts: Vec<String> =
-        [tier].into_iter().chain(scores).map(Option::unwrap_or_default).collect();
-    blake3::hash(parts.join(" ").as_bytes()).to_hex().chars().take(16).collect()
 }
