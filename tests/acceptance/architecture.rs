@@ -129,11 +129,11 @@ const RULES: &[Rule] = &[
         allowed_in: &[
             "model/base/src/exact.rs",
             "model/scoring/src/framework/parse/tree.rs",
-            "model/formats/src/source.rs",
-            "model/formats/src/workbook/number.rs",
-            "model/formats/src/workbook/ods.rs",
-            "model/formats/src/workbook/xls.rs",
-            "model/formats/src/sheet/questionnaire.rs",
+            "model/formats/src/questions/source.rs",
+            "model/formats/src/table/workbook/number.rs",
+            "model/formats/src/table/workbook/ods.rs",
+            "model/formats/src/table/workbook/xls.rs",
+            "model/formats/src/answers/sheet/questionnaire.rs",
         ],
     },
     // One module reads the clock, and another creates randomness.

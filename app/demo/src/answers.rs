@@ -7,7 +7,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::setup::defaults;
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_model::intent::{RecordAnswers, SubmitAnswers};
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},

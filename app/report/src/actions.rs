@@ -9,7 +9,7 @@ use muster_core::{
     plan::{PlanAction, dates::site_dates},
     text::i18n::Locale,
 };
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_model::plan;
 
 use super::{ReportError, ReportSource, workbook};

@@ -1,7 +1,9 @@
 //! All answers as a CSV sheet, which Muster can import again.
 
 use muster_core::text::i18n::{self, tr};
-use muster_formats::sheet::{self, COLUMNS, INFO_COLUMNS, REMARK, RESPONDENT, SheetLanguage};
+use muster_formats::answers::sheet::{
+    self, COLUMNS, INFO_COLUMNS, REMARK, RESPONDENT, SheetLanguage,
+};
 use muster_scoring::answer::Answer;
 
 use super::record::{LateAnswer, QuestionFacts, RecordFacts, RespondentAnswer, StatedAnswer};

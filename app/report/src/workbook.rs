@@ -11,7 +11,7 @@ use std::borrow::Cow;
 
 use muster_base::{exact::Exact, time::Date};
 use muster_core::text::i18n::tr;
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use rust_xlsxwriter::{
     Chart, ChartType, DocProperties, ExcelDateTime, Format, FormatAlign, Workbook, Worksheet,
     XlsxError,

@@ -2,12 +2,19 @@
 
 use muster_scoring::framework::{Framework, NodeStatus, parse::tree::LocatedValue};
 
-use super::{
-    ImportCounts, ImportError, ImportOptions, ImportProblem, ImportedFramework, SkippedItem,
-    SourceFile, SourceFormat, answer_table::import_questions, ciso_assistant, cprt, delimited,
-    oscal, outline, source, unsupported, workbook,
+use crate::{
+    answers::import_questions,
+    file::{
+        ImportError, ImportProblem, SourceFile, check_size,
+        fault::{ImportFault, ImportHint},
+        refuse_foreign, unknown_format,
+    },
+    questions::{
+        ImportCounts, ImportOptions, ImportedFramework, SkippedItem, SourceFormat, ciso_assistant,
+        cprt, oscal, outline, source, unsupported,
+    },
+    table::{delimited, workbook},
 };
-use crate::fault::{ImportFault, ImportHint};
 
 /// Detects the format of a file and imports it.
 pub(super) fn import_detected(
@@ -66,17 +73,6 @@ fn foreign_xml(file: &SourceFile<'_>) -> ImportError {
         return unsupported::refusal(file, "OSCAL XML", ImportHint::UseOscalCatalog);
     }
     unknown_format(file, ImportFault::UnsupportedFormat("XML"))
-}
-
-/// Refuses some well-known binary formats, before the file is read as text.
-pub(super) fn refuse_foreign(file: &SourceFile<'_>) -> Result<(), ImportError> {
-    let what = match file.bytes {
-        [b'%', b'P', b'D', b'F', ..] => ImportFault::Pdf,
-        [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => ImportFault::Picture,
-        [0x1f, 0x8b, ..] => ImportFault::Compressed,
-        _ => return Ok(()),
-    };
-    Err(unknown_format(file, what))
 }
 
 fn detect_notation(text: &str, path: &str) -> SourceNotation {
@@ -203,11 +199,21 @@ fn unknown_structure(tree: &LocatedValue) -> ImportFault {
     }
 }
 
-fn unknown_format(file: &SourceFile<'_>, what: impl Into<ImportFault>) -> ImportError {
-    ImportError::Unknown(ImportProblem::new(
-        file.path,
-        None,
-        what,
-        ImportHint::ListSupportedFormats,
-    ))
+/// Reads a framework from a file.
+///
+/// # Errors
+///
+/// - [`ImportError::TooLarge`] above [`MAX_BYTES`](crate::MAX_BYTES), or above a limit of the format
+/// - [`ImportError::Broken`], [`ImportError::Unknown`] or [`ImportError::NoFramework`] if no framework can be read from
+///   the file
+/// - [`ImportError::Unsound`] or [`ImportError::Several`] if the framework has mistakes, which
+///   [`ImportError::problems`] lists
+///
+/// An import can succeed without being complete: see [`ImportedFramework::skipped`].
+pub fn import_framework(
+    file: &SourceFile<'_>,
+    options: &ImportOptions,
+) -> Result<ImportedFramework, ImportError> {
+    check_size(file)?;
+    import_detected(file, options)
 }

@@ -1,13 +1,20 @@
 //! Tables with a header and rows, read from CSV files or the sheets of a workbook.
 
+pub(crate) mod cell;
+pub(crate) mod cell_values;
+pub(crate) mod day;
+pub(crate) mod delimited;
+pub(crate) mod level_heading;
+pub(crate) mod workbook;
+
 use rust_xlsxwriter::row_col_to_cell;
 
-use super::{
-    ImportError, ImportProblem, SourceFile, cell_values, delimited, detect,
-    sheet::{LineCounter, cell},
-    workbook,
+use self::delimited::LineCounter;
+use crate::file::{
+    ImportError, ImportProblem, SourceFile,
+    fault::{ImportFault, ImportHint},
+    refuse_foreign,
 };
-use crate::fault::{ImportFault, ImportHint};
 
 /// Maximum number of rows of a table. The answers of 160 respondents to 1,200 questions fit.
 const MAX_ROWS: usize = 200_000;
@@ -231,7 +238,7 @@ pub(super) fn read_tables(file: &SourceFile<'_>) -> Result<Vec<SourceTable>, Imp
     if workbook::is_workbook(file.bytes) {
         return workbook::read_sheets(file);
     }
-    detect::refuse_foreign(file)?;
+    refuse_foreign(file)?;
     let start = file.bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(file.bytes).trim_ascii_start();
     let other = match start {
         [b'{' | b'[', ..] => "this is JSON, not a table",

@@ -10,7 +10,9 @@
 use std::{collections::BTreeMap, fs, path::Path};
 
 use muster_base::exact::Exact;
-use muster_formats::{ImportError, ImportOptions, ImportedFramework, SourceFile, export};
+use muster_formats::{
+    ImportError, ImportOptions, ImportedFramework, SourceFile, questions::export,
+};
 use muster_scoring::framework::{
     Framework, Node, NodeStatus,
     parse::{tree::LocatedValue, yaml},

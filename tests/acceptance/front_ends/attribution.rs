@@ -49,7 +49,7 @@ fn every_way_of_answering_gives_the_same_promise() {
             run(&["ask", "Dora", "--sheets", folder.path().to_str().unwrap()]);
             check(
                 "sheet",
-                &muster_formats::sheet::read_titles(&fs::read(sheet).unwrap()).join(" "),
+                &muster_formats::answers::sheet::read_titles(&fs::read(sheet).unwrap()).join(" "),
             );
             check("command line", &run(&["answer", "L1"]).err);
 

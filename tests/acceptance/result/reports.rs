@@ -21,10 +21,7 @@ use std::{
 
 use muster_base::ids::{ActionId, AssessmentId, NodeId, ReviewId};
 use muster_core::text::{i18n::Locale, workspace_language::translate_workspace};
-use muster_formats::{
-    answer_table::{TableFile, TableReader},
-    sheet,
-};
+use muster_formats::answers::{TableFile, TableReader, sheet};
 use muster_model::{
     control::op::Secrecy,
     edit::{Agreement, Edit},

@@ -8,7 +8,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::text::advice;
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_model::{
     control::op::{ControlBody, WrappedKey},
     document::{Board, BoardEdit, DocumentEdit, DocumentKind, Lane, SharedDocument},

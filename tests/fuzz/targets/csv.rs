@@ -6,8 +6,7 @@ use std::sync::{Arc, LazyLock};
 
 use muster_formats::{
     SourceFile,
-    answer_table::{TableFile, TableReader},
-    sheet,
+    answers::{TableFile, TableReader, sheet},
 };
 
 use muster_scoring::framework::{self, Framework};

@@ -9,7 +9,7 @@ mod matching;
 use std::sync::Arc;
 
 use muster_base::ids::{Name, NodeId, WorkspaceId};
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_model::{
     plan::{Action, ActionPlan},
     workspace::{Assessment, Member, Review, Workspace},

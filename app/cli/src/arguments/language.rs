@@ -2,7 +2,7 @@
 
 use clap::ValueEnum;
 use muster_core::text::i18n::{Locale, SystemLocale};
-use muster_formats::sheet::SheetLanguage;
+use muster_formats::answers::sheet::SheetLanguage;
 
 /// Language, as an argument.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

@@ -8,7 +8,7 @@ use std::path::Path;
 use clap::{ArgGroup, ValueEnum};
 use muster_base::{ids::MemberId, time::Date};
 use muster_core::text::{labels, unfinished};
-use muster_formats::sheet::{number_in_words, parse_number_answer};
+use muster_formats::answers::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
     answer_patch::AnswerPatch,
     intent::{

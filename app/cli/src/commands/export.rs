@@ -8,7 +8,7 @@ use muster_core::{
     result::export::ReviewExport,
     text::{i18n::tr, labels},
 };
-use muster_formats::sheet::SheetForm;
+use muster_formats::answers::sheet::SheetForm;
 use muster_report::{ReportFormat, ReportOptions};
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::node::{clock, command::ExportedFile};

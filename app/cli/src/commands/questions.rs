@@ -1,7 +1,7 @@
 //! `muster questions`.
 
 use muster_core::setup::framework::QuestionView;
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use serde_json::json;
 
 use crate::{

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, ReviewId};
-use muster_formats::answer_table::{ColumnMeaning, MappedValue, RowPlace, SkipReason, SourceScale};
+use muster_formats::answers::{ColumnMeaning, MappedValue, RowPlace, SkipReason, SourceScale};
 use muster_model::{intent::ImportReview, workspace::Workspace};
 use serde::Serialize;
 

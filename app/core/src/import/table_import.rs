@@ -20,7 +20,7 @@ use muster_base::{
 };
 use muster_formats::{
     FrameworkWithWording, ImportError, SourceFile,
-    answer_table::{
+    answers::{
         ColumnMeaning, KnownPerson, LevelChoice, OwnQuestions, TableDoubt, TableFile, TableKind,
         TableLayout, TableMapping, TableReader, TableReading,
     },

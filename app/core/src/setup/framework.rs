@@ -4,7 +4,7 @@ use muster_base::{
     exact::Exact,
     ids::{FrameworkHash, Name, NodeId, OptionId},
 };
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_scoring::framework::{Framework, Node, OpenAnswerKind, RulePlace};
 use serde::Serialize;
 

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use muster_formats::sheet::is_level_number;
+use muster_formats::answers::sheet::is_level_number;
 
 use muster_base::{
     exact::Exact,

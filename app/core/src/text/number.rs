@@ -1,7 +1,7 @@
 //! Numbers that the user types into the window.
 
 use muster_base::exact::Exact;
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_scoring::framework::OpenAnswerKind;
 
 use super::i18n::{self, Locale};

@@ -14,7 +14,7 @@ use muster_core::{
     collect::{duration, promise},
     text::{i18n::tr, labels},
 };
-use muster_formats::sheet::{QuestionnaireTexts, write_questionnaire};
+use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
     compare::versions::QuestionChange,
     progress::{Progress, required_questions},

@@ -3,7 +3,7 @@
 //! Each parser limits one text or sheet, but a file can hold thousands of them, and a folder thousands of files. So
 //! every step is charged to its file and to the whole import. The unit is roughly a byte of memory.
 
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_scoring::answer::AnswerValue;
 
 use super::ReceivedResponse;

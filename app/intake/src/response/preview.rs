@@ -9,7 +9,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::text::explain::describe_answer_error;
-use muster_formats::sheet::{AnswerEntry, SheetProblem};
+use muster_formats::answers::sheet::{AnswerEntry, SheetProblem};
 use muster_model::{
     intent::{GuestSource, ImportReplies, RecordAnswers, check_answer},
     progress::Progress,

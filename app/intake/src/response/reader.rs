@@ -15,7 +15,7 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_core::text::explain::row_problem;
-use muster_formats::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
+use muster_formats::answers::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
 use muster_model::workspace::{Review, Workspace};
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
@@ -576,10 +576,7 @@ impl ResponseReader<'_> {
             }
             Err(_)
                 if request.is_none()
-                    && muster_formats::answer_table::names_questions(
-                        bytes,
-                        &questions.framework,
-                    ) =>
+                    && muster_formats::answers::names_questions(bytes, &questions.framework) =>
             {
                 self.add_problem(origin.source, FileProblemReason::Table);
             }

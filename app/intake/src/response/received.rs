@@ -1,7 +1,7 @@
 //! Parts of a received response: the answer to each question with the user's decision, and the parts that weren't read.
 
 use muster_base::ids::NodeId;
-use muster_formats::sheet::AnswerEntry;
+use muster_formats::answers::sheet::AnswerEntry;
 use muster_scoring::{answer::AnswerValue, framework::Scale};
 use serde::Serialize;
 

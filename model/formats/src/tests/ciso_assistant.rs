@@ -3,7 +3,11 @@
 use expect_test::expect;
 
 use super::{check, import_text};
-use crate::{GroupMode, ImportOptions, SourceFile, import_framework};
+use crate::{
+    detect::import_framework,
+    file::SourceFile,
+    questions::{GroupMode, ImportOptions},
+};
 
 /// Beginning of a library, up to the fields of its framework.
 const LIBRARY_HEADER: &str = "

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use muster_model::crosswalk::CrosswalkSet;
 use muster_scoring::framework::{Framework, shipped_framework};
 
-use crate::{SourceFile, crosswalk::read_crosswalks};
+use crate::{file::SourceFile, questions::crosswalk::read_crosswalks};
 
 fn shipped_pair(ids: [&str; 2]) -> [Arc<Framework>; 2] {
     ids.map(|it| shipped_framework(it).unwrap())

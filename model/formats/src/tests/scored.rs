@@ -9,7 +9,7 @@ use muster_scoring::{
 };
 
 use super::import_text;
-use crate::ImportedFramework;
+use crate::questions::ImportedFramework;
 
 /// Answers every question, and returns the overall measure. `choose` returns the index of the answer among this number
 /// of options.

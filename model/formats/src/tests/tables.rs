@@ -5,7 +5,12 @@ use muster_scoring::framework::{Framework, Pack, ScaleOption, shipped_frameworks
 use proptest::prelude::*;
 
 use super::{check, import_text};
-use crate::{ImportOptions, SourceFile, SourceFormat, export, import_framework, sheet};
+use crate::{
+    answers::sheet,
+    detect::import_framework,
+    file::SourceFile,
+    questions::{ImportOptions, SourceFormat, export},
+};
 
 #[test]
 fn a_section_heading_that_is_repeated_without_rows_keeps_its_earlier_questions() {

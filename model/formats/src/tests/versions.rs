@@ -3,7 +3,7 @@
 use muster_model::compare::versions::{is_version_of, match_questions};
 use muster_scoring::framework::Framework;
 
-use crate::{ImportOptions, SourceFile, import_framework};
+use crate::{detect::import_framework, file::SourceFile, questions::ImportOptions};
 
 /// Imports a list.
 fn import_list(path: &str, text: &str) -> Framework {

@@ -5,9 +5,11 @@ use muster_scoring::framework::{Framework, Relation};
 
 use super::import_text;
 use crate::{
-    SourceFile,
-    crosswalk::read_crosswalks,
-    wording::{OFFICIAL, WordingError, attach_wording},
+    file::SourceFile,
+    questions::{
+        crosswalk::read_crosswalks,
+        wording::{OFFICIAL, WordingError, attach_wording},
+    },
 };
 
 /// Framework that paraphrases two requirements of CMMC instead of quoting the official wording.

@@ -7,7 +7,13 @@ use std::{
 
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use crate::{ImportError, ImportOptions, SourceFile, import_framework, sheet, workbook};
+use crate::{
+    answers::sheet,
+    detect::import_framework,
+    file::{ImportError, SourceFile},
+    questions::ImportOptions,
+    table::workbook,
+};
 
 /// Writes a ZIP archive with these files.
 fn zip_files(parts: &[(&str, &[u8])]) -> Vec<u8> {

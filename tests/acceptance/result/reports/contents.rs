@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_core::text::i18n::{self, Locale};
-use muster_formats::sheet;
+use muster_formats::answers::sheet;
 use muster_report::{
     FinishedReport, ReportCounts, ReportFormat,
     actions::{FinishedPlan, PlanFormat},

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use muster_core::setup::{framework::FrameworkView, library};
-use muster_formats::export;
+use muster_formats::questions::export;
 use muster_scoring::framework::Framework;
 
 use crate::{

@@ -7,7 +7,7 @@ use muster_core::import::{
     import_table::ImportTable,
     table_import::{TableImport, TableUse},
 };
-use muster_formats::{SourceFile, sheet};
+use muster_formats::{SourceFile, answers::sheet};
 use muster_model::rights::Permission;
 
 use crate::{

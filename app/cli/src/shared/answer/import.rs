@@ -14,7 +14,7 @@ use muster_core::{
 };
 use muster_formats::{
     SourceFile,
-    sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
+    answers::sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
 };
 use muster_intake::response::{describe, preview::AnswerChange};
 use muster_model::intent::{ImportSheet, SheetDoubt, SheetOrigin};

@@ -17,7 +17,7 @@ use muster_core::{
 };
 use muster_formats::{
     SourceFile,
-    answer_table::{SourceScale, TableDoubt},
+    answers::{SourceScale, TableDoubt},
 };
 use muster_model::workspace::Workspace;
 use muster_scoring::framework::Framework;

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::{ids::NodeId, time::Date};
-use muster_formats::answer_table::{
+use muster_formats::answers::{
     CellEdit, CellPosition, ColumnMeaning, LevelChoice, QuestionsIn, SkipReason, SourceScale,
     TabRange, TableDoubt, TableKind, TableLayout,
 };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use muster_base::{exact::Exact, names::is_same_name};
 use muster_formats::{
     ImportError, ImportProblem,
-    answer_table::{
+    answers::{
         AnswerKey, CellEdit, ColumnMeaning, LevelChoice, MappedValue, PersonMatch, QuestionsIn,
         SkipReason, TableAnswer, TableDoubt, TableKind,
     },

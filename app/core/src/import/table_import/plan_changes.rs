@@ -7,7 +7,7 @@ use muster_base::{
     names::{is_reserved_name, is_same_name},
     time::Date,
 };
-use muster_formats::answer_table::ActionRow;
+use muster_formats::answers::ActionRow;
 use muster_model::{
     plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
     workspace::{Member, Workspace},

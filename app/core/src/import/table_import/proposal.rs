@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use muster_formats::answer_table::{ColumnMeaning, SkipReason, TableKind, TableMapping};
+use muster_formats::answers::{ColumnMeaning, SkipReason, TableKind, TableMapping};
 use muster_scoring::framework::Framework;
 
 use super::{TableImport, TableUse};

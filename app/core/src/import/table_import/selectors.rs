@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{exact::Exact, ids::NodeId, names::is_same_name};
-use muster_formats::answer_table::{
+use muster_formats::answers::{
     ActionColumn, ActionRow, CellPosition, ColumnMeaning, LevelChoice, MappedValue, PersonMatch,
     SkipReason, SourceScale, StatusWord, TableDoubt, TableKind, TablePerson, all_statuses,
 };

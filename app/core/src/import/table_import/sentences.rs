@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_formats::{
     ImportProblem,
-    answer_table::{ColumnMeaning, RowPlace, SkipReason, TableKind},
+    answers::{ColumnMeaning, RowPlace, SkipReason, TableKind},
 };
 use muster_system::local_time;
 

@@ -2,7 +2,8 @@
 
 use muster_base::ids::Name;
 use muster_formats::{
-    FrameworkWithWording, ImportFault, ImportHint, ImportProblem, WordingError, sheet::SheetProblem,
+    FrameworkWithWording, ImportFault, ImportHint, ImportProblem, WordingError,
+    answers::sheet::SheetProblem,
 };
 
 use crate::text::{
@@ -144,7 +145,7 @@ pub fn import_remedy(it: &ImportHint) -> String {
 
 #[cfg(test)]
 mod tests {
-    use muster_formats::sheet::read_answers;
+    use muster_formats::answers::sheet::read_answers;
     use muster_scoring::framework::shipped_framework;
 
     use super::*;

@@ -1,0 +1,361 @@
+//! The one reader for tables: workbooks of earlier reviews, exports of forms, lists of questions, and plans.
+//!
+//! A [`TableMapping`] says how a file is read. [`TableReader::propose`] makes one, the user changes it, and
+//! [`TableReader::read`] applies it: `tabs` cuts out the table, `entries` turns any layout into a list of person, question
+//! and value, `values` gives each value a level, and `rows` makes the answers. `questions` makes a framework of a
+//! table's own questions, and `actions` reads its actions.
+//!
+//! **Invariants:** every row below the headings that isn't blank is either taken or listed with its reason. A proposal
+//! that could be wrong has a [`TableDoubt`].
+
+mod actions;
+mod columns;
+mod doubts;
+mod entries;
+mod expected;
+mod form;
+mod ids;
+pub(crate) mod language;
+mod layout;
+mod levels;
+mod mapping;
+mod marks;
+mod people;
+mod question_columns;
+mod questions;
+mod reading;
+mod rows;
+mod scales;
+pub mod sheet;
+mod survey;
+mod tabs;
+#[cfg(test)]
+mod tests;
+mod titles;
+mod values;
+
+use muster_base::ids::NodeId;
+use muster_scoring::framework::Framework;
+
+pub use self::{
+    actions::{ActionColumn, ActionRow, StatusWord, all_statuses},
+    doubts::TableDoubt,
+    levels::{LevelChoice, MappedValue, SourceScale},
+    mapping::{
+        CellEdit, CellPosition, ColumnMeaning, QuestionsIn, TabRange, TableKind, TableLayout,
+        TableMapping,
+    },
+    people::{KnownPerson, PersonMatch, TablePerson},
+    questions::OwnQuestions,
+    reading::{AnswerKey, RowPlace, SkipReason, TableAnswer, TableReading},
+    tabs::AnswerTable,
+};
+pub(crate) use self::{entries::is_total, questions::import_questions};
+use self::{
+    ids::IdIndex,
+    sheet::export::{self, ExportedSheet},
+};
+use crate::{
+    file::{
+        ImportError, ImportProblem, SourceFile, check_size,
+        fault::{ImportFault, ImportHint},
+    },
+    questions::unsupported,
+    table::{self, SourceTable, TableRow},
+};
+
+/// The headings of the tab with all questions in Muster's report, in both languages.
+const REPORT_HEADINGS: &str =
+    "questiontextdimensionscorelevelreached fragetextdimensionwerterreichterreifegrad";
+/// The columns of that tab with the exact score and with the name of the level.
+const REPORT_SCORE: usize = 2;
+const REPORT_LEVEL: usize = 3;
+/// Most rows of a table that brings questions or actions.
+const MAX_ITEMS: usize = 5_000;
+
+/// The sheets of a file. Each has all its rows, also the first one.
+#[derive(Debug, Clone)]
+pub struct TableFile {
+    path: String,
+    sheets: Vec<SourceTable>,
+    /// The sheet that Muster wrote, if there is exactly one.
+    export: Option<ExportedSheet>,
+    is_json: bool,
+}
+
+impl TableFile {
+    /// Reads a workbook, a CSV file, or a record of Muster in JSON.
+    pub fn read(file: &SourceFile<'_>) -> Result<Self, ImportError> {
+        check_size(file)?;
+        let record = export::record_to_csv(file.bytes);
+        let converted = record.as_deref().map(|bytes| SourceFile { path: "", bytes });
+        let mut sheets = table::read_tables(converted.as_ref().unwrap_or(file))?;
+        unsupported::refuse_tables(file, &sheets)?;
+        let mut exports = sheets.iter().filter(|it| !it.hidden).filter_map(ExportedSheet::new);
+        let export = exports.next().filter(|_| exports.next().is_none());
+        let own_tab = match &export {
+            Some(own) => own.names_respondents().then(|| own.name().to_owned()),
+            None => sheets.iter().find(|it| is_report(&it.header)).map(|it| it.name.clone()),
+        };
+        sheets.retain(|it| !it.header.is_empty());
+        for sheet in &mut sheets {
+            // The other tabs of a record or report show the same answers in other ways.
+            sheet.hidden |= own_tab.as_ref().is_some_and(|it| *it != sheet.name);
+            if is_report(&sheet.header) {
+                sheet.rows.iter_mut().for_each(complete_report_row);
+            }
+            let cells = std::mem::take(&mut sheet.header);
+            sheet.rows.insert(0, TableRow { line: sheet.header_line, cells });
+        }
+        if sheets.is_empty() {
+            let (what, hint) = (ImportFault::NoRows, ImportHint::ChooseAnotherFile);
+            return Err(ImportError::Unknown(ImportProblem::new(file.path, None, what, hint)));
+        }
+        let read = Self { path: file.path.to_owned(), sheets, export, is_json: record.is_some() };
+        read.check_length()?;
+        Ok(read)
+    }
+
+    /// Refuses a file in which every tab is too long, because trying frameworks on it is slow. Only the answers of
+    /// several people need that many rows.
+    fn check_length(&self) -> Result<(), ImportError> {
+        let names_people = |it: &String| people::asks_for_name(it) || has_word(it, columns::PERSON);
+        let is_too_long = |tab: usize| {
+            self.rows(tab).len() > MAX_ITEMS + table::MAX_TITLE_ROWS
+                && !self.first_rows(tab).flat_map(|it| it.1).any(names_people)
+        };
+        if is_too_long(self.largest_tab()) && self.visible_tabs().all(is_too_long) {
+            return Err(ImportError::TooLarge(self.length_problem()));
+        }
+        Ok(())
+    }
+
+    /// Returns whether the file has Muster's own headings for answers. Its typos are errors, and need no mapping.
+    pub fn is_own_sheet(&self) -> bool {
+        let is_own = |it: &String| {
+            sheet::COLUMNS.contains(&it.as_str()) || sheet::INFO_COLUMNS.contains(&it.as_str())
+        };
+        let has_own_headings = |row: &TableRow| {
+            row.cell(0) == "question" && row.cell(1) == "level" && row.cells.iter().all(is_own)
+        };
+        self.export.is_some() || self.rows(0).first().is_some_and(has_own_headings)
+    }
+
+    /// Returns whether the file isn't UTF-8, so that characters may be wrong.
+    pub fn is_encoding_guessed(&self) -> bool {
+        self.sheets.iter().any(|it| it.name.is_empty() && !it.notes.is_empty())
+    }
+
+    /// Returns the tabs that may hold a table.
+    pub fn visible_tabs(&self) -> impl Iterator<Item = usize> {
+        self.sheets.iter().enumerate().filter(|it| !it.1.hidden).map(|it| it.0)
+    }
+
+    fn problem(
+        &self,
+        line: u32,
+        what: impl Into<ImportFault>,
+        hint: impl Into<ImportHint>,
+    ) -> ImportProblem {
+        ImportProblem::new(&self.path, Some(line), what, hint)
+    }
+
+    /// Returns the problem of a table that has more rows than any framework or plan.
+    fn length_problem(&self) -> ImportProblem {
+        let what = "there are more than 5,000 questions or actions";
+        ImportProblem::new(&self.path, None, what, ImportHint::ImportSmallerPart)
+    }
+
+    /// Returns the problems of the cells in columns whose meaning `is_read`: errors, formulas without a value, and in CSV
+    /// a text that runs beyond the headings because it has the delimiter.
+    fn cell_problems(
+        &self,
+        mapping: &TableMapping,
+        is_read: impl Fn(&ColumnMeaning) -> bool,
+    ) -> Vec<ImportProblem> {
+        let mut problems = Vec::new();
+        for range in &mapping.layout.tabs {
+            let Some(sheet) = self.sheets.get(range.tab) else { continue };
+            for cell in &sheet.faulty {
+                if cell.line > range.above
+                    && mapping.columns.get(&cell.column).is_some_and(&is_read)
+                {
+                    let (what, hint) = cell.fault_and_hint();
+                    problems.push(self.problem(cell.line, what, hint));
+                }
+            }
+            let mut rows = sheet.rows.iter();
+            if sheet.name.is_empty()
+                && let Some(headings) = rows.find(|it| it.line == range.heading)
+            {
+                let long =
+                    rows.find(|row| row.filled_cells().any(|it| it.0 >= headings.cells.len()));
+                problems.extend(
+                    long.map(|it| self.problem(it.line, table::NO_HEADING.0, table::NO_HEADING.1)),
+                );
+            }
+        }
+        problems
+    }
+
+    /// Returns the number of tabs that have cells.
+    pub fn tab_count(&self) -> usize {
+        self.sheets.len()
+    }
+
+    /// Returns the visible tab with the most rows.
+    pub fn largest_tab(&self) -> usize {
+        let tabs = self.sheets.iter().enumerate().rev();
+        tabs.max_by_key(|(_, it)| (!it.hidden, it.rows.len())).map_or(0, |it| it.0)
+    }
+
+    /// Returns the name of a tab; empty for CSV.
+    pub fn tab_name(&self, tab: usize) -> &str {
+        self.sheets.get(tab).map_or("", |it| &it.name)
+    }
+
+    /// Returns line and cells of the rows of a tab that could be its headings.
+    pub fn first_rows(&self, tab: usize) -> impl Iterator<Item = (u32, &[String])> {
+        self.rows(tab).iter().take(table::MAX_TITLE_ROWS).map(|it| (it.line, it.cells.as_slice()))
+    }
+
+    /// Returns the comments of a tab, each after the name of its cell.
+    pub fn comments(&self, tab: usize) -> impl Iterator<Item = (String, &str)> {
+        let comments = self.sheets.get(tab).into_iter().flat_map(|it| &it.comments);
+        comments.map(|it| (it.cell_name(), it.text.as_str()))
+    }
+
+    fn rows(&self, tab: usize) -> &[TableRow] {
+        self.sheets.get(tab).map_or(&[], |it| &it.rows)
+    }
+}
+
+fn is_report(headings: &[String]) -> bool {
+    is_one_of(&headings.concat(), REPORT_HEADINGS)
+}
+
+/// Fills the empty score of “Not applicable” or “Done” with these words, and removes a remark such as “No answer”.
+fn complete_report_row(row: &mut TableRow) {
+    let level = row.cell(REPORT_LEVEL).to_owned();
+    if row.cell(REPORT_SCORE).is_empty() {
+        row.cells.resize(REPORT_SCORE, String::new());
+        if !level.contains(' ') || levels::without_level(&level).is_some() {
+            row.cells.extend([level.clone(), level]);
+        }
+    }
+}
+
+/// Returns whether `bytes` are a table that names questions of `framework`, in any layout.
+pub fn names_questions(bytes: &[u8], framework: &Framework) -> bool {
+    let Ok(file) = TableFile::read(&SourceFile { path: "", bytes }) else { return false };
+    let layout = TableReader::new(&file, framework, &[], "").layout_of(file.largest_tab());
+    layout.questions_in != QuestionsIn::Unknown
+}
+
+/// Proposes and applies mappings of one file for one framework.
+#[derive(Debug)]
+pub struct TableReader<'a> {
+    file: &'a TableFile,
+    framework: &'a Framework,
+    known: &'a [KnownPerson],
+    /// The word before the number of a submission without a name, such as “Response”.
+    unnamed: &'a str,
+    questions: IdIndex<'a>,
+    groups: IdIndex<'a>,
+    /// The question of each row, if the framework was made from this table.
+    own_rows: &'a [Option<NodeId>],
+}
+
+impl<'a> TableReader<'a> {
+    /// Creates a reader. A submission without a name is called `unnamed`, followed by its number.
+    pub fn new(
+        file: &'a TableFile,
+        framework: &'a Framework,
+        known: &'a [KnownPerson],
+        unnamed: &'a str,
+    ) -> Self {
+        let (questions, groups) = (IdIndex::new(framework), IdIndex::of_groups(framework));
+        Self { file, framework, known, unnamed, questions, groups, own_rows: &[] }
+    }
+
+    /// Returns the reader for a framework that was made from the table's `own` questions.
+    #[must_use]
+    pub fn with_own_questions(self, own: &'a OwnQuestions) -> Self {
+        Self { own_rows: &own.rows, ..self }
+    }
+
+    fn index(&self, layout: &TableLayout) -> &IdIndex<'a> {
+        if layout.rates_groups { &self.groups } else { &self.questions }
+    }
+
+    /// Returns whether the file, whose content is `bytes`, is from another tool: Muster's own reader of sheets would
+    /// refuse it, or miss levels or people that the proposed `mapping` has found.
+    pub fn is_foreign(&self, bytes: &[u8], mapping: &TableMapping, reading: &TableReading) -> bool {
+        if self.file.is_json || self.file.is_own_sheet() {
+            return false;
+        }
+        if mapping.layout.kind != TableKind::Ratings {
+            return true;
+        }
+        let Ok((own, problems)) = sheet::read_valid_rows(bytes, self.framework) else {
+            return true;
+        };
+        let misses = |(column, meaning): (&usize, &ColumnMeaning)| {
+            let is_unread = own
+                .unread_columns
+                .iter()
+                .any(|it| single_line(it) == reading.table.heading(*column));
+            let has_no_levels = own.entries.iter().all(|(_, it)| it.value.is_none());
+            matches!(
+                meaning,
+                ColumnMeaning::Action(_)
+                    | ColumnMeaning::Mark
+                    | ColumnMeaning::Level(Some(_))
+                    | ColumnMeaning::AnswerTo(_)
+            ) || is_unread
+                && (*meaning == ColumnMeaning::Name || meaning.has_answers() && has_no_levels)
+        };
+        let has_rival = reading
+            .rival_columns
+            .iter()
+            .any(|it| columns::may_name_answer(reading.table.heading(*it)));
+        // A single value that isn't a level is more likely a slip than another scale.
+        let has_other_scale = problems.len() > own.entries.len().max(2)
+            && (reading.is_scale_open()
+                || reading.doubts.contains(&TableDoubt::Numbers)
+                || reading.answers() >= problems.len());
+        mapping.columns.iter().any(misses)
+            || mapping.layout.tabs_are_people
+            || mapping.layout.rates_groups
+            || reading.people.len() > 1
+            || has_rival && !own.unread_columns.is_empty()
+            || has_other_scale
+            || !own.unread_columns.is_empty() && own.entries.is_empty()
+            || SkipReason::DOUBTFUL.iter().any(|it| reading.skipped.contains_key(it))
+    }
+}
+
+fn single_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the words of `text` in lower case.
+fn words(text: &str) -> impl Iterator<Item = String> {
+    text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).map(str::to_lowercase)
+}
+
+/// Returns whether `text` has one of the words of `list`. Digits after a word are ignored: forms number equal headings.
+fn has_word(text: &str, list: &str) -> bool {
+    words(text).any(|word| list.split(' ').any(|it| it == word.trim_end_matches(char::is_numeric)))
+}
+
+/// Returns whether `text` is one of `list`, apart from case, spaces and punctuation.
+fn is_one_of(text: &str, list: &str) -> bool {
+    let plain: String = words(text).collect();
+    list.split(' ').any(|it| it == plain)
+}
+
+/// Returns whether `test` holds for more than half of `items`.
+fn most<T>(items: impl IntoIterator<Item = T>, test: impl FnMut(T) -> bool) -> bool {
+    items.into_iter().map(test).map(|it| if it { 1 } else { -1 }).sum::<i64>() > 0
+}

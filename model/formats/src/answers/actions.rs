@@ -1,0 +1,453 @@
+//! The actions of a table: beside its ratings, in the plan of another tool, or in Muster's own export.
+//!
+//! A missing column changes nothing. Words that don't fit their field are kept for the description, except in a row with
+//! the id of an action, where they are typos.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_base::{
+    ids::{ActionId, NodeId},
+    time::Date,
+};
+use muster_model::plan::{
+    ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, MAX_TITLE,
+};
+use serde::Serialize;
+
+use super::{
+    AnswerTable, ColumnMeaning, MAX_ITEMS, SkipReason, TableFile, TableKind, TableLayout,
+    TableReader, TableReading,
+    entries::is_total,
+    has_word,
+    ids::IdMatch,
+    is_one_of,
+    language::{action_column, english_word},
+    levels, most,
+    rows::EntryReader,
+    single_line, words,
+};
+use crate::table::{
+    TableRow,
+    cell::unguard_cell,
+    cell_values::{self, Notation},
+};
+
+/// Most words of a heading that names a part of an action.
+const MAX_HEADING_WORDS: usize = 6;
+/// Words above the titles of actions.
+const ACTION: &str = "action actions task recommendation recommendations recommended remediation mitigation step steps empfehlung handlungsbedarf aufgabe aufgabenname";
+/// Further headings above the titles in a plan. Beside ratings, they name the question.
+const TITLE: &str = "title summary measure initiative what was maßnahme zusammenfassung";
+const SUBJECT: &str = "node control controls question requirement practice frage anforderung";
+/// Cells which say that nothing is to be done.
+const NOTHING: &str = " none na no nil tbd nonerequired noneneeded notrequired notapplicable noaction noactionrequired noactionneeded maintain keine";
+/// The words for each of [`all_statuses`], without their spaces. The first is Muster's own.
+const STATUSES: [&str; 4] = [
+    "open new todo notstarted planned pending backlog zuerledigen neu geplant nichtbegonnen",
+    "inprogress started ongoing doing wip inbearbeitung inumsetzung begonnen läuft",
+    "done complete completed closed resolved fixed behoben abgeschlossen fertig",
+    "dropped cancelled canceled rejected declined duplicate duplikat cannotreproduce wontdo wontfix abgebrochen abgelehnt",
+];
+
+/// The part of an action that a column holds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ActionColumn {
+    /// Muster's own id.
+    Id,
+    Title,
+    Description,
+    Owner,
+    Due,
+    Cost,
+    Status,
+    /// In Jira, it tells work that won't be done from work that is.
+    Resolution,
+    /// Day on which it was done or dropped.
+    Closed,
+    /// The kind of its origin.
+    Origin,
+    /// The question or finding that is its origin.
+    OriginOf,
+}
+
+/// The action in a row.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ActionRow {
+    pub line: u32,
+    /// Position in [`AnswerTable::rows`].
+    pub position: usize,
+    /// `None` unless Muster exported the row.
+    pub id: Option<ActionId>,
+    /// Its values except the status, each field once. The owner is only a name.
+    pub entries: Vec<ActionEntry>,
+    /// One of [`all_statuses`], if the row names one.
+    pub status: Option<ActionState>,
+    /// Day on which it was done or dropped.
+    pub closed: Option<Date>,
+    /// Words that are no value of their field, such as “end of May” for a date.
+    pub unread: Vec<(ActionField, String)>,
+}
+
+/// A distinct status in a table.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StatusWord {
+    pub text: String,
+    /// The user's choice, or else the proposal; `None` keeps the words as text.
+    pub status: Option<ActionState>,
+    /// Whether it is the user's choice, or Muster's own word.
+    pub is_certain: bool,
+}
+
+/// Returns the statuses that a word can mean. Their days are placeholders.
+pub fn all_statuses() -> [ActionState; 4] {
+    let day = Date::of_days(0);
+    [ActionState::Open, ActionState::InProgress, ActionState::Done(day), ActionState::Dropped(day)]
+}
+
+/// Proposes a status. A share, such as “50% done”, gets none.
+fn propose_status(text: &str) -> StatusWord {
+    let plain: String =
+        words(&english_word(text.trim_matches(|it: char| !it.is_alphabetic()))).collect();
+    let found = STATUSES
+        .into_iter()
+        .zip(all_statuses())
+        .find(|it| is_one_of(&plain, it.0) && !text.contains('%'));
+    StatusWord {
+        text: text.to_owned(),
+        status: found.map(|it| it.1),
+        is_certain: found.is_some_and(|it| it.0.starts_with(&plain)),
+    }
+}
+
+/// Returns the part of an action that a heading names.
+fn read_heading(heading: &str) -> Option<ActionColumn> {
+    let (is, has) = (|list| is_one_of(heading, list), |list| has_word(heading, list));
+    let is_planned_day = has("target planned scheduled expected estimated remediation")
+        && has("date completion finish end quarter");
+    let candidates = [
+        (ActionColumn::Id, is("id")),
+        (ActionColumn::Origin, is("origin")),
+        (ActionColumn::OriginOf, is("originof")),
+        (ActionColumn::Resolution, is("resolution lösung")),
+        (
+            ActionColumn::Closed,
+            is(
+                "closed closedon completedon completiondate completeddate doneon resolved erledigtam",
+            ),
+        ),
+        (
+            ActionColumn::Due,
+            is_planned_day
+                || has("due deadline timeline timeframe when termin frist wann fälligkeitsdatum"),
+        ),
+        (
+            ActionColumn::Owner,
+            has(
+                "owner assignee assigned responsible contact who zugewiesen zugewiesene bearbeiter verantwortlich wer",
+            ),
+        ),
+        (ActionColumn::Status, has("status") || is("state stand progress fortschritt")),
+        (ActionColumn::Cost, has("cost")),
+        (
+            ActionColumn::Title,
+            has(ACTION) && !has("id priority effort type date phase test taken level tier"),
+        ),
+        (
+            ActionColumn::Description,
+            has("description") || is("notes details comment notizen bemerkung"),
+        ),
+    ];
+    candidates.into_iter().find(|it| it.1).map(|it| it.0)
+}
+
+impl AnswerTable {
+    /// Proposes the columns of actions; none unless one has their titles or ids.
+    pub(super) fn action_columns(&self, kind: TableKind) -> Vec<(usize, ActionColumn)> {
+        let (is_plan, mut found) = (kind == TableKind::Actions, BTreeMap::new());
+        let mut headings: Vec<(usize, &str)> =
+            self.headings.iter().map(|it| action_column(it)).enumerate().collect();
+        // The question of a form may mention tasks and owners.
+        headings
+            .retain(|it| words(it.1).nth(MAX_HEADING_WORDS).is_none() && !it.1.starts_with('['));
+        // “Remediation owner” comes before “Owner”.
+        headings.sort_by_key(|it| !has_word(it.1, ACTION));
+        for &(column, heading) in &headings {
+            let Some(part) = read_heading(heading)
+                .or((is_plan && is_one_of(heading, TITLE)).then_some(ActionColumn::Title))
+            else {
+                continue;
+            };
+            let fits = match part {
+                ActionColumn::Id => {
+                    is_plan && self.cells(column).any(|it| it.parse::<ActionId>().is_ok())
+                }
+                ActionColumn::Title if is_plan => self.has_words(column),
+                ActionColumn::Title => self.cells(column).any(|it| words(it).nth(2).is_some()),
+                ActionColumn::Owner | ActionColumn::Due | ActionColumn::Cost => true,
+                ActionColumn::Status => {
+                    (is_plan || has_word(heading, ACTION)) && self.has_words(column)
+                }
+                ActionColumn::Description
+                | ActionColumn::Resolution
+                | ActionColumn::Closed
+                | ActionColumn::Origin
+                | ActionColumn::OriginOf => is_plan,
+            };
+            if fits {
+                found.entry(part).or_insert(column);
+            }
+        }
+        let is_named =
+            [ActionColumn::Title, ActionColumn::Id].iter().any(|it| found.contains_key(it));
+        found.into_iter().filter(|_| is_named).map(|(part, column)| (column, part)).collect()
+    }
+
+    /// Returns whether the table lists actions, and rates nothing.
+    pub fn is_plan(&self) -> bool {
+        let columns = self.action_columns(TableKind::Actions);
+        let find = |part| columns.iter().find(|it| it.1 == part).map(|it| it.0);
+        let is_titled = find(ActionColumn::Title).is_some_and(|title| {
+            has_word(self.heading(title), ACTION)
+                || !self.headings.iter().any(|it| it != "node" && has_word(it, SUBJECT))
+                    && find(ActionColumn::Status).or(find(ActionColumn::Due)).is_some()
+        });
+        let is_progress = |column: usize| {
+            most(self.cells(column), |it| propose_status(it).status.is_some())
+                && !self.cells(column).any(|it| has_word(it, "implemented compliant met umgesetzt"))
+        };
+        find(ActionColumn::Id).is_some() || is_titled && self.rating_columns().all(is_progress)
+    }
+}
+
+impl TableFile {
+    /// Returns the tabs that are likeliest to list actions.
+    pub fn find_plans(&self) -> Vec<TableLayout> {
+        let rank = |table: &AnswerTable| {
+            let columns = table.action_columns(TableKind::Actions);
+            Some((columns.first()?.1 == ActionColumn::Id, table.is_plan(), columns.len()))
+        };
+        self.best_tabs(0..self.tab_count(), TableKind::Actions, rank)
+            .into_iter()
+            .map(|it| it.0)
+            .collect()
+    }
+}
+
+impl TableReader<'_> {
+    /// Proposes the columns of a table that has only actions.
+    pub(super) fn propose_plan(&self, table: &AnswerTable) -> BTreeMap<usize, ColumnMeaning> {
+        let parts = table.action_columns(TableKind::Actions).into_iter();
+        let mut columns: BTreeMap<_, _> =
+            parts.map(|(column, it)| (column, ColumnMeaning::Action(it))).collect();
+        let names_questions = |column: &usize| {
+            let heading = action_column(table.heading(*column));
+            // `M1` or `5.1` may be the number of the action.
+            let is_clear = |cell: &str| has_word(heading, SUBJECT) || cell.len() > 4;
+            heading == "node"
+                || most(table.cells(*column), |it| is_clear(it) && self.find_subject(it).is_some())
+        };
+        let subjects = (0..table.headings.len())
+            .filter(|it| !columns.contains_key(it))
+            .filter(names_questions);
+        let finest =
+            subjects.rev().max_by_key(|it| table.cells(*it).collect::<BTreeSet<_>>().len());
+        columns.extend(finest.map(|it| (it, ColumnMeaning::Question)));
+        columns
+    }
+
+    /// Returns the one question or group that a cell names. An id of an earlier edition names none.
+    fn find_subject(&self, cell: &str) -> Option<NodeId> {
+        let (node, way) = self.questions.find(cell).or_else(|| self.groups.find(cell))?;
+        (way != IdMatch::Earlier && self.questions.find_list(cell).is_none())
+            .then(|| node.id.clone())
+    }
+}
+
+impl EntryReader<'_> {
+    /// Adds the actions of the table to `reading`, after its answers.
+    pub(super) fn read_actions(&self, reading: &mut TableReading) {
+        if [ActionColumn::Title, ActionColumn::Id]
+            .into_iter()
+            .all(|it| self.mapping.column_of(&ColumnMeaning::Action(it)).is_none())
+        {
+            return;
+        }
+        if self.table.rows.len() > MAX_ITEMS {
+            return reading.problems.push(self.reader.file.length_problem());
+        }
+        let is_plan = self.mapping.layout.kind == TableKind::Actions;
+        if is_plan {
+            reading.problems = self
+                .reader
+                .file
+                .cell_problems(self.mapping, |it| matches!(it, ColumnMeaning::Action(_)));
+        }
+        let rated: BTreeMap<usize, &NodeId> =
+            self.entries.iter().filter_map(|it| Some((it.cell.0, &it.node()?.id))).collect();
+        let (mut lines, mut ids, mut statuses) =
+            (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        let notations = [ActionColumn::Due, ActionColumn::Cost, ActionColumn::Closed]
+            .map(|it| self.notation(it));
+        for (position, (tab, row)) in self.table.rows.iter().enumerate() {
+            // A row that names several questions is repeated for each.
+            if !is_plan && !rated.contains_key(&position) || !lines.insert((tab, row.line)) {
+                continue;
+            }
+            let Some(mut action) = self.read_action(row, &notations) else {
+                if is_plan {
+                    reading.skip(SkipReason::Untitled, &self.place(*tab, row, ""));
+                }
+                continue;
+            };
+            if let Some(word) = self.read_status(row) {
+                action.status = word.status;
+                action.unread.extend(
+                    word.status.is_none().then(|| (ActionField::Status, word.text.clone())),
+                );
+                statuses.insert(word.text.clone(), word);
+            }
+            if let Some(what) = self.find_typo(row, &action, &mut ids) {
+                reading.problems.push(self.reader.file.problem(
+                    row.line,
+                    what,
+                    "correct it in the file",
+                ));
+            }
+            match rated.get(&position) {
+                Some(node) => action.entries.push(ActionEntry::Node(Some((*node).clone()))),
+                None => self.read_subject(row, &mut action, reading),
+            }
+            reading.actions.push(ActionRow { position, ..action });
+        }
+        reading.statuses = statuses.into_values().collect();
+    }
+
+    /// Returns a cell; `None` if the table has no such column.
+    fn part<'r>(&self, row: &'r TableRow, part: ActionColumn) -> Option<&'r str> {
+        Some(unguard_cell(row.cell(self.mapping.column_of(&ColumnMeaning::Action(part))?)).trim())
+    }
+
+    fn notation(&self, part: ActionColumn) -> Notation {
+        Notation::new(self.table.rows.iter().filter_map(|(_, row)| self.part(row, part)))
+    }
+
+    fn find_typo(
+        &self,
+        row: &TableRow,
+        action: &ActionRow,
+        ids: &mut BTreeSet<ActionId>,
+    ) -> Option<String> {
+        let id = self.part(row, ActionColumn::Id).filter(|it| !it.is_empty())?;
+        let (text, problem) = match action.id {
+            None => (id, "isn't the id of an action"),
+            Some(it) if !ids.insert(it) => (id, "is there twice"),
+            Some(_) => (action.unread.first()?.1.as_str(), "doesn't fit its column"),
+        };
+        Some(format!("“{}” {problem}", cell_values::shorten_cell(text)))
+    }
+
+    /// Reads all fields but status and question. Returns `None` for a row with neither id nor title.
+    fn read_action(
+        &self,
+        row: &TableRow,
+        [due, cost, closed]: &[Notation; 3],
+    ) -> Option<ActionRow> {
+        let cell = |part| self.part(row, part);
+        let mut action = ActionRow {
+            line: row.line,
+            id: cell(ActionColumn::Id).and_then(|it| it.parse().ok()),
+            ..ActionRow::default()
+        };
+        let is_title = |it: &&str| {
+            action.id.is_some()
+                || !is_one_of(it, NOTHING)
+                    && !is_total(row)
+                    && levels::yes_or_no(it).is_none()
+                    && !self.table.labels.iter().any(|heading| heading == it)
+        };
+        if let Some(text) = cell(ActionColumn::Title).filter(is_title) {
+            let mut title = single_line(&text.replace(char::is_control, " "));
+            if title.chars().count() > MAX_TITLE {
+                title = title.chars().take(MAX_TITLE - 1).chain(['…']).collect();
+                action.unread.push((ActionField::Title, text.to_owned()));
+            }
+            action.entries.push(ActionEntry::Title(title));
+        } else if action.id.is_none() {
+            return None;
+        }
+        action.entries.extend(
+            cell(ActionColumn::Description).map(|it| ActionEntry::Description(it.to_owned())),
+        );
+        action.read(cell(ActionColumn::Owner), ActionEntry::Owner, |it| {
+            Some(ActionAssignee::Named(single_line(it)))
+        });
+        action.read(cell(ActionColumn::Due), ActionEntry::Due, |it| due.day(it));
+        action.read(cell(ActionColumn::Cost), ActionEntry::Cost, |it| cost.cost(it));
+        if let Some(subject) = cell(ActionColumn::OriginOf) {
+            action.read(
+                cell(ActionColumn::Origin),
+                ActionEntry::Origin,
+                |kind| match english_word(kind).as_str() {
+                    "gap" => subject.parse().ok().map(ActionOrigin::Gap),
+                    "disagreement" => subject.parse().ok().map(ActionOrigin::Disagreement),
+                    "finding" => Some(ActionOrigin::Finding(subject.to_owned())),
+                    _ => None,
+                },
+            );
+        }
+        if let Some(text) = cell(ActionColumn::Closed).filter(|it| !it.is_empty()) {
+            action.closed = closed.day(text);
+            action
+                .unread
+                .extend(action.closed.is_none().then(|| (ActionField::Status, text.to_owned())));
+        }
+        Some(action)
+    }
+
+    fn read_status(&self, row: &TableRow) -> Option<StatusWord> {
+        let read = |part| {
+            let word = propose_status(self.part(row, part).filter(|it| !it.is_empty())?);
+            Some(match self.mapping.statuses.get(&word.text) {
+                Some(&status) => StatusWord { status, is_certain: true, ..word },
+                None => word,
+            })
+        };
+        let word = read(ActionColumn::Status)?;
+        if matches!(word.status, Some(ActionState::Done(_))) {
+            read(ActionColumn::Resolution).or(Some(word))
+        } else {
+            Some(word)
+        }
+    }
+
+    fn read_subject(&self, row: &TableRow, action: &mut ActionRow, reading: &mut TableReading) {
+        let cell = self.mapping.column_of(&ColumnMeaning::Question).map(|it| row.cell(it).trim());
+        action.read(cell, ActionEntry::Node, |text| {
+            self.reader.find_subject(text).or_else(|| {
+                let chosen = self.mapping.questions.get(text).cloned().flatten();
+                reading.inexact.insert(text.to_owned(), chosen.clone());
+                chosen
+            })
+        });
+    }
+}
+
+impl ActionRow {
+    /// Adds the value of a field. An empty cell removes it.
+    fn read<T>(
+        &mut self,
+        cell: Option<&str>,
+        entry: fn(Option<T>) -> ActionEntry,
+        parse: impl FnOnce(&str) -> Option<T>,
+    ) {
+        match cell {
+            None => {}
+            Some("") => self.entries.push(entry(None)),
+            Some(text) => match parse(text) {
+                None => self.unread.push((entry(None).field(), text.to_owned())),
+                value => self.entries.push(entry(value)),
+            },
+        }
+    }
+}

@@ -1,0 +1,419 @@
+//! Turning a table of any layout into a list of entries: one for each cell that can hold an answer.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_base::time::Date;
+use muster_model::edit::Contact;
+use muster_scoring::framework::{Node, Scale};
+
+use super::{
+    CellPosition, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, RowPlace, SkipReason,
+    TableKind, TableReading, columns, expected::ExpectedAnswer, form, has_word, ids::IdMatch,
+    is_one_of, levels, most, people, rows::EntryReader, single_line,
+};
+use crate::table::{TableRow, cell_values::shorten_cell};
+
+/// Most different cells for which a similar wording is looked for.
+const MAX_INEXACT: usize = 500;
+
+/// A cell that can hold an answer, with its question and its person.
+#[derive(Clone, Default)]
+pub(super) struct Entry<'a> {
+    pub(super) place: RowPlace,
+    pub(super) cell: CellPosition,
+    /// The cell or heading that names the question.
+    pub(super) id: &'a str,
+    pub(super) question: Option<(&'a Node, IdMatch)>,
+    pub(super) scale: Option<&'a Scale>,
+    /// Text after its values that names their scale.
+    pub(super) suffix: String,
+    pub(super) expected: Option<ExpectedAnswer>,
+    /// The person as the table names them.
+    contact: Contact,
+    pub(super) day: Option<Date>,
+    /// Hour, minute and second of the submission.
+    time: Option<[i8; 3]>,
+    /// The name under which the answer is recorded.
+    pub(super) person: Option<String>,
+    pub(super) words: String,
+    pub(super) note: String,
+    pub(super) target: &'a str,
+    /// The heading and the cell that say that the question doesn't apply.
+    pub(super) exclusion: Option<String>,
+    /// Reason why the entry is left out, whatever its value.
+    pub(super) skipped: Option<SkipReason>,
+}
+
+impl<'a> Entry<'a> {
+    pub(super) fn node(&self) -> Option<&'a Node> {
+        Some(self.question?.0)
+    }
+
+    /// Returns the value in the column of levels, and the words for which its level is proposed. They differ where
+    /// “No” is the expected answer. A question that expects neither is proposed as not applicable, so that it
+    /// doesn't count.
+    pub(super) fn value(&self) -> (String, &str) {
+        if let Some(words) = self.exclusion.clone() {
+            return (words, "n/a");
+        }
+        let cell = self.words.as_str();
+        match (&self.expected, levels::yes_or_no(cell)) {
+            (Some(ExpectedAnswer::No(expected)), Some(is_yes)) => {
+                (format!("{cell} ({expected})"), if is_yes { "no" } else { "yes" })
+            }
+            (Some(ExpectedAnswer::Neither(expected)), _) if !cell.is_empty() => {
+                (expected.clone(), "n/a")
+            }
+            // Other words, such as “Yes, on request”, would be read the wrong way round.
+            (Some(ExpectedAnswer::No(_) | ExpectedAnswer::Unclear), _)
+                if levels::without_level(cell).is_none() =>
+            {
+                (String::new(), "")
+            }
+            _ => (cell.to_owned(), cell),
+        }
+    }
+}
+
+impl<'a> EntryReader<'a> {
+    /// Returns the entries in the order of the file.
+    pub(super) fn list_entries(&self, reading: &mut TableReading) -> Vec<Entry<'a>> {
+        let mut entries = match self.mapping.layout.questions_in {
+            QuestionsIn::Unknown if self.mapping.layout.kind == TableKind::OwnQuestions => {
+                self.entries_of_own_questions(reading)
+            }
+            QuestionsIn::Unknown => Vec::new(),
+            QuestionsIn::Column(_) => self.entries_of_questions(reading),
+            QuestionsIn::Headings => self.entries_of_people(),
+        };
+        let expected = self.reader.file.expected_answers(&self.reader.questions);
+        for entry in &mut entries {
+            entry.scale = entry.node().and_then(|it| self.main.of(it));
+            entry.suffix = entry.scale.map(|it| self.main.suffix(it)).unwrap_or_default();
+            entry.expected = entry.node().and_then(|it| expected.get(&it.id)).cloned();
+        }
+        entries
+    }
+
+    /// Returns the cells of `row` that have this meaning and aren't blank.
+    fn cells<'m>(
+        &'m self,
+        row: &'a TableRow,
+        meaning: &'m ColumnMeaning,
+    ) -> impl Iterator<Item = &'a str> + use<'a, 'm> {
+        self.mapping.columns_of(meaning).map(|it| row.cell(it).trim()).filter(|it| !it.is_empty())
+    }
+
+    pub(super) fn place(&self, tab: usize, row: &TableRow, id: &str) -> RowPlace {
+        let sheet =
+            if self.mapping.layout.tabs.len() > 1 { self.reader.file.tab_name(tab) } else { "" };
+        RowPlace { sheet: sheet.to_owned(), line: row.line, id: shorten_cell(id) }
+    }
+
+    /// Returns the person of a row. Of several names and addresses the first counts, which is the one that a form vouches for.
+    fn contact(&self, tab: usize, row: &'a TableRow) -> Contact {
+        let columns = self.mapping.columns_of(&ColumnMeaning::Name);
+        let filled = columns
+            .filter(|it| !row.cell(*it).trim().is_empty() && !people::is_anonymous(row.cell(*it)));
+        let (parts, whole): (Vec<_>, Vec<_>) =
+            filled.partition(|it| has_word(self.table.heading(*it), people::NAME_PARTS));
+        // Beside “Vorname”, “Name” is the surname.
+        let is_complete = |it: &&usize| row.cell(**it).trim().contains(' ');
+        let columns = whole
+            .first()
+            .filter(is_complete)
+            .map_or_else(|| parts.iter().chain(whole.first()).take(2).collect(), |it| vec![it]);
+        let name =
+            single_line(&columns.into_iter().map(|it| row.cell(*it)).collect::<Vec<_>>().join(" "));
+        let address = self.cells(row, &ColumnMeaning::Address).find(|it| people::is_address(it));
+        let address =
+            address.unwrap_or(if people::is_address(&name) { &name } else { "" }).to_lowercase();
+        let tab =
+            if self.mapping.layout.tabs_are_people { self.reader.file.tab_name(tab) } else { "" };
+        let name = [name.as_str(), &address, tab.trim()]
+            .into_iter()
+            .find(|it| !it.is_empty())
+            .unwrap_or_default()
+            .to_owned();
+        Contact { name, address }
+    }
+
+    /// Reads a table with a row for each person.
+    fn entries_of_people(&self) -> Vec<Entry<'a>> {
+        let columns = self.mapping.columns.iter().filter_map(|(column, meaning)| {
+            let ColumnMeaning::AnswerTo(id) = meaning else { return None };
+            let found = form::find_question(self.table.heading(*column), &self.reader.questions);
+            let chosen = (self.reader.framework.node(id)?, IdMatch::Wording);
+            Some((*column, found.filter(|it| it.0.id == *id).unwrap_or(chosen)))
+        });
+        let (columns, mut entries) = (columns.collect::<Vec<_>>(), Vec::new());
+        let needs_time = self.mapping.columns_of(&ColumnMeaning::Submitted).next().is_some()
+            && !self.mapping.taken.contains(&SkipReason::Unfinished);
+        for (position, (tab, row)) in self.table.rows.iter().enumerate() {
+            let (mut contact, time) =
+                (self.contact(*tab, row), self.cells(row, &ColumnMeaning::Submitted).next());
+            if contact.name.is_empty() && (self.table.rows.len() > 1 || time.is_some()) {
+                // The form's own number stays the same when an earlier submission is deleted.
+                let number =
+                    row.cell(0).parse().ok().filter(|_| form::is_counter(self.table.heading(0)));
+                contact.name = format!(
+                    "{} {}",
+                    self.reader.unnamed,
+                    number.unwrap_or(position.saturating_add(1))
+                );
+            }
+            let skipped = if is_total(row) {
+                Some(SkipReason::Total)
+            } else {
+                (needs_time && time.is_none()).then_some(SkipReason::Unfinished)
+            };
+            let base = Entry {
+                place: self.place(*tab, row, &contact.name),
+                contact,
+                day: time.and_then(|it| crate::table::day::parse_day(it.split([' ', 'T']).next()?)),
+                time: time.and_then(form::parse_time),
+                skipped,
+                ..Entry::default()
+            };
+            let before = entries.len();
+            for &(column, question) in &columns {
+                let note = self
+                    .cells(row, &ColumnMeaning::NoteOn(question.0.id.clone()))
+                    .collect::<Vec<_>>()
+                    .join("\n");
+                let (id, words) = (self.table.heading(column), row.cell(column).trim().to_owned());
+                if !words.is_empty() || !note.is_empty() {
+                    entries.push(Entry {
+                        cell: (position, column),
+                        id,
+                        question: Some(question),
+                        words,
+                        note,
+                        ..base.clone()
+                    });
+                }
+            }
+            if entries.len() == before {
+                entries.push(Entry { skipped: Some(SkipReason::Unanswered), ..base });
+            }
+        }
+        entries
+    }
+
+    /// Reads a table with a row for each question.
+    fn entries_of_questions(&self, reading: &mut TableReading) -> Vec<Entry<'a>> {
+        let (index, ids) = (self.reader.index(&self.mapping.layout), self.ids_of_rows());
+        let has_ids = !self.mapping.layout.rates_groups
+            && most(ids.iter().filter_map(|it| index.find(it)), |it| it.1 != IdMatch::Wording);
+        let mut named: BTreeSet<_> =
+            ids.iter().filter_map(|it| Some(&index.find(it)?.0.id)).collect();
+        let mut entries = Vec::new();
+        for (position, ((tab, row), id)) in self.table.rows.iter().zip(ids).enumerate() {
+            let (mut question, mut skipped) = (index.find(id), None);
+            if question.is_none() {
+                skipped = Some(self.reason_without_question(row, id));
+            }
+            if skipped == Some(SkipReason::UnknownId)
+                && !id.is_empty()
+                && reading.inexact.len() < MAX_INEXACT
+            {
+                let chosen = self.mapping.questions.get(id);
+                let found = reading.inexact.entry(id.to_owned()).or_insert_with(|| match chosen {
+                    Some(chosen) => chosen.clone(),
+                    None if has_ids => None,
+                    None => index
+                        .find_similar(id)
+                        .map(|it| &it.id)
+                        .filter(|it| named.insert(it))
+                        .cloned(),
+                });
+                question = found
+                    .as_ref()
+                    .and_then(|it| Some((self.reader.framework.node(it)?, IdMatch::Wording)));
+                skipped = question
+                    .is_none()
+                    .then_some(chosen.map_or(SkipReason::UnknownId, |_| SkipReason::Unticked));
+            }
+
+            let base = Entry {
+                place: self.place(*tab, row, id),
+                cell: (position, 0),
+                id,
+                question,
+                skipped,
+                ..Entry::default()
+            };
+            self.add_answers(&base, *tab, row, &mut entries);
+        }
+        entries
+    }
+
+    /// Reads a table from whose rows the framework was made.
+    fn entries_of_own_questions(&self, reading: &mut TableReading) -> Vec<Entry<'a>> {
+        let mut entries = Vec::new();
+        for (position, ((tab, row), own)) in
+            self.table.rows.iter().zip(self.reader.own_rows).enumerate()
+        {
+            let id = row.cell(self.table.id_column).trim();
+            let place = self.place(*tab, row, id);
+            let Some(node) = own.as_ref().and_then(|it| self.reader.framework.node(it)) else {
+                reading.skip(self.reason_without_question(row, id), &place);
+                continue;
+            };
+            let question = Some((node, IdMatch::Wording));
+            let base = Entry { place, cell: (position, 0), id, question, ..Entry::default() };
+            self.add_answers(&base, *tab, row, &mut entries);
+        }
+        entries
+    }
+
+    /// Adds a copy of `base` for each cell of `row` that can hold an answer.
+    fn add_answers(
+        &self,
+        base: &Entry<'a>,
+        tab: usize,
+        row: &'a TableRow,
+        entries: &mut Vec<Entry<'a>>,
+    ) {
+        let is_outside =
+            self.cells(row, &ColumnMeaning::InScope).any(|it| levels::yes_or_no(it) == Some(false));
+        let skipped = if is_outside { Some(SkipReason::OutOfScope) } else { base.skipped };
+        let target = self.cells(row, &ColumnMeaning::Target).next().unwrap_or_default();
+        for (column, words, person) in self.answers_in(row) {
+            let note = self
+                .cells(row, &ColumnMeaning::Note(person.clone()))
+                .collect::<Vec<_>>()
+                .join("\n");
+            let contact = person.map_or_else(
+                || self.contact(tab, row),
+                |name| Contact { name, address: String::new() },
+            );
+            let exclusion = self.exclusion(row, &words);
+            entries.push(Entry {
+                cell: (base.cell.0, column),
+                contact,
+                words,
+                note,
+                target,
+                exclusion,
+                skipped,
+                ..base.clone()
+            });
+        }
+    }
+
+    /// Returns column, text and person of each cell of `row` that can hold an answer.
+    fn answers_in(&self, row: &TableRow) -> Vec<(usize, String, Option<String>)> {
+        let marks: Vec<usize> = self.mapping.columns_of(&ColumnMeaning::Mark).collect();
+        let levels = self.mapping.columns.iter().filter_map(|(column, meaning)| {
+            let ColumnMeaning::Level(person) = meaning else { return None };
+            Some((*column, row.cell(*column).trim().to_owned(), person.clone()))
+        });
+        levels
+            .chain(self.table.read_marks(row, &marks).map(|(column, it)| (column, it, None)))
+            .collect()
+    }
+
+    /// Returns whether `row` has answers that don't just repeat the headings.
+    fn has_answers(&self, row: &TableRow) -> bool {
+        let is_heading =
+            |column: usize| self.table.labels.get(column) == Some(&single_line(row.cell(column)));
+        self.answers_in(row).iter().any(|it| !it.1.is_empty() && !is_heading(it.0))
+    }
+
+    fn has_wording(&self, row: &TableRow) -> bool {
+        row.filled_cells()
+            .any(|it| levels::is_sentence(it.1) || self.reader.questions.find_exact(it.1).is_some())
+    }
+
+    fn reason_without_question(&self, row: &TableRow, id: &str) -> SkipReason {
+        let names_group =
+            |it: &str| !self.mapping.layout.rates_groups && self.reader.groups.find(it).is_some();
+        if !self.has_answers(row) && !is_total(row) {
+            SkipReason::Text
+        } else if is_total(row)
+            || names_group(id)
+            || id.is_empty()
+                && row.filled_cells().any(|it| names_group(it.1))
+                && !self.has_wording(row)
+        {
+            SkipReason::Total
+        } else {
+            SkipReason::UnknownId
+        }
+    }
+
+    /// Returns the id of each row. If it is usual in this table that answers without an id follow a question, they are
+    /// its parts, such as assessment objectives, and have its id. Where it is rare, they are totals.
+    fn ids_of_rows(&self) -> Vec<&'a str> {
+        let (table, index) = (self.table, self.reader.index(&self.mapping.layout));
+        let mut ids: Vec<&str> =
+            table.rows.iter().map(|(_, it)| it.cell(table.id_column).trim()).collect();
+        let is_part = |row: &TableRow| {
+            row.cell(table.id_column).trim().is_empty() && self.has_answers(row) && !is_total(row)
+        };
+        let followed = ids.iter().zip(table.rows.iter().skip(1));
+        let followed = followed.filter(|(id, next)| is_part(&next.1) && index.find(id).is_some());
+        if followed.count().saturating_mul(2) > table.questions {
+            let mut previous = "";
+            for (id, (_, row)) in ids.iter_mut().zip(&table.rows) {
+                if is_part(row) {
+                    *id = previous;
+                } else if !id.is_empty() {
+                    previous = id;
+                }
+            }
+        }
+        ids
+    }
+
+    /// Returns the heading and the cell that say that the question of a row doesn't apply, unless its level says so.
+    fn exclusion(&self, row: &TableRow, level: &str) -> Option<String> {
+        let column = self.mapping.columns_of(&ColumnMeaning::Applies).next()?;
+        let heading = self.table.heading(column);
+        let cell = row.cell(column).trim();
+        let excludes = |it| levels::without_level(it) == Some(LevelChoice::NotApplicable);
+        let is_excluded = excludes(cell)
+            || levels::yes_or_no(cell.split([' ', ',']).next()?)
+                == columns::excluding_answer(heading).or(Some(false));
+        (is_excluded && !excludes(level))
+            .then(|| format!("{}: {cell}", heading.trim_end_matches(['?', ':'])))
+    }
+
+    /// Gives each entry its person, and lists those who have answers in `reading`.
+    pub(super) fn assign_people(&mut self, reading: &mut TableReading) {
+        let key = |it: &Entry<'_>| (it.contact.name.clone(), it.contact.address.clone());
+        let (mut contacts, mut positions) = (Vec::new(), BTreeMap::new());
+        let has_content =
+            |it: &Entry<'_>| !it.words.is_empty() || !it.note.is_empty() || it.exclusion.is_some();
+        for entry in self.entries.iter().filter(|it| it.skipped.is_none() && has_content(it)) {
+            positions.entry(key(entry)).or_insert_with(|| {
+                contacts.push(entry.contact.clone());
+                contacts.len().saturating_sub(1)
+            });
+        }
+        reading.people = self.reader.match_people(&contacts, self.mapping);
+        for entry in self.entries.iter_mut().filter(|it| it.skipped.is_none()) {
+            let Some(person) =
+                positions.get(&key(entry)).and_then(|it| reading.people.get_mut(*it))
+            else {
+                entry.person = Some(entry.contact.name.clone()).filter(|it| !it.is_empty());
+                continue;
+            };
+            (person.day, person.time) = (person.day, person.time).max((entry.day, entry.time));
+            entry.person = Some(person.name.clone()).filter(|it| !it.is_empty());
+            entry.skipped = match person.found {
+                PersonMatch::LeftOut => Some(SkipReason::Unticked),
+                PersonMatch::NotRecordable => Some(SkipReason::NotRecordable),
+                PersonMatch::Certain | PersonMatch::Likely | PersonMatch::New => None,
+            };
+        }
+    }
+}
+
+/// Returns whether a row begins with a word for totals.
+pub(crate) fn is_total(row: &TableRow) -> bool {
+    const TOTALS: &str = "total totals grandtotal subtotal sum average mean median overall overallscore overallaverage averagescore totalscore \
+        summe gesamt gesamtsumme zwischensumme insgesamt mittelwert durchschnitt";
+    row.filled_cells().next().is_some_and(|it| is_one_of(it.1, TOTALS))
+}

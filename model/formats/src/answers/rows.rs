@@ -1,0 +1,437 @@
+//! Applying a mapping to the rows of a table.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_base::exact::Exact;
+use muster_scoring::{
+    answer::{Answer, AnswerValue, imported::SourceNumbers},
+    framework::{Node, OpenAnswerKind},
+};
+
+use super::{
+    AnswerKey, AnswerTable, ColumnMeaning, LevelChoice, MappedValue, QuestionsIn, SkipReason,
+    SourceScale, TableAnswer, TableDoubt, TableKind, TableLayout, TableMapping, TableReader,
+    TableReading,
+    columns::ColumnProposer,
+    entries::Entry,
+    expected::ExpectedAnswer,
+    levels::NumberRule,
+    scales::MainScale,
+    sheet::{self, export::ExportedAnswer},
+};
+
+/// Reads the entries of one table with one mapping.
+pub(super) struct EntryReader<'a> {
+    pub(super) reader: &'a TableReader<'a>,
+    pub(super) mapping: &'a TableMapping,
+    pub(super) table: &'a AnswerTable,
+    pub(super) main: MainScale<'a>,
+    pub(super) entries: Vec<Entry<'a>>,
+}
+
+/// An entry with its meaning.
+struct ReadEntry<'a> {
+    entry: &'a Entry<'a>,
+    value: Option<&'a MappedValue>,
+    target: Option<&'a MappedValue>,
+    answer: TableAnswer,
+}
+
+impl TableReader<'_> {
+    /// Reads a table. `layouts` are those of [`Self::find_layouts`].
+    pub fn read(&self, mapping: &TableMapping, layouts: &[TableLayout]) -> TableReading {
+        let (mut table, mut reading) = (self.table(&mapping.layout), TableReading::default());
+        if mapping.layout.kind != TableKind::Ratings {
+            let named = mapping
+                .column_of(&ColumnMeaning::Question)
+                .or(mapping.column_of(&ColumnMeaning::Wording));
+            table.id_column = named.unwrap_or_default();
+        }
+        let main = MainScale::new(self.framework);
+        let mut reader =
+            EntryReader { reader: self, mapping, table: &table, main, entries: Vec::new() };
+        reader.entries = reader.list_entries(&mut reading);
+        if let Some(answers) = self.exported_answers(mapping) {
+            reading = reader.read_export(answers);
+        } else if mapping.layout.kind != TableKind::Actions {
+            reader.check_titles();
+            reader.assign_people(&mut reading);
+            reader.remove_skipped(&mut reading);
+            reader.read_entries(&mut reading);
+
+            reading.rival_columns =
+                ColumnProposer::new(self, &mapping.layout, &table).find_rivals(mapping);
+            if reader.has_commented_answers() {
+                reading.doubts.insert(TableDoubt::Comments);
+            }
+        }
+        reader.read_actions(&mut reading);
+        for rows in reading.skipped.values_mut() {
+            rows.sort();
+            rows.dedup();
+        }
+        reading.similar_tabs = self.similar_tabs(&table, &mapping.layout, layouts);
+        reading.table = table;
+        reading.add_doubts(mapping, layouts);
+        reading
+    }
+
+    /// Returns the answers of Muster's own export by line, if the user has changed nothing but to leave the notes out.
+    fn exported_answers(
+        &self,
+        mapping: &TableMapping,
+    ) -> Option<BTreeMap<u64, Option<ExportedAnswer>>> {
+        let (sheet, [range]) = (self.file.export.as_ref()?, mapping.layout.tabs.as_slice()) else {
+            return None;
+        };
+        let mut proposed = self.propose(mapping.layout.clone()).columns;
+        proposed.retain(|column, it| {
+            *it != ColumnMeaning::Note(None) || mapping.columns.contains_key(column)
+        });
+        let is_unchanged = mapping.layout.kind == TableKind::Ratings
+            && mapping.levels.is_empty()
+            && mapping.scale.is_none()
+            && mapping.people.is_empty()
+            && mapping.columns == proposed;
+        if is_unchanged && self.file.tab_name(range.tab) == sheet.name() {
+            sheet.read(self.framework)
+        } else {
+            None
+        }
+    }
+}
+
+impl EntryReader<'_> {
+    fn has_commented_answers(&self) -> bool {
+        self.mapping.layout.tabs.iter().any(|range| {
+            let mut comments =
+                self.reader.file.sheets.get(range.tab).into_iter().flat_map(|it| &it.comments);
+            comments.any(|it| {
+                it.line > range.above
+                    && self.mapping.columns.get(&it.column).is_some_and(ColumnMeaning::has_answers)
+            })
+        })
+    }
+
+    fn remove_skipped(&mut self, reading: &mut TableReading) {
+        let mut outside = BTreeSet::new();
+        self.entries.retain(|entry| {
+            let Some(reason) = entry.skipped else { return true };
+            reading.skip(reason, &entry.place);
+            if reason == SkipReason::OutOfScope {
+                outside.extend(entry.node().map(|it| it.id.clone()));
+            }
+            false
+        });
+        for question in self.entries.iter().filter_map(Entry::node) {
+            outside.remove(&question.id);
+        }
+        reading.content.out_of_scope = outside;
+    }
+
+    fn read_entries(&self, reading: &mut TableReading) {
+        let rule = self.map_values(reading);
+        let values = reading.values.clone();
+        let by_text: BTreeMap<&str, &MappedValue> =
+            values.iter().map(|it| (it.text.as_str(), it)).collect();
+        let mut candidates: BTreeMap<AnswerKey, Vec<ReadEntry<'_>>> = BTreeMap::new();
+        for entry in &self.entries {
+            let Some(question) = entry.node() else { continue };
+            let [value, target] = [entry.value().0, entry.target.to_owned()]
+                .map(|it| by_text.get((it + &entry.suffix).as_str()).copied());
+            let read =
+                ReadEntry { entry, value, target, answer: self.answer(entry, question, value) };
+            candidates.entry((entry.person.clone(), question.id.clone())).or_default().push(read);
+        }
+        let answered: BTreeSet<usize> =
+            self.entries.iter().filter(|it| !it.words.is_empty()).map(|it| it.cell.0).collect();
+        let mut counting = Vec::new();
+        for (key, all) in candidates {
+            let Some(mut read) = self.choose_entry(all, &answered, reading) else { continue };
+            match self.apply_edit(&key, &mut read.answer) {
+                Ok(_) if self.mapping.layout.rates_groups => {}
+                Ok(answer) => drop(
+                    reading
+                        .content
+                        .answers
+                        .entry(key.0.clone())
+                        .or_default()
+                        .insert(key.1.clone(), answer),
+                ),
+                Err(SkipReason::Unanswered) if answered.contains(&read.answer.cell.0) => {}
+                Err(reason) => reading.skip(reason, &read.entry.place),
+            }
+            let target =
+                read.target.and_then(level_of).and_then(|it| read.entry.scale?.level_by_number(it));
+            if !self.mapping.layout.rates_groups
+                && let Some(level) = target
+            {
+                reading.content.targets.entry(key.1.clone()).or_insert_with(|| level.id.clone());
+            }
+            reading.cells.insert(key, read.answer.clone());
+            counting.push(read);
+        }
+        self.keep_numbers(&counting, rule, reading);
+    }
+
+    /// Returns the one that counts of the entries of one person and question: the last submission of a form, or else the
+    /// lowest level. `answered` are the rows that have any answer.
+    fn choose_entry<'e>(
+        &self,
+        mut all: Vec<ReadEntry<'e>>,
+        answered: &BTreeSet<usize>,
+        reading: &mut TableReading,
+    ) -> Option<ReadEntry<'e>> {
+        let target = all.iter().find_map(|it| it.target);
+        if self.mapping.layout.questions_in == QuestionsIn::Headings
+            && all.iter().any(|it| !it.entry.words.is_empty())
+        {
+            let given = all.iter().filter(|it| !it.entry.words.is_empty()).map(|it| it.entry);
+            let order = |it: &&Entry<'_>| {
+                (it.day.filter(|_| all.iter().all(|it| it.entry.day.is_some())), it.cell.0)
+            };
+            let kept = if self.mapping.keeps_first_submission {
+                given.min_by_key(order)
+            } else {
+                given.max_by_key(order)
+            }?;
+            for other in all.iter().map(|it| it.entry).filter(|it| it.cell.0 != kept.cell.0) {
+                reading.skip(SkipReason::Resubmitted, &other.place);
+                if (&other.words, &other.note) != (&kept.words, &kept.note) {
+                    reading.resubmitted.extend(other.person.clone());
+                }
+            }
+            all.retain(|it| it.entry.cell.0 == kept.cell.0 && !it.entry.words.is_empty());
+        }
+        // A part without a level may hide a lower one.
+        let is_incomplete = all.len() > 1
+            && all.iter().any(|it| {
+                it.answer.skipped == Some(SkipReason::UnmappedValue)
+                    || it.entry.words.is_empty() && it.entry.id.contains('[')
+            });
+        all.sort_by_key(|it| {
+            (it.answer.skipped, it.value.map(|value| (value.choice, value.number.as_ref())))
+        });
+        let mut all = all.into_iter();
+        let mut first = all.next()?;
+        for other in
+            all.filter(|it| !it.entry.words.is_empty() || !answered.contains(&it.entry.cell.0))
+        {
+            reading.skip(other.answer.skipped.unwrap_or(SkipReason::Repeated), &other.entry.place);
+        }
+        let lowest = first.entry.scale.and_then(SourceScale::of_levels).map(|it| it.worst);
+        if is_incomplete && first.value.and_then(level_of) != lowest {
+            (first.answer.value, first.answer.skipped) = (None, Some(SkipReason::UnmappedValue));
+        }
+        Some(ReadEntry { target: first.target.or(target), ..first })
+    }
+
+    /// Keeps the table's own numbers if its scale alone decides their levels. Otherwise groups get the numbers of their
+    /// levels, and the gaps are counted that the levels don't show.
+    fn keep_numbers(
+        &self,
+        counting: &[ReadEntry<'_>],
+        rule: NumberRule,
+        reading: &mut TableReading,
+    ) {
+        let rates_groups = self.mapping.layout.rates_groups;
+        let is_by_hand = |it: &MappedValue| {
+            level_of(it).is_some()
+                && if it.number.is_some() {
+                    self.mapping.levels.contains_key(&it.text)
+                } else {
+                    rates_groups
+                }
+        };
+        let is_set = |it: &ReadEntry<'_>| {
+            self.mapping.edits.get(&it.entry.cell).is_some_and(|it| it.value.is_some())
+        };
+        let is_overridden =
+            reading.values.iter().any(is_by_hand) || rates_groups && counting.iter().any(is_set);
+        let linear = reading
+            .scale
+            .filter(|it| it.worst < it.best && rule != NumberRule::Values && !is_overridden);
+        reading.content.scale = reading.scale.map(|it| (it.worst.to_string(), it.best.to_string()));
+        if linear.is_none() {
+            let lost = counting.iter().filter(|it| it.loses_gap(reading.scale) == Some(true));
+            reading.lost_gaps =
+                lost.filter_map(|it| Some(&it.entry.node()?.id)).collect::<BTreeSet<_>>().len();
+        }
+        let of_groups =
+            if rates_groups { self.main.scale.and_then(SourceScale::of_levels) } else { None };
+        let Some(ends) = linear.or(of_groups) else { return };
+        let (mut given, mut targets) = (BTreeMap::<_, Vec<Exact>>::new(), BTreeMap::new());
+        for read in
+            counting.iter().filter(|it| rule != NumberRule::Levels || it.entry.suffix.is_empty())
+        {
+            let Some(node) = read.entry.node() else { continue };
+            let number = |value: Option<&MappedValue>, level: Option<usize>| {
+                let level = Exact::count(level?);
+                if linear.is_some() { value?.number.clone() } else { Some(level) }
+            };
+            if let Some(score) = number(read.value.filter(|_| !is_set(read)), read.level()) {
+                given.entry(node.id.clone()).or_default().push(score);
+            }
+            targets.extend(
+                number(read.target, read.target.and_then(level_of)).map(|it| (node.id.clone(), it)),
+            );
+        }
+        let scores =
+            given.into_iter().filter_map(|(node, all)| Some((node, median(all)?))).collect();
+        reading.content.numbers = Some(SourceNumbers {
+            low: Exact::count(ends.worst),
+            high: Exact::count(ends.best),
+            scores,
+            targets,
+        });
+    }
+
+    /// Reads one of Muster's own exports, given its `answers` by line.
+    fn read_export(&self, mut answers: BTreeMap<u64, Option<ExportedAnswer>>) -> TableReading {
+        let mut reading = TableReading { is_export: true, ..TableReading::default() };
+        for entry in &self.entries {
+            let taken = match answers.remove(&entry.place.line.into()) {
+                Some(Some(it)) => self.take_exported(entry, it, &mut reading),
+                _ if entry.question.is_none() => Err(SkipReason::UnknownId),
+                Some(None) => Err(SkipReason::Refused),
+                None => Err(SkipReason::Unanswered),
+            };
+            if let Err(reason) = taken {
+                reading.skip(reason, &entry.place);
+            }
+        }
+        reading
+    }
+
+    fn take_exported(
+        &self,
+        entry: &Entry<'_>,
+        exported: ExportedAnswer,
+        reading: &mut TableReading,
+    ) -> Result<(), SkipReason> {
+        let ExportedAnswer { respondent, question, answer } = exported;
+        let has_notes = self.mapping.columns_of(&ColumnMeaning::Note(None)).next().is_some();
+        let mut shown = TableAnswer {
+            cell: entry.cell,
+            words: entry.words.clone(),
+            is_overruled: false,
+            value: Some(answer.value.clone()),
+            note: if has_notes { answer.note.clone() } else { String::new() },
+            skipped: None,
+        };
+        let key = (respondent.clone(), question.clone());
+        let edited = self.apply_edit(&key, &mut shown);
+        reading.cells.insert(key, shown);
+        let Answer { value, note, .. } = edited?;
+        let taken = Answer { basis: answer.basis_for(&value), value, note, ..answer };
+        reading.content.answers.entry(respondent).or_default().insert(question, taken);
+        Ok(())
+    }
+
+    /// Reads an entry as the mapping says.
+    fn answer(
+        &self,
+        entry: &Entry<'_>,
+        question: &Node,
+        value: Option<&MappedValue>,
+    ) -> TableAnswer {
+        let (choice, is_certain) =
+            value.map_or((LevelChoice::LeaveOut, false), |it| (it.choice, it.is_certain));
+        let words = entry.exclusion.as_deref().unwrap_or(&entry.words);
+        let ((text, _), mut note) = (entry.value(), entry.note.as_str());
+        let is_information = matches!(entry.expected, Some(ExpectedAnswer::Neither(_)));
+        let is_form = self.mapping.layout.questions_in == QuestionsIn::Headings;
+        let value = match (entry.scale, choice) {
+            // A person who wrote only a comment has still said something.
+            _ if words.is_empty() && is_form => Err(SkipReason::UnmappedValue),
+            _ if words.is_empty() => Err(SkipReason::Unanswered),
+            (None, _) => match &question.answer {
+                None | Some(OpenAnswerKind::Text) => Ok(AnswerValue::Text(words.to_owned())),
+                Some(kind) => sheet::parse_number_answer(kind, words)
+                    .map(AnswerValue::Number)
+                    .ok_or(SkipReason::Refused),
+            },
+            (Some(scale), LevelChoice::Level(number)) => {
+                let level = scale.level_by_number(number).ok_or(SkipReason::Refused);
+                level.map(|it| AnswerValue::Option(it.id.clone()))
+            }
+            (_, LevelChoice::NotApplicable) if is_information => {
+                Ok(AnswerValue::NotApplicable { reason: format!("{words} ({text})") })
+            }
+            (_, LevelChoice::NotApplicable) => {
+                let reason = if note.is_empty() { words } else { std::mem::take(&mut note) };
+                Ok(AnswerValue::NotApplicable { reason: reason.to_owned() })
+            }
+            (_, LevelChoice::DontKnow) => Ok(AnswerValue::DontKnow),
+            _ if is_certain => Err(SkipReason::Unticked),
+            (_, LevelChoice::LeaveOut) => Err(SkipReason::UnmappedValue),
+        };
+        let words = if text.is_empty() || is_information { words.to_owned() } else { text };
+        TableAnswer {
+            cell: entry.cell,
+            words,
+            is_overruled: false,
+            note: note.to_owned(),
+            skipped: value.as_ref().err().copied(),
+            value: value.ok(),
+        }
+    }
+
+    /// Applies the user's changes to `cell`, and returns its answer or the reason why it has none.
+    fn apply_edit(&self, key: &AnswerKey, cell: &mut TableAnswer) -> Result<Answer, SkipReason> {
+        let edit = self.mapping.edits.get(&cell.cell).cloned().unwrap_or_default();
+        cell.is_overruled =
+            edit.value.as_ref().zip(cell.value.as_ref()).is_some_and(|(new, old)| new != old);
+        cell.value = edit.value.or(cell.value.take());
+
+        let answer = match cell.value.clone() {
+            _ if edit.is_ticked == Some(false) => Err(SkipReason::Unticked),
+            None => Err(cell.skipped.unwrap_or(SkipReason::Unanswered)),
+            Some(value @ AnswerValue::Option(_)) if self.mapping.layout.rates_groups => {
+                Ok(Answer::new(value))
+            }
+            Some(_) if self.mapping.layout.rates_groups => Err(SkipReason::Refused),
+            Some(value) => {
+                let answer = Answer { note: cell.note.clone(), ..Answer::new(value) };
+                self.reader
+                    .framework
+                    .check_answer(&key.1, &answer)
+                    .and(Ok(answer))
+                    .or(Err(SkipReason::Refused))
+            }
+        };
+        cell.skipped = answer.as_ref().err().copied();
+        answer
+    }
+}
+
+impl ReadEntry<'_> {
+    /// Returns the level that is imported.
+    fn level(&self) -> Option<usize> {
+        let (Some(AnswerValue::Option(id)), None) = (&self.answer.value, self.answer.skipped)
+        else {
+            return None;
+        };
+        self.entry.scale?.level_number(id)
+    }
+
+    /// Returns whether the number is worse than its target, but its level isn't.
+    fn loses_gap(&self, scale: Option<SourceScale>) -> Option<bool> {
+        let (score, target) = (self.value?.number.as_ref()?, self.target?.number.as_ref()?);
+        let is_gap = if scale.is_some_and(|it| it.worst > it.best) {
+            score > target
+        } else {
+            score < target
+        };
+        Some(is_gap && self.level()? >= level_of(self.target?)?)
+    }
+}
+
+fn level_of(value: &MappedValue) -> Option<usize> {
+    if let LevelChoice::Level(number) = value.choice { Some(number) } else { None }
+}
+
+fn median(mut numbers: Vec<Exact>) -> Option<Exact> {
+    numbers.sort();
+    Some(numbers.get(numbers.len().checked_sub(1)? / 2)?.midpoint(numbers.get(numbers.len() / 2)?))
+}

@@ -1,0 +1,160 @@
+//! Recognition of the columns in a sheet of answers by their various names.
+
+use std::{collections::BTreeMap, sync::LazyLock};
+
+use super::{COLUMNS, EXPORTED, RESPONDENT, REVIEW, SheetProblem};
+use crate::{
+    answers::language::answer_column,
+    table::{SourceTable, TableRow, cell, plain_header},
+};
+
+/// Alternative names of columns, normalised by [`plain_header`].
+const OTHER_NAMES: [(&str, &[&str]); 10] = [
+    ("question", &["id", "question id", "ref"]),
+    ("level", &["answer level", "your answer", "ihre antwort", "stufe", "reifegrad"]),
+    ("na", &["not applicable", "not applicable because", "n a", "trifft nicht zu weil"]),
+    ("dont_know", &["don t know"]),
+    (
+        "note",
+        &[
+            "comment",
+            "note optional",
+            "notiz optional",
+            "comments",
+            "notes",
+            "remark",
+            "remarks",
+            "kommentar",
+            "bemerkung",
+            "anmerkung",
+        ],
+    ),
+    ("basis", &["known by", "grundlage"]),
+    ("date", &["tested on"]),
+    ("evidence", &["nachweis"]),
+    ("text", &["answer", "answer in words", "antwort", "antwort in worten"]),
+    (EXPORTED, &["state at export"]),
+];
+/// Names of columns that are ignored.
+const IGNORED_COLUMNS: [&str; 9] = [
+    "dimension",
+    "title",
+    "how it counts",
+    "levels",
+    "reifegrade",
+    "frage",
+    "target",
+    "last time",
+    "letztes mal",
+];
+
+/// Columns about the origin of the answers.
+const ORIGIN_COLUMNS: [&str; 3] = [RESPONDENT, REVIEW, EXPORTED];
+
+/// German name of the column with the text of a question. It identifies the question if no other column does.
+const QUESTION_TEXT: &str = "frage";
+
+/// Positions of the columns by name.
+#[derive(Debug)]
+pub(super) struct SheetHeader {
+    positions: BTreeMap<&'static str, usize>,
+    /// Headings of columns that answers don't have.
+    pub(super) unknown: Vec<String>,
+}
+
+/// Returns the column of [`COLUMNS`] that a heading refers to.
+fn find_column(name: &str) -> Option<&'static str> {
+    static BY_PLAIN_NAME: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {
+        COLUMNS.into_iter().chain(ORIGIN_COLUMNS).map(|it| (plain_header(it), it)).collect()
+    });
+    let name = plain_header(name);
+    let column = BY_PLAIN_NAME.get(&name).copied();
+    let by_other_name = || {
+        let found = OTHER_NAMES.iter().find(|(_, others)| others.contains(&name.as_str()));
+        found.map(|(column, _)| *column)
+    };
+    let is_read = |it: &&str| COLUMNS.contains(it) || ORIGIN_COLUMNS.contains(it);
+    column
+        .or_else(by_other_name)
+        .or_else(|| answer_column(&name).filter(is_read))
+        .or_else(|| (name == QUESTION_TEXT).then_some("question"))
+}
+
+/// Returns whether a column is for information only.
+fn is_ignored(name: &str) -> bool {
+    IGNORED_COLUMNS.contains(&name)
+        || answer_column(name)
+            .is_some_and(|it| IGNORED_COLUMNS.contains(&plain_header(it).as_str()))
+}
+
+/// Returns whether a row contains the name of the question column and of at least one column with content.
+pub(super) fn is_header(cells: &[String]) -> bool {
+    let columns: Vec<&str> = cells.iter().filter_map(|it| find_column(it)).collect();
+    columns.contains(&"question")
+        && columns.iter().any(|it| *it != "question" && !ORIGIN_COLUMNS.contains(it))
+}
+
+impl SheetHeader {
+    /// Reads the header of a table.
+    pub(super) fn new(table: &SourceTable) -> Result<Self, Vec<SheetProblem>> {
+        // If there is a column with ids, the column “question” contains texts.
+        let has_ids = table.find_column(&["id", "question id"]).is_some();
+        let identifies_questions = has_ids || table.find_column(&["question", "ref"]).is_some();
+        let (mut positions, mut unknown, mut problems) = (BTreeMap::new(), Vec::new(), Vec::new());
+        for (index, name) in table.header.iter().enumerate() {
+            let plain = plain_header(name);
+            let is_needed = plain == QUESTION_TEXT && !identifies_questions;
+            let is_replaced = has_ids && ["question", "ref"].contains(&plain.as_str());
+            if plain.is_empty() || (is_ignored(&plain) && !is_needed) || is_replaced {
+                continue;
+            }
+            match find_column(name) {
+                Some(column) if positions.insert(column, index).is_none() => {}
+                Some(column) => problems.push(SheetProblem {
+                    sheet: None,
+                    line: table.header_line.into(),
+                    column: column.to_owned(),
+                    text: "the column is there twice".to_owned(),
+                    hint: "delete one of the two".to_owned(),
+                }),
+                None => unknown.push(name.clone()),
+            }
+        }
+        let fail = |text: &str| SheetProblem {
+            sheet: None,
+            line: table.header_line.into(),
+            column: String::new(),
+            text: text.to_owned(),
+            hint: format!("columns are {}", COLUMNS.join(", ")),
+        };
+
+        if !positions.contains_key("question") {
+            let text = "there is no column “question”, so this is not a sheet of answers";
+            return Err(vec![fail(text)]);
+        }
+        if !COLUMNS.iter().skip(1).any(|it| positions.contains_key(it)) {
+            return Err(vec![fail("there is no column with answers")]);
+        }
+        if problems.is_empty() { Ok(Self { positions, unknown }) } else { Err(problems) }
+    }
+
+    /// Returns whether the sheet has this column.
+    pub(super) fn has_column(&self, column: &str) -> bool {
+        self.positions.contains_key(column)
+    }
+
+    /// Returns the name of the column at `position`, if it is imported.
+    pub(super) fn name_at(&self, position: usize) -> Option<&'static str> {
+        self.positions.iter().find(|(_, it)| **it == position).map(|(name, _)| *name)
+    }
+
+    /// Returns a cell without protection against formulas; empty if the sheet has no such column.
+    pub(super) fn cell<'a>(&self, row: &'a TableRow, column: &str) -> &'a str {
+        self.positions.get(column).map_or("", |it| cell::unguard_cell(row.cell(*it)))
+    }
+
+    /// Returns a cell; `None` if the sheet has no such column.
+    pub(super) fn optional_cell<'a>(&self, row: &'a TableRow, column: &str) -> Option<&'a str> {
+        self.has_column(column).then(|| self.cell(row, column))
+    }
+}
