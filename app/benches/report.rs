@@ -23,10 +23,11 @@ use muster_base::{
 };
 use muster_core::result::brief::Brief;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    workspace::{
-        Assessment, LaneAccess, LaneView, Member, Review, ReviewContent, ReviewState, Workspace,
+    control::{
+        Assessment, Member, ReviewState,
+        op::{Role, Secrecy},
     },
+    snapshot::{LaneAccess, LaneView, Review, ReviewContent, Workspace},
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
 use muster_scoring::{
@@ -256,7 +257,7 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         plans: BTreeMap::new(),
         removed_reviews: BTreeMap::new(),
         own_sealed_answers: BTreeSet::new(),
-        compatibility: muster_model::version::Compatibility::default(),
+        compatibility: muster_model::snapshot::compatibility::Compatibility::default(),
         sign_offs: BTreeMap::new(),
         marks: BTreeMap::new(),
         names_over_time: BTreeMap::new(),

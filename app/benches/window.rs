@@ -22,8 +22,8 @@ use egui::{Event, MouseWheelUnit, Pos2, RawInput, Rect, Vec2};
 use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::Role,
-    workspace::{LaneAccess, Review, ReviewState, visible::Visible},
+    control::{ReviewState, op::Role},
+    snapshot::{LaneAccess, Review, visible::Visible},
 };
 use muster_sync::node::state::{NodeEvent, NodeState, SyncState, SyncedWorkspace};
 use muster_window::{

@@ -3,6 +3,17 @@
 
 pub mod fold;
 pub mod history_event;
+mod member;
 pub mod op;
+mod review;
+mod words;
 
-pub use fold::{Claimant, ControlState, JoinClaim, fold_history};
+pub use self::{
+    fold::{Claimant, ControlState, JoinClaim, fold_history},
+    member::{Invite, JoinRequest, Member, WaitReason},
+    review::{
+        Amendment, AmendmentKind, Assessment, Correction, FixedNames, MAX_NOTE, ReviewAlarm,
+        ReviewState, Visibility,
+    },
+    words::{ERASED_NAME, WordsScope, WordsStream},
+};

@@ -4,7 +4,9 @@
 //! applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Board`] as shared
 //! decisions.
 
+mod answer_words;
 mod board;
+mod board_view;
 mod edit;
 mod export;
 mod known;
@@ -18,7 +20,11 @@ use muster_base::{
 
 pub(crate) use self::board::BoardPart;
 pub use self::{
+    answer_words::AnswerWords,
     board::{Board, BoardEdit, SettingsPage},
+    board_view::{
+        BoardView, ConflictContent, ConflictingAgreements, ConflictingValue, LateDecision,
+    },
     edit::{DocumentEdit, EditError, InvalidEdit},
     export::{ExportedValue, export_document},
     lane::Lane,

@@ -1,4 +1,5 @@
-//! Intents: the use cases that change a workspace, one in each file below.
+//! Intents: the use cases that change a workspace. Each stands in the module of its subject, such as
+//! [`review`](crate::review) or [`people`](crate::people).
 //!
 //! An intent holds what the user asked for. [`Intent::plan`] turns it into the edits to write, with cautions that the
 //! user has to accept, or into a [`Refusal`]. Defaults are here too, as `suggested` constructors. The window and the
@@ -9,84 +10,23 @@
 //! **Invariant:** planning is pure and cheap, so the window can plan in every frame. The snapshot may be out of date by
 //! the time that a plan is written; the replica and the fold check each edit again.
 
-mod add_guest;
-mod after_removal;
-mod agree;
-mod assessment;
 mod caution;
-mod change_actions;
-mod change_device;
-mod change_framework;
-mod change_member;
-mod change_settings;
-mod change_words;
-mod check;
-mod correct_review;
-mod end_review;
-mod extend_review;
-mod finish_review;
-mod follow_up;
-mod import_answers;
-mod import_review;
-mod invite;
-mod judge;
-mod keep_value;
-mod leave_out;
-mod open_review;
-mod record_answers;
-mod remove_review;
-mod rename;
-mod set_due;
-mod sign_off;
-mod submit_answers;
-mod succession;
+pub mod clock_check;
 
 #[cfg(test)]
 pub(crate) mod tests;
 
-use muster_base::time::{Date, Timestamp};
-
-pub use self::{
-    add_guest::{AddGuest, AddGuests},
-    after_removal::{ChooseSide, DecideWork},
-    agree::{Agree, CommentOnQuestion, WithdrawAgreement},
-    assessment::{CreateAssessment, Migrate},
-    caution::Caution,
-    change_actions::{ChangeActions, CommentOnAction},
-    change_device::{ApproveDevice, RevokeDevice},
-    change_framework::ChangeFramework,
-    change_member::{RemoveMember, SetRole},
-    change_settings::ChangeSettings,
-    change_words::{EraseMember, EraseNotes, WithdrawWords, WriteNote},
-    check::{RecordCheck, WithdrawCheck},
-    correct_review::{CorrectReview, DiscardCorrection},
-    end_review::{AcceptLate, Reveal},
-    extend_review::ExtendReview,
-    finish_review::FinishReview,
-    follow_up::{
-        CompleteRoutine, RequestDecision, SetFindingStatus, SetInterval, WithdrawCompletion,
-    },
-    import_answers::{ImportGuest, ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
-    import_review::ImportReview,
-    invite::{CreateTicket, DecideRequest, Invitee, PlannedInvitation, RevokeInvitation},
-    judge::{
-        ChangeFindings, FindingChange, HideJudgement, MAX_JUDGEMENT_TEXT, PickQuotation,
-        WriteJudgement,
-    },
-    keep_value::KeepValue,
-    leave_out::LeaveOut,
-    open_review::{Assign, OpenReview, ReviewedAssessment},
-    record_answers::{
-        AddEvidence, AnswersToConfirm, ClearAnswers, GuestSource, RecordAnswers, check_answer,
-    },
-    remove_review::{RemoveReview, RestoreReview},
-    rename::{Corrections, Rename},
-    set_due::SetDue,
-    sign_off::{AskToSign, SignOff},
-    submit_answers::SubmitAnswers,
-    succession::MakeOwner,
+use muster_base::{
+    ids::NodeId,
+    time::{Date, Timestamp},
 };
-use crate::{edit::Edit, refusal::Refusal, workspace::Workspace};
+use muster_scoring::{
+    answer::{Answer, check::AnswerError},
+    framework::Framework,
+};
+
+pub use self::caution::Caution;
+use crate::{content::edit::Edit, rights::refusal::Refusal, snapshot::Workspace};
 
 /// Everything that an intent is judged by.
 #[derive(Debug, Clone, Copy)]
@@ -184,5 +124,19 @@ impl EditPlan {
     /// Returns whether there is nothing to change.
     pub fn is_empty(&self) -> bool {
         self.edits.is_empty()
+    }
+}
+
+/// Checks that `answer` fits `question`, and that neither its test nor its evidence is dated after `today`.
+pub fn check_answer(
+    framework: &Framework,
+    question: &NodeId,
+    answer: &Answer,
+    today: Date,
+) -> Result<(), AnswerError> {
+    framework.check_answer(question, answer)?;
+    match answer.future_day(today) {
+        Some(day) => Err(AnswerError::InFuture(question.clone(), day)),
+        None => Ok(()),
     }
 }

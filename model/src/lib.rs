@@ -9,11 +9,11 @@
 //! Two kinds of data are stored. The [`control`] history decides who is a member, with which role, and which reviews
 //! are open. Each [`document`] holds content: one person's answers, or the decisions and the plan of an assessment.
 //!
-//! A [`Workspace`](workspace::Workspace) is a snapshot of both, with the result of each review. Front ends read nothing
-//! else. [`findings`] and [`compare`] compute more from it.
+//! A [`Workspace`](self::snapshot::Workspace) is a snapshot of both, with the result of each review. Front ends read nothing
+//! else. [`series`] compares its reviews.
 //!
 //! A change begins as an [`Intent`](intent::Intent), which holds what the user asked for. Planning it against a snapshot
-//! gives a [`Refusal`](refusal::Refusal), or [edits](edit::Edit) with cautions for the user to accept. `muster_sync`
+//! gives a [`Refusal`](rights::refusal::Refusal), or [edits](content::edit::Edit) with cautions for the user to accept. `muster_sync`
 //! stores the edits and publishes a new snapshot; its front page shows this round trip.
 //!
 //! # Example
@@ -25,7 +25,10 @@
 //!     exact::Exact,
 //!     ids::{MemberId, OptionId},
 //! };
-//! use muster_model::compare::causes::{Cause, Causes, ComparedAnswers};
+//! use muster_model::{
+//!     content::retrospect::{Cause, Causes},
+//!     series::causes::ComparedAnswers,
+//! };
 //! use muster_scoring::{
 //!     answer::{Answer, AnswerValue},
 //!     framework::shipped_framework,
@@ -56,28 +59,15 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-pub mod answer_patch;
-pub mod basis;
-pub mod carried;
-pub mod checks;
-pub mod clock_check;
-pub mod compare;
+pub mod content;
 pub mod control;
-pub mod crosswalk;
 pub mod document;
-pub mod edit;
+pub mod editions;
 pub mod findings;
 pub mod intent;
-pub mod jobs;
+pub mod people;
 pub mod plan;
-pub mod progress;
-pub mod refusal;
-pub mod revision;
+pub mod review;
 pub mod rights;
-pub mod sharing;
-pub mod signing;
-pub mod splice;
-pub mod stake;
-pub mod version;
-pub mod words;
-pub mod workspace;
+pub mod series;
+pub mod snapshot;

@@ -1,32 +1,38 @@
 //! Rights: the only place that turns role, state and secrecy into yes or no. [`Workspace::may`] says what the user may
-//! do now, and [`Visibility`] what they may see.
+//! do now, and [`Visibility`](crate::control::Visibility) what they may see.
 //!
 //! A blind review is *secret* until it is revealed. Closing it doesn't end that. While a review is secret,
 //! two rules hold:
 //!
-//! - On screen, a member sees the answers that [`Visibility`] allows.
+//! - On screen, a member sees the answers that [`Visibility`](crate::control::Visibility) allows.
 //! - Anything that can reach other people has no answers but its author's, and nothing computed from them. This covers
 //!   reports, exports, agreed answers, and answers that are carried into the next review.
 //!
-//! [`Visible`](crate::workspace::visible::Visible) applies both rules to the snapshot that views are made from.
+//! [`Visible`](crate::snapshot::visible::Visible) applies both rules to the snapshot that views are made from.
 //!
 //! Secrecy hides other people's answers. Where there are none to hide, the user has the result, the findings and every
-//! report without a reveal: see [`is_private`](crate::workspace::ReviewContent::is_private). Agreed answers and signatures always need the reveal.
+//! report without a reveal: see [`is_private`](crate::snapshot::ReviewContent::is_private). Agreed answers and signatures always need the reveal.
 
 mod answers;
+mod closed_reviews;
 mod members;
+mod names;
 mod planning;
+mod readable;
+pub mod refusal;
 mod reviews;
 
 use muster_base::ids::{ActionId, AssessmentId, DeviceId, InviteId, MemberId, ReviewId};
 
+pub use self::names::checked_name;
+use self::refusal::Refusal;
 use crate::{
     control::{
-        fold::{DisputeState, RejectReason, ReviewRecord},
-        op::{RenameTarget, Role, Secrecy},
+        ReviewState,
+        fold::{DisputeState, RejectReason},
+        op::{RenameTarget, Role},
     },
-    refusal::Refusal,
-    workspace::{Review, ReviewState, Workspace, conflict::ConflictSubject, warning::DeviceExit},
+    snapshot::{Review, Workspace, conflict::ConflictSubject, warning::DeviceExit},
 };
 
 /// Something that a member may want to do. Front ends ask for it before they offer a control or read any input.
@@ -292,83 +298,5 @@ impl Workspace {
     pub(crate) fn unclosed_review(&self, id: ReviewId) -> Result<&Review, Refusal> {
         let review = self.review(id)?;
         if review.state == ReviewState::Closed { Err(Refusal::ReviewClosed) } else { Ok(review) }
-    }
-}
-
-/// The answers of a review that a member may see.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Visibility {
-    /// All answers, and they may be passed on: the review has no secrecy, or is revealed.
-    Shared,
-    /// All answers, but on screen only: the member is a facilitator or owner in a blind review that is still secret.
-    Early,
-    /// Only the member's own answers.
-    OwnOnly,
-}
-
-impl Visibility {
-    /// Returns the visibility of a review for a member with `role`, which is `None` for a device without a member.
-    /// `reveal` is any record of its reveal, if there was one.
-    fn new<T>(secrecy: Secrecy, reveal: Option<&T>, role: Option<Role>) -> Self {
-        if secrecy == Secrecy::Open || reveal.is_some() {
-            Self::Shared
-        } else if role >= Some(Role::Facilitator) {
-            Self::Early
-        } else {
-            Self::OwnOnly
-        }
-    }
-}
-
-impl ReviewRecord {
-    /// Returns the answers that a member with `role` may see.
-    pub(crate) fn visibility(&self, role: Option<Role>) -> Visibility {
-        Visibility::new(self.secrecy, self.reveal.as_ref(), role)
-    }
-
-    /// Returns whether this is a blind review that isn't revealed. It may be closed.
-    pub fn is_secret(&self) -> bool {
-        self.visibility(None) != Visibility::Shared
-    }
-}
-
-impl Review {
-    /// Returns the answers that a member with `role` may see.
-    pub(crate) fn visibility(&self, role: Option<Role>) -> Visibility {
-        Visibility::new(self.secrecy, self.revealed.as_ref(), role)
-    }
-
-    /// Returns whether this is a blind review that isn't revealed. It may be closed.
-    pub fn is_secret(&self) -> bool {
-        self.visibility(None) != Visibility::Shared
-    }
-
-    /// Returns the secrecy of an answer that is given now. After the reveal there is none.
-    pub fn current_secrecy(&self) -> Secrecy {
-        if self.is_secret() { self.secrecy } else { Secrecy::Open }
-    }
-
-    /// Returns whether the answers, and all that is computed from them, must not be passed on: the review is secret,
-    /// and not [private](Self::is_private).
-    pub(crate) fn hides_answers(&self) -> bool {
-        self.is_secret() && !self.is_private
-    }
-}
-
-impl Workspace {
-    /// Returns the answers of `review` that this device's member may see.
-    pub(crate) fn visibility(&self, review: &Review) -> Visibility {
-        review.visibility(self.my_role())
-    }
-
-    /// Returns whether this device's member may see the result of `review`, at least on screen.
-    pub(crate) fn shows_result(&self, review: &Review) -> bool {
-        review.withheld.is_none()
-            && (!review.hides_answers() || self.visibility(review) != Visibility::OwnOnly)
-    }
-
-    /// Returns whether this device's member may put the answers of `author` in `review` into a file or another review.
-    pub(crate) fn may_pass_on(&self, review: &Review, author: MemberId) -> bool {
-        !review.hides_answers() || self.me == Some(author)
     }
 }

@@ -27,7 +27,10 @@
 //! This creates a workspace with an assessment, and finds it again after a restart.
 //!
 //! ```
-//! use muster_model::intent::{CreateAssessment, Intent as _, IntentContext};
+//! use muster_model::{
+//!     intent::{Intent as _, IntentContext},
+//!     series::CreateAssessment,
+//! };
 //! use muster_scoring::framework::shipped_framework;
 //! use muster_sync::node::{NodeHandle, clock, command::NodeOptions, start_node};
 //!

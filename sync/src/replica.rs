@@ -31,12 +31,12 @@ use muster_base::{
     work::Meter,
 };
 use muster_model::{
+    content::words::Text,
     control::{
         fold::{ControlState, JoinClaim},
         op::{ControlBody, ControlBodyError, ControlEntry, ControlOp, Role},
     },
-    words::Text,
-    workspace::{
+    snapshot::{
         GuestHistory, QuestionHistory, Workspace,
         views::{DocumentChange, WorkspaceViews},
         warning::{EnvelopeFlaw, Warning},

@@ -8,7 +8,7 @@
 use std::io;
 
 use muster_base::ids::{EnvelopeId, WorkspaceId};
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 
 use crate::format::{
     envelope::{SealedEnvelope, VerifiedEnvelope},

@@ -1,6 +1,6 @@
 //! Six people who are never online together: one invitation and one folder for each, and nothing for each review.
 
-use muster_model::workspace::ReviewState;
+use muster_model::control::ReviewState;
 
 use super::{assert_no_warnings, team::Team};
 use crate::shows;

@@ -2,7 +2,7 @@
 
 use std::{fs, path::PathBuf};
 
-use muster_model::workspace::LaneView;
+use muster_model::snapshot::LaneView;
 use muster_scoring::answer::AnswerValue;
 
 use super::{User, assert_no_warnings, team::Team};

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use muster_model::workspace::ReviewState;
+use muster_model::control::ReviewState;
 
 use super::{User, assert_no_warnings};
 

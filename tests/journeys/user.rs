@@ -12,7 +12,7 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_core::text::labels;
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::node::clock;
 use muster_window::{app::App, files, theme};
 

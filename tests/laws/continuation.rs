@@ -5,10 +5,9 @@ use std::sync::Arc;
 use muster_base::{ids::MemberId, time::Timestamp};
 use muster_core::result::brief::Brief;
 use muster_model::{
+    content::edit::Edit,
     control::op::Secrecy,
-    edit::Edit,
-    signing::outcome_digest,
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace, signing::outcome_digest},
 };
 use muster_world::World;
 

@@ -6,8 +6,8 @@
 mod consultant;
 
 use muster_model::{
-    intent::CorrectReview,
-    plan::{ActionEntry, ActionState},
+    content::action::{ActionEntry, ActionState},
+    review::CorrectReview,
 };
 use muster_scoring::answer::judgement::{
     CheckMethod::{Document, Tested},

@@ -12,9 +12,12 @@ use muster_core::result::{
     gaps,
 };
 use muster_model::{
-    compare::causes::Cause,
-    edit::{Edit, ImportedContent},
-    intent::{ImportReview, Intent as _, IntentContext, ReviewedAssessment},
+    content::{
+        edit::{Edit, ImportedContent},
+        retrospect::Cause,
+    },
+    intent::{Intent as _, IntentContext},
+    review::{ImportReview, ReviewedAssessment},
 };
 use muster_scoring::{
     answer::imported::SourceNumbers,

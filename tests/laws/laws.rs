@@ -8,9 +8,8 @@ use muster_base::{
 };
 use muster_core::result::brief::{Brief, Statement, Trend};
 use muster_model::{
-    compare::causes::{Cause, Causes},
-    findings::FindingState,
-    workspace::Workspace,
+    content::retrospect::{Cause, Causes},
+    snapshot::{Workspace, findings::FindingState},
 };
 
 use crate::{

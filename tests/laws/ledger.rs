@@ -13,8 +13,8 @@ use muster_base::{
 };
 use muster_core::result::brief::Brief;
 use muster_model::{
-    basis::QuestionCounts,
-    plan::{ActionState, Estimate},
+    content::action::{ActionState, Estimate},
+    snapshot::basis::QuestionCounts,
 };
 use muster_scoring::{
     answer::{

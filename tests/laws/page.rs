@@ -9,7 +9,7 @@ use muster_core::{
     },
     text::{day::format_near_day, money::format_sums},
 };
-use muster_model::{plan::ActionState, workspace::Workspace};
+use muster_model::{content::action::ActionState, snapshot::Workspace};
 use muster_scoring::answer::judgement::{FindingStatus, Severity};
 
 use crate::{

@@ -10,14 +10,16 @@ use muster_base::{
 };
 use muster_core::{result::brief::Brief, text::i18n::Locale};
 use muster_model::{
-    control::op::Secrecy,
-    edit::Edit,
-    intent::{
-        ChangeFindings, FindingChange, Intent, IntentContext, RequestDecision, WriteJudgement,
+    content::{
+        action::{ActionAssignee, ActionEntry, AddressedFinding},
+        edit::Edit,
+        revision::ShownTexts,
     },
-    plan::{ActionAssignee, ActionEntry, AddressedFinding},
-    revision::ShownTexts,
-    workspace::Workspace,
+    control::op::Secrecy,
+    findings::{ChangeFindings, FindingChange, WriteJudgement},
+    intent::{Intent, IntentContext},
+    plan::RequestDecision,
+    snapshot::Workspace,
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
 use muster_scoring::{

@@ -8,9 +8,11 @@ use muster_base::{
 };
 use muster_core::plan::PlanView;
 use muster_model::{
-    findings::{FindingState, ReviewFinding},
-    plan::{ActionEntry, ActionState},
-    workspace::Workspace,
+    content::action::{ActionEntry, ActionState},
+    snapshot::{
+        Workspace,
+        findings::{FindingState, ReviewFinding},
+    },
 };
 use muster_scoring::{
     answer::judgement::{Check, Severity},

@@ -13,15 +13,17 @@ use muster_base::{
 };
 use muster_core::result::brief::Brief;
 use muster_model::{
-    control::op::Secrecy,
-    edit::{Edit, GuestEdit, ImportedContent},
-    intent::{
-        Agree, ChangeActions, ChangeFindings, FindingChange, Intent, IntentContext, LeaveOut,
-        RecordCheck,
+    content::{
+        action::{ActionEntry, ActionState, AddressedFinding},
+        edit::{Edit, GuestEdit, ImportedContent},
     },
-    plan::{ActionEntry, ActionState, AddressedFinding},
-    refusal::Refusal,
-    workspace::Workspace,
+    control::op::Secrecy,
+    findings::{ChangeFindings, FindingChange, RecordCheck},
+    intent::{Intent, IntentContext},
+    plan::ChangeActions,
+    review::{Agree, LeaveOut},
+    rights::refusal::Refusal,
+    snapshot::Workspace,
 };
 use muster_scoring::{
     answer::{

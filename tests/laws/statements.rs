@@ -7,7 +7,7 @@ use muster_base::{
     ids::{MemberId, NodeId},
 };
 use muster_core::result::brief::{Statement, Trend};
-use muster_model::plan::ActionState;
+use muster_model::content::action::ActionState;
 use muster_scoring::{
     answer::judgement::CheckMethod,
     framework::{Condition, ConditionLimit, RulePlace},

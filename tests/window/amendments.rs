@@ -9,10 +9,7 @@ use egui_kittest::{
 };
 use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    control::op::Secrecy,
-    workspace::{ReviewState, fixed_names::FixedNames},
-};
+use muster_model::control::{FixedNames, ReviewState, op::Secrecy};
 use muster_window::app::App;
 
 use super::{

@@ -11,8 +11,8 @@ use egui_kittest::{
 use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{QuestionHistory, ReviewState},
+    control::{ReviewState, op::Secrecy},
+    snapshot::QuestionHistory,
 };
 use muster_scoring::answer::PastAnswer;
 use muster_sync::node::state::NodeState;

@@ -9,7 +9,7 @@ use egui_kittest::{
 };
 use muster_base::ids::FileId;
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_scoring::answer::{
     Answer,
     evidence::{Evidence, FileRef},

@@ -9,7 +9,7 @@ use egui_kittest::{
 };
 use muster_base::ids::WorkspaceId;
 use muster_core::navigation::screen::Screen;
-use muster_model::workspace::snapshot_diff::SnapshotDiff;
+use muster_model::snapshot::snapshot_diff::SnapshotDiff;
 use muster_sync::{
     format::{
         address::NetworkMode,

@@ -3,7 +3,7 @@
 use egui::{ViewportCommand, ViewportEvent, ViewportId};
 use egui_kittest::Harness;
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_sync::node::state::NodeState;
 use muster_window::app::{App, close_without_asking};
 

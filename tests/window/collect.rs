@@ -13,14 +13,12 @@ use muster_base::{
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::{
+        JoinRequest, ReviewAlarm, ReviewState,
         fold::RejectReason,
-        history_event::{EventKind, HistoryEvent},
+        history_event::{EventKind, HistoryEvent, HistoryLine},
         op::{DeviceCard, Role, Secrecy},
     },
-    workspace::{
-        HistoryLine, JoinRequest, LaneAccess, LaneView, ReviewAlarm, ReviewState,
-        warning::DeviceExit,
-    },
+    snapshot::{LaneAccess, LaneView, warning::DeviceExit},
 };
 use muster_scoring::answer::AnswerVersion;
 use muster_sync::{
@@ -228,7 +226,7 @@ fn a_person_who_asks_to_join_is_admitted_here() {
         recorder: None,
     };
     let (invite, name) = (InviteId::from_bytes([8; 32]), "Tom Brandt".to_owned());
-    let invitation = muster_model::workspace::Invite {
+    let invitation = muster_model::control::Invite {
         id: invite,
         role: Role::Respondent,
         member: None,
@@ -247,7 +245,7 @@ fn a_person_who_asks_to_join_is_admitted_here() {
         name,
         proof: Vec::new(),
         at: NOW,
-        reason: muster_model::workspace::WaitReason::HigherRole,
+        reason: muster_model::control::WaitReason::HigherRole,
     };
     test_review.workspace.requests.insert(device, request);
     let (mut window, fake_node) = open_page(test_review.node_state());

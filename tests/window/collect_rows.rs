@@ -10,10 +10,11 @@ use muster_base::ids::{DeviceId, EnvelopeId, InviteId, MemberId};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::{
+        Invite, JoinRequest,
         fold::{DeviceMark, MarkReason},
         op::{AuthoredOperation, DeviceCard, Role, Secrecy},
     },
-    workspace::{Invite, JoinRequest, Workspace},
+    snapshot::Workspace,
 };
 use muster_sync::{
     format::{
@@ -106,7 +107,7 @@ pub(super) fn with_join_request(role: Role) -> (Workspace, DeviceId) {
         name,
         proof: Vec::new(),
         at: NOW,
-        reason: muster_model::workspace::WaitReason::HigherRole,
+        reason: muster_model::control::WaitReason::HigherRole,
     };
     workspace.invites.insert(id, invite);
     workspace.requests.insert(device, request);
@@ -297,7 +298,7 @@ fn the_only_owner_can_neither_leave_nor_step_down() {
 fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
     for (people, is_advised) in [(&PEOPLE[..2], false), (&PEOPLE[..], true)] {
         let workspace = fake_node::workspace(1, "Northwind Hospitals", people);
-        let offline = |member: &muster_model::workspace::Member| {
+        let offline = |member: &muster_model::control::Member| {
             let peer = muster_sync::node::state::PeerDevice {
                 has_current_key: true,
                 member: member.id,

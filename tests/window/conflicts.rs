@@ -8,12 +8,13 @@ use egui_kittest::{
 };
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::Agreement,
-    workspace::{
-        Review, ReviewState,
-        conflict::{ConflictContent, ConflictingValue},
+    content::agreement::Agreement,
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
     },
+    document::{ConflictContent, ConflictingValue},
+    snapshot::Review,
 };
 use muster_scoring::answer::{AnswerValue, AnswerVersion, judgement::Decision};
 use muster_sync::node::state::NodeState;
@@ -159,7 +160,7 @@ fn conflicts_in_a_blind_review_are_hidden_even_from_members_with_the_keys() {
     test_review = test_review.answer(JONAS, QUESTION, level(3));
     let jonas = person(&test_review.workspace, JONAS);
     let lane = test_review.review.lanes.get_mut(&jonas).unwrap();
-    lane.access = muster_model::workspace::LaneAccess::Readable;
+    lane.access = muster_model::snapshot::LaneAccess::Readable;
     let answer_state = Arc::make_mut(&mut lane.answers).get_mut(&node_id(QUESTION)).unwrap();
     answer_state
         .conflicting_values

@@ -10,8 +10,11 @@ use egui_kittest::{
 use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{self, Secrecy},
-    workspace::{Review, ReviewState},
+    control::{
+        ReviewState,
+        op::{self, Secrecy},
+    },
+    snapshot::Review,
 };
 use muster_sync::node::state::NodeState;
 use muster_window::app::App;

@@ -8,7 +8,7 @@ use std::{
 use egui_kittest::Harness;
 use muster_base::ids::WorkspaceId;
 use muster_core::navigation::screen::Screen;
-use muster_model::edit::Edit;
+use muster_model::content::edit::Edit;
 use muster_sync::node::{NodeHandle, command::BundleImportMode};
 use muster_window::{app::App, files};
 

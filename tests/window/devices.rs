@@ -7,9 +7,9 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    control::op::{Role, Secrecy},
-    workspace::ReviewState,
+use muster_model::control::{
+    ReviewState,
+    op::{Role, Secrecy},
 };
 use muster_sync::{
     format::address::{DeviceAddress, NetworkMode},

@@ -7,10 +7,13 @@ use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_base::ids::EditId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::Agreement,
-    workspace::{
-        QuestionHistory, ReviewState,
+    content::agreement::Agreement,
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
+    snapshot::{
+        QuestionHistory,
         decisions::{AgreementStatus, PastAgreement},
     },
 };

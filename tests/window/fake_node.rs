@@ -17,16 +17,14 @@ use muster_base::{
 use muster_core::text::advice::Advice;
 use muster_intake::ask::Ask;
 use muster_model::{
+    content::edit::Edit,
     control::{
-        history_event::EventKind,
+        Assessment, Member, ReviewState,
+        history_event::{EventKind, HistoryLine},
         op::{DeviceCard, Role, Secrecy},
     },
-    edit::Edit,
     intent::EditPlan,
-    workspace::{
-        Assessment, HistoryLine, LaneAccess, LaneView, Member, Review, ReviewContent, ReviewState,
-        Workspace, visible::Visible,
-    },
+    snapshot::{LaneAccess, LaneView, Review, ReviewContent, Workspace, visible::Visible},
 };
 use muster_report::{make_report, share::ShareReport};
 use muster_scoring::answer::{AnswerState, AnswerVersion};
@@ -369,7 +367,7 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
         reviews: BTreeMap::new(),
         removed_reviews: BTreeMap::new(),
         own_sealed_answers: BTreeSet::new(),
-        compatibility: muster_model::version::Compatibility::default(),
+        compatibility: muster_model::snapshot::compatibility::Compatibility::default(),
         sign_offs: BTreeMap::new(),
         events: vec![HistoryLine {
             op: EnvelopeId::from_bytes([9; 32]),

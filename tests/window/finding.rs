@@ -3,7 +3,7 @@
 use egui::{Key, Modifiers, OutputCommand, Vec2};
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_window::{app::App, files};
 
 use super::{

@@ -101,7 +101,7 @@ fn imported_frameworks_and_those_in_use_are_listed() {
     fs::write(folder.path().join("frameworks/bad.json"), "{").unwrap();
     let node_state = TestReview::begin(
         muster_model::control::op::Secrecy::Open,
-        muster_model::workspace::ReviewState::Open,
+        muster_model::control::ReviewState::Open,
     )
     .node_state();
     let (mut window, _) = open(node_state);

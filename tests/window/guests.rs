@@ -8,9 +8,9 @@ use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::Secrecy,
-    edit::{Edit, GuestEdit},
-    workspace::{Review, ReviewState},
+    content::edit::{Edit, GuestEdit},
+    control::{ReviewState, op::Secrecy},
+    snapshot::Review,
 };
 use muster_scoring::answer::{Answer, AnswerRoute, Recording};
 use muster_window::app::App;

@@ -4,9 +4,9 @@ use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use muster_base::time::Timestamp;
 use muster_core::navigation::screen::Screen;
 use muster_demo::DemoWindow;
-use muster_model::{
-    control::op::{Role, Secrecy},
-    workspace::ReviewState,
+use muster_model::control::{
+    ReviewState,
+    op::{Role, Secrecy},
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::bridge::requests::GoOnline;

@@ -9,7 +9,10 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, edit::Agreement, workspace::ReviewState};
+use muster_model::{
+    content::agreement::Agreement,
+    control::{ReviewState, op::Secrecy},
+};
 use muster_scoring::answer::judgement::Decision;
 use muster_window::app::App;
 

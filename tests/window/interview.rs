@@ -4,8 +4,8 @@ use egui::{Event, Key, Modifiers};
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::{navigation::screen::Screen, text::i18n::LanguageSetting};
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{LaneAccess, LaneView, ReviewState},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{LaneAccess, LaneView},
 };
 use muster_scoring::answer::Answer;
 use muster_window::app::App;

@@ -9,8 +9,11 @@ use egui_kittest::{
 use muster_base::ids::InviteId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    workspace::{Invite, ReviewState, Workspace},
+    control::{
+        Invite, ReviewState,
+        op::{Role, Secrecy},
+    },
+    snapshot::Workspace,
 };
 use muster_sync::{
     format::{

@@ -6,9 +6,12 @@ use egui_kittest::Harness;
 use muster_base::ids::NodeId;
 use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::{Agreement, Edit},
-    workspace::{ReviewState, Workspace},
+    content::{agreement::Agreement, edit::Edit},
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
+    snapshot::Workspace,
 };
 use muster_scoring::answer::{AnswerValue, judgement::Decision};
 use muster_sync::{

@@ -12,13 +12,11 @@ use muster_core::{
     navigation::screen::Screen,
     text::i18n::{self, LanguageSetting, Locale, SystemLocale},
 };
-use muster_model::{
-    control::{
-        fold::RejectReason,
-        history_event::{EventKind, HistoryEvent},
-        op::Secrecy,
-    },
-    workspace::{HistoryLine, ReviewState},
+use muster_model::control::{
+    ReviewState,
+    fold::RejectReason,
+    history_event::{EventKind, HistoryEvent, HistoryLine},
+    op::Secrecy,
 };
 use muster_scoring::framework::shipped_frameworks;
 use muster_window::{

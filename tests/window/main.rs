@@ -76,7 +76,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::advice::{Advice, english_refusal},
 };
-use muster_model::{edit::Edit, intent::EditPlan};
+use muster_model::{content::edit::Edit, intent::EditPlan};
 use muster_sync::node::{self, command::NodeOptions, state::NodeState};
 use muster_window::{
     app::App,

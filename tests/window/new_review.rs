@@ -10,9 +10,12 @@ use egui_kittest::{
 use muster_base::ids::{AssessmentId, EnvelopeId, ReviewId};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    refusal::{NamedItem, Refusal},
-    workspace::{Assessment, Review, ReviewState, Workspace},
+    control::{
+        Assessment, ReviewState,
+        op::{Role, Secrecy},
+    },
+    rights::refusal::{NamedItem, Refusal},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::{

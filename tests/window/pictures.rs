@@ -5,7 +5,7 @@ use std::{env, path::Path};
 use egui::{Shape, Vec2, epaint::ClippedShape, vec2};
 use egui_kittest::Harness;
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_sync::node::state::delivery::DeliveryStage;
 use muster_window::{
     app::App,

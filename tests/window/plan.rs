@@ -13,13 +13,18 @@ use muster_base::{
 };
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{self, Secrecy},
-    edit::Edit,
-    plan::{
-        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
-        ActionStep, AuthoredEntry,
+    content::{
+        action::{
+            Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan,
+            ActionState, ActionStep, AuthoredEntry,
+        },
+        edit::Edit,
     },
-    workspace::{Review, ReviewState},
+    control::{
+        ReviewState,
+        op::{self, Secrecy},
+    },
+    snapshot::Review,
 };
 use muster_scoring::{
     answer::{

@@ -9,8 +9,8 @@ use egui_kittest::{
 use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{Review, ReviewState, Workspace},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{Review, Workspace},
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::app::App;

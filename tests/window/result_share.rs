@@ -6,10 +6,9 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_sync::node::state::NodeState;
-use muster_window::app::App;
-use muster_window::files;
+use muster_window::{app::App, files};
 
 use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits,

@@ -7,8 +7,11 @@ use egui_kittest::{
 };
 use muster_core::{navigation::screen::Screen, text::advice::Advice};
 use muster_model::{
-    control::op::{self, Secrecy},
-    workspace::{LaneAccess, ReviewState},
+    control::{
+        ReviewState,
+        op::{self, Secrecy},
+    },
+    snapshot::LaneAccess,
 };
 use muster_sync::node::state::NodeState;
 use muster_window::{app::App, bridge::requests::Commit};

@@ -10,9 +10,8 @@ use egui_kittest::{
 use muster_base::ids::WorkspaceId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::Secrecy,
-    signing::SignOffProgress,
-    workspace::{Review, ReviewState, Workspace},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{Review, Workspace, signing::SignOffProgress},
 };
 use muster_report::{IssuerCode, signed_file};
 use muster_scoring::answer::judgement::Decision;

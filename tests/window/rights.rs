@@ -9,8 +9,11 @@ use egui_kittest::{
 };
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    workspace::{ReviewState, Workspace, warning::DeviceExit},
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
+    snapshot::{Workspace, warning::DeviceExit},
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::{app::App, files};

@@ -8,7 +8,10 @@ use egui_kittest::{
 };
 use muster_base::ids::{EnvelopeId, MemberId};
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, edit::Edit, workspace::ReviewState};
+use muster_model::{
+    content::edit::Edit,
+    control::{ReviewState, op::Secrecy},
+};
 use muster_sync::{
     format::{
         address::NetworkMode,

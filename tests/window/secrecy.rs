@@ -3,9 +3,9 @@
 use egui_kittest::kittest::{By, NodeT as _, Queryable as _};
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{
-        LaneAccess, ReviewState, Workspace,
+    control::{ReviewState, op::Secrecy},
+    snapshot::{
+        LaneAccess, Workspace,
         visible::{Reading, Seal, Visible},
     },
 };

@@ -3,7 +3,7 @@
 use egui::{Event, Key, Modifiers, accesskit::Role as WidgetRole};
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
-use muster_model::{control::op::Role, edit::Edit};
+use muster_model::{content::edit::Edit, control::op::Role};
 use muster_scoring::answer::judgement::Severity;
 use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::app::App;

@@ -11,7 +11,10 @@ use muster_core::{
     text::i18n::Locale,
 };
 use muster_model::{
-    control::op::Secrecy, edit::Edit, intent::EditPlan, refusal::Refusal, workspace::ReviewState,
+    content::edit::Edit,
+    control::{ReviewState, op::Secrecy},
+    intent::EditPlan,
+    rights::refusal::Refusal,
 };
 use muster_sync::{
     format::address::NetworkMode,

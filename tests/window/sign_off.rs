@@ -4,10 +4,12 @@ use egui_kittest::Harness;
 use muster_base::ids::MemberId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::Secrecy,
-    edit::Edit,
-    signing::{SignOff, SignOffProgress, SignatureStatus},
-    workspace::{Review, ReviewState, Workspace},
+    content::edit::Edit,
+    control::{ReviewState, op::Secrecy},
+    snapshot::{
+        Review, Workspace,
+        signing::{SignOff, SignOffProgress, SignatureStatus},
+    },
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue},

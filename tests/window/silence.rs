@@ -8,9 +8,9 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{collect::delivery::describe_delivery, navigation::screen::Screen};
-use muster_model::{
-    control::op::{AuthoredOperation, Role, Secrecy},
-    workspace::{Invite, ReviewState},
+use muster_model::control::{
+    Invite, ReviewState,
+    op::{AuthoredOperation, Role, Secrecy},
 };
 use muster_sync::{
     node::state::{

@@ -6,7 +6,7 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_window::app::App;
 
 use super::{

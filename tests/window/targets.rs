@@ -8,9 +8,12 @@ use egui_kittest::{
 };
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::Edit,
-    workspace::{Review, ReviewState},
+    content::edit::Edit,
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
+    snapshot::Review,
 };
 use muster_scoring::{
     answer::setting::{ReviewSettings, TargetLevel},

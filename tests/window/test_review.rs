@@ -7,8 +7,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
+    control::{Member, ReviewState, op::Secrecy},
+    snapshot::{LaneAccess, Review, Workspace},
 };
 use muster_scoring::{
     advice::disagreement,

@@ -6,10 +6,11 @@ use egui_kittest::Harness;
 use muster_base::ids::{NodeId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
-    intent::{EditPlan, PlannedInvitation},
-    workspace::Workspace,
+    intent::EditPlan,
+    people::PlannedInvitation,
+    snapshot::Workspace,
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue},
@@ -237,6 +238,6 @@ pub(super) fn answer_offline(devices: &TwoDevices, device: &str, level: &str) {
 pub(super) fn member_named<'a>(
     workspace: &'a Workspace,
     name: &str,
-) -> &'a muster_model::workspace::Member {
+) -> &'a muster_model::control::Member {
     workspace.members.values().find(|it| it.name == name).unwrap()
 }

@@ -6,9 +6,11 @@ use egui::{Event, Key, Modifiers};
 use egui_kittest::kittest::Queryable as _;
 use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_model::{
-    control::op::Secrecy,
-    version::{Unreadable, UnreadableScope},
-    workspace::{ReviewState, warning::Warning},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{
+        compatibility::{Unreadable, UnreadableScope},
+        warning::Warning,
+    },
 };
 use muster_sync::node::command::NodeOptions;
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use egui::{Key, Modifiers};
 use muster_core::{navigation::screen::Screen, text::advice::Advice};
-use muster_model::workspace::{Workspace, visible::Visible};
+use muster_model::snapshot::{Workspace, visible::Visible};
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{NodeEvent, NodeState, UnopenedWorkspace},

@@ -25,10 +25,12 @@ use muster_core::{
     },
 };
 use muster_model::{
-    edit::Edit,
-    intent::{Caution, EditPlan, Intent, IntentContext, RecordAnswers},
+    content::edit::Edit,
+    control::ReviewState,
+    intent::{Caution, EditPlan, Intent, IntentContext},
+    review::RecordAnswers,
     rights::Permission,
-    workspace::{LaneAccess, Review, ReviewState, Workspace, visible::Seal},
+    snapshot::{LaneAccess, Review, Workspace, visible::Seal},
 };
 use muster_scoring::{
     answer::{Answer, AnswerRoute},

@@ -6,9 +6,8 @@ pub mod screen;
 
 use muster_base::time::Date;
 use muster_model::{
-    control::op::Secrecy,
-    progress::Progress,
-    workspace::{Review, ReviewState, Workspace},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{Review, Workspace, progress::Progress},
 };
 
 use self::screen::Screen;

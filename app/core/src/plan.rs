@@ -16,12 +16,16 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    compare::retrospect::DatedPlan,
-    findings::FindingState,
-    plan::{
-        Action, ActionAssignee, ActionOrigin, ActionPlan, ActionState, DecisionRequest, FollowUpKey,
+    content::{
+        action::{
+            Action, ActionAssignee, ActionOrigin, ActionPlan, ActionState, DecisionRequest,
+            FollowUpKey,
+        },
+        summary::ResolvedFinding,
     },
-    workspace::{Review, ReviewState, Workspace, summary::ResolvedFinding},
+    control::ReviewState,
+    series::retrospect::DatedPlan,
+    snapshot::{Review, Workspace, findings::FindingState},
 };
 use muster_scoring::answer::judgement::{FindingStatus, JudgementKey};
 use muster_system::local_time;

@@ -17,7 +17,7 @@ pub mod source_numbers;
 
 use muster_model::{
     plan::link_gaps,
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{
     advice::gaps::{self, Gaps},

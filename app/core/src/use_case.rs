@@ -22,8 +22,8 @@ use muster_base::{
 };
 use muster_model::{
     intent::{EditPlan, Intent, IntentContext},
-    refusal::Refusal,
-    workspace::{Workspace, visible::Visible},
+    rights::refusal::Refusal,
+    snapshot::{Workspace, visible::Visible},
 };
 use muster_sync::node::{
     NodeHandle,

@@ -8,7 +8,7 @@ use muster_base::{
 };
 use muster_core::setup::defaults;
 use muster_formats::answers::sheet;
-use muster_model::intent::{RecordAnswers, SubmitAnswers};
+use muster_model::review::{RecordAnswers, SubmitAnswers};
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,

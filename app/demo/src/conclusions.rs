@@ -6,11 +6,11 @@ use std::path::Path;
 
 use muster_base::ids::WorkspaceId;
 use muster_model::{
-    intent::{
-        Agree, ChangeFindings, ChangeSettings, FindingChange, RecordCheck, RequestDecision,
-        WriteJudgement,
-    },
-    revision::ShownTexts,
+    content::revision::ShownTexts,
+    findings::{ChangeFindings, FindingChange, RecordCheck, WriteJudgement},
+    plan::RequestDecision,
+    review::Agree,
+    series::ChangeSettings,
 };
 use muster_scoring::answer::{
     judgement::{CheckMethod, Decision, JudgementKey, Severity},

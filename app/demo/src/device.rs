@@ -10,7 +10,7 @@ use muster_base::ids::{MemberId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
 use muster_model::{
     intent::{Intent, IntentContext},
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_sync::{
     format::address::NetworkMode,

@@ -2,7 +2,7 @@
 //!
 //! Their answers are derived from those in `content`.
 
-use muster_model::intent::{FinishReview, Reveal};
+use muster_model::review::{FinishReview, Reveal};
 
 use super::{
     DemoError, answers,

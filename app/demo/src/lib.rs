@@ -20,7 +20,7 @@ use muster_core::text::{
     advice::{self, Advice},
     i18n::tr,
 };
-use muster_model::{refusal::Refusal, workspace::Workspace};
+use muster_model::{rights::refusal::Refusal, snapshot::Workspace};
 use muster_sync::node::command::CommandError;
 
 pub use self::{

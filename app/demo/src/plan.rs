@@ -3,8 +3,8 @@
 use muster_base::{exact::Exact, ids::WorkspaceId};
 use muster_core::result::brief::{Brief, BriefFinding};
 use muster_model::{
-    intent::{ChangeActions, CompleteRoutine},
-    plan::{self, ActionAssignee, ActionEntry, ActionState},
+    content::action::{self, ActionAssignee, ActionEntry, ActionState},
+    plan::{ChangeActions, CompleteRoutine},
 };
 use muster_sync::format::randomness::new_action_id;
 
@@ -154,7 +154,10 @@ pub(super) async fn create(
         let question = find_node(routine.question)?;
         let offer = framework.pack().cadence.iter().find(|it| it.nodes.contains(&question));
         let offer = offer.ok_or_else(|| missing(routine.question))?;
-        add(routine.owner, plan::routine_entries(&framework, offer, day_in(routine.due_in_days)))?;
+        add(
+            routine.owner,
+            action::routine_entries(&framework, offer, day_in(routine.due_in_days)),
+        )?;
     }
     let change = ChangeActions { assessment: review.assessment, review: Some(review.id), entries };
     facilitator.commit(workspace, change).await

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use muster_base::ids::WorkspaceId;
 use muster_core::text::labels;
-use muster_model::intent::Reveal;
+use muster_model::review::Reveal;
 use serde::Serialize;
 
 use super::{

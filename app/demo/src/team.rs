@@ -6,10 +6,10 @@ use muster_base::ids::WorkspaceId;
 use muster_core::setup::defaults;
 use muster_model::{
     control::op::Role,
-    intent::{
-        CreateAssessment, CreateTicket, IntentContext, Invitee, OpenReview, ReviewedAssessment,
-        SetRole,
-    },
+    intent::IntentContext,
+    people::{CreateTicket, Invitee, SetRole},
+    review::{OpenReview, ReviewedAssessment},
+    series::CreateAssessment,
 };
 use muster_sync::{
     format::ticket::Ticket,

@@ -28,7 +28,7 @@ use muster_core::{
 };
 use muster_model::{
     rights::Permission,
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{answer::AnswerRoute, framework::Framework};
 use muster_sync::{

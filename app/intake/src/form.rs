@@ -20,8 +20,9 @@ use muster_core::{
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 use muster_model::{
+    control::Member,
     rights::Permission,
-    workspace::{Member, Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{
     answer::AnswerRoute,

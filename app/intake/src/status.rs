@@ -17,8 +17,8 @@ use muster_core::text::{
     labels,
 };
 use muster_model::{
-    plan::{Action, ActionAssignee},
-    workspace::Workspace,
+    content::action::{Action, ActionAssignee},
+    snapshot::Workspace,
 };
 use muster_scoring::framework::RoutineFigure;
 use muster_sync::format::request_book::{AskedAction, RequestExposure, StatusRequest};

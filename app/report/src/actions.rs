@@ -10,7 +10,7 @@ use muster_core::{
     text::i18n::Locale,
 };
 use muster_formats::answers::sheet;
-use muster_model::plan;
+use muster_model::content::action;
 
 use super::{ReportError, ReportSource, workbook};
 
@@ -120,9 +120,9 @@ fn table_row(action: &PlanAction) -> Vec<String> {
     let day = |it: Option<Date>| it.map(|it| it.to_string()).unwrap_or_default();
     let (origin, origin_of) = match &action.origin {
         None => ("", String::new()),
-        Some(plan::ActionOrigin::Gap(node)) => ("gap", node.to_string()),
-        Some(plan::ActionOrigin::Disagreement(node)) => ("disagreement", node.to_string()),
-        Some(plan::ActionOrigin::Finding(text)) => ("finding", text.clone()),
+        Some(action::ActionOrigin::Gap(node)) => ("gap", node.to_string()),
+        Some(action::ActionOrigin::Disagreement(node)) => ("disagreement", node.to_string()),
+        Some(action::ActionOrigin::Finding(text)) => ("finding", text.clone()),
     };
     vec![
         action.id.to_string(),

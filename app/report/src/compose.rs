@@ -14,7 +14,7 @@ mod sign_off;
 mod sites;
 mod slides;
 
-use muster_model::workspace::ReviewState;
+use muster_model::control::ReviewState;
 
 pub(super) use self::{
     actions::{describe_action_origin, describe_action_status},

@@ -23,8 +23,8 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{Review, ReviewState, Workspace},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{
     answer::judgement::JudgementKey,

@@ -38,8 +38,8 @@ use muster_base::{
     time::Date,
 };
 use muster_model::{
-    plan::{Action, ActionAssignee},
-    workspace::{Review, Workspace, visible::Visible},
+    content::action::{Action, ActionAssignee},
+    snapshot::{Review, Workspace, visible::Visible},
 };
 use muster_scoring::framework::Framework;
 

@@ -17,10 +17,9 @@ use muster_core::{
     },
 };
 use muster_model::{
-    intent::WriteJudgement,
-    plan::MAX_TITLE,
-    revision::ShownTexts,
-    workspace::{Review, Workspace},
+    content::{action::MAX_TITLE, revision::ShownTexts},
+    findings::WriteJudgement,
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::answer::judgement::JudgementKey;
 use muster_system::{input_files, output_files};

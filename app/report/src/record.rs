@@ -17,7 +17,7 @@ use muster_core::{
     result::{remarks, result_json},
     text::{i18n::tr, labels},
 };
-use muster_model::workspace::LaneView;
+use muster_model::snapshot::LaneView;
 use muster_scoring::score::ReviewOutcome;
 use serde::{Serialize, Serializer};
 

@@ -8,7 +8,10 @@ use muster_core::{
     text::i18n::tr,
     use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
 };
-use muster_model::workspace::{Review, ReviewState, Workspace};
+use muster_model::{
+    control::ReviewState,
+    snapshot::{Review, Workspace},
+};
 use muster_scoring::framework::Framework;
 use muster_sync::node::NodeHandle;
 use muster_system::output_files::{self, Overwrite};

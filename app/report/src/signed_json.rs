@@ -3,7 +3,7 @@
 //! **Invariant:** an accepted file equals, byte for byte, the file that Muster writes for its content.
 
 use muster_base::ids::{DeviceId, NodeId};
-use muster_model::signing::{self, SignatureClaim};
+use muster_model::snapshot::signing::{self, SignatureClaim};
 use muster_sync::format::keys::identity::SignedStatement;
 use serde_json::{Map, Value};
 

@@ -2,7 +2,7 @@
 
 use jiff::{civil::DateTime, tz::TimeZone};
 use muster_base::time::{Date, Timestamp};
-use muster_model::workspace::Review;
+use muster_model::snapshot::Review;
 use muster_sync::node::clock;
 
 /// Returns the day that `at` falls on for the user.

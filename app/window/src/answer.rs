@@ -16,7 +16,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use egui::{Frame, Margin, Panel, Ui};
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_core::{collect::delivery::describe_joining, text::i18n::tr};
-use muster_model::intent::{GuestSource, RecordAnswers, WriteNote};
+use muster_model::review::{GuestSource, RecordAnswers, WriteNote};
 use muster_scoring::answer::Answer;
 use muster_sync::format::ticket::verification_words;
 use muster_system::local_time;

@@ -23,10 +23,7 @@ use muster_core::{
     setup::silence::Silence,
     text::{i18n::tr, refusal},
 };
-use muster_model::{
-    rights::Permission,
-    workspace::{ReviewState, Workspace},
-};
+use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
 use muster_sync::{
     format::{request_book::RequestBook, ticket::verification_words},
     node::state::SyncedWorkspace,

@@ -17,7 +17,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use egui::{Frame, Key, Margin, Popup, Ui};
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
-use muster_model::{rights::Permission, workspace::Review};
+use muster_model::{rights::Permission, snapshot::Review};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 

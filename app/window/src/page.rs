@@ -39,10 +39,10 @@ use muster_core::{
     text::{advice::Advice, i18n::tr, refusal},
 };
 use muster_model::{
+    content::action::ActionPlan,
     intent::{EditPlan, Intent, IntentContext},
-    plan::ActionPlan,
     rights::Permission,
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::node::{

@@ -27,8 +27,8 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{
-    intent::CommentOnAction,
-    plan::{Action, ActionEntry, ActionOrigin},
+    content::action::{Action, ActionEntry, ActionOrigin},
+    plan::CommentOnAction,
     rights::Permission,
 };
 use muster_system::local_time;

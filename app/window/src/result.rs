@@ -31,10 +31,7 @@ use muster_core::{
     },
     text::i18n::tr,
 };
-use muster_model::{
-    rights::Permission,
-    workspace::{ReviewState, visible::Reading},
-};
+use muster_model::{control::ReviewState, rights::Permission, snapshot::visible::Reading};
 use muster_system::local_time;
 
 use crate::{

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use muster_base::ids::{ActionId, FrameworkHash, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_intake::response::ReceivedResponse;
-use muster_model::{control::op::RenameTarget, plan::ActionOrigin};
+use muster_model::{content::action::ActionOrigin, control::op::RenameTarget};
 
 /// A dialog or a place on another page, with the data that it is opened with.
 #[derive(Debug)]

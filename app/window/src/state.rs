@@ -20,7 +20,7 @@ use muster_core::{
     text::i18n::{Locale, SystemLocale},
 };
 use muster_demo::{Colleagues, DemoWindow};
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_report::profile::ProfileText;
 use muster_scoring::framework::Framework;
 use muster_sync::node::{

@@ -327,7 +327,7 @@ fn question_references(framework: &Framework) -> Vec<String> {
         .questions()
         .into_iter()
         .map(|it| if it.reference.is_empty() { it.id.to_string() } else { it.reference.clone() })
-        .map(|it| muster_model::crosswalk::normalize_reference(&it))
+        .map(|it| muster_model::series::crosswalk::normalize_reference(&it))
         .collect();
     out.sort();
     out

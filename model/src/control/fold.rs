@@ -65,10 +65,8 @@ pub use self::{
     },
     words::WordsRecord,
 };
-use crate::{
-    control::op::{ControlEntry, DeviceCard},
-    workspace::HistoryLine,
-};
+use super::history_event::HistoryLine;
+use crate::control::op::{ControlEntry, DeviceCard};
 
 /// Statement that a joining device signed: it holds this invitation or recovery code, and this person uses it.
 #[derive(Debug, Clone, Copy)]

@@ -2,9 +2,15 @@
 //!
 //! The sentences are written elsewhere, in the language of the reader.
 
-use muster_base::time::Date;
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, MemberId},
+    time::{Date, Timestamp},
+};
 
-use super::op::{Role, WorkDecision};
+use super::{
+    fold::RejectReason,
+    op::{Role, WorkDecision},
+};
 
 /// An operation as people read it. It may have been rejected; the history line says so.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -192,4 +198,20 @@ impl NameSummary {
     pub fn is_empty(&self) -> bool {
         self.first.is_empty()
     }
+}
+
+/// One line of the control history, for people.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HistoryLine {
+    /// Id of the envelope that carried the operation.
+    pub op: EnvelopeId,
+    /// Time, as claimed by the author.
+    pub at: Timestamp,
+    /// Author; `None` if unknown.
+    pub by: Option<MemberId>,
+    /// Device that signed the operation.
+    pub device: DeviceId,
+    pub what: HistoryEvent,
+    /// Reason why the operation had no effect, if so.
+    pub reject_reason: Option<RejectReason>,
 }

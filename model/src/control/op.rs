@@ -235,7 +235,7 @@ impl SignedState {
 pub struct Endorsement {
     /// Note by the signer; may be empty.
     pub note: String,
-    /// Signature of [`crate::signing::SignatureClaim::signed_bytes`], which can be checked without the workspace.
+    /// Signature of [`crate::snapshot::signing::SignatureClaim::signed_bytes`], which can be checked without the workspace.
     pub proof: Vec<u8>,
 }
 

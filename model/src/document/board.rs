@@ -26,17 +26,15 @@ use muster_scoring::answer::{
 
 use self::entry::{BoardKey, RequestsId, entry_text, from_json, read_setting, read_status_report};
 pub(crate) use self::parts::BoardPart;
-use super::{AuthoredValue, DocumentEdit, InvalidEdit, PastValue, shared_document::SharedDocument};
-use crate::{
-    compare::retrospect::Retrospect,
-    edit::{Agreement, SharedDecision},
-    plan::{ActionEntry, ActionField, ActionState, FollowUpEntry},
-    workspace::{
-        BoardView,
-        conflict::{ConflictContent, ConflictingValue},
-        decisions::LateDecision,
-        summary::SignedSummary,
-    },
+use super::{
+    AuthoredValue, BoardView, ConflictContent, ConflictingValue, DocumentEdit, InvalidEdit,
+    LateDecision, PastValue, shared_document::SharedDocument,
+};
+use crate::content::{
+    action::{ActionEntry, ActionField, ActionState, FollowUpEntry},
+    agreement::{Agreement, SharedDecision},
+    retrospect::Retrospect,
+    summary::SignedSummary,
 };
 
 /// The shared decisions of one assessment: a document that several people write.

@@ -18,7 +18,7 @@ use muster_base::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::splice::Splice;
+use crate::content::splice::Splice;
 
 /// Longest encoded edit, in bytes.
 const MAX_BYTES: usize = 255 * 1024;

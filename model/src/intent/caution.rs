@@ -5,7 +5,11 @@ use muster_base::{
     time::Date,
 };
 
-use crate::{clock_check::ClockDoubt, version::Unreadable};
+use super::clock_check::ClockDoubt;
+use crate::{
+    content::edit::Edit,
+    snapshot::{Workspace, compatibility::Unreadable},
+};
 
 /// A consequence that the user may not expect. It is a line in a dialog of the window, and exit code 3 of a command
 /// without `--yes`.
@@ -21,7 +25,7 @@ pub enum Caution {
     UnsubmittedCount(Vec<MemberId>),
     /// These members haven't submitted, and their further answers won't count after the closing.
     UnsubmittedAtClosing(Vec<MemberId>),
-    /// These [invited people](crate::workspace::Workspace::invited_people) aren't admitted yet.
+    /// These [invited people](crate::snapshot::Workspace::invited_people) aren't admitted yet.
     StillInvited(Vec<String>),
     /// These members have two answers to one question. The one that counts now stays.
     UndecidedAnswers(Vec<MemberId>),
@@ -125,4 +129,13 @@ pub enum Caution {
     LastDevice(MemberId),
     /// The device is approved, which is safe only if its verification words were compared.
     UnverifiedDevice(DeviceId),
+}
+
+impl Workspace {
+    /// Returns cautions if `edits` reveal, sign or close a review with unreadable entries.
+    pub(crate) fn unreadable_cautions(&self, edits: &[Edit]) -> Vec<Caution> {
+        let review = edits.iter().find_map(|it| self.reviews.get(&it.concluded_review()?));
+        let unreadable = review.map(|it| self.unreadable_in(it)).unwrap_or_default();
+        unreadable.into_iter().cloned().map(Caution::Unreadable).collect()
+    }
 }

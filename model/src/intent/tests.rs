@@ -13,9 +13,12 @@ use muster_scoring::framework::shipped_framework;
 
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
-    control::op::{DeviceCard, Role, Secrecy},
-    refusal::Refusal,
-    workspace::{Assessment, Member, Review, ReviewContent, ReviewState, Workspace},
+    control::{
+        Assessment, Member, ReviewState,
+        op::{DeviceCard, Role, Secrecy},
+    },
+    rights::refusal::Refusal,
+    snapshot::{Review, ReviewContent, Workspace},
 };
 
 /// 2026-11-21 09:00 UTC.
@@ -55,7 +58,7 @@ impl TestWorkspace {
             reviews: BTreeMap::new(),
             removed_reviews: BTreeMap::new(),
             own_sealed_answers: BTreeSet::new(),
-            compatibility: crate::version::Compatibility::default(),
+            compatibility: crate::snapshot::compatibility::Compatibility::default(),
             sign_offs: BTreeMap::new(),
             warnings: Vec::new(),
             expired: Vec::new(),

@@ -3,11 +3,10 @@
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_scoring::answer::Answer;
 
-use super::Permission;
+use super::{Permission, refusal::Refusal};
 use crate::{
-    control::{fold::RejectReason, op::Role},
-    refusal::Refusal,
-    workspace::{Member, ReviewState, Workspace, conflict::ConflictSubject},
+    control::{Member, ReviewState, fold::RejectReason, op::Role},
+    snapshot::{Review, Workspace, conflict::ConflictSubject},
 };
 
 impl Member {
@@ -129,5 +128,10 @@ impl Workspace {
             }
         };
         self.may_change_counted(review, guest)
+    }
+
+    /// Returns whether answers that the user gives or records in `review` count at once, although collecting has ended.
+    pub fn counts_at_once(&self, review: &Review) -> bool {
+        review.state == ReviewState::Revealed && self.is_facilitating()
     }
 }

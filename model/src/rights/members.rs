@@ -4,14 +4,14 @@
 
 use muster_base::ids::{DeviceId, InviteId, MemberId};
 
-use super::Permission;
+use super::{Permission, refusal::Refusal};
 use crate::{
     control::{
+        Member,
         fold::RejectReason,
         op::{DeviceCard, Role},
     },
-    refusal::Refusal,
-    workspace::{Member, Workspace, warning::Warning},
+    snapshot::{Workspace, warning::Warning},
 };
 
 /// Refuses `permission` for the user's role unless `is_allowed` holds.

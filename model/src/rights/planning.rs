@@ -3,11 +3,11 @@
 use muster_base::ids::{ActionId, AssessmentId, ReviewId};
 use muster_scoring::framework::Framework;
 
-use super::Permission;
+use super::{Permission, refusal::Refusal};
 use crate::{
-    plan::{Action, PlanError},
-    refusal::Refusal,
-    workspace::{ReviewState, Workspace},
+    content::action::{Action, PlanError},
+    control::ReviewState,
+    snapshot::Workspace,
 };
 
 impl Workspace {

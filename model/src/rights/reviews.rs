@@ -4,14 +4,14 @@
 
 use muster_base::ids::{MemberId, ReviewId};
 
-use super::Permission;
+use super::{Permission, refusal::Refusal};
 use crate::{
     control::{
+        Member, ReviewState,
         fold::RejectReason,
         op::{RenameTarget, Role, Secrecy},
     },
-    refusal::Refusal,
-    workspace::{Member, Review, ReviewState, Workspace},
+    snapshot::{Review, Workspace},
 };
 
 impl Workspace {

@@ -10,10 +10,13 @@ use std::{
 use muster_base::ids::{EnvelopeId, WorkspaceId};
 use muster_model::{
     control::{
-        ControlState, JoinClaim, fold::RejectReason, fold_history, history_event::EventKind,
+        ControlState, JoinClaim,
+        fold::RejectReason,
+        fold_history,
+        history_event::{EventKind, HistoryLine},
         op::ControlOp,
     },
-    workspace::{HistoryLine, views::WorkspaceViews},
+    snapshot::views::WorkspaceViews,
 };
 
 use crate::{

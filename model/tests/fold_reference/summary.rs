@@ -3,13 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId};
-use muster_model::{
-    control::{
-        ControlState,
-        fold::{LaneRecord, MarkReason, ReviewRecord},
-        op::{LogCutoff, Role, SyncSwitch},
-    },
-    workspace::{Member, ReviewState},
+use muster_model::control::{
+    ControlState, Member, ReviewState,
+    fold::{LaneRecord, MarkReason, ReviewRecord},
+    op::{LogCutoff, Role, SyncSwitch},
 };
 
 use crate::{

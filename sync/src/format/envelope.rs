@@ -28,7 +28,7 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, KeyId, StreamId, WorkspaceId},
     work,
 };
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 
 use crate::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},

@@ -6,7 +6,10 @@ use muster_model::{
         Claimant, JoinClaim,
         op::{ControlOp, DeviceCard},
     },
-    refusal::{NamedItem, Refusal, checked_name},
+    rights::{
+        checked_name,
+        refusal::{NamedItem, Refusal},
+    },
 };
 use serde::{Deserialize, Serialize};
 

@@ -26,7 +26,7 @@ use muster_base::{
 };
 use muster_model::{
     control::op::{ControlOp, GroupKey, RightsDigest, Role, WrappedKey},
-    workspace::warning::EnvelopeFlaw,
+    snapshot::warning::EnvelopeFlaw,
 };
 use serde::{Deserialize, Serialize};
 use sha2::Sha256;

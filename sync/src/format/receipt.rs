@@ -11,7 +11,7 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, ReviewId, WorkspaceId},
     time::Timestamp,
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use serde::{Deserialize, Serialize};
 
 use crate::format::{
@@ -141,7 +141,7 @@ fn all_buckets(index: &EnvelopeIndex) -> impl Iterator<Item = (DevicePrefix, u32
     })
 }
 
-/// The [shared fingerprint](muster_model::workspace::Review::shared_fingerprint) of each review that has one.
+/// The [shared fingerprint](muster_model::snapshot::Review::shared_fingerprint) of each review that has one.
 pub type Fingerprints = BTreeMap<ReviewId, String>;
 
 /// Signed statement of what a device had at one moment.

@@ -10,7 +10,7 @@ use muster_base::{
     names::is_same_name,
     time::{Date, Timestamp},
 };
-use muster_model::plan::ActionAssignee;
+use muster_model::content::action::ActionAssignee;
 use muster_scoring::answer::AnswerRoute;
 use serde::{Deserialize, Serialize};
 

@@ -21,7 +21,7 @@ use muster_base::{
 };
 use muster_model::{
     control::op::{DeviceCard, Role},
-    workspace::Workspace,
+    snapshot::Workspace,
 };
 use serde::{Deserialize, Serialize};
 

@@ -9,7 +9,7 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     time::{Date, Timestamp},
 };
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 
 use crate::{
     format::{

@@ -8,9 +8,10 @@ use std::{collections::BTreeMap, future, pin::Pin, sync::Arc, time::Duration};
 
 use muster_base::ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_model::{
-    edit::{Edit, GuestEdit},
-    intent::{EditPlan, PlannedInvitation},
-    workspace::{GuestHistory, QuestionHistory, Workspace},
+    content::edit::{Edit, GuestEdit},
+    intent::EditPlan,
+    people::PlannedInvitation,
+    snapshot::{GuestHistory, QuestionHistory, Workspace},
 };
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 

@@ -3,7 +3,7 @@
 
 use std::io;
 
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::command::CommandError;

@@ -34,7 +34,7 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, WorkspaceId},
     time::Timestamp,
 };
-use muster_model::workspace::{Workspace, visible::Visible};
+use muster_model::snapshot::{Workspace, visible::Visible};
 use serde::{Deserialize, Serialize};
 
 pub(super) use self::{connections::LinkId, folders::FolderChange, joining::RequestStamp};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 
 use super::{command::CommandError, workspace_dir::WorkspaceDir};
 use crate::{

@@ -7,7 +7,7 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use muster_base::ids::{DeviceId, WorkspaceId};
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 use tokio::sync::oneshot;
 
 use super::command::{CommandError, SyncSummary};

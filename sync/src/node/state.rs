@@ -16,7 +16,7 @@ use muster_base::{
 };
 use muster_model::{
     rights::Permission,
-    workspace::{Review, visible::Visible},
+    snapshot::{Review, visible::Visible},
 };
 
 use self::{delivery::Delivery, unfinished::UnfinishedStep};
@@ -139,7 +139,7 @@ impl SyncedWorkspace {
         questions
     }
 
-    /// Returns the workspace with the names that members have in `review` (see [`muster_model::workspace::Workspace::with_names_of`]).
+    /// Returns the workspace with the names that members have in `review` (see [`muster_model::snapshot::Workspace::with_names_of`]).
     pub fn with_names_of(self: Arc<Self>, review: &Review) -> Arc<Self> {
         match self.workspace.with_names_of(review) {
             Some(renamed) => Arc::new(Self {

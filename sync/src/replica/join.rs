@@ -11,11 +11,11 @@ use muster_base::{
 };
 use muster_model::{
     control::{
+        ReviewState,
         fold::RejectReason,
         op::{ControlOp, Role},
     },
-    refusal::Refusal,
-    workspace::ReviewState,
+    rights::refusal::Refusal,
 };
 use serde::{Deserialize, Serialize};
 

@@ -6,7 +6,7 @@ pub(super) mod quota;
 pub(super) mod sides;
 
 use muster_base::ids::EnvelopeId;
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 
 use super::{Replica, map_records};
 use crate::{

@@ -20,10 +20,10 @@ use muster_base::{
     work::Meter,
 };
 use muster_model::{
+    content::words::Text,
     control::fold::ReviewRecord,
     document::{DocumentKind, SharedDocument},
-    words::Text,
-    workspace::views::{DocumentChange, DocumentSource, WorkspaceViews},
+    snapshot::views::{DocumentChange, DocumentSource, WorkspaceViews},
 };
 use rayon::prelude::*;
 

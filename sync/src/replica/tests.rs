@@ -5,15 +5,16 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::edit::Edit,
     control::{
+        ReviewState,
         fold::RejectReason,
-        history_event::{EventKind, HistoryEvent},
+        history_event::{EventKind, HistoryEvent, HistoryLine},
         op::{Role, Secrecy},
     },
-    edit::Edit,
-    refusal::Refusal,
-    workspace::{
-        HistoryLine, LaneAccess, ReviewState, Workspace,
+    rights::refusal::Refusal,
+    snapshot::{
+        LaneAccess, Workspace,
         warning::{DeviceExit, Warning},
     },
 };
@@ -179,7 +180,7 @@ fn answer_all(replica: &mut Replica, review: ReviewId, level: usize) {
     replica.commit_edit(Edit::Answer { review, answers }, NOW).unwrap();
 }
 
-fn only_review(workspace: &Workspace) -> &muster_model::workspace::Review {
+fn only_review(workspace: &Workspace) -> &muster_model::snapshot::Review {
     workspace.reviews.values().next().unwrap()
 }
 

@@ -16,8 +16,8 @@ use std::{
 
 use muster_base::ids::{MemberId, ReviewId, StreamId};
 use muster_model::{
-    words::WordsStream,
-    workspace::{Workspace, views::WorkspaceViews},
+    control::WordsStream,
+    snapshot::{Workspace, views::WorkspaceViews},
 };
 
 use super::{DerivedState, Replica};

@@ -1,12 +1,10 @@
 //! Verification of everything that this device has: the log, the state that follows from it, and sign-offs.
 
 use muster_base::ids::{MemberId, ReviewId};
-use muster_model::{
+use muster_model::snapshot::{
+    LaneAccess, LaneView, Workspace,
     signing::{Signature, SignatureClaim, SignatureStatus, SignedPart},
-    workspace::{
-        LaneAccess, LaneView, Workspace,
-        warning::{EnvelopeFlaw, Warning},
-    },
+    warning::{EnvelopeFlaw, Warning},
 };
 
 use super::{PAGE, Replica};

@@ -29,15 +29,20 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::{
+        action,
+        edit::{Edit, GuestEdit},
+        words::{Subject, WordsEdit},
+    },
     control::{
+        ReviewState, WordsScope,
         fold::RejectReason,
         op::{ControlBody, ControlEntry, ControlOp as Op, RevealedLane, ReviewDate},
     },
-    edit::{Edit, GuestEdit},
-    plan,
-    refusal::{NamedItem, Refusal, checked_name},
-    words::{Subject, WordsEdit, WordsScope},
-    workspace::ReviewState,
+    rights::{
+        checked_name,
+        refusal::{NamedItem, Refusal},
+    },
 };
 use muster_scoring::{answer::setting::Setting, framework::Framework};
 
@@ -286,7 +291,7 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.check_question(review, &question)?;
-        plan::check_comment(&text).map_err(Refusal::from)?;
+        action::check_comment(&text).map_err(Refusal::from)?;
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
         self.append_text(
             WordsScope::Discussion(review).of(me),

@@ -13,7 +13,7 @@ use std::{
 };
 
 use muster_base::ids::StreamId;
-use muster_model::workspace::views::DocumentSummary;
+use muster_model::snapshot::views::DocumentSummary;
 use serde::{Deserialize, Serialize};
 
 use super::folder;

@@ -19,7 +19,7 @@ use std::{
 };
 
 use muster_base::ids::{FileId, MemberId};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 
 pub use self::references::FileReference;
 use self::references::FileReferences;

@@ -2,9 +2,9 @@
 //! closed. Every view of the result says so.
 
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
-    signing::SignOffProgress,
+    snapshot::signing::SignOffProgress,
 };
 use muster_world::World;
 use serde_json::{Value, json};

@@ -3,8 +3,8 @@
 
 use muster_core::text::advice::english_refusal;
 use muster_model::{
+    content::{agreement::Agreement, edit::Edit},
     control::op::Secrecy,
-    edit::{Agreement, Edit},
     intent::Caution,
 };
 use muster_scoring::answer::{AnswerValue, judgement::Decision};

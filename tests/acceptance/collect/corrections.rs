@@ -1,7 +1,7 @@
 //! Corrections by command line on two devices: renaming, changing due dates, and removing reviews and
 //! answers.
 
-use muster_model::intent::{CreateAssessment, RestoreReview};
+use muster_model::{review::RestoreReview, series::CreateAssessment};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -34,7 +34,7 @@ fn typing_errors_are_corrected_on_every_device() {
     ana.ok(&["member", "edit", "Roth", "--name", "Dr. Ana Roth"]);
     ana.ok(&["member", "edit", "benn", "--name", "Ben"]);
     let of = muster_model::control::op::RenameTarget::Device(ana.snapshot().workspace.device);
-    ana.commit(&muster_model::intent::Rename { of, to: "Laptop".to_owned() });
+    ana.commit(&muster_model::review::Rename { of, to: "Laptop".to_owned() });
     ana.rename_assessment("Security", "Plant");
     ana.ok(&["review", "edit", "--review", "2026 H3", "--title", "2026 H2"]);
     ana.ok(&["review", "edit", "--due", "2099-06-30"]);

@@ -3,7 +3,7 @@
 use std::fs;
 
 use muster_core::{collect::promise, setup::defaults};
-use muster_model::{control::op::Secrecy, intent::RestoreReview};
+use muster_model::{control::op::Secrecy, review::RestoreReview};
 use serde_json::Value;
 use tempfile::TempDir;
 

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use muster_model::intent::LeaveOut;
+use muster_model::review::LeaveOut;
 use muster_scoring::framework::shipped_framework;
 use serde_json::json;
 

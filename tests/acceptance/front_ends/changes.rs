@@ -10,7 +10,7 @@ use std::{
 };
 
 use muster_base::time::Timestamp;
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::node;
 
 use super::window::offline;
@@ -144,7 +144,7 @@ fn without_derived_values(workspace: &Workspace) -> Workspace {
 /// Rounds a time down to hours, so that only a period such as the validity of a ticket makes a difference.
 fn hours_since(start: Timestamp, millis: &str) -> String {
     match Timestamp(millis.parse().unwrap()) {
-        muster_model::workspace::Invite::WHILE_COLLECTING => "while collecting".to_owned(),
+        muster_model::control::Invite::WHILE_COLLECTING => "while collecting".to_owned(),
         time => format!("{} h", time.0.saturating_sub(start.0) / HOUR_MS),
     }
 }

@@ -11,7 +11,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::{advice::english_refusal, i18n::Locale},
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::{app::App, files};
 use muster_window_tests::{drop_file, open_with_node};

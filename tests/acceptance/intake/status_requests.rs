@@ -13,9 +13,9 @@ use muster_intake::{
     },
 };
 use muster_model::{
-    intent::ChangeActions,
-    plan::{ActionAssignee, ActionEntry},
-    workspace::GuestHistory,
+    content::action::{ActionAssignee, ActionEntry},
+    plan::ChangeActions,
+    snapshot::GuestHistory,
 };
 use muster_sync::node::clock;
 use muster_system::{local_time::today, output_files::Overwrite};

@@ -2,8 +2,8 @@
 
 use muster_core::import::table_import::TableChoice;
 use muster_model::{
-    intent::{ChangeActions, CommentOnAction},
-    plan::{ActionEntry, ActionField},
+    content::action::{ActionEntry, ActionField},
+    plan::{ChangeActions, CommentOnAction},
 };
 use muster_report::actions::PlanFormat;
 use serde_json::{Value, json};

@@ -3,8 +3,9 @@
 use muster_base::time::Timestamp;
 use muster_core::setup::defaults;
 use muster_model::{
-    intent::{CompleteRoutine, ExtendReview, WithdrawCompletion},
-    plan::PlanError,
+    content::action::PlanError,
+    plan::{CompleteRoutine, WithdrawCompletion},
+    review::ExtendReview,
 };
 use muster_scoring::answer::judgement::JudgementKey;
 use muster_system::local_time::today;

@@ -13,8 +13,9 @@ use muster_core::{
 };
 use muster_formats::SourceFile;
 use muster_model::{
-    intent::{ChangeFindings, FindingChange, FinishReview, PickQuotation},
-    plan::{self, Action},
+    content::action::{self, Action},
+    findings::{ChangeFindings, FindingChange, PickQuotation},
+    review::FinishReview,
 };
 use muster_report::{
     ReportSource,
@@ -40,7 +41,7 @@ impl Device {
             .cadence
             .iter()
             .find(|it| framework.localized(&it.text).contains(words));
-        let entries = plan::routine_entries(framework, offer.unwrap(), today());
+        let entries = action::routine_entries(framework, offer.unwrap(), today());
         self.run_case(&AddAction::new(&review, entries).unwrap()).unwrap();
     }
 

@@ -4,7 +4,7 @@ mod series;
 
 use std::fs;
 
-use muster_model::intent::FindingChange;
+use muster_model::findings::FindingChange;
 use muster_scoring::answer::judgement::{JudgementKey, Severity};
 use serde_json::Value;
 use tempfile::TempDir;

@@ -2,9 +2,9 @@
 
 use muster_base::time::Date;
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy, WorkDecision},
-    edit::Edit,
-    signing::{SignOffProgress, SignatureStatus},
+    snapshot::signing::{SignOffProgress, SignatureStatus},
 };
 use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue};
 use muster_world::{Interruption, World};

@@ -4,7 +4,7 @@
 use std::fs;
 
 use muster_core::{result::crosswalk_reading::CrosswalkReading, setup::library};
-use muster_model::crosswalk::CrosswalkSet;
+use muster_model::series::crosswalk::CrosswalkSet;
 use muster_scoring::framework::shipped_frameworks;
 use muster_sync::node::workspace_folder;
 use serde_json::{Value, json};

@@ -8,7 +8,7 @@ use std::{
 };
 
 use muster_base::ids::ReviewId;
-use muster_model::{control::op::Secrecy, workspace::Workspace};
+use muster_model::{control::op::Secrecy, snapshot::Workspace};
 use muster_report::{
     FinishedReport, ReportError, ReportFormat, ReportOptions, ReportSource, template,
 };

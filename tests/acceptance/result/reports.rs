@@ -23,11 +23,13 @@ use muster_base::ids::{ActionId, AssessmentId, NodeId, ReviewId};
 use muster_core::text::{i18n::Locale, workspace_language::translate_workspace};
 use muster_formats::answers::{TableFile, TableReader, sheet};
 use muster_model::{
+    content::{
+        action::{ActionAssignee, ActionEntry, ActionOrigin, ActionState},
+        agreement::Agreement,
+        edit::Edit,
+    },
     control::op::Secrecy,
-    edit::{Agreement, Edit},
-    plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState},
-    signing,
-    workspace::Workspace,
+    snapshot::{Workspace, signing},
 };
 use muster_report::{FinishedReport, ReportFormat, ReportKind, ReportOptions, ReportSource};
 use muster_scoring::answer::{

@@ -10,10 +10,11 @@ use std::time::Duration;
 use muster_base::ids::{EnvelopeId, ReviewId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
-    intent::{EditPlan, PlannedInvitation},
-    workspace::{Workspace, warning::Warning},
+    intent::EditPlan,
+    people::PlannedInvitation,
+    snapshot::{Workspace, warning::Warning},
 };
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{

@@ -3,8 +3,8 @@
 use std::{fs, path::Path};
 
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
 };
 use muster_sync::format::{address::DeviceAddress, ticket::Ticket};
 use muster_world::{World, capture_traffic};

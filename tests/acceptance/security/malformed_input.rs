@@ -10,9 +10,9 @@ use muster_base::{
 use muster_core::text::advice;
 use muster_formats::answers::sheet;
 use muster_model::{
+    content::agreement::Agreement,
     control::op::{ControlBody, WrappedKey},
     document::{Board, BoardEdit, DocumentEdit, DocumentKind, Lane, SharedDocument},
-    edit::Agreement,
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue, judgement::Decision},

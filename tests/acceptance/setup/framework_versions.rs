@@ -5,11 +5,8 @@ use std::{fs, path::Path};
 
 use muster_core::result::comparison::{ComparedReview, ComparisonPage, ReviewPair};
 use muster_model::{
-    compare::{
-        carry_over::carry_over,
-        versions::{QuestionChange, migrate_answers},
-    },
-    intent::Migrate,
+    editions::{QuestionChange, migrate_answers},
+    series::{Migrate, carry_over::carry_over},
 };
 use serde_json::{Value, json};
 

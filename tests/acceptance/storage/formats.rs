@@ -4,7 +4,7 @@ use std::{fs, path::Path};
 
 use expect_test::{Expect, expect};
 use muster_core::text::advice;
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 use muster_scoring::framework::Framework;
 use muster_sync::format::{
     envelope::SealedEnvelope,

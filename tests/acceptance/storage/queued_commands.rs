@@ -1,7 +1,7 @@
 //! Commands that reach the node without waiting for each other.
 
 use muster_core::text::advice::english_refusal;
-use muster_model::{edit::Edit, intent::EditPlan, workspace::Workspace};
+use muster_model::{content::edit::Edit, intent::EditPlan, snapshot::Workspace};
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::address::NetworkMode,

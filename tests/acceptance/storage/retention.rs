@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path};
 
-use muster_model::intent::{EraseNotes, RestoreReview};
+use muster_model::{people::EraseNotes, review::RestoreReview};
 use serde_json::json;
 
 use crate::{

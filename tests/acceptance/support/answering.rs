@@ -11,7 +11,7 @@ use std::{
 
 use muster_base::ids::{NodeId, OptionId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
-use muster_model::{edit::Edit, intent::EditPlan};
+use muster_model::{content::edit::Edit, intent::EditPlan};
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::address::NetworkMode,

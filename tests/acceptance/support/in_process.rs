@@ -11,8 +11,8 @@ use muster_core::{
 };
 use muster_model::{
     intent::{EditPlan, Intent, IntentContext},
-    refusal::Refusal,
-    workspace::{Review, Workspace},
+    rights::refusal::Refusal,
+    snapshot::{Review, Workspace},
 };
 use muster_sync::node::{
     self, NodeHandle, clock,

@@ -5,12 +5,12 @@ use std::{fs, sync::Arc};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::text::explain;
 use muster_model::{
+    content::revision::ShownTexts,
     control::op::RenameTarget,
-    intent::{
-        ChangeSettings, ClearAnswers, CommentOnQuestion, CreateAssessment, EraseNotes,
-        RecordAnswers, Rename, WriteJudgement,
-    },
-    revision::ShownTexts,
+    findings::WriteJudgement,
+    people::EraseNotes,
+    review::{ClearAnswers, CommentOnQuestion, RecordAnswers, Rename},
+    series::{ChangeSettings, CreateAssessment},
 };
 use muster_scoring::{
     answer::{judgement::JudgementKey, setting::Setting},

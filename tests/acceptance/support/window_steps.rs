@@ -4,7 +4,10 @@
 use std::{env, fs};
 
 use muster_core::text::i18n::Locale;
-use muster_model::intent::{CommentOnAction, CommentOnQuestion, CompleteRoutine};
+use muster_model::{
+    plan::{CommentOnAction, CompleteRoutine},
+    review::CommentOnQuestion,
+};
 use muster_system::local_time::today;
 
 use crate::{intake::status_requests, support::devices::Device};

@@ -1,7 +1,10 @@
 //! Wrong clocks: a step that can't be undone asks first if the clock is far from the records.
 
 use muster_base::time::Timestamp;
-use muster_model::{control::op::Secrecy, edit::Edit, words::WordsEdit};
+use muster_model::{
+    content::{edit::Edit, words::WordsEdit},
+    control::op::Secrecy,
+};
 use muster_world::World;
 
 const DAY: u64 = 86_400_000;

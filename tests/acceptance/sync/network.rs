@@ -2,7 +2,7 @@
 //! online.
 
 use muster_base::ids::DeviceId;
-use muster_model::{control::op::RenameTarget, edit::Edit, intent::EditPlan};
+use muster_model::{content::edit::Edit, control::op::RenameTarget, intent::EditPlan};
 use muster_sync::{
     format::{address::NetworkMode, join_request::JoinRequest, keys::identity::Identity},
     node::command::SyncSummary,

@@ -9,10 +9,13 @@ use std::{fmt::Write as _, path::Path};
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_core::text::advice::english_refusal;
 use muster_model::{
-    control::op::{RenameTarget, Role, Secrecy},
-    edit::{Agreement, Edit},
+    content::{agreement::Agreement, edit::Edit},
+    control::{
+        ReviewState,
+        op::{RenameTarget, Role, Secrecy},
+    },
     intent::EditPlan,
-    workspace::{ReviewState, Workspace},
+    snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 use muster_sync::{
@@ -103,7 +106,8 @@ fn describe_shared_state(snapshot: &Workspace) -> String {
         let (fingerprint, sealed, day) = (&it.fingerprint, it.sealed, it.as_of);
         writeln!(out, "{} {state:?} {revealed} {tier:?} {fingerprint} {sealed} {day}", it.title)
             .unwrap();
-        let result = it.result.as_ref().map(|it| muster_model::signing::outcome_digest(it));
+        let result =
+            it.result.as_ref().map(|it| muster_model::snapshot::signing::outcome_digest(it));
         writeln!(out, "  {result:?}").unwrap();
     }
     for it in snapshot.sign_offs.values().flat_map(|it| &it.signatures) {

@@ -5,7 +5,7 @@ use std::{
     process::{Command, Stdio},
 };
 
-use muster_model::{control::op::RenameTarget, edit::Edit};
+use muster_model::{content::edit::Edit, control::op::RenameTarget};
 use muster_world::series::{FACILITATOR, Series, Team};
 use tempfile::TempDir;
 

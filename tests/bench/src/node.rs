@@ -7,10 +7,11 @@ use muster_base::{
     work::measure,
 };
 use muster_model::{
+    content::edit::Edit,
     control::op::Role,
-    edit::Edit,
-    intent::{EditPlan, Intent, IntentContext, PlannedInvitation},
-    workspace::Workspace,
+    intent::{EditPlan, Intent, IntentContext},
+    people::PlannedInvitation,
+    snapshot::Workspace,
 };
 use muster_scoring::framework::Framework;
 use muster_sync::{

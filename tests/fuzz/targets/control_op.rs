@@ -3,7 +3,7 @@
 #![no_main]
 
 use muster_base::ids::{DeviceId, StreamId};
-use muster_model::{control::op::ControlBody, words::Text};
+use muster_model::{content::words::Text, control::op::ControlBody};
 use muster_sync::format::keys::KeysPayload;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

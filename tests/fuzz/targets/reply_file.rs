@@ -6,7 +6,7 @@ use std::fs;
 
 use muster_fuzz::{NOW, open_replica, scratch_path};
 use muster_intake::response::{self, IntakeContext, record::RecordReplies};
-use muster_model::workspace::{GuestHistory, Workspace};
+use muster_model::snapshot::{GuestHistory, Workspace};
 use muster_sync::format::request_book::RequestBook;
 
 thread_local! {

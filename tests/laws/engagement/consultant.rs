@@ -13,16 +13,19 @@ use muster_core::{
     setup::defaults,
 };
 use muster_model::{
-    control::op::RenameTarget,
-    edit::{Edit, GuestEdit, ImportedContent},
-    intent::{
-        AddGuest, Agree, ChangeActions, ChangeFindings, ChangeSettings, CompleteRoutine,
-        FindingChange, FinishReview, ImportReview, Intent, IntentContext, OpenReview, RecordCheck,
-        Rename, RequestDecision, Reveal, ReviewedAssessment, SetFindingStatus, WriteJudgement,
+    content::{
+        action::{self, ActionAssignee, ActionEntry, ActionState},
+        edit::{Edit, GuestEdit, ImportedContent},
+        revision::ShownTexts,
     },
-    plan::{self, ActionAssignee, ActionEntry, ActionState},
-    revision::ShownTexts,
-    workspace::{Review, Workspace},
+    control::op::RenameTarget,
+    findings::{ChangeFindings, FindingChange, RecordCheck, WriteJudgement},
+    intent::{Intent, IntentContext},
+    people::AddGuest,
+    plan::{ChangeActions, CompleteRoutine, RequestDecision, SetFindingStatus},
+    review::{Agree, FinishReview, ImportReview, OpenReview, Rename, Reveal, ReviewedAssessment},
+    series::ChangeSettings,
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::answer::{
     Answer, AnswerRoute, AnswerValue,
@@ -291,7 +294,7 @@ impl Consultant {
             .cadence
             .iter()
             .find(|it| framework.localized(&it.text).contains(words));
-        self.add_action(plan::routine_entries(framework, offer.unwrap(), day(due)));
+        self.add_action(action::routine_entries(framework, offer.unwrap(), day(due)));
     }
 
     pub(super) fn complete_routine(&mut self, words: &str, figure: usize) {

@@ -2,9 +2,11 @@
 
 use muster_base::{exact::Exact, ids::ActionId, money::Money, time::Date};
 use muster_model::{
-    edit::Edit,
-    intent::{CompleteRoutine, RequestDecision, SetFindingStatus},
-    plan::{self, ActionEntry, ActionState},
+    content::{
+        action::{self, ActionEntry, ActionState},
+        edit::Edit,
+    },
+    plan::{CompleteRoutine, RequestDecision, SetFindingStatus},
 };
 use muster_scoring::answer::judgement::FindingStatus;
 
@@ -108,12 +110,12 @@ impl Series {
     fn run_routines(&mut self) {
         let (framework, assessment) = (self.ledger.framework.clone(), self.assessment);
         let mut routines = std::mem::take(&mut self.ledger.routines);
-        if let Some(offer) = plan::offered_routines(&framework, None).get(routines.len()) {
+        if let Some(offer) = action::offered_routines(&framework, None).get(routines.len()) {
             let (id, due) = (
                 ActionId::from_bytes([255 - u8::try_from(routines.len()).unwrap(); 16]),
                 self.draw_due(),
             );
-            let entries = plan::routine_entries(&framework, offer, due)
+            let entries = action::routine_entries(&framework, offer, due)
                 .into_iter()
                 .map(|it| (id, it))
                 .collect();

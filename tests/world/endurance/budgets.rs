@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use muster_base::work::{Work, measure};
 use muster_model::{
-    edit::{Edit, GuestEdit},
+    content::edit::{Edit, GuestEdit},
     intent::{Intent, IntentContext},
 };
 use muster_sync::replica::{Replica, Sealing};

@@ -8,8 +8,8 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, InviteId, MemberId, NodeId, ReviewId};
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
 };
 use muster_sync::{
     replica::{Sealing, WriteError},

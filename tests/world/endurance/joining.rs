@@ -9,10 +9,13 @@ use std::{collections::BTreeSet, path::PathBuf};
 
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::Edit,
-    intent::PlannedInvitation,
-    workspace::{Invite, Workspace},
+    content::edit::Edit,
+    control::{
+        Invite,
+        op::{Role, Secrecy},
+    },
+    people::PlannedInvitation,
+    snapshot::Workspace,
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue},

@@ -10,8 +10,8 @@ use std::{
 
 use muster_base::ids::ReviewId;
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
 };
 use muster_sync::format::envelope::{EnvelopeKind, SealedEnvelope};
 use muster_world::{SampleAnswer, World, run_in_parallel, simulation::small_framework};

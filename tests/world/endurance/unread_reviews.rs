@@ -5,11 +5,11 @@ use std::{fmt::Debug, sync::Arc};
 
 use muster_base::ids::{MemberId, ReviewId};
 use muster_model::{
+    content::{edit::Edit, words::WordsEdit},
     control::op::{RenameTarget, Role, Secrecy},
-    edit::Edit,
-    intent::{ChangeFindings, FindingChange, Intent as _, IntentContext},
-    words::WordsEdit,
-    workspace::Workspace,
+    findings::{ChangeFindings, FindingChange},
+    intent::{Intent as _, IntentContext},
+    snapshot::Workspace,
 };
 use muster_scoring::answer::judgement::FindingStatus;
 use muster_sync::{replica::Replica, store::SqliteStore};

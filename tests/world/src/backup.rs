@@ -8,7 +8,7 @@ use muster_base::{
     ids::{FileId, ReviewId},
     time::Timestamp,
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::{
     format::{
         join_request::JoinRequest,

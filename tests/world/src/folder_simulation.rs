@@ -24,9 +24,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::{edit::Edit, words::WordsEdit},
     control::op::{Role, Secrecy},
-    edit::Edit,
-    words::WordsEdit,
 };
 use muster_sync::{
     format::{

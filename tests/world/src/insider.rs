@@ -13,14 +13,13 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::{action::ActionState, agreement::Agreement},
     control::op::{
         ControlBody, ControlOp as Op, DeviceCard, Endorsement, RenameTarget, Role, SignedState,
         WrappedKey,
     },
     document::{Board, BoardEdit, DocumentKind, Lane, SharedDocument},
-    edit::Agreement,
-    plan::ActionState,
-    workspace::Workspace,
+    snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 use muster_sync::format::{

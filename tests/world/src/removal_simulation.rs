@@ -9,13 +9,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
 use muster_model::{
+    content::{
+        edit::{Edit, GuestEdit},
+        words::WordsEdit,
+    },
     control::{
+        ReviewState,
         fold::DisputeState,
         op::{Role, Secrecy, WorkDecision},
     },
-    edit::{Edit, GuestEdit},
-    words::WordsEdit,
-    workspace::{ReviewState, Workspace, warning::Warning},
+    snapshot::{Workspace, warning::Warning},
 };
 use muster_sync::transport::folder::Attachments;
 

@@ -13,9 +13,11 @@ use std::sync::Arc;
 
 use muster_base::ids::{NodeId, ReviewId};
 use muster_model::{
+    content::edit::{Contact, Edit, GuestEdit},
     control::op::Secrecy,
-    edit::{Contact, Edit, GuestEdit},
-    intent::{FinishReview, ImportGuest, Intent, IntentContext},
+    intent::{Intent, IntentContext},
+    people::ImportGuest,
+    review::FinishReview,
 };
 use muster_scoring::{
     answer::{Answer, AnswerRoute, AnswerValue},

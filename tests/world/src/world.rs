@@ -16,9 +16,9 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
-    workspace::{LaneAccess, Review, Workspace},
+    snapshot::{LaneAccess, Review, Workspace},
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue},

@@ -11,8 +11,9 @@ use std::sync::Arc;
 use muster_base::ids::{Name, NodeId, WorkspaceId};
 use muster_formats::answers::sheet;
 use muster_model::{
-    plan::{Action, ActionPlan},
-    workspace::{Assessment, Member, Review, Workspace},
+    content::action::{Action, ActionPlan},
+    control::{Assessment, Member},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{
     answer::setting::{TargetLevel, supported::AvailableTarget},

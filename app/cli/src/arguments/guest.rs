@@ -2,10 +2,7 @@
 
 use clap::ValueEnum;
 use muster_base::{ids::MemberId, time::Date};
-use muster_model::{
-    intent::GuestSource,
-    workspace::{Member, Workspace},
-};
+use muster_model::{control::Member, review::GuestSource, snapshot::Workspace};
 use muster_scoring::answer::AnswerRoute;
 use muster_system::local_time;
 

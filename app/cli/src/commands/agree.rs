@@ -4,7 +4,7 @@ use clap::ValueEnum;
 use muster_base::ids::MemberId;
 use muster_core::{discuss::discussion::decision_with_dissent, result::brief, text::labels};
 use muster_model::{
-    intent::{Agree, WithdrawAgreement},
+    review::{Agree, WithdrawAgreement},
     rights::Permission,
 };
 use muster_scoring::{

@@ -10,11 +10,12 @@ use muster_base::{ids::MemberId, time::Date};
 use muster_core::text::{labels, unfinished};
 use muster_formats::answers::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
-    answer_patch::AnswerPatch,
-    intent::{
-        AddEvidence, AnswersToConfirm, RecordAnswers, WithdrawWords, WriteNote, check_answer,
+    intent::check_answer,
+    review::{
+        AddEvidence, AnswersToConfirm, RecordAnswers, WithdrawWords, WriteNote,
+        answer_patch::AnswerPatch,
     },
-    refusal::Refusal,
+    rights::refusal::Refusal,
 };
 use muster_scoring::{
     answer::{

@@ -14,7 +14,7 @@ use muster_intake::{
     mail::draft::MailDraft,
     response::waiting,
 };
-use muster_model::{progress::required_questions, rights::Permission};
+use muster_model::{rights::Permission, snapshot::progress::required_questions};
 use muster_sync::{
     format::request_book::{FormTool, RequestBook},
     node::clock,

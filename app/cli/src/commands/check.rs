@@ -8,8 +8,8 @@ use muster_core::{
     text::{i18n::tr, labels::question_label},
 };
 use muster_model::{
-    intent::{RecordCheck, WithdrawCheck},
-    workspace::ReviewState,
+    control::ReviewState,
+    findings::{RecordCheck, WithdrawCheck},
 };
 use muster_scoring::{
     answer::{evidence::MAX_FILE, judgement::CheckMethod},

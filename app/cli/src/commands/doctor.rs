@@ -18,7 +18,7 @@ use muster_core::{
         labels, unfinished, versions,
     },
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_report::template;
 use muster_sync::{
     format::address::NetworkMode,

@@ -3,8 +3,8 @@
 use muster_core::setup::defaults::{self, QuestionSet};
 use muster_model::{
     control::op::Secrecy,
-    intent::CreateAssessment,
-    refusal::{NamedItem, checked_name},
+    rights::{checked_name, refusal::NamedItem},
+    series::CreateAssessment,
 };
 use muster_system::local_time;
 use serde_json::json;

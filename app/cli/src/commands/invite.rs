@@ -11,10 +11,7 @@ use muster_core::{
     setup::folder::shared_folder,
     text::i18n::tr,
 };
-use muster_model::{
-    intent::{IntentContext, RevokeInvitation},
-    workspace::Workspace,
-};
+use muster_model::{intent::IntentContext, people::RevokeInvitation, snapshot::Workspace};
 use muster_sync::{
     format::{direct_sync::Consent, ticket::Ticket},
     node::{clock, state::SyncedWorkspace},

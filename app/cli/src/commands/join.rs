@@ -13,7 +13,7 @@ use muster_core::{
     text::{i18n::tr, labels},
     use_case::{CaseContext, UseCase as _},
 };
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 use muster_sync::node::{clock, command::CommandError};
 use muster_system::{cloud::CloudSearch, local_time};
 

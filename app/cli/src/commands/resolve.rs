@@ -9,7 +9,7 @@ use muster_core::{
     text::labels,
 };
 use muster_model::{
-    control::fold::DisputeState, intent::ChooseSide, refusal::Refusal, workspace::Workspace,
+    control::fold::DisputeState, people::ChooseSide, rights::refusal::Refusal, snapshot::Workspace,
 };
 use serde_json::json;
 

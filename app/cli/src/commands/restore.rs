@@ -9,7 +9,7 @@ use muster_core::{
     setup::restore::{Restore, RestoreSummary},
     text::{advice, i18n::tr},
 };
-use muster_model::workspace::{Member, Workspace};
+use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{
     format::{
         bundle::{BundleCover, LockKind, Passphrase},

@@ -10,7 +10,7 @@ use muster_core::result::{
     question::QuestionResult,
     result_json::{ComparisonJson, GapsJson, comparison_json, gaps_json},
 };
-use muster_model::compare::causes::Causes;
+use muster_model::content::retrospect::Causes;
 use muster_system::local_time;
 use serde::Serialize;
 

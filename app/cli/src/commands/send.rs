@@ -1,7 +1,10 @@
 //! `muster send`.
 
 use muster_core::text::{i18n::tr, labels};
-use muster_model::{intent::SubmitAnswers, progress::Progress, workspace::LaneView};
+use muster_model::{
+    review::SubmitAnswers,
+    snapshot::{LaneView, progress::Progress},
+};
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::{format::address::NetworkMode, node::state::delivery::DeliveryStage};
 use serde_json::json;

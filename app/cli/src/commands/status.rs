@@ -6,9 +6,9 @@ use muster_core::{
     text::{explain, labels},
 };
 use muster_model::{
-    control::op::Secrecy,
+    control::{ReviewState, op::Secrecy},
     rights::Permission,
-    workspace::{ReviewState, Workspace},
+    snapshot::Workspace,
 };
 use muster_sync::node::clock;
 use muster_system::local_time;

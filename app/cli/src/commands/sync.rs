@@ -7,7 +7,7 @@ use muster_core::{
     setup::folder as folder_text,
     text::{advice, i18n::tr},
 };
-use muster_model::workspace::{Member, Workspace};
+use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{
     format::address::{DeviceAddress, NetworkMode},
     node::{

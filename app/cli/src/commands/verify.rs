@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use muster_core::text::{explain, i18n::tr, labels};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_report::{IssuerCode, signed_file};
 use muster_sync::replica::VerifyReport;
 use serde_json::json;

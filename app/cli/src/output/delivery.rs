@@ -9,7 +9,7 @@ use muster_core::{
     setup::silence::Silence,
     text::labels,
 };
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_sync::{
     format::address::NetworkMode,
     node::{

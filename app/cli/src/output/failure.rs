@@ -2,12 +2,15 @@
 
 use std::{io, path::Path};
 
-use muster_core::text::advice::{self, Advice, io_message};
 use muster_core::{
-    text::{i18n::tr, refusal},
+    text::{
+        advice::{self, Advice, io_message},
+        i18n::tr,
+        refusal,
+    },
     use_case::CaseError,
 };
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 use muster_sync::{format::randomness::RandomnessError, node::command::CommandError};
 
 use super::remedies;

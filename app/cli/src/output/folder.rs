@@ -1,7 +1,7 @@
 //! The state of shared folders and backups, as commands show it.
 
 use muster_core::{setup::folder, text::advice::Advice};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::{
     node::{
         clock,

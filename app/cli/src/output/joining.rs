@@ -5,7 +5,7 @@ use muster_core::{
     people::join,
     text::advice::Advice,
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::node::state::SyncedWorkspace;
 
 use crate::output::{delivery, failure::Failure};

@@ -7,7 +7,10 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{people::assignment, text::labels};
-use muster_model::workspace::{Review, ReviewState, Workspace, participation::AnswerCount};
+use muster_model::{
+    control::ReviewState,
+    snapshot::{Review, Workspace, participation::AnswerCount},
+};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::{NodeEvent, NodeState};
 use muster_system::local_time;

@@ -1,7 +1,10 @@
 //! Remedies that name a command. The sentence about a refusal or a caution is the same as in the window.
 
 use muster_core::text::i18n::tr;
-use muster_model::{intent::Caution, refusal::Refusal, rights::Permission};
+use muster_model::{
+    intent::Caution,
+    rights::{Permission, refusal::Refusal},
+};
 use muster_scoring::answer::{check::AnswerError, setting::supported::SettingError};
 
 /// Returns the command that helps with `refusal`, if there is one.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{collect::late, text::news};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::node::state::NodeState;
 
 use super::CliSession;

@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::ValueEnum;
 use muster_base::ids::NodeId;
 use muster_core::{people::join, text::i18n::tr};
-use muster_model::{control::op::Role, refusal::Refusal, workspace::Workspace};
+use muster_model::{control::op::Role, rights::refusal::Refusal, snapshot::Workspace};
 use muster_sync::format::ticket::Ticket;
 
 use crate::{

@@ -2,7 +2,7 @@
 
 use muster_base::ids::MemberId;
 use muster_core::{collect::late, result::remarks, text::labels};
-use muster_model::workspace::amendments::LateRemedy;
+use muster_model::snapshot::amendments::LateRemedy;
 
 use crate::{
     output::{CliOutput, failure::Failure},

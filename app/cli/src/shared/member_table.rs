@@ -2,7 +2,7 @@
 
 use muster_base::names::is_same_name;
 use muster_core::{people::member::MemberView, result::remarks, text::labels};
-use muster_model::workspace::{Member, Workspace};
+use muster_model::{control::Member, snapshot::Workspace};
 
 use crate::{
     arguments::find,

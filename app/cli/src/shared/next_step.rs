@@ -12,9 +12,9 @@ use muster_core::{
     text::labels,
 };
 use muster_model::{
-    progress::required_questions,
+    control::ReviewState,
     rights::Permission,
-    workspace::{ReviewState, Workspace},
+    snapshot::{Workspace, progress::required_questions},
 };
 use muster_sync::format::address::NetworkMode;
 

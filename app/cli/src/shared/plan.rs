@@ -12,8 +12,8 @@ use muster_core::{
     },
 };
 use muster_model::{
-    intent::FindingChange,
-    plan::{Action, ActionAssignee, ActionEntry},
+    content::action::{Action, ActionAssignee, ActionEntry},
+    findings::FindingChange,
 };
 use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;

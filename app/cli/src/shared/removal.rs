@@ -4,7 +4,7 @@ use muster_core::{
     setup::folder,
     text::advice::{self, RemovedAuthor},
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::node::state::SyncedWorkspace;
 
 use crate::{

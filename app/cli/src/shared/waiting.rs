@@ -5,7 +5,7 @@ use muster_core::{
     people::{removals, waiting::waiting_items},
     text::news,
 };
-use muster_model::{control::fold::DisputeState, workspace::Workspace};
+use muster_model::{control::fold::DisputeState, snapshot::Workspace};
 
 use crate::{
     output::{CliOutput, failure::Failure},

@@ -5,8 +5,9 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    compare::versions::QuestionChange,
-    workspace::{QuestionHistory, Review, ReviewState, Workspace, decisions::AgreementStatus},
+    control::ReviewState,
+    editions::QuestionChange,
+    snapshot::{QuestionHistory, Review, Workspace, decisions::AgreementStatus},
 };
 use muster_scoring::{
     answer::{Answer, AnswerVersion},

@@ -5,7 +5,10 @@ use muster_base::{
     ids::{DeviceId, MemberId},
     time::Timestamp,
 };
-use muster_model::workspace::{Member, Review, ReviewState, Workspace};
+use muster_model::{
+    control::{Member, ReviewState},
+    snapshot::{Review, Workspace},
+};
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use muster_model::progress::{estimate_seconds, required_questions};
+use muster_model::snapshot::progress::{estimate_seconds, required_questions};
 use muster_scoring::framework::{Framework, Node};
 
 use crate::text::i18n::{self, tr};

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, FileId, MemberId};
-use muster_model::workspace::Member;
+use muster_model::control::Member;
 use muster_scoring::answer::evidence::{Evidence, EvidenceContent, size_in_words};
 use muster_sync::{
     node::state::{FileAvailability, SyncedWorkspace},

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::MemberId;
-use muster_model::workspace::{Review, Workspace, visible::Seal};
+use muster_model::snapshot::{Review, Workspace, visible::Seal};
 use muster_scoring::{
     answer::{AnswerValue, judgement::CarriedContent},
     framework::{Framework, Node},

@@ -7,8 +7,9 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{MemberId, Name, NodeId, ReviewId};
 use muster_model::{
-    edit::{Agreement, SharedDecision},
-    workspace::{Review, Workspace, amendments::LateRemedy, decisions::LateDecision},
+    content::agreement::{Agreement, SharedDecision},
+    document::LateDecision,
+    snapshot::{Review, Workspace, amendments::LateRemedy},
 };
 use muster_scoring::{
     answer::setting::{Setting, SettingKey},

@@ -1,7 +1,10 @@
 //! Members who were asked a question and gave no answer.
 
 use muster_base::ids::NodeId;
-use muster_model::workspace::{LaneAccess, Member, Review, Workspace};
+use muster_model::{
+    control::Member,
+    snapshot::{LaneAccess, Review, Workspace},
+};
 use muster_scoring::framework::Node;
 
 /// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device

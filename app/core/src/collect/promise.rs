@@ -2,8 +2,8 @@
 
 use muster_base::ids::MemberId;
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{Review, ReviewState, Workspace},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{Review, Workspace},
 };
 
 use crate::text::{i18n::tr, labels};

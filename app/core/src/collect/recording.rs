@@ -3,7 +3,10 @@
 use std::collections::BTreeSet;
 
 use muster_base::{ids::MemberId, time::Date};
-use muster_model::workspace::{Member, Review, Workspace};
+use muster_model::{
+    control::Member,
+    snapshot::{Review, Workspace},
+};
 use muster_scoring::answer::{AnswerRoute, Recording};
 
 use crate::text::{i18n::tr, labels};

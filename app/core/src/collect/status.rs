@@ -7,10 +7,10 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    compare::succession::NextReview,
-    control::op::Secrecy,
-    progress::Progress,
-    workspace::{LaneAccess, LaneView, Review, ReviewState, Workspace},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{
+        LaneAccess, LaneView, Review, Workspace, progress::Progress, succession::NextReview,
+    },
 };
 use muster_scoring::{framework::Framework, score::Coverage};
 use muster_sync::node::state::SyncedWorkspace;

@@ -4,15 +4,16 @@
 
 use muster_base::ids::{ActionId, MemberId, NodeId, ReviewId};
 use muster_model::{
-    edit::Agreement,
-    intent::KeepValue,
-    plan::{ActionField, AuthoredEntry},
+    content::{
+        action::{ActionField, AuthoredEntry},
+        agreement::Agreement,
+    },
+    document::{ConflictContent, ConflictingValue},
+    review::KeepValue,
     rights::Permission,
-    workspace::{
+    snapshot::{
         Review, Workspace,
-        conflict::{
-            Conflict, ConflictContent, ConflictSubject, ConflictingField, ConflictingValue,
-        },
+        conflict::{Conflict, ConflictSubject, ConflictingField},
     },
 };
 use muster_scoring::framework::{Framework, Node};

@@ -2,8 +2,8 @@
 
 use muster_base::ids::NodeId;
 use muster_model::{
-    stake::Stake,
-    workspace::{LaneAccess, Review},
+    review::stake::Stake,
+    snapshot::{LaneAccess, Review},
 };
 use muster_scoring::{
     advice::disagreement::Disagreement,

@@ -2,8 +2,8 @@
 
 use muster_base::ids::{NodeId, OptionId};
 use muster_model::{
-    stake::Stake,
-    workspace::{LaneView, Review, Workspace},
+    review::stake::Stake,
+    snapshot::{LaneView, Review, Workspace},
 };
 use muster_scoring::{
     advice::disagreement::Disagreement,

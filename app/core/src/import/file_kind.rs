@@ -28,7 +28,7 @@ impl FileKind {
     }
 
     /// Returns the kind of the file that carries the changes of `workspace` to others.
-    pub fn for_changes_of(workspace: &muster_model::workspace::Workspace) -> Self {
+    pub fn for_changes_of(workspace: &muster_model::snapshot::Workspace) -> Self {
         if workspace.is_provisional { Self::Request } else { Self::Bundle }
     }
 

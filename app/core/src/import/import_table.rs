@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, ReviewId};
 use muster_formats::answers::{ColumnMeaning, MappedValue, RowPlace, SkipReason, SourceScale};
-use muster_model::{intent::ImportReview, workspace::Workspace};
+use muster_model::{review::ImportReview, snapshot::Workspace};
 use serde::Serialize;
 
 use crate::{

@@ -26,10 +26,12 @@ use muster_formats::{
     },
 };
 use muster_model::{
-    edit::ImportedContent,
-    intent::{ChangeActions, ImportReview, ReviewedAssessment},
+    content::edit::ImportedContent,
+    control::{Member, ReviewState},
+    plan::ChangeActions,
+    review::{ImportReview, ReviewedAssessment},
     rights::Permission,
-    workspace::{Member, Review, ReviewState, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{
     answer::{AnswerRoute, short_code},

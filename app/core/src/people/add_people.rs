@@ -5,10 +5,12 @@ use muster_base::{
     names::is_same_name,
 };
 use muster_model::{
-    edit::Contact,
-    intent::{AddGuests, CreateTicket, Invitee, Rename},
-    refusal::{NamedItem, Refusal},
-    workspace::{Member, Workspace},
+    content::edit::Contact,
+    control::Member,
+    people::{AddGuests, CreateTicket, Invitee},
+    review::Rename,
+    rights::refusal::{NamedItem, Refusal},
+    snapshot::Workspace,
 };
 use serde::Serialize;
 

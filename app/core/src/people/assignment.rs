@@ -7,10 +7,9 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    intent::Assign,
-    progress::required_questions,
-    sharing::Shares,
-    workspace::{Review, Workspace},
+    people::sharing::Shares,
+    review::Assign,
+    snapshot::{Review, Workspace, progress::required_questions},
 };
 use muster_scoring::{
     answer::setting::ReviewSettings,

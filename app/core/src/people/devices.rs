@@ -7,7 +7,7 @@ use muster_base::{
     ids::{DeviceId, MemberId},
     time::Timestamp,
 };
-use muster_model::workspace::{Member, Review};
+use muster_model::{control::Member, snapshot::Review};
 use muster_sync::{node::state::SyncedWorkspace, transport::net::Transport};
 use serde::Serialize;
 

@@ -3,7 +3,7 @@
 use std::future;
 
 use muster_base::ids::{EnvelopeId, MemberId};
-use muster_model::{intent::EraseMember, workspace::Workspace};
+use muster_model::{people::EraseMember, snapshot::Workspace};
 use muster_scoring::answer::AnswerValue;
 use muster_sync::node::NodeHandle;
 use serde::Serialize;

@@ -2,15 +2,14 @@
 
 use muster_base::{ids::NodeId, names::is_same_name};
 use muster_model::{
-    control::op::Role,
-    intent::{
-        CreateTicket, EditPlan, Intent as _, IntentContext, Invitee, PlannedInvitation,
-        RevokeInvitation,
+    control::{Invite, op::Role},
+    intent::{EditPlan, Intent as _, IntentContext},
+    people::{
+        CreateTicket, Invitee, PlannedInvitation, RevokeInvitation,
+        sharing::{Answering, Newcomer},
     },
-    refusal::Refusal,
-    rights::Permission,
-    sharing::{Answering, Newcomer},
-    workspace::{Invite, Workspace},
+    rights::{Permission, refusal::Refusal},
+    snapshot::Workspace,
 };
 use muster_sync::{
     format::direct_sync::{Consent, DirectSync},

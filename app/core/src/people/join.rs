@@ -6,7 +6,7 @@ use muster_base::{
     ids::{EnvelopeId, WorkspaceId},
     names::is_same_name,
 };
-use muster_model::{control::op::Role, workspace::Workspace};
+use muster_model::{control::op::Role, snapshot::Workspace};
 use muster_sync::{
     format::ticket::{Ticket, TicketError},
     node::{NodeHandle, command::CommandError},

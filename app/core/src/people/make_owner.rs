@@ -3,7 +3,7 @@
 use std::future;
 
 use muster_base::ids::{EnvelopeId, MemberId};
-use muster_model::intent::MakeOwner;
+use muster_model::people::MakeOwner;
 use muster_sync::node::NodeHandle;
 use serde::Serialize;
 

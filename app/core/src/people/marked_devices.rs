@@ -4,7 +4,7 @@
 use muster_base::ids::{DeviceId, MemberId};
 use muster_model::{
     control::fold::{DeviceMark, MarkReason},
-    workspace::{Review, Workspace, marked_devices::MarkedUseKind},
+    snapshot::{Review, Workspace, marked_devices::MarkedUseKind},
 };
 use muster_sync::format::ticket;
 use muster_system::local_time;

@@ -5,8 +5,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::op::Role,
-    workspace::{Member, Review},
+    control::{Member, op::Role},
+    snapshot::Review,
 };
 use muster_scoring::answer::judgement::JudgementKey;
 use muster_sync::node::state::SyncedWorkspace;

@@ -1,7 +1,10 @@
 //! Members and invitations, as the window and the command line list them.
 
 use muster_base::time::Timestamp;
-use muster_model::workspace::{Invite, Member, Workspace};
+use muster_model::{
+    control::{Invite, Member},
+    snapshot::Workspace,
+};
 use muster_sync::{
     node::state::{PeerDevice, SyncState},
     transport::net::Transport,

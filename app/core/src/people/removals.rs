@@ -3,7 +3,7 @@
 use muster_base::ids::{EnvelopeId, MemberId};
 use muster_model::{
     control::fold::{Claim, Dispute, DisputeState},
-    workspace::{Workspace, warning::LateWork},
+    snapshot::{Workspace, warning::LateWork},
 };
 
 use crate::{

@@ -2,10 +2,12 @@
 
 use muster_base::ids::{DeviceId, MemberId, ReviewId};
 use muster_model::{
-    control::op::WorkDecision,
-    intent::{AcceptLate, ApproveDevice, DecideRequest, DecideWork, Intent, Invitee},
+    control::{Invite, JoinRequest, WaitReason, op::WorkDecision},
+    intent::Intent,
+    people::{ApproveDevice, DecideRequest, DecideWork, Invitee},
+    review::AcceptLate,
     rights::Permission,
-    workspace::{Invite, JoinRequest, WaitReason, Workspace, amendments::LateRemedy},
+    snapshot::{Workspace, amendments::LateRemedy},
 };
 use muster_sync::format::ticket::verification_words;
 use serde::Serialize;

@@ -2,8 +2,8 @@
 
 use muster_base::ids::NodeId;
 use muster_model::{
-    plan::{self, ActionOrigin},
-    workspace::Review,
+    content::action::{self, ActionOrigin},
+    snapshot::Review,
 };
 use muster_scoring::{
     framework::{Framework, ScaleOption},
@@ -46,9 +46,9 @@ fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -
 /// Returns `text` on one line, cut to the maximum length of a title.
 fn one_line(text: &str) -> String {
     let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if line.chars().count() <= plan::MAX_TITLE {
+    if line.chars().count() <= action::MAX_TITLE {
         return line;
     }
-    let short: String = line.chars().take(plan::MAX_TITLE - 1).collect();
+    let short: String = line.chars().take(action::MAX_TITLE - 1).collect();
     format!("{}…", short.trim_end())
 }

@@ -2,9 +2,9 @@
 
 use muster_base::ids::{ActionId, AssessmentId, EnvelopeId};
 use muster_model::{
-    intent::ChangeActions,
-    plan::ActionEntry,
-    workspace::{Review, Workspace},
+    content::action::ActionEntry,
+    plan::ChangeActions,
+    snapshot::{Review, Workspace},
 };
 use muster_sync::{format::randomness::new_action_id, node::command::CommandError};
 use serde::Serialize;

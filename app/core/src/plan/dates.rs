@@ -7,8 +7,9 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    plan::Action,
-    workspace::{Review, ReviewState, Workspace},
+    content::action::Action,
+    control::ReviewState,
+    snapshot::{Review, Workspace},
 };
 use serde::Serialize;
 

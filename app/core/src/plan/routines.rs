@@ -6,8 +6,8 @@ use muster_base::{
     time::Date,
 };
 use muster_model::{
-    plan::{Action, ActionAssignee, ActionPlan, Completion},
-    workspace::{Review, Workspace},
+    content::action::{Action, ActionAssignee, ActionPlan, Completion},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::{self, FigureUnit, RoutineFigure};
 use serde::Serialize;

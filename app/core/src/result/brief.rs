@@ -19,11 +19,9 @@ mod statement;
 use std::{borrow::Cow, sync::Arc};
 
 use muster_model::{
-    basis::QuestionCounts,
-    compare::retrospect::{DatedPlan, Retrospect},
-    findings::ReviewFinding,
-    plan::ActionPlan,
-    workspace::{Review, Workspace, visible::Seal},
+    content::{action::ActionPlan, retrospect::Retrospect},
+    series::retrospect::DatedPlan,
+    snapshot::{Review, Workspace, basis::QuestionCounts, findings::ReviewFinding, visible::Seal},
 };
 use muster_scoring::{
     answer::judgement::{JudgementKey, JudgementValue},

@@ -7,12 +7,12 @@ use muster_base::{
     ids::{NodeId, ReviewId},
 };
 use muster_model::{
-    compare::{
-        self, ComparedNode, ComparedResult, Comparison, Movement,
-        causes::{Cause, Causes, ComparedAnswers},
-        retrospect::PastResult,
+    content::retrospect::{Cause, Causes, PastResult},
+    series::{
+        causes::ComparedAnswers,
+        compare::{self, ComparedNode, ComparedResult, Comparison, Movement},
     },
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{
     framework::{Framework, RulePlace},

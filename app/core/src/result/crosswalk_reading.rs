@@ -11,8 +11,8 @@ use muster_base::{
     ids::{Name, NodeId},
 };
 use muster_model::{
-    crosswalk::{CrosswalkLink, CrosswalkSet, RelatedCategory, group_by_category},
-    workspace::Review,
+    series::crosswalk::{CrosswalkLink, CrosswalkSet, RelatedCategory, group_by_category},
+    snapshot::Review,
 };
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},

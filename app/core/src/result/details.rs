@@ -7,9 +7,8 @@ use muster_base::{
     exact::Exact,
     ids::{Name, NodeId},
 };
-use muster_model::{
-    progress::required_questions,
-    workspace::{LaneAccess, Review, Workspace, visible::Reading},
+use muster_model::snapshot::{
+    LaneAccess, Review, Workspace, progress::required_questions, visible::Reading,
 };
 use muster_scoring::{
     framework::{BenchmarkFigure, Framework},

@@ -2,12 +2,12 @@
 
 use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
+    content::action::{Action, ActionAssignee, ActionState},
     document::{
         ExportedValue::{self, Day, List, Map, Null, Number, Text, Time},
         export_document,
     },
-    plan::{Action, ActionAssignee, ActionState},
-    workspace::{LaneView, Review, Workspace, visible::Visible},
+    snapshot::{LaneView, Review, Workspace, visible::Visible},
 };
 use muster_scoring::{
     answer::{AnswerBasis, AnswerValue, judgement::Check},

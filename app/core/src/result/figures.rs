@@ -7,10 +7,10 @@ use muster_base::{
     time::Date,
 };
 use muster_model::{
-    edit::SharedDecision,
-    workspace::{
-        LaneView, Review, ReviewState, Workspace, amendments::Amendment, decisions::LateDecision,
-    },
+    content::agreement::SharedDecision,
+    control::{Amendment, ReviewState},
+    document::LateDecision,
+    snapshot::{LaneView, Review, Workspace},
 };
 use muster_scoring::answer::{
     judgement::{CarriedContent, JudgementValue},

@@ -8,7 +8,10 @@ use muster_base::{
     ids::{AssessmentId, ReviewId, WorkspaceId},
     time::Date,
 };
-use muster_model::workspace::{Review, ReviewState, Workspace};
+use muster_model::{
+    control::ReviewState,
+    snapshot::{Review, Workspace},
+};
 use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
 use serde::Serialize;

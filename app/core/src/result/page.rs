@@ -13,10 +13,7 @@ mod standing;
 use std::cmp::Reverse;
 
 use muster_base::{ids::NodeId, time::Date};
-use muster_model::{
-    findings::FindingState,
-    workspace::{Review, Workspace},
-};
+use muster_model::snapshot::{Review, Workspace, findings::FindingState};
 use muster_scoring::{answer::judgement::Severity, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;

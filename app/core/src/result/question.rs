@@ -1,7 +1,7 @@
 //! The rating of one question, with its origin and its next step.
 
 use muster_base::ids::NodeId;
-use muster_model::workspace::Review;
+use muster_model::snapshot::Review;
 use muster_scoring::{
     answer::AnswerValue,
     framework::{Framework, Node},

@@ -5,11 +5,9 @@ use std::collections::BTreeMap;
 
 use muster_base::ids::MemberId;
 use muster_model::{
-    clock_check::ClockDoubt,
-    workspace::{
-        Member, Review, Workspace,
-        amendments::{Amendment, AmendmentKind},
-    },
+    control::{Amendment, AmendmentKind, Member},
+    intent::clock_check::ClockDoubt,
+    snapshot::{Review, Workspace},
 };
 use muster_system::local_time;
 

@@ -6,7 +6,7 @@ use muster_base::{
     exact::Exact,
     ids::{LadderId, MeasureId, NodeId, RungId},
 };
-use muster_model::compare::{ComparedNode, Comparison, ConditionChange, Movement};
+use muster_model::series::compare::{ComparedNode, Comparison, ConditionChange, Movement};
 use muster_scoring::{
     advice::gaps::{DimensionGap, Gaps, NextRung, QuestionGap},
     score::{

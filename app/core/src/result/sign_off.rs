@@ -1,9 +1,9 @@
 //! Sentences about the sign-off of a review, for the window, the command line and reports.
 
 use muster_base::ids::{MemberId, NodeId};
-use muster_model::{
+use muster_model::snapshot::{
+    Review, Workspace,
     signing::{MissingInput, SignOff, SignOffProgress, Signature, SignatureStatus, SignedPart},
-    workspace::{Review, Workspace},
 };
 use muster_scoring::framework::Framework;
 use muster_system::local_time;

@@ -2,10 +2,7 @@
 //!
 //! There is no figure across sites, and only results by the same edition of a framework are compared.
 
-use muster_model::{
-    signing::SignOffProgress,
-    workspace::{Review, Workspace},
-};
+use muster_model::snapshot::{Review, Workspace, signing::SignOffProgress};
 use muster_system::local_time;
 
 use super::{

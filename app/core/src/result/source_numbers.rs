@@ -1,7 +1,7 @@
 //! The numbers of an imported review, as its file has them.
 
 use muster_base::{exact::Exact, ids::NodeId};
-use muster_model::workspace::Review;
+use muster_model::snapshot::Review;
 use muster_scoring::{answer::imported::SourceNumbers, framework::Framework};
 
 use crate::text::{i18n::tr, labels::format_figure};

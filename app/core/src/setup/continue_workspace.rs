@@ -5,8 +5,11 @@ use muster_base::{
     names::is_same_name,
 };
 use muster_model::{
-    refusal::{NamedItem, Refusal, checked_name},
-    workspace::{Workspace, continuation::LeftBehind},
+    rights::{
+        checked_name,
+        refusal::{NamedItem, Refusal},
+    },
+    snapshot::{Workspace, continuation::LeftBehind},
 };
 use muster_sync::node::NodeHandle;
 use serde::Serialize;

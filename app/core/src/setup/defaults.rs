@@ -7,11 +7,12 @@ use muster_base::{
     time::Date,
 };
 use muster_model::{
-    compare::{succession::ReviewInterval, versions::is_version_of},
-    intent::{
-        ChangeFramework, CreateAssessment, ExtendReview, Migrate, OpenReview, ReviewedAssessment,
-    },
-    workspace::{Assessment, Review, ReviewState, Workspace},
+    content::action::ReviewInterval,
+    control::{Assessment, ReviewState},
+    editions::is_version_of,
+    review::{ChangeFramework, ExtendReview, OpenReview, ReviewedAssessment},
+    series::{CreateAssessment, Migrate},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::{Framework, shipped_framework};
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use muster_base::time::Timestamp;
-use muster_model::workspace::{Member, Workspace};
+use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{
     node::state::{FolderStatus, SyncState},
     transport::folder::{

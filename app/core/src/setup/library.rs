@@ -14,7 +14,7 @@ use std::{
 };
 
 use muster_formats::{SourceFile, read_crosswalks};
-use muster_model::crosswalk::Crosswalk;
+use muster_model::series::crosswalk::Crosswalk;
 use muster_scoring::framework::Framework;
 use muster_system::input_files;
 

@@ -1,8 +1,8 @@
 //! Texts about the move of an assessment to another version of its framework.
 
-use muster_model::compare::{
+use muster_model::editions::{
+    SkipReason,
     rule_changes::{RulePart, changed_rules},
-    versions::SkipReason,
 };
 use muster_scoring::framework::Framework;
 

@@ -6,7 +6,7 @@ use muster_base::{
 };
 use muster_model::{
     control::{history_event::EventKind, op::Role},
-    workspace::Workspace,
+    snapshot::Workspace,
 };
 use muster_sync::{
     node::{

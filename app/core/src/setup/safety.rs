@@ -3,10 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_model::{
-    rights::Permission,
-    workspace::{ReviewState, Workspace},
-};
+use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
 use muster_sync::{
     node::state::{FolderStatus, SafetyStep, SyncedWorkspace},
     replica::CodeAccess,

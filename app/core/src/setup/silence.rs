@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use muster_base::{ids::MemberId, time::Timestamp};
-use muster_model::workspace::{Member, Review, ReviewState, Workspace};
+use muster_model::{
+    control::{Member, ReviewState},
+    snapshot::{Review, Workspace},
+};
 use muster_sync::{
     node::state::{
         FolderStatus, SyncState,

@@ -5,7 +5,7 @@ pub mod headlines;
 use std::io::ErrorKind;
 
 use muster_base::time::Timestamp;
-use muster_model::{refusal::Refusal, workspace::Workspace};
+use muster_model::{rights::refusal::Refusal, snapshot::Workspace};
 use muster_sync::{
     format::{
         address::AddressError, attachment::FileError, bundle::BundleError,

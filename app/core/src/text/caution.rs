@@ -3,7 +3,7 @@
 mod members;
 
 use muster_base::ids::{MemberId, NodeId, ReviewId};
-use muster_model::{intent::Caution, workspace::Workspace};
+use muster_model::{intent::Caution, snapshot::Workspace};
 use muster_scoring::framework::Framework;
 
 use super::{advice::Advice, i18n::tr, labels, versions};

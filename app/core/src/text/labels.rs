@@ -11,11 +11,17 @@ use muster_base::{
     time::{CalendarSpan, Date, Timestamp},
 };
 use muster_model::{
-    compare::succession::NextReview,
-    control::op::{Role, Secrecy},
-    edit::Agreement,
-    plan::{ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding},
-    workspace::{Review, ReviewState, Workspace},
+    content::{
+        action::{
+            ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding,
+        },
+        agreement::Agreement,
+    },
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
+    snapshot::{Review, Workspace, succession::NextReview},
 };
 use muster_scoring::{
     answer::{

@@ -7,10 +7,12 @@ use std::collections::BTreeMap;
 
 use muster_base::ids::DeviceId;
 use muster_model::{
-    control::history_event::EventKind,
-    intent::Invitee,
-    signing::Signature,
-    workspace::{HistoryLine, Review, ReviewState, Workspace},
+    control::{
+        ReviewState,
+        history_event::{EventKind, HistoryLine},
+    },
+    people::Invitee,
+    snapshot::{Review, Workspace, signing::Signature},
 };
 
 use crate::{

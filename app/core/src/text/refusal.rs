@@ -4,8 +4,10 @@ use muster_base::ids::Name;
 use muster_model::{
     control::op::{RenameTarget, Role},
     document::InvalidEdit,
-    refusal::{LimitedText, NamedItem, Refusal},
-    rights::Permission,
+    rights::{
+        Permission,
+        refusal::{LimitedText, NamedItem, Refusal},
+    },
 };
 use muster_scoring::answer::{
     check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},

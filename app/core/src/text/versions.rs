@@ -1,10 +1,7 @@
 //! Sentences about data that this version can't read.
 
 use muster_base::version::OtherFormat;
-use muster_model::{
-    version::Unreadable,
-    workspace::{Review, Workspace},
-};
+use muster_model::snapshot::{Review, Workspace, compatibility::Unreadable};
 
 use super::{advice::Advice, i18n::tr};
 

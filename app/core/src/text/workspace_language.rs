@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use muster_base::derived::DerivedValue;
 use muster_model::{
-    words::ERASED_NAME,
-    workspace::{Review, Workspace},
+    control::ERASED_NAME,
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::score::{self, Firmness};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::names::is_same_name;
-use muster_model::{edit::Contact, jobs::Job};
+use muster_model::{content::edit::Contact, people::jobs::Job};
 
 use crate::response::sender::is_address;
 

@@ -16,9 +16,12 @@ use muster_core::{
 };
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
-    compare::versions::QuestionChange,
-    progress::{Progress, required_questions},
-    workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
+    control::{Member, ReviewState},
+    editions::QuestionChange,
+    snapshot::{
+        LaneAccess, Review, Workspace,
+        progress::{Progress, required_questions},
+    },
 };
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},

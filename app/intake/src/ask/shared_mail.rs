@@ -9,7 +9,7 @@ use muster_core::{
         workspace_language::translate_workspace,
     },
 };
-use muster_model::workspace::visible::Visible;
+use muster_model::snapshot::visible::Visible;
 use muster_scoring::framework::Node;
 use muster_sync::format::request_book::{FormRecord, Letter};
 

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::MemberId;
 use muster_core::text::{i18n::tr, labels};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::format::request_book::{AskedMember, ContactEntry};
 
 use crate::{

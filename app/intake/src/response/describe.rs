@@ -1,10 +1,7 @@
 //! Sentences about received responses, for the window and the command line.
 
 use muster_core::text::{i18n::tr, labels, refusal};
-use muster_model::{
-    refusal::Refusal,
-    workspace::{ReviewState, Workspace},
-};
+use muster_model::{control::ReviewState, rights::refusal::Refusal, snapshot::Workspace};
 use muster_scoring::{
     answer::{Answer, AnswerBasis},
     framework::Framework,

@@ -11,10 +11,11 @@ use muster_base::{
 use muster_core::text::explain::describe_answer_error;
 use muster_formats::answers::sheet::{AnswerEntry, SheetProblem};
 use muster_model::{
-    intent::{GuestSource, ImportReplies, RecordAnswers, check_answer},
-    progress::Progress,
-    words::{LineTopic, UnclearLine},
-    workspace::{GuestHistory, ReviewState, Workspace, visible::lacks_words},
+    content::words::{LineTopic, UnclearLine},
+    control::ReviewState,
+    intent::check_answer,
+    review::{GuestSource, ImportReplies, RecordAnswers},
+    snapshot::{GuestHistory, Workspace, progress::Progress, visible::lacks_words},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
 use muster_sync::node::command::{AttachedFile, AttachedTo};

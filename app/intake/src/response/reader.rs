@@ -16,7 +16,7 @@ use muster_base::{
 };
 use muster_core::text::explain::row_problem;
 use muster_formats::answers::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
     framework::{Framework, Node, OpenAnswerKind},

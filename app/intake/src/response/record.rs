@@ -5,7 +5,7 @@ use muster_core::{
     text::i18n::tr,
     use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview},
 };
-use muster_model::workspace::{GuestHistory, Workspace};
+use muster_model::snapshot::{GuestHistory, Workspace};
 
 use super::{ReceivedResponse, preview::IntakePreview};
 use crate::status::preview::StatusPreview;

@@ -1,4 +1,4 @@
-//! Unclear lines that wait for a facilitator. They are stored among their senders' [words](muster_model::words), so they are
+//! Unclear lines that wait for a facilitator. They are stored among their senders' [words](muster_model::content::words), so they are
 //! synced, backed up and erased like notes.
 
 use muster_base::{
@@ -6,8 +6,9 @@ use muster_base::{
     names::{is_same_name, printable_lines},
 };
 use muster_model::{
-    words::{LineTopic, UnclearLine},
-    workspace::{Review, ReviewState, Workspace},
+    content::words::{LineTopic, UnclearLine},
+    control::ReviewState,
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::format::request_book::AskedAction;

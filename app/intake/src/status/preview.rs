@@ -14,11 +14,14 @@ use muster_core::{
     use_case::{CaseContext, CaseError},
 };
 use muster_model::{
-    intent::{ChangeActions, CompleteRoutine, EditPlan},
-    plan::{Action, ActionEntry, ActionField, ActionState, PlanError},
-    refusal::Refusal,
-    words::{LineTopic, UnclearLine},
-    workspace::Workspace,
+    content::{
+        action::{Action, ActionEntry, ActionField, ActionState, PlanError},
+        words::{LineTopic, UnclearLine},
+    },
+    intent::EditPlan,
+    plan::{ChangeActions, CompleteRoutine},
+    rights::refusal::Refusal,
+    snapshot::Workspace,
 };
 use muster_scoring::framework::FigureUnit;
 

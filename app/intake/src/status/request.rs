@@ -16,10 +16,10 @@ use muster_core::{
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 use muster_model::{
-    intent::ChangeActions,
-    plan::{Action, ActionAssignee, ActionEntry},
+    content::action::{Action, ActionAssignee, ActionEntry},
+    plan::ChangeActions,
     rights::Permission,
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::FigureUnit;
 use muster_sync::{

@@ -18,7 +18,7 @@ use muster_core::{
     },
     text::i18n::tr,
 };
-use muster_model::plan::ActionState;
+use muster_model::content::action::ActionState;
 
 /// Maximum length of a line in bytes, without the line break.
 const MAX_LINE: usize = 75;

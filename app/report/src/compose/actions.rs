@@ -5,7 +5,7 @@ use muster_core::{
     plan::{PlanAction, PlanView},
     text::{i18n::tr, labels, money::format_money},
 };
-use muster_model::plan::{ActionOrigin, ActionState};
+use muster_model::content::action::{ActionOrigin, ActionState};
 
 use super::{ReportFacts, cells, columns, join_filled, table};
 use crate::document::{Block, CellAlign, DocumentCell};

@@ -7,7 +7,7 @@ use muster_core::{
     },
     text::{i18n::tr, labels},
 };
-use muster_model::findings::FindingState;
+use muster_model::snapshot::findings::FindingState;
 
 use super::{ReportFacts, cells, columns, pair};
 use crate::document::{Block, CellAlign, DocumentCell, FindingSheet, Table};

@@ -5,7 +5,7 @@ use muster_core::{
     result::brief::{Brief, ScoreRow, ScoreTable, Statement, TrendPoint, cause_label, to_lines},
     text::i18n::tr,
 };
-use muster_model::compare::causes::Cause;
+use muster_model::content::retrospect::Cause;
 
 use super::{ReportFacts, cells, columns, table};
 use crate::document::{Block, CellAlign, DocumentCell};

@@ -1,7 +1,7 @@
 //! The basis of the ratings. It only counts: to name a question that one person answered would give away their answer.
 
 use muster_core::text::i18n::tr;
-use muster_model::{compare::retrospect::ImportedScores, workspace::Review};
+use muster_model::{content::retrospect::ImportedScores, snapshot::Review};
 use muster_scoring::{
     advice::QuestionStanding,
     answer::AnswerRoute,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::MemberId;
 use muster_core::{result::remarks, text::i18n::tr};
-use muster_model::workspace::{amendments::AmendmentKind, marked_devices::MarkedUseKind};
+use muster_model::{control::AmendmentKind, snapshot::marked_devices::MarkedUseKind};
 use muster_scoring::answer::judgement::JudgementKey;
 
 use crate::ReportSource;

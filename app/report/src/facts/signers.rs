@@ -4,7 +4,7 @@ use muster_core::{
     result::sign_off::{self, SignOffRow, SignOffRowState},
     text::i18n::tr,
 };
-use muster_model::signing::{SignOff, SignOffProgress};
+use muster_model::snapshot::signing::{SignOff, SignOffProgress};
 
 use crate::ReportSource;
 

@@ -6,7 +6,7 @@ use muster_core::{
     result::source_numbers,
     text::{i18n::tr, labels},
 };
-use muster_model::workspace::Review;
+use muster_model::snapshot::Review;
 use muster_scoring::{
     answer::AnswerValue,
     framework::Node,

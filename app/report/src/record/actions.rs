@@ -7,7 +7,7 @@ use muster_core::{
     plan::{PlanAction, PlanView, RoutineRun},
     text::{i18n::tr, labels},
 };
-use muster_model::plan::{
+use muster_model::content::action::{
     Action, ActionComment, ActionEntry, ActionField, ActionStep, AuthoredEntry,
 };
 use serde::Serialize;

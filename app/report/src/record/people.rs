@@ -9,8 +9,11 @@ use muster_core::{
     text::{explain::describe_alarm, labels},
 };
 use muster_model::{
-    control::op::{DeviceCard, Role},
-    workspace::{Invite, LaneAccess, Member},
+    control::{
+        Invite, Member,
+        op::{DeviceCard, Role},
+    },
+    snapshot::LaneAccess,
 };
 use muster_scoring::answer::judgement::JudgementKey;
 use muster_system::local_time;

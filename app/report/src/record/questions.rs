@@ -12,7 +12,7 @@ use muster_core::{
     people::marked_devices,
     text::{explain, labels},
 };
-use muster_model::{edit::Agreement, workspace::LaneView};
+use muster_model::{content::agreement::Agreement, snapshot::LaneView};
 use muster_scoring::{
     advice::disagreement::Disagreement,
     answer::{

@@ -8,7 +8,7 @@ use muster_core::{
     collect::recording,
     result::sign_off::{self, SignOffRow, SignOffRowState},
 };
-use muster_model::signing::{SignOffProgress, Signature, SignatureClaim};
+use muster_model::snapshot::signing::{SignOffProgress, Signature, SignatureClaim};
 use serde::Serialize;
 
 use crate::ReportSource;

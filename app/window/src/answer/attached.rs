@@ -9,8 +9,8 @@ use muster_core::{
     text::{advice::Advice, i18n::tr, refusal},
 };
 use muster_model::{
-    intent::{AddEvidence, RecordAnswers},
-    refusal::Refusal,
+    review::{AddEvidence, RecordAnswers},
+    rights::refusal::Refusal,
 };
 use muster_scoring::answer::evidence::{Evidence, MAX_FILE};
 use muster_sync::node::command::{AttachedFile, AttachedTo};

@@ -12,11 +12,13 @@ use muster_core::{
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{
-    compare::succession::PreviousAnswer,
-    progress::{Progress, required_questions},
-    refusal::Refusal,
-    rights::Permission,
-    workspace::{LaneView, Review, ReviewState, Workspace},
+    control::ReviewState,
+    rights::{Permission, refusal::Refusal},
+    snapshot::{
+        LaneView, Review, Workspace,
+        progress::{Progress, required_questions},
+        succession::PreviousAnswer,
+    },
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue},

@@ -5,7 +5,7 @@ use muster_core::{
     plan::RoutineTest,
     text::{i18n::tr, labels},
 };
-use muster_model::intent::WithdrawWords;
+use muster_model::review::WithdrawWords;
 use muster_scoring::answer::{AnswerBasis, AnswerValue};
 use muster_system::local_time;
 

@@ -13,8 +13,9 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    intent::SubmitAnswers,
-    workspace::{Member, Review, ReviewState},
+    control::{Member, ReviewState},
+    review::SubmitAnswers,
+    snapshot::Review,
 };
 use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
 use muster_system::local_time;

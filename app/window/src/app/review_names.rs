@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use muster_base::ids::ReviewId;
 use muster_core::navigation::screen::Screen;
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::node::state::NodeState;
 
 use crate::state::WindowState;

@@ -1,7 +1,7 @@
 //! Undo and redo in the window: sends the edit of a step, and shows a message that names the change.
 
 use muster_core::text::{i18n::tr, labels};
-use muster_model::{edit::Edit, intent::EditPlan};
+use muster_model::{content::edit::Edit, intent::EditPlan};
 use muster_scoring::framework::{Framework, Node};
 
 use super::{App, replies::ChangeOrigin};

@@ -8,8 +8,9 @@ use muster_core::{
     use_case::UseCase,
 };
 use muster_model::{
-    intent::{EditPlan, PlannedInvitation},
-    workspace::{GuestHistory, QuestionHistory},
+    intent::EditPlan,
+    people::PlannedInvitation,
+    snapshot::{GuestHistory, QuestionHistory},
 };
 use muster_sync::{
     format::{

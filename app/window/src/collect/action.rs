@@ -8,10 +8,11 @@ use muster_core::{
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{
-    control::op::RenameTarget,
-    intent::{AddGuest, Assign, RevokeInvitation, SubmitAnswers},
+    control::{Invite, op::RenameTarget},
+    people::{AddGuest, RevokeInvitation},
+    review::{Assign, SubmitAnswers},
     rights::Permission,
-    workspace::{Invite, Workspace},
+    snapshot::Workspace,
 };
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::format::request_book::{AskedMember, RequestSettings};

@@ -12,12 +12,14 @@ use muster_core::{
 };
 use muster_intake::ask::people_list::{self, ListedPerson};
 use muster_model::{
+    content::edit::Contact,
     control::op::Role,
-    edit::Contact,
-    intent::{AddGuests, CreateTicket, Invitee},
+    people::{
+        AddGuests, CreateTicket, Invitee,
+        sharing::{Answering, Newcomer, Shares},
+    },
     rights::Permission,
-    sharing::{Answering, Newcomer, Shares},
-    workspace::Workspace,
+    snapshot::Workspace,
 };
 use muster_scoring::answer::AnswerRoute;
 

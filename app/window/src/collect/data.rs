@@ -19,9 +19,9 @@ use muster_core::{
     text::{i18n::tr, labels, versions},
 };
 use muster_model::{
-    progress::required_questions,
+    control::ReviewState,
     rights::Permission,
-    workspace::{Review, ReviewState, Workspace},
+    snapshot::{Review, Workspace, progress::required_questions},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::{format::request_book::RequestBook, node::state::SyncedWorkspace};

@@ -3,10 +3,10 @@
 use egui::Ui;
 use muster_core::text::{advice::Advice, caution::describe_caution, i18n::tr, labels};
 use muster_model::{
-    control::op::Secrecy,
-    intent::Reveal,
+    control::{ReviewState, op::Secrecy},
+    review::Reveal,
     rights::Permission,
-    workspace::{Review, ReviewState},
+    snapshot::Review,
 };
 use muster_sync::node::command::Committed;
 

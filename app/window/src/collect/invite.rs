@@ -21,9 +21,10 @@ use muster_intake::{
     mail::draft::MailDraft,
 };
 use muster_model::{
-    edit::Contact,
-    intent::{CreateTicket, EditPlan, Invitee},
-    workspace::Workspace,
+    content::edit::Contact,
+    intent::EditPlan,
+    people::{CreateTicket, Invitee},
+    snapshot::Workspace,
 };
 use muster_sync::{format::ticket::Ticket, node::state::SyncedWorkspace};
 

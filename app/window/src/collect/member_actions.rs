@@ -11,11 +11,11 @@ use muster_core::{
 };
 use muster_model::{
     control::op::Role,
-    intent::{
-        Caution, CreateTicket, EditPlan, Intent, Invitee, MakeOwner, PlannedInvitation,
-        RemoveMember, RevokeDevice, SetRole,
+    intent::{Caution, EditPlan, Intent},
+    people::{
+        CreateTicket, Invitee, MakeOwner, PlannedInvitation, RemoveMember, RevokeDevice, SetRole,
     },
-    workspace::Workspace,
+    snapshot::Workspace,
 };
 use muster_sync::node::command::SyncSummary;
 

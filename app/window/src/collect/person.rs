@@ -11,9 +11,8 @@ use muster_base::ids::MemberId;
 use muster_core::text::{i18n::tr, labels};
 use muster_intake::response::sender::is_address;
 use muster_model::{
-    control::op::RenameTarget,
+    control::{Member, ReviewState, op::RenameTarget},
     rights::Permission,
-    workspace::{Member, ReviewState},
 };
 use muster_sync::format::request_book::AskedMember;
 

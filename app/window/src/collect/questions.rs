@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use egui::Ui;
 use muster_base::ids::NodeId;
 use muster_core::{people::assignment, setup::framework::questions_below, text::i18n::tr};
-use muster_model::{intent::LeaveOut, rights::Permission, workspace::Review};
+use muster_model::{review::LeaveOut, rights::Permission, snapshot::Review};
 use muster_scoring::framework::Framework;
 
 use super::{Drafts, data::CollectPage};

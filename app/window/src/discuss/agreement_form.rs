@@ -10,8 +10,8 @@ use muster_core::{
     },
 };
 use muster_model::{
-    intent::{CommentOnQuestion, WithdrawAgreement},
-    workspace::Review,
+    review::{CommentOnQuestion, WithdrawAgreement},
+    snapshot::Review,
 };
 use muster_scoring::answer::judgement::Decision;
 

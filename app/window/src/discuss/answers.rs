@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_core::text::{i18n::tr, labels};
-use muster_model::intent::PickQuotation;
+use muster_model::findings::PickQuotation;
 
 use super::{
     Drafts,

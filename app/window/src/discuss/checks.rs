@@ -10,11 +10,11 @@ use muster_core::{
     text::{advice::Advice, day::parse_relative_day, i18n::tr, labels, refusal},
 };
 use muster_model::{
-    checks::CheckReason,
-    intent::{EditPlan, RecordCheck, WithdrawCheck},
-    refusal::Refusal,
-    rights::Permission,
-    workspace::{Review, ReviewState, Workspace},
+    control::ReviewState,
+    findings::{RecordCheck, WithdrawCheck},
+    intent::EditPlan,
+    rights::{Permission, refusal::Refusal},
+    snapshot::{Review, Workspace, checks::CheckReason},
 };
 use muster_scoring::{
     answer::{

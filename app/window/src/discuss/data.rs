@@ -13,8 +13,9 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    stake::Stake,
-    workspace::{Review, ReviewState, Workspace},
+    control::ReviewState,
+    review::stake::Stake,
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{advice::disagreement::Disagreement, framework::Framework};
 

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use egui::{Align, Frame, Layout, Margin, Panel, ScrollArea, Ui, Vec2};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::text::{i18n::tr, labels};
-use muster_model::{plan::ActionOrigin, rights::Permission};
+use muster_model::{content::action::ActionOrigin, rights::Permission};
 use muster_scoring::answer::judgement::Decision;
 use muster_sync::node::state::SyncedWorkspace;
 

@@ -10,8 +10,8 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
 };
 use muster_model::{
-    intent::ChangeActions,
-    plan::{ActionEntry, ActionState},
+    content::action::{ActionEntry, ActionState},
+    plan::ChangeActions,
 };
 use muster_system::local_time;
 

@@ -22,7 +22,7 @@ use muster_core::{
 };
 use muster_formats::SourceFile;
 use muster_intake::response;
-use muster_model::workspace::{ReviewState, Workspace};
+use muster_model::{control::ReviewState, snapshot::Workspace};
 use muster_scoring::framework::shipped_frameworks;
 use muster_system::local_time;
 

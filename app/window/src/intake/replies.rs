@@ -18,7 +18,7 @@ use muster_core::{
 use muster_intake::response::{ReceivedResponse, describe, record::RecordReplies, waiting};
 use muster_model::{
     rights::Permission,
-    workspace::{GuestHistory, Workspace},
+    snapshot::{GuestHistory, Workspace},
 };
 use muster_system::local_time;
 use tempfile::TempDir;

@@ -1,7 +1,7 @@
 //! The size of the agenda of Discuss, which Collect and the sidebar show too.
 
 use muster_core::discuss::discussion;
-use muster_model::workspace::{Review, ReviewState};
+use muster_model::{control::ReviewState, snapshot::Review};
 
 /// Returns the number of questions that the group still has to decide.
 pub fn undecided_count(review: &Review) -> usize {

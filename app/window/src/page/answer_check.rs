@@ -12,8 +12,9 @@ use muster_core::{
     text::{explain::describe_alarm, i18n::tr, labels},
 };
 use muster_model::{
+    control::ReviewState,
     rights::Permission,
-    workspace::{LaneView, Review, ReviewState, Workspace, amendments::LateRemedy},
+    snapshot::{LaneView, Review, Workspace, amendments::LateRemedy},
 };
 
 use super::PageContext;
@@ -111,7 +112,7 @@ fn late_note(lane: &LaneView, other: Option<&String>) -> Option<String> {
 
 /// Returns the user's changes that no longer count, each with a question to answer again if that is still possible.
 pub fn lost_changes(workspace: &Workspace) -> Vec<LostChanges> {
-    let describe = |expired: &muster_model::workspace::ExpiredChanges| {
+    let describe = |expired: &muster_model::snapshot::ExpiredChanges| {
         let review = expired.review.and_then(|id| workspace.reviews.get(&id));
         let framework = review.and_then(|it| workspace.framework_of(it));
         let name = |id: &NodeId| {

@@ -7,7 +7,7 @@ use muster_core::{
 };
 use muster_model::{
     intent::{Caution, EditPlan},
-    workspace::Workspace,
+    snapshot::Workspace,
 };
 
 use super::PageContext;

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use egui::Ui;
 use muster_base::ids::ReviewId;
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
-use muster_model::workspace::visible::Seal;
+use muster_model::snapshot::visible::Seal;
 use muster_sync::node::state::NodeState;
 
 use crate::{

@@ -7,7 +7,7 @@ use muster_core::text::{
     advice::Advice,
     i18n::{Locale, tr, with_locale},
 };
-use muster_model::{control::op::RenameTarget, intent::Rename, workspace::Workspace};
+use muster_model::{control::op::RenameTarget, review::Rename, snapshot::Workspace};
 use muster_sync::node::{command::Committed, state::NodeState};
 
 use super::PageContext;

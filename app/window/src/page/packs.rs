@@ -9,7 +9,7 @@ use muster_core::{
     setup::library::{self, FrameworkLibrary},
     text::i18n,
 };
-use muster_model::crosswalk::Crosswalk;
+use muster_model::series::crosswalk::Crosswalk;
 use muster_scoring::framework::{Framework, shipped_frameworks};
 
 use crate::task::Task;

@@ -6,7 +6,10 @@ use muster_core::{
     setup::safety::WorkspaceSafety,
     text::{i18n::tr, refusal},
 };
-use muster_model::{refusal::Refusal, rights::Permission, workspace::Workspace};
+use muster_model::{
+    rights::{Permission, refusal::Refusal},
+    snapshot::Workspace,
+};
 
 use super::{PageContext, remedies};
 use crate::{command::Effect, route::Remedy, theme::icon::Icon, widgets::layout};

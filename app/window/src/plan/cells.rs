@@ -12,8 +12,9 @@ use muster_core::text::{
     money::{format_money, parse_typed_money},
 };
 use muster_model::{
-    intent::{ChangeActions, EditPlan, Intent},
-    plan::{Action, ActionAssignee, ActionEntry, ActionPlan},
+    content::action::{Action, ActionAssignee, ActionEntry, ActionPlan},
+    intent::{EditPlan, Intent},
+    plan::ChangeActions,
     rights::Permission,
 };
 use muster_sync::format::randomness::new_action_id;

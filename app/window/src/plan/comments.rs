@@ -3,7 +3,7 @@
 use egui::Ui;
 use muster_base::ids::ActionId;
 use muster_core::text::i18n::tr;
-use muster_model::{intent::CommentOnAction, plan::Action};
+use muster_model::{content::action::Action, plan::CommentOnAction};
 
 use super::{
     Drafts,

@@ -11,13 +11,13 @@ use muster_core::{
     text::{day::format_near_day, i18n::tr, labels, rich_text},
 };
 use muster_model::{
-    intent::ChangeActions,
-    plan::{
+    content::action::{
         Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionStep,
         AuthoredEntry,
     },
+    plan::ChangeActions,
     rights::Permission,
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::Framework;
 

@@ -10,7 +10,7 @@ use egui::Ui;
 use muster_base::ids::{ActionId, NodeId};
 use muster_core::text::{i18n::tr, labels};
 use muster_model::{
-    plan::{Action, ActionEntry, ActionOrigin},
+    content::action::{Action, ActionEntry, ActionOrigin},
     rights::Permission,
 };
 use muster_sync::format::randomness::new_action_id;

@@ -8,10 +8,10 @@ use muster_core::{
     text::{day::format_near_day, i18n::tr, labels, money::describe_total},
 };
 use muster_model::{
-    findings::FindingState,
-    intent::SetFindingStatus,
-    plan::{Action, ActionEntry, ActionField},
+    content::action::{Action, ActionEntry, ActionField},
+    plan::SetFindingStatus,
     rights::Permission,
+    snapshot::findings::FindingState,
 };
 use muster_scoring::answer::judgement::{FindingStatus, Severity};
 

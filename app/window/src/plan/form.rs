@@ -8,7 +8,9 @@ use muster_base::{
     time::Date,
 };
 use muster_core::text::{day, i18n::tr, labels};
-use muster_model::plan::{Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState};
+use muster_model::content::action::{
+    Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState,
+};
 use muster_scoring::framework::{Framework, Node};
 use serde::{Deserialize, Serialize};
 

@@ -12,9 +12,11 @@ use muster_core::{
     },
 };
 use muster_model::{
-    compare::succession::ReviewInterval,
-    intent::{CompleteRoutine, SetInterval, WithdrawCompletion},
-    plan::{Action, ActionEntry, ActionState, Routine, offered_routines, routine_entries},
+    content::action::{
+        Action, ActionEntry, ActionState, ReviewInterval, Routine, offered_routines,
+        routine_entries,
+    },
+    plan::{CompleteRoutine, SetInterval, WithdrawCompletion},
 };
 
 use super::{

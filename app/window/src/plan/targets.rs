@@ -16,7 +16,7 @@ use muster_core::{
     charts::scores::draw_tall_scores,
     text::{i18n::tr, number::parse_typed_number},
 };
-use muster_model::{intent::ChangeSettings, rights::Permission};
+use muster_model::{rights::Permission, series::ChangeSettings};
 use muster_scoring::answer::setting::Setting;
 
 use super::Drafts;

@@ -11,8 +11,8 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{
-    compare::Movement,
-    workspace::{Review, Workspace},
+    series::compare::Movement,
+    snapshot::{Review, Workspace},
 };
 
 use super::Drafts;

@@ -12,7 +12,7 @@ use muster_core::{
     result::crosswalk_reading::{self, CategoryReading, CrosswalkReading, DimensionReading},
     text::i18n::tr,
 };
-use muster_model::crosswalk::{Crosswalk, CrosswalkSet};
+use muster_model::series::crosswalk::{Crosswalk, CrosswalkSet};
 use muster_scoring::framework::Framework;
 
 use super::{Drafts, ShownReview};

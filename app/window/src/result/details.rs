@@ -2,7 +2,7 @@
 
 use egui::{Align, Ui, style::ScrollAnimation};
 use muster_core::{result::brief::Brief, text::i18n::tr};
-use muster_model::{rights::Permission, workspace::ReviewState};
+use muster_model::{control::ReviewState, rights::Permission};
 
 use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, reasons, sign_off};
 use crate::{

@@ -15,12 +15,15 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    findings::FindingState,
-    intent::{ChangeFindings, EditPlan, FindingChange, HideJudgement, WriteJudgement},
-    revision::{ShownTexts, TextField},
+    content::{
+        revision::{ShownTexts, TextField},
+        splice::{merge_texts, move_cursor},
+    },
+    control::ReviewState,
+    findings::{ChangeFindings, FindingChange, HideJudgement, WriteJudgement},
+    intent::EditPlan,
     rights::Permission,
-    splice::{merge_texts, move_cursor},
-    workspace::{Review, ReviewState, Workspace},
+    snapshot::{Review, Workspace, findings::FindingState},
 };
 use muster_scoring::answer::judgement::{FindingStatus, JudgementKey, JudgementValue, Severity};
 use muster_sync::{format::randomness::new_action_id, node::command::Committed};

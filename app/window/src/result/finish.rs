@@ -7,9 +7,11 @@ use muster_core::{
 };
 use muster_intake::response::waiting;
 use muster_model::{
-    intent::{Caution, EditPlan, FinishReview, RequestDecision},
+    intent::{Caution, EditPlan},
+    plan::RequestDecision,
+    review::FinishReview,
     rights::Permission,
-    workspace::{Review, Workspace},
+    snapshot::{Review, Workspace},
 };
 use muster_report::profile;
 use muster_scoring::answer::judgement::JudgementKey;

@@ -7,9 +7,9 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
+    control::ReviewState,
     rights::Permission,
-    signing::{SignOff, SignOffProgress},
-    workspace::ReviewState,
+    snapshot::signing::{SignOff, SignOffProgress},
 };
 use muster_system::local_time;
 

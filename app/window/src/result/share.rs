@@ -17,10 +17,7 @@ use muster_core::{
     use_case::{FollowUp, Outcome},
 };
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::{
-    intent::{EditPlan, RequestDecision},
-    rights::Permission,
-};
+use muster_model::{intent::EditPlan, plan::RequestDecision, rights::Permission};
 use muster_report::{
     ReportFormat, ReportKind,
     logo::Logo,

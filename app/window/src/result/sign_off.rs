@@ -6,9 +6,10 @@ use egui::Ui;
 use muster_base::ids::ReviewId;
 use muster_core::{result::sign_off::SignOffRowState, text::i18n::tr};
 use muster_model::{
-    intent::{AskToSign, EditPlan, SignOff},
+    intent::EditPlan,
+    review::{AskToSign, SignOff},
     rights::Permission,
-    signing::{self, SignOffProgress},
+    snapshot::signing::{self, SignOffProgress},
 };
 
 use super::{Drafts, ShownReview};

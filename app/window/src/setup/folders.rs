@@ -13,7 +13,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::{
     node::{
         command::FolderSummary,

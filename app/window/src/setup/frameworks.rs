@@ -16,7 +16,7 @@ use muster_core::{
         refusal,
     },
 };
-use muster_model::{intent::CreateAssessment, rights::Permission};
+use muster_model::{rights::Permission, series::CreateAssessment};
 use muster_scoring::framework::Framework;
 
 use super::{Drafts, new_review};

@@ -18,9 +18,8 @@ use muster_base::{
 };
 use muster_core::{navigation::screen::Screen, plan::PlanView, setup::defaults, text::i18n::tr};
 use muster_model::{
-    intent::{ChangeSettings, EditPlan, RemoveReview},
-    rights::Permission,
-    workspace::Workspace,
+    intent::EditPlan, review::RemoveReview, rights::Permission, series::ChangeSettings,
+    snapshot::Workspace,
 };
 use muster_scoring::{
     answer::setting::Setting,

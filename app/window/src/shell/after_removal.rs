@@ -4,9 +4,9 @@ use egui::{Frame, Margin, Panel, RichText, Ui};
 use muster_core::{navigation::screen::Screen, people::removals, text::i18n::tr};
 use muster_model::{
     control::fold::{Dispute, DisputeState},
-    intent::ChooseSide,
+    people::ChooseSide,
     rights::Permission,
-    workspace::warning::LateWork,
+    snapshot::warning::LateWork,
 };
 
 use super::drafts::ShellContext;

@@ -11,9 +11,12 @@ use muster_base::{
 use muster_core::text::{i18n::tr, refusal};
 use muster_model::{
     control::op::RenameTarget,
-    intent::{ClearAnswers, CorrectReview, EditPlan},
-    refusal::{NamedItem, Refusal},
-    rights::Permission,
+    intent::EditPlan,
+    review::{ClearAnswers, CorrectReview},
+    rights::{
+        Permission,
+        refusal::{NamedItem, Refusal},
+    },
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;

@@ -7,7 +7,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::{i18n::tr, labels},
 };
-use muster_model::workspace::{LaneView, QuestionHistory, decisions::AgreementStatus};
+use muster_model::snapshot::{LaneView, QuestionHistory, decisions::AgreementStatus};
 use muster_scoring::framework::Node;
 
 use super::drafts::ShellContext;

@@ -2,7 +2,7 @@
 
 use egui::{Popup, PopupCloseBehavior, RectAlign, ScrollArea, Ui};
 use muster_core::people::devices::{self, ComparedDevice, DeviceAgreement, DeviceRoute};
-use muster_model::workspace::Member;
+use muster_model::control::Member;
 use muster_sync::node::state::SyncedWorkspace;
 
 use super::{demo, drafts::ShellContext, sidebar::SidebarWidth};

@@ -6,7 +6,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::{i18n::tr, labels},
 };
-use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Workspace};
+use muster_model::{control::op::RenameTarget, rights::Permission, snapshot::Workspace};
 
 use super::drafts::ShellContext;
 use crate::{

@@ -7,8 +7,8 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{
-    progress::Progress,
-    workspace::{ReviewState, Workspace},
+    control::ReviewState,
+    snapshot::{Workspace, progress::Progress},
 };
 use muster_system::local_time;
 

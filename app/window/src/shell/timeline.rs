@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_core::text::{explain, i18n::tr, labels, news};
-use muster_model::workspace::{HistoryLine, Workspace};
+use muster_model::{control::history_event::HistoryLine, snapshot::Workspace};
 
 use crate::widgets::{layout, list, text};
 

@@ -1,7 +1,7 @@
 //! Unsaved input of all pages, as it is stored on this device between sessions.
 
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use serde::{Deserialize, Serialize};
 
 use crate::{answer, discuss, plan, setup::new_review, shell::drafts::PageDrafts};

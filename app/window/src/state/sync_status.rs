@@ -11,7 +11,7 @@ use muster_core::{
     },
     text::i18n::tr,
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{FolderStatus, SyncState},

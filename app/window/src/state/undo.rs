@@ -5,12 +5,16 @@ use std::{collections::VecDeque, sync::Arc};
 use muster_base::ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::text::i18n::tr;
 use muster_model::{
+    content::{
+        action::{ActionEntry, ActionField, ActionPlan},
+        agreement::Agreement,
+        edit::{Edit, GuestEdit},
+        revision::Revision,
+        words::{LineTopic, WordsEdit},
+    },
     control::op::RenameTarget,
-    edit::{Agreement, Edit, GuestEdit},
-    plan::{ActionEntry, ActionField, ActionPlan},
-    revision::Revision,
-    words::{LineTopic, WordsEdit},
-    workspace::{BoardView, Workspace},
+    document::BoardView,
+    snapshot::Workspace,
 };
 use muster_scoring::answer::{
     Answer,

@@ -9,7 +9,7 @@ use muster_base::{
     ids::{ActionId, NodeId},
     time::Date,
 };
-use muster_model::plan::{
+use muster_model::content::action::{
     ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, MAX_TITLE,
 };
 use serde::Serialize;

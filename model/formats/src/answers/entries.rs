@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::time::Date;
-use muster_model::edit::Contact;
+use muster_model::content::edit::Contact;
 use muster_scoring::framework::{Node, Scale};
 
 use super::{

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::compare::GENERATED_ID_PREFIX;
+use muster_model::editions::GENERATED_ID_PREFIX;
 use muster_scoring::framework::Node;
 
 use super::{

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::NodeId;
-use muster_model::plan::ActionState;
+use muster_model::content::action::ActionState;
 use muster_scoring::answer::AnswerValue;
 use serde::Serialize;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{names::is_same_name, time::Date};
-use muster_model::edit::Contact;
+use muster_model::content::edit::Contact;
 
 use super::{TableMapping, TableReader, columns, has_word, is_one_of, words};
 

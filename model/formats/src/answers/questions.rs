@@ -9,7 +9,7 @@ use muster_base::{
     exact::Exact,
     ids::{Name, NodeId, ScaleId},
 };
-use muster_model::compare::GENERATED_ID_PREFIX;
+use muster_model::editions::GENERATED_ID_PREFIX;
 use muster_scoring::framework::{Node, NodeStatus, Permission, Scale};
 
 use super::{

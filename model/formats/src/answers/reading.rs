@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::NodeId;
-use muster_model::edit::ImportedContent;
+use muster_model::content::edit::ImportedContent;
 use muster_scoring::answer::AnswerValue;
 use serde::Serialize;
 

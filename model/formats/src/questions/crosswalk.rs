@@ -2,7 +2,7 @@
 //!
 //! A crosswalk relates the requirements of two frameworks. CISO Assistant calls it a mapping set.
 
-use muster_model::crosswalk::{Crosswalk, read_rows};
+use muster_model::series::crosswalk::{Crosswalk, read_rows};
 use muster_scoring::framework::parse::tree::LocatedValue;
 
 use super::{SkippedItem, source};

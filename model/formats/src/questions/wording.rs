@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::NodeId;
-use muster_model::crosswalk::normalize_reference;
+use muster_model::series::crosswalk::normalize_reference;
 use muster_scoring::framework::{
     Framework, LocalizedText, Node, PackProblem, check::MAX_TEXT_BYTES,
 };

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use muster_model::crosswalk::CrosswalkSet;
+use muster_model::series::crosswalk::CrosswalkSet;
 use muster_scoring::framework::{Framework, shipped_framework};
 
 use crate::{file::SourceFile, questions::crosswalk::read_crosswalks};

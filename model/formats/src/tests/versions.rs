@@ -1,6 +1,6 @@
 //! Tests of recognising an imported list as a version of another.
 
-use muster_model::compare::versions::{is_version_of, match_questions};
+use muster_model::editions::{is_version_of, match_questions};
 use muster_scoring::framework::Framework;
 
 use crate::{detect::import_framework, file::SourceFile, questions::ImportOptions};

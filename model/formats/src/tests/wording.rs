@@ -1,6 +1,6 @@
 //! Tests of official wording that is added to a framework, and of imported crosswalks.
 
-use muster_model::crosswalk::{RelatedPair, normalize_reference};
+use muster_model::series::crosswalk::{RelatedPair, normalize_reference};
 use muster_scoring::framework::{Framework, Relation};
 
 use super::import_text;

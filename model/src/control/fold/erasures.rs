@@ -1,11 +1,11 @@
-//! Orders to erase [words](crate::words). No order erases a level.
+//! Orders to erase [words](crate::content::words). No order erases a level.
 
 use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId};
 
 use super::state::ControlState;
-use crate::{control::op::DeviceCard, words::WordsScope, workspace::ReviewState};
+use crate::control::{ReviewState, WordsScope, op::DeviceCard};
 
 /// The subject of an effective operation that erases words.
 #[derive(Debug, Clone, PartialEq, Eq)]

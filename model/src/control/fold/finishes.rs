@@ -19,11 +19,9 @@ use muster_base::{
 };
 
 use super::state::{ControlState, ReviewRecord};
-use crate::{
-    control::op::{Role, SignedState},
-    workspace::{
-        ReviewState, amendments::Amendment, corrections::Correction, fixed_names::FixedNames,
-    },
+use crate::control::{
+    Amendment, Correction, FixedNames, ReviewState,
+    op::{Role, SignedState},
 };
 
 /// A finish of a review, with its signatures.

@@ -10,9 +10,9 @@ use super::{
     RejectReason,
     state::{ControlState, LaneSubmission, ReviewRecord},
 };
-use crate::{
-    control::op::{ReplyClaim, Role},
-    workspace::{Invite, WaitReason},
+use crate::control::{
+    Invite, WaitReason,
+    op::{ReplyClaim, Role},
 };
 
 /// Most devices that wait with one ticket. Its holder can send any number of requests.

@@ -15,27 +15,23 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 
-use crate::{
-    control::{
-        fold::{
-            causal_index::CausalIndex,
-            disputes::Dispute,
-            finishes::{FinishRecord, Reopening},
-            invitations::LastingInvite,
-            marks::DeviceMark,
-            recoveries::{RecoveryCode, SuspendedRecovery},
-            revocations::RevocationKind,
-            rules::RejectReason,
-            words::WordsRecord,
-        },
-        op::{
-            AuthoredOperation, ControlEntry, DeviceCard, DirectRoute, LogCutoff, RenameTarget,
-            ReviewDate, Role, Secrecy, WorkDecision,
-        },
+use crate::control::{
+    Amendment, Assessment, Invite, JoinRequest, Member, ReviewAlarm, ReviewState,
+    fold::{
+        causal_index::CausalIndex,
+        disputes::Dispute,
+        finishes::{FinishRecord, Reopening},
+        invitations::LastingInvite,
+        marks::DeviceMark,
+        recoveries::{RecoveryCode, SuspendedRecovery},
+        revocations::RevocationKind,
+        rules::RejectReason,
+        words::WordsRecord,
     },
-    workspace::{
-        Assessment, HistoryLine, Invite, JoinRequest, Member, ReviewAlarm, ReviewState,
-        amendments::Amendment,
+    history_event::HistoryLine,
+    op::{
+        AuthoredOperation, ControlEntry, DeviceCard, DirectRoute, LogCutoff, RenameTarget,
+        ReviewDate, Role, Secrecy, WorkDecision,
     },
 };
 

@@ -24,15 +24,13 @@ use muster_base::{
 };
 
 use super::{ControlState, JoinClaim, LaneRecord, causal_index::CausalIndex, fold_history};
-use crate::{
-    control::{
-        history_event::{EventKind, HistoryEvent},
-        op::{
-            ControlBody, ControlEntry, ControlOp, DeviceCard, Endorsement, LogCutoff, RenameTarget,
-            RevealedLane, Role, Secrecy, SignedState, WorkDecision,
-        },
+use crate::control::{
+    Member, ReviewState,
+    history_event::{EventKind, HistoryEvent},
+    op::{
+        ControlBody, ControlEntry, ControlOp, DeviceCard, Endorsement, LogCutoff, RenameTarget,
+        RevealedLane, Role, Secrecy, SignedState, WorkDecision,
     },
-    workspace::{Member, ReviewState},
 };
 
 const DAY: u64 = 86_400_000;

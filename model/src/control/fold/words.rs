@@ -1,14 +1,13 @@
-//! The readers of [words](crate::words), and the words that are to be erased.
+//! The readers of [words](crate::content::words), and the words that are to be erased.
 
 use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, MemberId, ReviewId};
 
 use super::state::ControlState;
-use crate::{
-    control::op::{RenameTarget, Role},
-    words::{ERASED_NAME, WordsScope, WordsStream},
-    workspace::{Invite, Member},
+use crate::control::{
+    ERASED_NAME, Invite, Member, WordsScope, WordsStream,
+    op::{RenameTarget, Role},
 };
 
 /// The control history's statements about words.

@@ -11,7 +11,7 @@ use muster_scoring::answer::{
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use super::BoardEdit;
-use crate::plan::{ActionEntry, ActionField, ActionState, FollowUpKey};
+use crate::content::action::{ActionEntry, ActionField, ActionState, FollowUpKey};
 
 /// Key of an entry on a board. The document stores it as text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

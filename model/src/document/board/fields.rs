@@ -24,13 +24,15 @@ use super::{
     entry::{BoardKey, from_json, read_setting, to_json},
 };
 use crate::{
+    content::{
+        revision::{Revision, TextField},
+        splice::{find_splices, merge_texts, padded},
+    },
     document::{
         AuthoredValue, InvalidEdit,
         edit::{TextBase, TextEdit, TextId},
         known::is_fully_read,
     },
-    revision::{Revision, TextField},
-    splice::{find_splices, merge_texts, padded},
 };
 
 /// Most distinct concurrent values that are read for a field, and most bases for a part.

@@ -8,8 +8,10 @@ use super::{
     fields::{is_known_base, is_known_field},
 };
 use crate::{
-    compare::retrospect::Retrospect, document::known::is_fully_read, edit::Agreement,
-    plan::FollowUpValue, workspace::summary::SignedSummary,
+    content::{
+        action::FollowUpValue, agreement::Agreement, retrospect::Retrospect, summary::SignedSummary,
+    },
+    document::known::is_fully_read,
 };
 
 impl Board<'_> {

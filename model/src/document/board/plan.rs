@@ -14,11 +14,11 @@ use super::{
     entry::{BoardKey, from_json, read_action_entry, read_status_report},
 };
 use crate::{
-    document::{AuthoredValue, PastValue},
-    plan::{
+    content::action::{
         Action, ActionAssignee, ActionEntry, ActionField, ActionPlan, ActionStep, AuthoredEntry,
         FollowUpValue,
     },
+    document::{AuthoredValue, PastValue},
 };
 
 /// Everything on a board about the fields of one action.

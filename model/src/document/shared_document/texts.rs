@@ -14,11 +14,11 @@ use muster_base::ids::EditId;
 
 use super::{SharedDocument, operation_id};
 use crate::{
+    content::splice::Splice,
     document::{
         EditError,
         edit::{TextBase, TextEdit, TextId},
     },
-    splice::Splice,
 };
 
 /// Beginning of the keys under which Automerge holds the texts. No entry may have such a key.

@@ -7,10 +7,9 @@ use muster_scoring::answer::{
 };
 
 use super::*;
-use crate::{
-    edit::Agreement,
-    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
-    workspace::BoardView,
+use crate::content::{
+    action::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
+    agreement::Agreement,
 };
 
 const REVIEW: ReviewId = ReviewId::from_bytes([5; 16]);
@@ -167,7 +166,7 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
         ActionEntry::Cost("3000.50 EUR".parse().ok()),
         ActionEntry::Asked(Some(day)),
         ActionEntry::Heard(Some(day)),
-        ActionEntry::Routine(Some(crate::plan::Routine { months: 3, figure: None })),
+        ActionEntry::Routine(Some(crate::content::action::Routine { months: 3, figure: None })),
         ActionEntry::Node(Some(node())),
         ActionEntry::Node(None),
         ActionEntry::Owner(Some(ActionAssignee::Member(MemberId::from_bytes([7; 16])))),

@@ -3,11 +3,13 @@
 //! Set `MUSTER_HOSTILE=N` to try `N` edits instead of 8,000.
 
 use super::*;
-use crate::document::{
-    edit::{EditContent, TextBase, TextEdit, TextId, lowest_start},
-    shared_document::{MAX_EDITS_OF_DEVICE, MERGE_WEIGHT},
+use crate::{
+    content::splice::Splice,
+    document::{
+        edit::{EditContent, TextBase, TextEdit, TextId, lowest_start},
+        shared_document::{MAX_EDITS_OF_DEVICE, MERGE_WEIGHT},
+    },
 };
-use crate::splice::Splice;
 
 /// Number of edits tried on one lane.
 const EDITS_PER_LANE: usize = 200;
@@ -254,8 +256,10 @@ fn edit_with_text(key: &str, length: usize, at: Timestamp) -> DocumentEdit {
 fn neither_an_answer_nor_a_status_report_can_carry_splices() {
     let answer = edit_with_text("gov", 1, Timestamp(1));
     assert_eq!(new_lane().apply_edits([&answer])[&answer.id], EditError::Misplaced);
-    let (action, status) =
-        (muster_base::ids::ActionId::from_bytes([1; 16]), crate::plan::ActionState::Open);
+    let (action, status) = (
+        muster_base::ids::ActionId::from_bytes([1; 16]),
+        crate::content::action::ActionState::Open,
+    );
     let edits = [BoardEdit::ReportStatus { action, status }];
     let report = decode(A, &Board(&new_board()).prepare_edit(A, Timestamp(1), &edits).unwrap());
     assert!(Board::only_reports_status(&report));

@@ -8,8 +8,8 @@ use muster_scoring::answer::{
 use proptest::prelude::*;
 
 use super::*;
-use crate::{
-    edit::SharedDecision,
+use crate::content::{
+    agreement::SharedDecision,
     revision::{Revision, TextField},
 };
 

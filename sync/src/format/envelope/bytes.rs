@@ -1,7 +1,7 @@
 //! Byte layout of a record: framing, header fields and padding. The format is described in `envelope.rs`.
 
 use muster_base::ids::{DeviceId, EnvelopeId, KeyId, StreamId};
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 
 use super::{EnvelopeHeader, EnvelopeKind, NO_PREV};
 

@@ -10,7 +10,7 @@
 use muster_base::ids::{DeviceId, EditId, StreamId};
 use muster_model::{
     document::{DocumentEdit, EditError},
-    workspace::views::DocumentChange,
+    snapshot::views::DocumentChange,
 };
 use serde::{Deserialize, Serialize};
 

@@ -8,8 +8,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    words::Text,
-    workspace::{views::DocumentChange, warning::EnvelopeFlaw},
+    content::words::Text,
+    snapshot::{views::DocumentChange, warning::EnvelopeFlaw},
 };
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;

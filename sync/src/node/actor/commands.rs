@@ -2,10 +2,10 @@
 
 use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_model::{
+    content::edit::Edit,
     control::op::RenameTarget,
-    edit::Edit,
-    intent::PlannedInvitation,
-    refusal::{NamedItem, Refusal},
+    people::PlannedInvitation,
+    rights::refusal::{NamedItem, Refusal},
 };
 
 use super::NodeActor;

@@ -1,6 +1,6 @@
 //! Opening an invitation, and the files that carry a request and its answer by hand.
 
-use muster_model::{edit::Edit, refusal::Refusal};
+use muster_model::{content::edit::Edit, rights::refusal::Refusal};
 
 use super::NodeActor;
 use crate::{

@@ -11,7 +11,10 @@ use std::path::Path;
 use muster_base::ids::{MemberId, WorkspaceId};
 use muster_model::{
     control::op::{DeviceCard, Role},
-    refusal::{NamedItem, Refusal, checked_name},
+    rights::{
+        checked_name,
+        refusal::{NamedItem, Refusal},
+    },
 };
 
 use super::{NodeActor, join::JoinAttempt};

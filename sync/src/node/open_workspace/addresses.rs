@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::ids::DeviceId;
-use muster_model::workspace::Member;
+use muster_model::control::Member;
 
 use super::{ADDRESSES, OWN_ADDRESS, OpenWorkspace};
 use crate::{

@@ -2,8 +2,10 @@
 
 use muster_base::{ids::FileId, time::Date};
 use muster_model::{
-    intent::{AddEvidence, EditPlan, Intent as _, IntentContext, RecordCheck},
-    refusal::Refusal,
+    findings::RecordCheck,
+    intent::{EditPlan, Intent as _, IntentContext},
+    review::AddEvidence,
+    rights::refusal::Refusal,
 };
 use muster_scoring::answer::evidence::{Evidence, FileRef};
 

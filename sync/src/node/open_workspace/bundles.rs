@@ -1,7 +1,7 @@
 //! Export of bundles, and the replies that imported ones call for.
 
 use muster_base::ids::{DeviceId, MemberId};
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 
 use super::OpenWorkspace;
 use crate::{

@@ -9,7 +9,7 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId},
     time::Timestamp,
 };
-use muster_model::refusal::Refusal;
+use muster_model::rights::refusal::Refusal;
 
 use super::OpenWorkspace;
 use crate::{

@@ -6,7 +6,7 @@ use std::{
 };
 
 use muster_base::ids::EnvelopeId;
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 
 use super::{LinkId, OpenWorkspace};
 use crate::{

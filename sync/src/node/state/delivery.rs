@@ -8,8 +8,8 @@
 
 use muster_base::ids::MemberId;
 use muster_model::{
-    control::op::Role,
-    workspace::{Member, Review, ReviewState, Workspace},
+    control::{Member, ReviewState, op::Role},
+    snapshot::{Review, Workspace},
 };
 
 use super::PeerDevice;

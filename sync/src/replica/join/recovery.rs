@@ -17,12 +17,11 @@ use muster_base::{
 };
 use muster_model::{
     control::{
+        Member, WordsScope,
         fold::{MarkReason, RecoveryCodeStatus},
         op::ControlOp,
     },
-    refusal::Refusal,
-    words::WordsScope,
-    workspace::Member,
+    rights::refusal::Refusal,
 };
 use serde::{Deserialize, Serialize};
 

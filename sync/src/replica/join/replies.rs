@@ -12,11 +12,10 @@ use muster_base::{
 };
 use muster_model::{
     control::{
-        Claimant, JoinClaim,
+        Claimant, JoinClaim, ReviewState,
         op::{ControlOp, DeviceCard, ReplyClaim, Role},
     },
-    refusal::Refusal,
-    workspace::ReviewState,
+    rights::refusal::Refusal,
 };
 use serde::{Deserialize, Serialize};
 

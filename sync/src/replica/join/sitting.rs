@@ -13,14 +13,14 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::words::WordsEdit,
     control::{
-        JoinClaim,
+        Invite, JoinClaim, ReviewState,
         fold::RejectReason,
         op::{ControlBody, ControlEntry, ControlOp, DeviceCard, ReplyClaim, Role},
     },
-    refusal::Refusal,
-    words::WordsEdit,
-    workspace::{Invite, Review, ReviewState, views::WorkspaceViews},
+    rights::refusal::Refusal,
+    snapshot::{Review, views::WorkspaceViews},
 };
 use muster_scoring::framework::{Framework, Node, shipped_framework};
 use serde::{Deserialize, Serialize};

@@ -14,11 +14,11 @@ use muster_base::{
 };
 use muster_model::{
     control::{
+        Member,
         fold::ControlState,
         op::{DeviceCard, Role, WrappedKey},
     },
-    refusal::Refusal,
-    workspace::Member,
+    rights::refusal::Refusal,
 };
 
 use super::{

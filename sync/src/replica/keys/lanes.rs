@@ -6,10 +6,11 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::op::{ControlOp, Role},
-    refusal::Refusal,
-    rights::Permission,
-    workspace::ReviewState,
+    control::{
+        ReviewState,
+        op::{ControlOp, Role},
+    },
+    rights::{Permission, refusal::Refusal},
 };
 
 use super::rule::{Audience, SealingKey};

@@ -14,7 +14,7 @@ use muster_model::{
         fold::ControlState,
         op::{ControlOp, WrappedKey},
     },
-    workspace::views::WorkspaceViews,
+    snapshot::views::WorkspaceViews,
 };
 
 use crate::format::{

@@ -17,11 +17,11 @@ use std::ops::Deref;
 use muster_base::{ids::WorkspaceId, time::Timestamp};
 use muster_model::{
     control::{
+        WordsScope, WordsStream,
         fold::{ControlState, NamedKeys, RejectReason},
         op::Role,
     },
-    refusal::Refusal,
-    words::{WordsScope, WordsStream},
+    rights::refusal::Refusal,
 };
 
 use crate::{

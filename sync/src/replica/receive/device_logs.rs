@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{DeviceId, EnvelopeId, StreamId, WorkspaceId};
 use muster_model::{
-    refusal::Refusal,
-    workspace::views::{LogLink, WorkspaceViews},
+    rights::refusal::Refusal,
+    snapshot::views::{LogLink, WorkspaceViews},
 };
 
 use crate::{

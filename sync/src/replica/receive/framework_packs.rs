@@ -4,7 +4,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::FrameworkHash;
-use muster_model::workspace::warning::PackFlaw;
+use muster_model::snapshot::warning::PackFlaw;
 use muster_scoring::framework::{self, Framework};
 use serde::{Deserialize, Serialize};
 

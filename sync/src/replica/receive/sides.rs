@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::{ids::EnvelopeId, time::Timestamp};
-use muster_model::{control::op::ControlOp, refusal::Refusal};
+use muster_model::{control::op::ControlOp, rights::refusal::Refusal};
 
 use crate::{
     format::encoding::decode_exact,

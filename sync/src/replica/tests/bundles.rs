@@ -3,7 +3,7 @@
 use muster_base::ids::StreamId;
 use muster_model::{
     control::op::{ControlBody, ControlOp, LogCutoff},
-    workspace::snapshot_diff::SnapshotDiff,
+    snapshot::snapshot_diff::SnapshotDiff,
 };
 
 use super::*;

@@ -1,6 +1,6 @@
 //! Tests of erasing the notes of a review, and of envelopes without content.
 
-use muster_model::{control::op::ControlOp, words::WordsEdit};
+use muster_model::{content::words::WordsEdit, control::op::ControlOp};
 
 use super::*;
 use crate::{

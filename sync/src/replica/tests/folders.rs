@@ -9,8 +9,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::edit::Edit,
     control::op::{Role, Secrecy},
-    edit::Edit,
 };
 
 use super::{

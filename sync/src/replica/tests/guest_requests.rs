@@ -1,6 +1,6 @@
 //! Tests of requests to guests: the members who can read their secrets and addresses.
 
-use muster_model::{control::op::WrappedKey, document::BoardEdit, edit::GuestEdit};
+use muster_model::{content::edit::GuestEdit, control::op::WrappedKey, document::BoardEdit};
 
 use super::*;
 use crate::format::{

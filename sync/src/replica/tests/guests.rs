@@ -3,7 +3,7 @@
 //! Each device that records for a guest holds a stand-in device for them, which is listed in the guest's `devices`.
 
 use muster_base::time::Date;
-use muster_model::{edit::GuestEdit, workspace::Member};
+use muster_model::{content::edit::GuestEdit, control::Member};
 use muster_scoring::answer::{AnswerRoute, Recording};
 
 use super::*;
@@ -212,7 +212,7 @@ fn guests_are_rejected_where_they_are_not_allowed() {
     assert_eq!(refusal(ana.commit_edit(promotion, NOW)), Refusal::GuestRole);
     let namesake = Edit::Guest(GuestEdit::Add { name: "jana ".to_owned(), dimensions: Vec::new() });
     let taken = Refusal::NameTaken {
-        what: muster_model::refusal::NamedItem::Member,
+        what: muster_model::rights::refusal::NamedItem::Member,
         name: "jana".to_owned(),
     };
     assert_eq!(refusal(ana.commit_edit(namesake, NOW)), taken);

@@ -1,7 +1,7 @@
 //! Tests of the storage quota: a device that exceeds it is stopped, and a peer that forwards its records isn't blamed.
 
 use muster_base::ids::DeviceId;
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 
 use super::*;
 use crate::{

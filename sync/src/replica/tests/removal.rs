@@ -6,9 +6,11 @@
 
 use muster_base::ids::{ActionId, DeviceId};
 use muster_model::{
-    control::op::{ControlOp, WorkDecision, WrappedKey},
-    edit::Agreement,
-    words::{Subject, WordsScope},
+    content::{agreement::Agreement, words::Subject},
+    control::{
+        WordsScope,
+        op::{ControlOp, WorkDecision, WrappedKey},
+    },
 };
 use muster_scoring::answer::{AnswerState, judgement::Decision};
 

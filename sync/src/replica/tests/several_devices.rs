@@ -1,6 +1,9 @@
 //! Tests of members who answer on several devices: which of their answers count at the reveal.
 
-use muster_model::workspace::{LaneView, ReviewAlarm, conflict::Conflict};
+use muster_model::{
+    control::ReviewAlarm,
+    snapshot::{LaneView, conflict::Conflict},
+};
 
 use super::*;
 use crate::format::keys::identity::RecoverySecret;

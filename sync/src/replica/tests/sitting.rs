@@ -1,9 +1,9 @@
 //! Tests of answering before the admission, and of forged, replayed and altered replies.
 
 use muster_model::{
-    control::op::ControlOp,
-    words::WordsEdit,
-    workspace::{Invite, LaneView, amendments::AmendmentKind},
+    content::words::WordsEdit,
+    control::{AmendmentKind, Invite, op::ControlOp},
+    snapshot::LaneView,
 };
 
 use super::{

@@ -2,11 +2,13 @@
 
 use muster_base::ids::{AssessmentId, ReviewId};
 use muster_model::{
+    content::{edit::Edit, summary::SignedSummary},
     control::op::{ControlOp, Secrecy},
     document::BoardEdit,
-    edit::Edit,
-    signing::{SignatureStatus, SignedPart},
-    workspace::{summary::SignedSummary, warning::Warning},
+    snapshot::{
+        signing::{SignatureStatus, SignedPart},
+        warning::Warning,
+    },
 };
 
 use super::{

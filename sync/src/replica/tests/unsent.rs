@@ -4,7 +4,7 @@ use std::path::Path;
 
 use muster_base::ids::StreamId;
 
-use muster_model::words::WordsEdit;
+use muster_model::content::words::WordsEdit;
 
 use super::{
     guests::{add_guest, levels, record_answer, recorded_levels, reopen},

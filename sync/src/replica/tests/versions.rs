@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use muster_base::ids::{EditId, StreamId};
 use muster_model::{
     control::op::ControlOp,
-    intent::{Caution, Intent as _, IntentContext, Reveal},
+    intent::{Caution, Intent as _, IntentContext},
+    review::Reveal,
     rights::Permission,
-    signing::{MissingInput, SignatureStatus, SignedPart},
+    snapshot::signing::{MissingInput, SignatureStatus, SignedPart},
 };
 use serde_json::{Value, json};
 

@@ -3,10 +3,13 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    control::op::ControlOp,
-    edit::{Agreement, GuestEdit},
-    signing::SignatureStatus,
-    words::{AnswerField, Subject, TextContent, WordsEdit, WordsScope},
+    content::{
+        agreement::Agreement,
+        edit::GuestEdit,
+        words::{AnswerField, Subject, TextContent, WordsEdit},
+    },
+    control::{WordsScope, op::ControlOp},
+    snapshot::signing::SignatureStatus,
 };
 use muster_scoring::answer::{AnswerRoute, evidence::Evidence, judgement::Decision};
 

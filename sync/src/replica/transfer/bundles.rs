@@ -8,7 +8,7 @@ use muster_base::{
 };
 use muster_model::{
     control::op::Role,
-    workspace::{snapshot_diff::SnapshotDiff, warning::EnvelopeFlaw},
+    snapshot::{snapshot_diff::SnapshotDiff, warning::EnvelopeFlaw},
 };
 
 use crate::{
@@ -113,7 +113,7 @@ impl Replica {
     /// Like [`Self::receipt`], for a caller that has the current `snapshot`.
     pub(crate) fn sign_receipt<'a>(
         &self,
-        snapshot: &muster_model::workspace::Workspace,
+        snapshot: &muster_model::snapshot::Workspace,
         files: impl IntoIterator<Item = &'a FileId>,
         now: Timestamp,
     ) -> Receipt {

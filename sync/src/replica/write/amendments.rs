@@ -6,14 +6,15 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::edit::{Edit, GuestEdit},
     control::{
+        ReviewState,
         fold::RejectReason,
         op::{ControlOp, RevealedLane, Role},
     },
     document::BoardEdit,
-    edit::{Edit, GuestEdit},
-    refusal::Refusal,
-    workspace::{ReviewState, Workspace},
+    rights::refusal::Refusal,
+    snapshot::Workspace,
 };
 
 use super::{WriteResult, judgement::MAX_SETTINGS, refuse_edit};

@@ -7,15 +7,15 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::op::Role,
+    content::{
+        action::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
+        agreement::Agreement,
+        revision::Revision,
+        words::Subject,
+    },
+    control::{ReviewState, WordsScope, op::Role},
     document::{Board, BoardEdit, DocumentKind, InvalidEdit, SharedDocument},
-    edit::Agreement,
-    plan::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
-    refusal::Refusal,
-    revision::Revision,
-    rights::Permission,
-    words::{Subject, WordsScope},
-    workspace::ReviewState,
+    rights::{Permission, refusal::Refusal},
 };
 use muster_scoring::answer::{Answer, setting::Setting};
 
@@ -240,7 +240,7 @@ impl Replica {
         text: String,
         now: Timestamp,
     ) -> WriteResult {
-        plan::check_comment(&text).map_err(Refusal::from)?;
+        action::check_comment(&text).map_err(Refusal::from)?;
         let board = self.state.views.board(assessment);
         if !board.is_some_and(|it| it.actions().contains(&action)) {
             return refuse_edit(PlanError::NoAction);

@@ -12,13 +12,19 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::op::{ControlOp, RenameTarget, ReviewDate, Role},
+    content::{
+        action::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
+        agreement::{Agreement, SharedDecision},
+        edit::Edit,
+        words::WordsEdit,
+    },
+    control::{
+        Member,
+        op::{ControlOp, RenameTarget, ReviewDate, Role},
+    },
     document::{BoardEdit, DocumentKind, Lane, SharedDocument},
-    edit::{Agreement, Edit, SharedDecision},
-    plan::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
-    refusal::Refusal,
-    words::WordsEdit,
-    workspace::{Member, Review, Workspace},
+    rights::refusal::Refusal,
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::answer::{
     Answer,

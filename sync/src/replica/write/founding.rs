@@ -9,7 +9,7 @@ use muster_base::{
 };
 use muster_model::{
     control::op::{ControlBody, ControlOp, RightsDigest, Role},
-    refusal::{NamedItem, checked_name},
+    rights::{checked_name, refusal::NamedItem},
 };
 
 use crate::{

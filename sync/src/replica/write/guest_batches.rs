@@ -14,9 +14,9 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    edit::{Contact, Edit, GuestEdit},
-    refusal::{NamedItem, Refusal},
-    workspace::ReviewState,
+    content::edit::{Contact, Edit, GuestEdit},
+    control::ReviewState,
+    rights::refusal::{NamedItem, Refusal},
 };
 
 use super::{WriteResult, refuse_edit};

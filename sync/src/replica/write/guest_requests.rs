@@ -12,15 +12,14 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::{action::ActionAssignee, edit::Contact, words::Subject},
     control::{
+        WordsScope,
         fold::{ControlState, RejectReason},
         op::Role,
     },
     document::BoardEdit,
-    edit::Contact,
-    plan::ActionAssignee,
-    refusal::Refusal,
-    words::{Subject, WordsScope},
+    rights::refusal::Refusal,
 };
 use muster_scoring::answer::AnswerRoute;
 use serde::{Deserialize, Serialize};

@@ -10,13 +10,16 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::edit::{Edit, GuestEdit},
     control::{
+        ReviewState,
         fold::RejectReason,
         op::{ControlOp, DeviceCard, Role},
     },
-    edit::{Edit, GuestEdit},
-    refusal::{NamedItem, Refusal, checked_name},
-    workspace::ReviewState,
+    rights::{
+        checked_name,
+        refusal::{NamedItem, Refusal},
+    },
 };
 use muster_scoring::answer::{Answer, Recording};
 

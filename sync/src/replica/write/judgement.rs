@@ -3,12 +3,11 @@
 
 use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
-    control::{fold::ReviewRecord, op::Role},
+    content::{action::FollowUpKey, edit::Edit, summary::SignedSummary},
+    control::{ReviewState, fold::ReviewRecord, op::Role},
     document::BoardEdit,
-    edit::Edit,
-    plan::FollowUpKey,
-    refusal::Refusal,
-    workspace::{Review, ReviewState, summary::SignedSummary},
+    rights::refusal::Refusal,
+    snapshot::Review,
 };
 use muster_scoring::answer::{
     judgement::{JudgementKey, JudgementValue},

@@ -2,9 +2,8 @@
 
 use muster_base::{ids::AssessmentId, time::Timestamp};
 use muster_model::{
-    compare::{carry_over::carry_over, versions::is_version_of},
-    edit::Edit,
-    refusal::Refusal,
+    content::edit::Edit, editions::is_version_of, rights::refusal::Refusal,
+    series::carry_over::carry_over,
 };
 use muster_scoring::framework::Framework;
 

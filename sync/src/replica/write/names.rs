@@ -7,7 +7,10 @@ use muster_base::{
 };
 use muster_model::{
     control::op::{ControlOp, RenameTarget},
-    refusal::{NamedItem, Refusal, checked_name},
+    rights::{
+        checked_name,
+        refusal::{NamedItem, Refusal},
+    },
 };
 
 use super::{WriteResult, refuse_edit};

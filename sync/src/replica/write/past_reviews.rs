@@ -8,10 +8,12 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
+    content::{
+        action::{ActionEntry, FollowUpKey},
+        edit::{Edit, GuestEdit, ImportedContent},
+    },
     control::op::ReviewDate,
-    edit::{Edit, GuestEdit, ImportedContent},
-    plan::{ActionEntry, FollowUpKey},
-    refusal::Refusal,
+    rights::refusal::Refusal,
 };
 use muster_scoring::answer::{AnswerRoute, setting::Setting};
 

@@ -13,8 +13,8 @@ use muster_base::{
 };
 use muster_model::{
     control::op::{ControlBody, ControlOp, LogCutoff, Role, WorkDecision},
-    refusal::Refusal,
-    workspace::views::LateEnvelope,
+    rights::refusal::Refusal,
+    snapshot::views::LateEnvelope,
 };
 
 use super::{WriteResult, refuse_edit};

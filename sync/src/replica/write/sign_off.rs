@@ -2,9 +2,12 @@
 
 use muster_base::{ids::ReviewId, names::printable_lines, time::Timestamp};
 use muster_model::{
-    control::op::{ControlOp, Endorsement, SignedState},
-    refusal::{LimitedText, Refusal},
-    signing::{MAX_NOTE, SignatureClaim, outcome_digest},
+    control::{
+        MAX_NOTE,
+        op::{ControlOp, Endorsement, SignedState},
+    },
+    rights::refusal::{LimitedText, Refusal},
+    snapshot::signing::{SignatureClaim, outcome_digest},
 };
 
 use super::{WriteResult, refuse_edit};
@@ -14,7 +17,7 @@ use crate::{
 };
 
 impl Replica {
-    /// Writes [`Edit::Finish`](muster_model::edit::Edit::Finish).
+    /// Writes [`Edit::Finish`](muster_model::content::edit::Edit::Finish).
     pub(super) fn finish_review(
         &mut self,
         review: ReviewId,
@@ -36,7 +39,7 @@ impl Replica {
         Ok(written)
     }
 
-    /// Writes [`Edit::CloseReview`](muster_model::edit::Edit::CloseReview).
+    /// Writes [`Edit::CloseReview`](muster_model::content::edit::Edit::CloseReview).
     pub(super) fn close_review(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let is_dated = self.control().review(review).is_some_and(|it| it.date.is_some());
         let mut written = self.reveal_if_open(review, now)?;

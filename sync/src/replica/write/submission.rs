@@ -14,11 +14,11 @@ use muster_base::{
 };
 use muster_model::{
     control::{
+        ReviewState,
         fold::{LaneSubmission, ReviewRecord},
         op::{ControlOp as Op, Role},
     },
-    refusal::Refusal,
-    workspace::ReviewState,
+    rights::refusal::Refusal,
 };
 
 use super::{WriteResult, refuse_edit};

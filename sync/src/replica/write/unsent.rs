@@ -19,10 +19,10 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::op::Role,
-    refusal::Refusal,
-    words::{TextContent, WordsStream},
-    workspace::warning::Warning,
+    content::words::TextContent,
+    control::{WordsStream, op::Role},
+    rights::refusal::Refusal,
+    snapshot::warning::Warning,
 };
 
 use crate::{

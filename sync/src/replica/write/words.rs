@@ -1,4 +1,4 @@
-//! Writing answers as levels and [words](muster_model::words), and withdrawing or erasing words.
+//! Writing answers as levels and [words](muster_model::content::words), and withdrawing or erasing words.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,17 +7,15 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
+    content::words::{AnswerField, LineTopic, Subject, TextContent, UnclearLine, WordsEdit},
     control::{
+        WordsScope, WordsStream,
         fold::{RejectReason, ReviewRecord},
         op::{ControlOp, Role},
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
     intent::check_answer,
-    refusal::Refusal,
-    words::{
-        AnswerField, LineTopic, Subject, TextContent, UnclearLine, WordsEdit, WordsScope,
-        WordsStream,
-    },
+    rights::refusal::Refusal,
 };
 use muster_scoring::answer::{Answer, AnswerRoute, AnswerValue};
 

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::{FileId, MemberId, NodeId, ReviewId};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_scoring::answer::{
     AnswerState,
     evidence::{Evidence, FileRef},

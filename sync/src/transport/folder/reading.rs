@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{ids::DeviceId, time::Timestamp, version::OtherFormat};
-use muster_model::{control::op::Role, refusal::Refusal, workspace::warning::EnvelopeFlaw};
+use muster_model::{control::op::Role, rights::refusal::Refusal, snapshot::warning::EnvelopeFlaw};
 
 use super::{
     Attachments, BundleIndex, DAY_MS, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync,

@@ -3,8 +3,8 @@
 use std::fs;
 
 use muster_model::{
-    intent::{HideJudgement, WriteJudgement},
-    revision::ShownTexts,
+    content::revision::ShownTexts,
+    findings::{HideJudgement, WriteJudgement},
 };
 use muster_scoring::answer::judgement::JudgementKey;
 

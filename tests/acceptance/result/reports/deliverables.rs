@@ -4,9 +4,9 @@ use std::{fmt::Write as _, fs, sync::Arc};
 
 use muster_base::ids::ReviewId;
 use muster_core::text::i18n::Locale;
-use muster_model::{
+use muster_model::snapshot::{
+    Workspace,
     signing::{SignatureStatus, SignedPart},
-    workspace::Workspace,
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
 use serde_json::Value;

@@ -1,9 +1,10 @@
 //! Texts and choices of each edit, which a report must contain.
 
 use muster_base::ids::NodeId;
-use muster_model::{
-    edit::{Agreement, Edit, GuestEdit},
-    plan::{ActionAssignee, ActionEntry, ActionOrigin, FollowUpValue},
+use muster_model::content::{
+    action::{ActionAssignee, ActionEntry, ActionOrigin, FollowUpValue},
+    agreement::Agreement,
+    edit::{Edit, GuestEdit},
 };
 use muster_scoring::answer::{
     Answer, AnswerBasis, AnswerRoute, AnswerValue,

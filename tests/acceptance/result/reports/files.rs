@@ -6,7 +6,7 @@ use std::{
 };
 
 use muster_core::text::i18n::Locale;
-use muster_model::{control::op::Secrecy, edit::Edit};
+use muster_model::{content::edit::Edit, control::op::Secrecy};
 use muster_report::{
     ReportFormat, ReportKind, ReportOptions, ReportSource,
     actions::{self, PlanFormat},

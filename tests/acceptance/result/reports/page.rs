@@ -1,7 +1,10 @@
 //! The page for the board over time. `tests/laws` recomputes its figures and measures its size.
 
 use muster_base::{ids::ActionId, time::Date};
-use muster_model::{edit::Edit, intent::RequestDecision, plan::ActionEntry};
+use muster_model::{
+    content::{action::ActionEntry, edit::Edit},
+    plan::RequestDecision,
+};
 use muster_report::{ReportFormat, ReportKind, ReportOptions};
 use muster_world::NOW;
 

@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use muster_base::ids::ActionId;
 use muster_core::text::i18n::Locale;
 use muster_model::{
+    content::{
+        action::{ActionAssignee, ActionEntry},
+        edit::Edit,
+    },
     control::op::Secrecy,
-    edit::Edit,
-    plan::{ActionAssignee, ActionEntry},
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo};
 

@@ -2,11 +2,10 @@
 
 use muster_base::ids::{EditId, NodeId, OptionId, ReviewId};
 use muster_model::{
+    content::{agreement::Agreement, edit::Edit},
     control::op::{ControlOp, Role, Secrecy},
     document::BoardEdit,
-    edit::{Agreement, Edit},
-    signing::SignOffProgress,
-    workspace::Workspace,
+    snapshot::{Workspace, signing::SignOffProgress},
 };
 use muster_scoring::{
     answer::{

@@ -5,13 +5,13 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::edit::Edit,
     control::{
         fold::RejectReason,
         op::{ControlOp, Role, Secrecy},
     },
-    edit::Edit,
-    intent::PlannedInvitation,
-    workspace::{LaneView, Workspace, warning::Warning},
+    people::PlannedInvitation,
+    snapshot::{LaneView, Workspace, warning::Warning},
 };
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{

@@ -4,9 +4,7 @@ use std::{path::Path, sync::Arc, time::Duration};
 
 use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_model::{
-    edit::Edit,
-    intent::{EditPlan, PlannedInvitation},
-    workspace::Workspace,
+    content::edit::Edit, intent::EditPlan, people::PlannedInvitation, snapshot::Workspace,
 };
 use muster_sync::{
     format::{address::NetworkMode, bundle::RequestFile},

@@ -2,8 +2,8 @@
 
 use muster_base::ids::MemberId;
 use muster_model::{
+    content::edit::{Edit, GuestEdit},
     control::op::{Role, WorkDecision},
-    edit::{Edit, GuestEdit},
 };
 use muster_sync::{
     format::{join_request::JoinRequest, keys::identity::RecoverySecret, ticket::Ticket},

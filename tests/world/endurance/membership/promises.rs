@@ -5,10 +5,11 @@ use std::{collections::BTreeSet, sync::Arc};
 use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
 use muster_model::{
     control::{
+        ReviewState,
         fold::DisputeState,
         op::{Role, Secrecy},
     },
-    workspace::{ReviewState, Workspace},
+    snapshot::Workspace,
 };
 use muster_sync::{
     format::{

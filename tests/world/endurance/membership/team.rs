@@ -4,9 +4,11 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, ReviewId, WorkspaceId};
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::Edit,
-    workspace::ReviewState,
+    content::edit::Edit,
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
 };
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{

@@ -1,6 +1,6 @@
 //! Checks at the end of a run, once the folder works well and the members have used it for some days.
 
-use muster_model::edit::Edit;
+use muster_model::content::edit::Edit;
 use muster_sync::format::{
     bundle::BundleError,
     envelope::{EnvelopeKind, SealedEnvelope},

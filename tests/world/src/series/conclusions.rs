@@ -2,10 +2,14 @@
 
 use muster_base::ids::{ActionId, NodeId, ReviewId};
 use muster_model::{
-    edit::Edit,
-    intent::{Agree, ChangeActions, ChangeFindings, FindingChange, WriteJudgement},
-    plan::{ActionAssignee, ActionEntry, ActionState},
-    revision::ShownTexts,
+    content::{
+        action::{ActionAssignee, ActionEntry, ActionState},
+        edit::Edit,
+        revision::ShownTexts,
+    },
+    findings::{ChangeFindings, FindingChange, WriteJudgement},
+    plan::ChangeActions,
+    review::Agree,
 };
 use muster_scoring::answer::{
     Answer,

@@ -5,11 +5,13 @@ use std::sync::Arc;
 
 use muster_base::ids::ActionId;
 use muster_model::{
+    content::{
+        action::{ActionEntry, ActionState},
+        agreement::Agreement,
+        edit::Edit,
+    },
     control::op::Secrecy,
-    edit::{Agreement, Edit},
-    plan::{ActionEntry, ActionState},
-    signing::SignatureStatus,
-    workspace::Workspace,
+    snapshot::{Workspace, signing::SignatureStatus},
 };
 use muster_scoring::answer::{AnswerValue, judgement::Decision};
 

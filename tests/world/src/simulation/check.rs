@@ -6,9 +6,12 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, MemberId};
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::{Agreement, Edit},
-    workspace::{LaneAccess, Review, ReviewState, Workspace},
+    content::{agreement::Agreement, edit::Edit},
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
+    snapshot::{LaneAccess, Review, Workspace},
 };
 
 use super::{RunSummary, Simulation};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use muster_base::ids::EnvelopeId;
-use muster_model::{edit::Edit, words::WordsEdit};
+use muster_model::content::{edit::Edit, words::WordsEdit};
 use muster_sync::format::envelope::{SealedEnvelope, VerifiedEnvelope};
 
 use super::Simulation;

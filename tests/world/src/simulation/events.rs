@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use muster_base::ids::{EnvelopeId, NodeId};
 use muster_model::{
-    control::op::Role,
-    edit::Edit,
-    workspace::{ReviewState, Workspace},
+    content::edit::Edit,
+    control::{ReviewState, op::Role},
+    snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue, evidence::Evidence};
 use muster_sync::replica::{PackedFiles, WriteError};

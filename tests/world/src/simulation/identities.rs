@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{EnvelopeId, NodeId};
 use muster_model::{
+    content::edit::{Edit, GuestEdit},
     control::op::Secrecy,
-    edit::{Edit, GuestEdit},
-    workspace::{Workspace, warning::Warning},
+    snapshot::{Workspace, warning::Warning},
 };
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::replica::WriteError;

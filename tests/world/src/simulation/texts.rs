@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::Name;
 use muster_model::{
-    edit::Edit,
-    revision::{Revision, TextField},
-    workspace::Workspace,
+    content::{
+        edit::Edit,
+        revision::{Revision, TextField},
+    },
+    snapshot::Workspace,
 };
 use muster_scoring::answer::judgement::{Finding, JudgementKey, JudgementValue};
 

@@ -4,10 +4,12 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, MemberId, NodeId};
 use muster_model::{
-    control::op::Role,
-    edit::Edit,
-    words::{Text, TextContent, WordsEdit, WordsScope},
-    workspace::Workspace,
+    content::{
+        edit::Edit,
+        words::{Text, TextContent, WordsEdit},
+    },
+    control::{WordsScope, op::Role},
+    snapshot::Workspace,
 };
 use muster_scoring::answer::AnswerState;
 use muster_sync::format::{

@@ -3,7 +3,7 @@
 use std::{collections::VecDeque, time::Duration};
 
 use muster_base::ids::EnvelopeId;
-use muster_model::workspace::warning::EnvelopeFlaw;
+use muster_model::snapshot::warning::EnvelopeFlaw;
 use muster_sync::{
     replica::{IngestResult, Replica},
     store::StoreError,

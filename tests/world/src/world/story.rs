@@ -12,8 +12,8 @@
 
 use muster_base::ids::ReviewId;
 use muster_model::{
-    edit::Edit,
-    workspace::{LaneAccess, LaneView, Review, Workspace},
+    content::edit::Edit,
+    snapshot::{LaneAccess, LaneView, Review, Workspace},
 };
 use muster_scoring::answer::{AnswerState, AnswerValue};
 

@@ -1,8 +1,8 @@
 //! Lookups of devices, join requests and invitations.
 
 use muster_model::{
-    control::op::DeviceCard,
-    workspace::{JoinRequest, Member, Workspace},
+    control::{JoinRequest, Member, op::DeviceCard},
+    snapshot::Workspace,
 };
 
 use super::matching::{match_any_word, match_name, pick_match};

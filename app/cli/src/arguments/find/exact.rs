@@ -5,8 +5,8 @@
 use std::sync::Arc;
 
 use muster_model::{
-    control::op::DeviceCard,
-    workspace::{Member, Review, Workspace},
+    control::{Member, op::DeviceCard},
+    snapshot::{Review, Workspace},
 };
 
 use super::{device, member, review, several_reviews};

@@ -1,7 +1,7 @@
 //! `muster action add`.
 
 use muster_core::plan::{action_title::suggest_title, add_action::AddAction};
-use muster_model::plan::{ActionEntry, ActionOrigin};
+use muster_model::content::action::{ActionEntry, ActionOrigin};
 
 use crate::{
     arguments::{UserConsent, find},

@@ -1,6 +1,6 @@
 //! `muster action delete`.
 
-use muster_model::{intent::ChangeActions, plan::ActionEntry};
+use muster_model::{content::action::ActionEntry, plan::ChangeActions};
 use serde_json::json;
 
 use crate::{

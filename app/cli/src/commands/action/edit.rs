@@ -1,8 +1,8 @@
 //! `muster action edit`.
 
 use muster_model::{
-    intent::ChangeActions,
-    plan::{ActionEntry, ActionState},
+    content::action::{ActionEntry, ActionState},
+    plan::ChangeActions,
     rights::Permission,
 };
 use muster_system::local_time;

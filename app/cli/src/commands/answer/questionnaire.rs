@@ -1,7 +1,7 @@
 //! Asks the respondent's questions one by one. Each answer is saved at once, so the next run resumes after it.
 
 use inquire::{InquireError, Select, Text};
-use muster_model::{answer_patch::AnswerPatch, progress::required_questions};
+use muster_model::{review::answer_patch::AnswerPatch, snapshot::progress::required_questions};
 use muster_scoring::{
     answer::AnswerValue,
     framework::{Node, OpenAnswerKind, Scale},

@@ -1,7 +1,7 @@
 //! Prints a question and the respondent's answer.
 
 use muster_core::{result::brief, text::labels};
-use muster_model::compare::versions::QuestionChange;
+use muster_model::editions::QuestionChange;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::{Framework, Node},

@@ -1,7 +1,7 @@
 //! `muster finding add`.
 
 use muster_base::ids::Name;
-use muster_model::intent::{ChangeFindings, FindingChange};
+use muster_model::findings::{ChangeFindings, FindingChange};
 use muster_sync::format::randomness::new_action_id;
 
 use crate::{

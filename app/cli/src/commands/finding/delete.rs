@@ -1,6 +1,6 @@
 //! `muster finding delete`.
 
-use muster_model::intent::ChangeFindings;
+use muster_model::findings::ChangeFindings;
 use serde_json::json;
 
 use crate::{

@@ -1,6 +1,9 @@
 //! `muster finding edit`.
 
-use muster_model::intent::{ChangeFindings, FindingChange, SetFindingStatus};
+use muster_model::{
+    findings::{ChangeFindings, FindingChange},
+    plan::SetFindingStatus,
+};
 use muster_scoring::answer::judgement::FindingStatus;
 
 use crate::{

@@ -11,7 +11,7 @@ use muster_formats::{
     FrameworkWithWording, ImportOptions, ImportedCrosswalk, ImportedFramework, SourceFile,
     SourceFormat,
 };
-use muster_model::crosswalk::is_framework;
+use muster_model::series::crosswalk::is_framework;
 use muster_scoring::framework::{Framework, shipped_framework};
 use serde_json::json;
 

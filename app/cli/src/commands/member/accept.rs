@@ -6,7 +6,7 @@ use muster_core::{
     collect::delivery::describe_received_answers, import::file_kind::FileKind,
     people::waiting::WaitingItem,
 };
-use muster_model::intent::DecideRequest;
+use muster_model::people::DecideRequest;
 use muster_sync::{
     format::bundle::RequestFile,
     node::command::{CommandError, JoinDecision, JoinFile},

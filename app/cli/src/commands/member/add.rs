@@ -2,7 +2,10 @@
 
 use muster_core::people::add_people::AddPeople;
 use muster_intake::ask::people_list::ListedPerson;
-use muster_model::{intent::AddGuests, rights::Permission, sharing::Newcomer};
+use muster_model::{
+    people::{AddGuests, sharing::Newcomer},
+    rights::Permission,
+};
 use muster_scoring::answer::AnswerRoute;
 use serde_json::json;
 

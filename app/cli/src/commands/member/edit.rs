@@ -3,9 +3,12 @@
 use muster_base::ids::MemberId;
 use muster_core::people::assignment;
 use muster_model::{
+    content::revision::ShownTexts,
     control::op::RenameTarget,
-    intent::{Assign, Intent, Rename, SetRole, WriteJudgement},
-    revision::ShownTexts,
+    findings::WriteJudgement,
+    intent::Intent,
+    people::SetRole,
+    review::{Assign, Rename},
 };
 use muster_scoring::answer::judgement::JudgementKey;
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use muster_model::intent::MakeOwner;
+use muster_model::people::MakeOwner;
 
 use crate::{
     arguments::{

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, MemberId};
 use muster_core::{people::marked_devices, result::remarks, setup::folder, text::explain};
-use muster_model::workspace::{Member, Workspace};
+use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{format::ticket, node::clock};
 use serde_json::json;
 

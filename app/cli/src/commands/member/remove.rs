@@ -3,7 +3,7 @@
 use muster_base::ids::MemberId;
 use muster_core::text::advice::RemovedAuthor;
 use muster_model::{
-    intent::{RemoveMember, RevokeDevice},
+    people::{RemoveMember, RevokeDevice},
     rights::Permission,
 };
 use muster_system::local_time;

@@ -1,6 +1,6 @@
 //! `muster org edit`.
 
-use muster_model::{control::op::RenameTarget, intent::Rename};
+use muster_model::{control::op::RenameTarget, review::Rename};
 use serde_json::json;
 
 use crate::{

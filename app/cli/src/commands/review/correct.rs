@@ -2,8 +2,9 @@
 
 use muster_core::text::labels;
 use muster_model::{
-    intent::{CorrectReview, DiscardCorrection},
-    workspace::{Review, ReviewState},
+    control::ReviewState,
+    review::{CorrectReview, DiscardCorrection},
+    snapshot::Review,
 };
 use serde_json::json;
 

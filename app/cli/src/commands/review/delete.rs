@@ -1,10 +1,7 @@
 //! `muster review delete`.
 
 use muster_core::text::labels;
-use muster_model::{
-    intent::RemoveReview,
-    workspace::{Review, ReviewState},
-};
+use muster_model::{control::ReviewState, review::RemoveReview, snapshot::Review};
 use serde_json::json;
 
 use crate::{

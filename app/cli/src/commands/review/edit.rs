@@ -4,9 +4,13 @@ use std::collections::BTreeSet;
 
 use muster_core::{collect::status::ReviewSummary, result::brief::Brief, text::labels};
 use muster_model::{
+    content::revision::TextField,
     control::op::RenameTarget,
-    intent::{ChangeSettings, EditPlan, Rename, RequestDecision, SetDue, WriteJudgement},
-    revision::TextField,
+    findings::WriteJudgement,
+    intent::EditPlan,
+    plan::RequestDecision,
+    review::{Rename, SetDue},
+    series::ChangeSettings,
 };
 use muster_scoring::{
     answer::{judgement::JudgementKey, setting::Setting},

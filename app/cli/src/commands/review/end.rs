@@ -1,7 +1,7 @@
 //! `muster review end`.
 
 use muster_core::text::labels;
-use muster_model::{intent::Reveal, workspace::ReviewState};
+use muster_model::{control::ReviewState, review::Reveal};
 use serde_json::json;
 
 use crate::{

@@ -5,9 +5,7 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    compare::succession::ReviewInterval,
-    intent::{FinishReview, SetInterval},
-    workspace::Review,
+    content::action::ReviewInterval, plan::SetInterval, review::FinishReview, snapshot::Review,
 };
 use muster_report::profile::{self, ProfileText};
 use serde_json::json;

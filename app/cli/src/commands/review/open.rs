@@ -11,10 +11,10 @@ use muster_core::{
 };
 use muster_model::{
     control::op::Secrecy,
-    intent::{CreateAssessment, RemoveReview, ReviewedAssessment},
-    refusal::Refusal,
-    rights::Permission,
-    workspace::Workspace,
+    review::{RemoveReview, ReviewedAssessment},
+    rights::{Permission, refusal::Refusal},
+    series::CreateAssessment,
+    snapshot::Workspace,
 };
 use muster_scoring::framework::Framework;
 use muster_system::local_time;

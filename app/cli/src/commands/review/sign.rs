@@ -1,7 +1,7 @@
 //! `muster review sign`.
 
 use muster_core::{result::sign_off, text::labels};
-use muster_model::intent::{AskToSign, SignOff};
+use muster_model::review::{AskToSign, SignOff};
 use serde_json::json;
 
 use crate::{

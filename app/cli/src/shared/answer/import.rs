@@ -17,7 +17,7 @@ use muster_formats::{
     answers::sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
 };
 use muster_intake::response::{describe, preview::AnswerChange};
-use muster_model::intent::{ImportSheet, SheetDoubt, SheetOrigin};
+use muster_model::review::{ImportSheet, SheetDoubt, SheetOrigin};
 use muster_scoring::answer::evidence::Evidence;
 
 use super::{

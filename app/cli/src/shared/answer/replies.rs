@@ -10,7 +10,7 @@ use muster_intake::response::{
     read_files,
     sender::SenderDoubt,
 };
-use muster_model::{rights::Permission, workspace::Workspace};
+use muster_model::{rights::Permission, snapshot::Workspace};
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::{format::request_book::RequestSettings, node::clock};
 use muster_system::local_time;

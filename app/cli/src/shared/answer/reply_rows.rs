@@ -5,7 +5,7 @@ use muster_intake::response::{
     AnswerChoice, ReceivedResponse, describe,
     preview::{IntakePreview, PreviewRow, PreviewedResponse, RowState},
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_scoring::framework::{Framework, Node};
 
 use crate::output::{CliOutput, failure::Failure};

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, path::Path};
 use muster_base::ids::NodeId;
 use muster_core::text::labels;
 use muster_formats::answers::sheet::{self, SheetForm};
-use muster_model::workspace::visible::for_respondent;
+use muster_model::snapshot::visible::for_respondent;
 use muster_scoring::{answer::Answer, framework::Node};
 use serde_json::json;
 

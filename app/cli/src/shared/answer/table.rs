@@ -19,7 +19,7 @@ use muster_formats::{
     SourceFile,
     answers::{SourceScale, TableDoubt},
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_scoring::framework::Framework;
 
 use super::reply_rows::RowOptions;

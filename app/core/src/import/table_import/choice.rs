@@ -7,7 +7,7 @@ use muster_formats::answers::{
     CellEdit, CellPosition, ColumnMeaning, LevelChoice, QuestionsIn, SkipReason, SourceScale,
     TabRange, TableDoubt, TableKind, TableLayout,
 };
-use muster_model::plan::ActionState;
+use muster_model::content::action::ActionState;
 use muster_scoring::answer::AnswerRoute;
 
 use super::{TableImport, TableUse, plan_changes::OlderValues};

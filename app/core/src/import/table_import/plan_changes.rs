@@ -9,8 +9,11 @@ use muster_base::{
 };
 use muster_formats::answers::ActionRow;
 use muster_model::{
-    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
-    workspace::{Member, Workspace},
+    content::action::{
+        Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
+    },
+    control::Member,
+    snapshot::Workspace,
 };
 use muster_scoring::framework::Framework;
 use muster_sync::format::randomness::new_action_id;

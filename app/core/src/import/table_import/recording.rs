@@ -9,10 +9,11 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    edit::Contact,
-    intent::{Assign, GuestSource, ImportGuest, ImportReplies, RecordAnswers, SheetOrigin},
-    progress::Progress,
-    workspace::{Review, ReviewState},
+    content::edit::Contact,
+    control::ReviewState,
+    people::ImportGuest,
+    review::{Assign, GuestSource, ImportReplies, RecordAnswers, SheetOrigin},
+    snapshot::{Review, progress::Progress},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, Recording};
 use muster_system::local_time;

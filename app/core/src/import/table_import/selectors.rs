@@ -7,7 +7,7 @@ use muster_formats::answers::{
     ActionColumn, ActionRow, CellPosition, ColumnMeaning, LevelChoice, MappedValue, PersonMatch,
     SkipReason, SourceScale, StatusWord, TableDoubt, TableKind, TablePerson, all_statuses,
 };
-use muster_model::plan::{ActionEntry, ActionField};
+use muster_model::content::action::{ActionEntry, ActionField};
 use muster_scoring::{answer::AnswerValue, framework::Scale};
 
 use super::{TableChoice, TableImport, TableUse};

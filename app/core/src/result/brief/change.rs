@@ -3,10 +3,7 @@
 use std::cmp::Ordering;
 
 use muster_base::{exact::Exact, ids::NodeId, time::Date};
-use muster_model::compare::{
-    causes::{Cause, Causes, MovedQuestion},
-    retrospect::{PastResult, Retrospect},
-};
+use muster_model::content::retrospect::{Cause, Causes, MovedQuestion, PastResult, Retrospect};
 use muster_scoring::{
     framework::{Framework, Node, RulePlace},
     score::{ReviewOutcome, Tier},

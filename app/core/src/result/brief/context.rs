@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::exact::Exact;
-use muster_model::workspace::{Review, Workspace, visible::is_from_interview};
+use muster_model::snapshot::{Review, Workspace, visible::is_from_interview};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::AnswerValue,

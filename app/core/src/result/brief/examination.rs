@@ -3,10 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::{ids::NodeId, time::Date};
-use muster_model::{
-    checks::CheckReason,
-    workspace::{Review, Workspace},
-};
+use muster_model::snapshot::{Review, Workspace, checks::CheckReason};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::{

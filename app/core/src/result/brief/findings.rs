@@ -7,12 +7,15 @@ use muster_base::{
     time::Date,
 };
 use muster_model::{
-    findings::{FindingState, ReviewFinding},
-    plan::{
-        Action, ActionEntry, ActionOrigin, ActionState, AddressedFinding, MAX_TITLE, sort_actions,
+    content::{
+        action::{Action, ActionEntry, ActionOrigin, ActionState, AddressedFinding, MAX_TITLE},
+        revision::{ShownTexts, TextField},
     },
-    revision::{ShownTexts, TextField},
-    workspace::{Review, Workspace},
+    plan::sort_actions,
+    snapshot::{
+        Review, Workspace,
+        findings::{FindingState, ReviewFinding},
+    },
 };
 use muster_scoring::{
     advice::{self, QuestionStanding, find_standing},

@@ -1,7 +1,7 @@
 //! Sentences on how far a result deserves belief. Every surface shows the same ones.
 
 use muster_base::exact::Exact;
-use muster_model::basis::EvidenceCounts;
+use muster_model::snapshot::basis::EvidenceCounts;
 
 use super::{ScoredReview, Statement, headline, reasons, scores::MAX_DIGITS};
 use crate::text::i18n::{self};

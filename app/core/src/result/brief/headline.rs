@@ -2,10 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    basis::QuestionCounts,
-    workspace::{Review, Workspace},
-};
+use muster_model::snapshot::{Review, Workspace, basis::QuestionCounts};
 use muster_scoring::{
     framework::{Framework, HeadlineField},
     score::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},

@@ -1,6 +1,9 @@
 //! The headline of a brief and its change, shortened for the cells of a table.
 
-use muster_model::workspace::{Review, ReviewState, Workspace};
+use muster_model::{
+    control::ReviewState,
+    snapshot::{Review, Workspace},
+};
 use serde::Serialize;
 
 use super::{Brief, ScoredReview, Statement, Trend, headline};

@@ -6,7 +6,7 @@ use muster_base::{
     exact::Exact,
     ids::{MeasureId, NodeId, RungId},
 };
-use muster_model::compare::retrospect::PastResult;
+use muster_model::content::retrospect::PastResult;
 use muster_scoring::{
     advice::gaps,
     answer::setting::TargetLevel,

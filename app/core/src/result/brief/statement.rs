@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-use muster_model::{basis::QuestionCounts, compare::causes::Cause};
+use muster_model::{content::retrospect::Cause, snapshot::basis::QuestionCounts};
 use serde::{Serialize, Serializer};
 
 use super::{change::cause_label, scores::NO_CHANGE};

@@ -1,6 +1,6 @@
 //! Points of the trend chart: the overall result of each review of an assessment.
 
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::framework::{Framework, RulePlace};
 
 use crate::{

@@ -7,7 +7,7 @@ use muster_base::{
     money::CostTotal,
     time::Date,
 };
-use muster_model::plan::ActionAssignee;
+use muster_model::content::action::ActionAssignee;
 use muster_scoring::answer::judgement::Severity;
 use serde::Serialize;
 

@@ -1,6 +1,6 @@
 //! Translated headlines for errors of the sync and model crates.
 
-use muster_model::plan::PlanError;
+use muster_model::content::action::PlanError;
 use muster_sync::format::{
     address::AddressError, attachment::FileError, bundle::BundleError,
     keys::identity::RecoveryError, relay::RelayError, ticket::TicketError,
@@ -99,26 +99,28 @@ pub fn plan_headline(err: &PlanError) -> String {
     match err {
         PlanError::NoTitle => tr!("advice-headline-plan-no-title").to_owned(),
         PlanError::BadTitle => {
-            tr!("advice-headline-plan-bad-title", n = muster_model::plan::MAX_TITLE)
+            tr!("advice-headline-plan-bad-title", n = muster_model::content::action::MAX_TITLE)
         }
         PlanError::LongText => {
-            tr!("advice-headline-plan-long-text", n = muster_model::plan::MAX_TEXT)
+            tr!("advice-headline-plan-long-text", n = muster_model::content::action::MAX_TEXT)
         }
         PlanError::BadComment => {
-            tr!("advice-headline-plan-comment", n = muster_model::plan::MAX_TEXT)
+            tr!("advice-headline-plan-comment", n = muster_model::content::action::MAX_TEXT)
         }
         PlanError::NoAction => tr!("advice-headline-plan-no-action").to_owned(),
         PlanError::BadInterval => {
-            tr!("plan-bad-interval", n = usize::from(muster_model::plan::MAX_MONTHS))
+            tr!("plan-bad-interval", n = usize::from(muster_model::content::action::MAX_MONTHS))
         }
         PlanError::BadFigure => tr!("plan-bad-figure").to_owned(),
         PlanError::MeasuresNothing => tr!("plan-measures-nothing").to_owned(),
         PlanError::FutureDay => tr!("plan-future-day").to_owned(),
         PlanError::RoutineRepeats => tr!("plan-routine-repeats").to_owned(),
         PlanError::NoFinding => tr!("plan-no-finding").to_owned(),
-        PlanError::LongRequest => tr!("plan-long-request", n = muster_model::plan::MAX_REQUEST),
+        PlanError::LongRequest => {
+            tr!("plan-long-request", n = muster_model::content::action::MAX_REQUEST)
+        }
         PlanError::BadName => {
-            tr!("advice-headline-plan-bad-name", n = muster_model::plan::MAX_TITLE)
+            tr!("advice-headline-plan-bad-name", n = muster_model::content::action::MAX_TITLE)
         }
         PlanError::NoPlace(id) => tr!("advice-headline-plan-no-place", id = id.as_str()),
     }

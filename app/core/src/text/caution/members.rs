@@ -1,7 +1,7 @@
 //! Sentences about the cautions that concern members and their devices.
 
 use muster_base::ids::{DeviceId, MemberId};
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 
 use crate::{
     people::marked_devices,

@@ -10,12 +10,12 @@ mod tests;
 
 use muster_base::ids::DeviceId;
 use muster_model::{
-    control::{history_event::NameSummary, op::AuthoredOperation},
+    control::{Invite, ReviewAlarm, history_event::NameSummary, op::AuthoredOperation},
     document::EditError,
-    intent::Invitee,
-    signing::SignedPart,
-    workspace::{
-        ExpiredChanges, Invite, ReviewAlarm, Workspace,
+    people::Invitee,
+    snapshot::{
+        ExpiredChanges, Workspace,
+        signing::SignedPart,
         warning::{ChangeRefusal, DeviceExit, EnvelopeFlaw, PackFlaw, Warning},
     },
 };

@@ -7,7 +7,7 @@ use muster_core::{
     result::brief,
     text::{i18n::tr, labels},
 };
-use muster_model::compare::{succession::PreviousAnswer, versions::QuestionChange};
+use muster_model::{editions::QuestionChange, snapshot::succession::PreviousAnswer};
 use muster_scoring::{
     answer::{Answer, AnswerState, AnswerValue},
     framework::{Node, OpenAnswerKind, Permission},

@@ -5,7 +5,7 @@
 
 use muster_base::{exact::Exact, time::Date};
 use muster_core::text::{day, i18n::tr, labels, number::parse_typed_number};
-use muster_model::{answer_patch::AnswerPatch, intent::check_answer};
+use muster_model::{intent::check_answer, review::answer_patch::AnswerPatch};
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue, check::AnswerError, evidence::Evidence},
     framework::Framework,

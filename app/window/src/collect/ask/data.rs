@@ -10,7 +10,7 @@ use muster_intake::{
     form::uses_form,
     status,
 };
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_sync::format::request_book::{AskedOwner, Letter, RequestBook};
 
 /// A person who gets a mail.

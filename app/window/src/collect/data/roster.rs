@@ -8,9 +8,9 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    control::op::RenameTarget,
+    control::{Invite, Member, op::RenameTarget},
     rights::Permission,
-    workspace::{Invite, Member, Workspace},
+    snapshot::Workspace,
 };
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;

@@ -16,10 +16,10 @@ use muster_intake::ask::{
     request::{has_submission, questions_for},
 };
 use muster_model::{
-    intent::ClearAnswers,
-    progress::Progress,
+    control::{Invite, Member},
+    review::ClearAnswers,
     rights::Permission,
-    workspace::{Invite, Member, amendments::LateRemedy},
+    snapshot::{amendments::LateRemedy, progress::Progress},
 };
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::format::request_book::AskedMember;

@@ -3,9 +3,10 @@
 use muster_base::time::Timestamp;
 use muster_core::{setup::folder, text::refusal};
 use muster_model::{
-    edit::Contact,
-    intent::{CreateTicket, IntentContext, PlannedInvitation},
-    workspace::Workspace,
+    content::edit::Contact,
+    intent::IntentContext,
+    people::{CreateTicket, PlannedInvitation},
+    snapshot::Workspace,
 };
 use muster_sync::{format::ticket::Ticket, node::state::SyncState};
 use muster_system::local_time;

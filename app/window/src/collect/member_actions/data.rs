@@ -10,11 +10,7 @@ use muster_core::{
         labels,
     },
 };
-use muster_model::{
-    intent::Caution,
-    rights::Permission,
-    workspace::{Member, Workspace},
-};
+use muster_model::{control::Member, intent::Caution, rights::Permission, snapshot::Workspace};
 use muster_sync::node::state::SyncedWorkspace;
 
 /// An action on a member, a device or an invitation.

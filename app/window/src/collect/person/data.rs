@@ -13,8 +13,8 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    control::op::DeviceCard,
-    workspace::{Invite, Member, Workspace},
+    control::{Invite, Member, op::DeviceCard},
+    snapshot::Workspace,
 };
 use muster_report::IssuerCode;
 use muster_sync::{

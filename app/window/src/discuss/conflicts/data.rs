@@ -6,7 +6,7 @@ use muster_core::{
     discuss::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
     text::{i18n::tr, labels},
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 
 /// Conflicts that were postponed or settled in this session.
 #[derive(Debug, Default)]

@@ -12,7 +12,7 @@ use muster_core::{
         labels::{self, PersonLabel},
     },
 };
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::{
     answer::{AnswerValue, judgement::Decision},
     framework::{Framework, Node, Permission},

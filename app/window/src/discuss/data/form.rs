@@ -8,9 +8,10 @@ use muster_core::{
     text::{i18n::tr, refusal},
 };
 use muster_model::{
-    intent::{Agree, EditPlan, Intent as _, IntentContext},
-    refusal::Refusal,
-    workspace::Review,
+    intent::{EditPlan, Intent as _, IntentContext},
+    review::Agree,
+    rights::refusal::Refusal,
+    snapshot::Review,
 };
 use muster_scoring::answer::{AnswerValue, check::AnswerError, judgement::Decision};
 use serde::{Deserialize, Serialize};

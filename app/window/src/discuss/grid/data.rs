@@ -12,7 +12,7 @@ use muster_core::{
         rich_text,
     },
 };
-use muster_model::workspace::{
+use muster_model::snapshot::{
     LaneAccess, LaneView, Review, Workspace,
     visible::{Reading, has_private_words},
 };

@@ -12,7 +12,7 @@ use muster_intake::{
     },
     status::preview::{ComparedReply, StatusRowState},
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 
 use super::{
     RepliesDraft, action_row,

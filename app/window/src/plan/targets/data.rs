@@ -10,7 +10,7 @@ use muster_core::{
     setup::framework::questions_below,
     text::{i18n::tr, labels},
 };
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::{
     answer::setting::{EffectiveSetting, TargetLevel, supported::AvailableTarget},
     framework::{Framework, Node},

@@ -9,7 +9,7 @@ use muster_core::{
     text::i18n::{self, Locale, tr},
 };
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::workspace::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace};
 use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo, share::ShareReport};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;

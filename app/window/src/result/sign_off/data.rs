@@ -7,8 +7,10 @@ use muster_core::{
 };
 use muster_model::{
     rights::Permission,
-    signing::{SignOff, SignOffProgress},
-    workspace::{Review, Workspace},
+    snapshot::{
+        Review, Workspace,
+        signing::{SignOff, SignOffProgress},
+    },
 };
 use muster_system::local_time;
 
@@ -66,7 +68,7 @@ impl SignOffPanel {
             note: it.note,
             can_withdraw: can_ask && it.state == SignOffRowState::Asked,
         };
-        let can_be_asked = |it: &&muster_model::workspace::Member| {
+        let can_be_asked = |it: &&muster_model::control::Member| {
             it.removed.is_none() && !it.guest && !is_asked(&it.id)
         };
         let mut not_asked: Vec<_> = workspace.members.values().filter(can_be_asked).collect();

@@ -10,7 +10,7 @@ use muster_core::{
         labels,
     },
 };
-use muster_model::{progress::required_questions, workspace::Workspace};
+use muster_model::snapshot::{Workspace, progress::required_questions};
 use muster_scoring::framework::{Framework, Node, OpenAnswerKind, RulePlace};
 use muster_sync::node::state::NodeState;
 

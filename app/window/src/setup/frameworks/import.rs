@@ -11,7 +11,7 @@ use muster_core::text::{
     labels,
 };
 use muster_formats::{ImportProblem, ImportedFramework, SourceFormat};
-use muster_model::crosswalk::Crosswalk;
+use muster_model::series::crosswalk::Crosswalk;
 
 use super::{
     data,

@@ -18,7 +18,7 @@ use muster_formats::{
     FrameworkWithWording, GroupMode, ImportError, ImportFault, ImportOptions, ImportProblem,
     ImportedFramework, SourceFile,
 };
-use muster_model::crosswalk::Crosswalk;
+use muster_model::series::crosswalk::Crosswalk;
 use muster_scoring::framework::Framework;
 use muster_system::input_files;
 

@@ -5,7 +5,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::{i18n::tr, labels},
 };
-use muster_model::{control::op::Secrecy, intent::ReviewedAssessment, workspace::Workspace};
+use muster_model::{control::op::Secrecy, review::ReviewedAssessment, snapshot::Workspace};
 use muster_system::local_time;
 
 use super::{

@@ -17,9 +17,10 @@ use muster_core::{
     text::{day, i18n::tr, labels},
 };
 use muster_model::{
-    control::op::Secrecy,
-    intent::{CreateAssessment, Migrate, OpenReview, ReviewedAssessment},
-    workspace::{Review, ReviewState, Workspace},
+    control::{ReviewState, op::Secrecy},
+    review::{OpenReview, ReviewedAssessment},
+    series::{CreateAssessment, Migrate},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{answer::setting::ReviewSettings, framework::Framework};
 use serde::{Deserialize, Serialize};

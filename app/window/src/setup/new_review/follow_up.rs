@@ -6,7 +6,7 @@ use muster_core::{
     plan::{ActionCounts, follow_plan},
     text::{i18n::tr, labels},
 };
-use muster_model::workspace::Review;
+use muster_model::snapshot::Review;
 use muster_system::local_time;
 
 use super::Drafts;

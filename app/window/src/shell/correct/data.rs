@@ -4,8 +4,8 @@ use muster_base::{ids::ReviewId, time::Date};
 use muster_core::text::{day, labels};
 use muster_model::{
     control::op::RenameTarget,
-    intent::{Corrections, Rename, SetDue},
-    workspace::{Review, Workspace},
+    review::{Corrections, Rename, SetDue},
+    snapshot::{Review, Workspace},
 };
 
 /// A name being corrected.

@@ -10,11 +10,11 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{
-    intent::{
-        ChangeSettings, CorrectReview, DiscardCorrection, EditPlan, EraseNotes, ExtendReview,
-        RemoveReview, RestoreReview,
-    },
-    workspace::{Review, Workspace},
+    intent::EditPlan,
+    people::EraseNotes,
+    review::{CorrectReview, DiscardCorrection, ExtendReview, RemoveReview, RestoreReview},
+    series::ChangeSettings,
+    snapshot::{Review, Workspace},
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;

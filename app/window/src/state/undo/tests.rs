@@ -7,8 +7,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::op::Secrecy,
-    workspace::{LaneAccess, LaneView, Review, ReviewContent, ReviewState},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{LaneAccess, LaneView, Review, ReviewContent},
 };
 use muster_scoring::answer::{AnswerState, AnswerValue, AnswerVersion};
 
@@ -98,7 +98,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         own_sealed_answers: BTreeSet::new(),
         marks: BTreeMap::new(),
         names_over_time: BTreeMap::new(),
-        compatibility: muster_model::version::Compatibility::default(),
+        compatibility: muster_model::snapshot::compatibility::Compatibility::default(),
         sign_offs: BTreeMap::new(),
         events: Vec::new().into(),
         warnings: Vec::new(),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::ids::NodeId;
-use muster_model::answer_patch::AnswerPatch;
+use muster_model::review::answer_patch::AnswerPatch;
 use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence};
 
 use super::{SheetProblem, exported_state};

@@ -1,6 +1,6 @@
 //! Tables of actions.
 
-use muster_model::plan::{ActionEntry, ActionField, ActionState, MAX_TITLE};
+use muster_model::content::action::{ActionEntry, ActionField, ActionState, MAX_TITLE};
 
 use super::*;
 

@@ -10,12 +10,10 @@ use muster_base::{
 };
 
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
-use crate::{
-    control::{
-        fold::state::{ControlState, NameHistory},
-        op::RenameTarget,
-    },
-    workspace::{Assessment, ReviewState},
+use crate::control::{
+    Assessment, ReviewState,
+    fold::state::{ControlState, NameHistory},
+    op::RenameTarget,
 };
 
 impl PendingOperation<'_> {

@@ -9,12 +9,8 @@ use std::{collections::BTreeMap, sync::Arc};
 use muster_base::ids::{EditId, MemberId, ReviewId};
 
 use super::{OperationAuthor, PendingOperation, RejectReason};
-use crate::{
-    control::{fold::state::LaneRecord, op::RevealedLane},
-    workspace::{
-        ReviewAlarm, ReviewState,
-        amendments::{Amendment, AmendmentKind},
-    },
+use crate::control::{
+    Amendment, AmendmentKind, ReviewAlarm, ReviewState, fold::state::LaneRecord, op::RevealedLane,
 };
 
 impl PendingOperation<'_> {

@@ -9,13 +9,10 @@ use muster_base::{
 };
 
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line_or_empty};
-use crate::{
-    control::{
-        fold::{FinishRecord, ReviewRecord, SignatureRecord, finishes::Reopening},
-        op::{ControlOp, Endorsement, Role, SignedState},
-    },
-    signing::MAX_NOTE,
-    workspace::{ReviewState, corrections::Correction},
+use crate::control::{
+    Correction, MAX_NOTE, ReviewState,
+    fold::{FinishRecord, ReviewRecord, SignatureRecord, finishes::Reopening},
+    op::{ControlOp, Endorsement, Role, SignedState},
 };
 
 impl PendingOperation<'_> {

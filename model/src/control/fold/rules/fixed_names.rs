@@ -7,10 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{EnvelopeId, MemberId};
 
 use super::PendingOperation;
-use crate::{
-    control::{fold::ReviewRecord, op::RenameTarget},
-    workspace::fixed_names::FixedNames,
-};
+use crate::control::{FixedNames, fold::ReviewRecord, op::RenameTarget};
 
 impl PendingOperation<'_> {
     /// Returns the names and titles of `review`, as the author of this operation knew them.

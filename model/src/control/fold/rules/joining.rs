@@ -9,12 +9,10 @@ use super::{
     OperationAuthor, PendingOperation, RejectReason, RevocationKind, single_line,
     single_line_or_empty,
 };
-use crate::{
-    control::{
-        fold::{Claimant, FolderSwitch, JoinClaim, RecoveryCode, invitations::LastingInvite},
-        op::{ControlOp, DeviceCard, Role, SyncSwitch},
-    },
-    workspace::{Invite, JoinRequest, Member, WaitReason},
+use crate::control::{
+    Invite, JoinRequest, Member, WaitReason,
+    fold::{Claimant, FolderSwitch, JoinClaim, RecoveryCode, invitations::LastingInvite},
+    op::{ControlOp, DeviceCard, Role, SyncSwitch},
 };
 
 impl PendingOperation<'_> {

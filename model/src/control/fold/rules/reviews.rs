@@ -13,15 +13,13 @@ use muster_base::{
 };
 
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
-use crate::{
-    control::{
-        fold::{
-            Claimant, JoinClaim,
-            state::{LaneSubmission, ReviewRecord},
-        },
-        op::{ControlOp, Role},
+use crate::control::{
+    Assessment, ReviewState,
+    fold::{
+        Claimant, JoinClaim,
+        state::{LaneSubmission, ReviewRecord},
     },
-    workspace::{Assessment, ReviewState},
+    op::{ControlOp, Role},
 };
 
 impl PendingOperation<'_> {

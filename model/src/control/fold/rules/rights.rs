@@ -12,15 +12,13 @@ use std::collections::BTreeSet;
 use muster_base::ids::{EnvelopeId, InviteId, MemberId, ReviewId};
 
 use super::{OperationAuthor, PendingOperation, RejectReason};
-use crate::{
-    control::{
-        fold::{
-            revocations::{Revocation, RevocationKind},
-            state::{DeviceAdmission, FormerDevice, RoleChange, RoleHistory},
-        },
-        op::{DeviceCard, LogCutoff, Role},
+use crate::control::{
+    Invite,
+    fold::{
+        revocations::{Revocation, RevocationKind},
+        state::{DeviceAdmission, FormerDevice, RoleChange, RoleHistory},
     },
-    workspace::Invite,
+    op::{DeviceCard, LogCutoff, Role},
 };
 
 impl PendingOperation<'_> {

@@ -1,9 +1,9 @@
 //! Tests of amendments, and of the names that a closed review keeps. [`Story`] explains the scripts.
 
 use super::*;
-use crate::{
-    control::fold::{RejectReason, ReviewRecord},
-    workspace::amendments::AmendmentKind,
+use crate::control::{
+    AmendmentKind,
+    fold::{RejectReason, ReviewRecord},
 };
 
 /// Ana founds, Fay facilitates, Ben and Cleo answer. Fay reveals `r` without having seen Ben's submission `sb`.

@@ -6,14 +6,14 @@
 use proptest::{prelude::*, sample::Index};
 
 use super::*;
-use crate::{
-    control::fold::{
+use crate::control::{
+    fold::{
         FoldContext, descriptions,
         receipts::Receipts,
         revocations::{Revocation, Revocations},
         rules::PendingOperation,
     },
-    workspace::HistoryLine,
+    history_event::HistoryLine,
 };
 
 const PEOPLE: [&str; 6] = ["ana", "fay", "ben", "cleo", "dan", "eve"];

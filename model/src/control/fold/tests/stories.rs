@@ -207,7 +207,7 @@ fn forged_and_unknown_tickets_are_rejected() {
 fn a_request_waits_for_a_reason_unless_the_first_inviter_admits_it() {
     use muster_base::time::Timestamp;
 
-    use crate::workspace::WaitReason::*;
+    use crate::control::WaitReason::*;
     for (before, terms, after, reason, admits) in [
         ("", "respondent named dan", "", InviterAway, true),
         ("", "observer named dan", "", InviterAway, true),

@@ -4,7 +4,7 @@
 //! the edit `laptop` to the review `r`. `adds` is a submission that keeps those of the member's other devices.
 
 use super::*;
-use crate::workspace::ReviewAlarm;
+use crate::control::ReviewAlarm;
 
 /// Ana founds; Ben answers the blind review `r` on a laptop and a phone; Fay facilitates.
 const BEN: &str = "

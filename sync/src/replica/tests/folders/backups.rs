@@ -1,6 +1,6 @@
 //! Another device's order to erase, in the log and in a backup; dated copies.
 
-use muster_model::words::WordsEdit;
+use muster_model::content::words::WordsEdit;
 
 use super::*;
 use crate::{

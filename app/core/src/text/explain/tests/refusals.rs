@@ -3,10 +3,10 @@
 use muster_base::version::OtherFormat;
 use muster_formats::{ImportFault, ImportHint};
 use muster_model::{
+    content::action::PlanError,
     control::fold::RejectReason,
     document::InvalidEdit,
-    plan::PlanError,
-    refusal::{NamedItem, Refusal},
+    rights::refusal::{NamedItem, Refusal},
 };
 use muster_scoring::answer::{
     check::{AcceptedInput, AnswerError, AnswerPart},

@@ -3,13 +3,14 @@
 use muster_base::ids::{DeviceId, EditId, EnvelopeId, KeyId, MemberId};
 use muster_model::{
     control::{
+        ReviewAlarm,
         fold::RejectReason,
         history_event::{EventKind, HistoryEvent},
     },
     document::EditError,
-    signing::SignedPart,
-    workspace::{
-        ExpiredChanges, ReviewAlarm,
+    snapshot::{
+        ExpiredChanges,
+        signing::SignedPart,
         warning::{ChangeRefusal, DeviceExit, EnvelopeFlaw, PackFlaw, Warning},
     },
 };

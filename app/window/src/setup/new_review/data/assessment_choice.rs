@@ -1,7 +1,7 @@
 //! Assessments to choose from for the new review.
 
 use muster_core::text::i18n::tr;
-use muster_model::workspace::{Assessment, Workspace};
+use muster_model::{control::Assessment, snapshot::Workspace};
 use muster_scoring::framework::Framework;
 
 use super::{ReviewSubject, migration};

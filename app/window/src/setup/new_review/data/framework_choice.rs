@@ -6,7 +6,7 @@ use muster_core::{
     setup::defaults,
     text::{i18n::tr, labels},
 };
-use muster_model::workspace::Workspace;
+use muster_model::snapshot::Workspace;
 use muster_scoring::framework::{Framework, shipped_framework};
 
 use super::question_selection::count_questions;

@@ -12,8 +12,9 @@ use muster_core::{
     },
 };
 use muster_model::{
-    compare::versions::{self, AnswerMigration, MatchedBy, QuestionChange, QuestionMatch},
-    workspace::{Assessment, Review, Workspace},
+    control::Assessment,
+    editions::{self, AnswerMigration, MatchedBy, QuestionChange, QuestionMatch},
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{framework::Framework, score::ScoringInputs};
 
@@ -52,7 +53,7 @@ pub fn migration_candidates<'a>(
     let can_migrate = move |assessment: &&Assessment| {
         let Some(current) = workspace.frameworks.get(&assessment.framework) else { return false };
         let is_other_version =
-            current.hash() != framework.hash() && versions::is_version_of(current, framework);
+            current.hash() != framework.hash() && editions::is_version_of(current, framework);
         let mut succession =
             workspace.assessments.values().filter(|it| workspace.is_same_series(assessment, it));
         let is_migrated = succession.any(|it| it.framework == framework.hash());
@@ -90,7 +91,7 @@ impl MigrationPreview {
         let last = last_review_of(workspace, assessment.id);
         let no_inputs = || ScoringInputs::new(muster_base::time::Date::of_days(0));
         let inputs = last.and_then(|it| it.inputs.as_deref().cloned()).unwrap_or_else(no_inputs);
-        let migration = versions::migrate_answers(from, to, &inputs);
+        let migration = editions::migrate_answers(from, to, &inputs);
         Some(Self {
             versions: describe_versions(from, to),
             counts: count_changes(&migration),
@@ -134,7 +135,7 @@ fn describe_matching(migration: &AnswerMigration) -> Option<String> {
 /// Counts questions and answers for each kind of change.
 fn count_changes(migration: &AnswerMigration) -> Vec<(&'static str, String, String)> {
     let count = |change: QuestionChange| {
-        let sum = |count: &dyn Fn(&versions::MigrationRow) -> usize| {
+        let sum = |count: &dyn Fn(&editions::MigrationRow) -> usize| {
             migration.rows_with(change).map(count).sum::<usize>()
         };
         let (before, after) = (sum(&|it| it.found.before.len()), sum(&|it| it.found.after.len()));

@@ -1,0 +1,10 @@
+//! The values that documents and envelopes store besides answers: decisions, actions, summaries and words.
+
+pub mod action;
+pub mod agreement;
+pub mod edit;
+pub mod retrospect;
+pub mod revision;
+pub mod splice;
+pub mod summary;
+pub mod words;

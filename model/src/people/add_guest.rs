@@ -1,0 +1,189 @@
+//! Adding guests, and the dimensions that any new person answers.
+
+use muster_base::{
+    ids::{InviteId, NodeId, ReviewId},
+    names::is_same_name,
+    time::Date,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerRoute},
+    framework::Framework,
+};
+
+use super::{
+    RevokeInvitation,
+    sharing::{Answering, Newcomer, Shares},
+};
+use crate::{
+    content::edit::{Contact, Edit, GuestEdit},
+    control::ReviewState,
+    intent::{EditPlan, Intent, IntentContext, check_answer},
+    rights::{
+        Permission, checked_name,
+        refusal::{NamedItem, Refusal},
+    },
+    snapshot::{Review, Workspace},
+};
+
+/// Adds a member without Muster. A removed guest of this name comes back, with their answers.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::AddGuest`]
+/// - [`Refusal::BadName`], [`Refusal::OwnName`] or [`Refusal::NameTaken`] for the name
+/// - [`Refusal::NoOpenReview`] or [`Refusal::AssignedUnknown`] for the dimensions
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AddGuest {
+    /// A name that no current member has. Spaces around it are dropped.
+    pub name: String,
+    /// Dimensions that the guest answers in every open review.
+    pub dimensions: Vec<NodeId>,
+}
+
+impl Intent for AddGuest {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::AddGuest)?;
+        let name = checked_name(&self.name, NamedItem::Member)?;
+        let mut members = workspace.members.values().filter(|it| it.removed.is_none());
+        if members.any(|it| is_same_name(&it.name, &name)) {
+            return Err(Refusal::name_taken(NamedItem::Member, &name));
+        }
+        let dimensions = workspace.checked_dimensions(&self.dimensions)?;
+        Ok(EditPlan::new(context, vec![Edit::Guest(GuestEdit::Add { name, dimensions })]))
+    }
+}
+
+/// Adds several guests with the way in which they answer: all of them, or none.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AddGuests {
+    /// People with different names. Their addresses are kept only together with a route.
+    pub people: Vec<Contact>,
+    /// Their questions, and the change of the user's own.
+    pub shares: Shares,
+    /// The way in which they answer a review; `None` leaves it open.
+    pub route: Option<(ReviewId, AnswerRoute)>,
+    /// An invitation that is revoked, because its recipient becomes a guest instead.
+    pub replaces: Option<InviteId>,
+}
+
+impl AddGuests {
+    /// Adds `people`, and [shares out](super::sharing) the questions among them.
+    pub fn new(
+        workspace: &Workspace,
+        people: impl IntoIterator<Item = (Contact, Newcomer)>,
+        route: Option<(ReviewId, AnswerRoute)>,
+    ) -> Self {
+        let (people, newcomers): (Vec<_>, Vec<_>) = people.into_iter().unzip();
+        let is_interview = matches!(route, Some((_, AnswerRoute::Interview)));
+        let answering = if is_interview { Answering::Interviewed } else { Answering::InWriting };
+        Self { people, shares: workspace.share_out(&newcomers, answering), route, replaces: None }
+    }
+}
+
+impl Intent for AddGuests {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let mut plan = EditPlan::default();
+        let mut guests: Vec<Contact> = Vec::new();
+        for (person, nodes) in self.people.iter().zip(&self.shares.newcomers) {
+            let guest = AddGuest { name: person.name.clone(), dimensions: nodes.clone() };
+            plan = plan.then(guest.plan(context)?);
+            let name = checked_name(&person.name, NamedItem::Member)?;
+            if guests.iter().any(|it| is_same_name(&it.name, &name)) {
+                return Err(Refusal::name_taken(NamedItem::Member, &name));
+            }
+            guests.push(Contact { name, address: person.address.clone() });
+        }
+        if let Some((review, route)) = self.route {
+            context.workspace.may(Permission::Ask(review))?;
+            let edit = Edit::Guest(GuestEdit::SetRoute { review, route, guests });
+            plan = plan.then(EditPlan::new(context, vec![edit]));
+        }
+        plan = plan.then(self.shares.own.plan(context)?);
+        Ok(plan.then(Vec::from_iter(self.replaces.map(RevokeInvitation)).plan(context)?))
+    }
+}
+
+fn open_reviews(workspace: &Workspace) -> impl Iterator<Item = &Review> {
+    workspace.reviews.values().map(AsRef::as_ref).filter(|it| it.state == ReviewState::Open)
+}
+
+impl Workspace {
+    /// Returns the frameworks of the open reviews. A new member can be assigned their dimensions.
+    pub fn open_frameworks(&self) -> Vec<&Framework> {
+        open_reviews(self).filter_map(|it| self.framework_of(it)).map(AsRef::as_ref).collect()
+    }
+
+    /// Returns `dimensions` sorted and each once, or refuses one that no open review has.
+    pub(super) fn checked_dimensions(&self, dimensions: &[NodeId]) -> Result<Vec<NodeId>, Refusal> {
+        let frameworks = self.open_frameworks();
+        let is_unknown = |id: &&NodeId| frameworks.iter().all(|it| it.node(id).is_none());
+        match dimensions.iter().find(is_unknown) {
+            Some(_) if frameworks.is_empty() => return Err(Refusal::NoOpenReview),
+            Some(node) => return Err(Refusal::AssignedUnknown { node: node.clone() }),
+            None => {}
+        }
+        let mut ids = dimensions.to_vec();
+        ids.sort();
+        ids.dedup();
+        Ok(ids)
+    }
+}
+
+/// Adds a guest together with their answers, and submits these. The guest is assigned the questions that they answered.
+///
+/// # Errors
+///
+/// The refusals of [`AddGuest`] and [`Permission::Ask`], and [`Refusal::Answer`] for the first invalid answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ImportGuest {
+    pub person: Contact,
+    pub review: ReviewId,
+    pub route: AnswerRoute,
+    /// Day on which the guest answered. A day in the future counts as today.
+    pub date: Date,
+    /// Question and answer, each question once.
+    pub answers: Vec<(NodeId, Answer)>,
+}
+
+impl Intent for ImportGuest {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let (workspace, Self { person, review, route, date, answers }) =
+            (context.workspace, self.clone());
+        workspace.may(Permission::Ask(review))?;
+        let running = workspace.review(review)?;
+        let framework = workspace.framework_of(running).ok_or(Refusal::PackNotHere)?;
+        let mut guest = AddGuest { name: person.name.clone(), dimensions: Vec::new() };
+        for (question, answer) in &answers {
+            check_answer(framework, question, answer, context.today)?;
+            // Without assignments all members are asked everything, and a first one would end that.
+            if !running.assignments.is_empty() {
+                guest.dimensions.push(question.clone());
+            }
+        }
+        let answers = answers.into_iter().map(|(question, it)| (question, Some(it))).collect();
+        let (name, date) = (person.name.clone(), date.min(context.today));
+        let edits = [
+            GuestEdit::SetRoute { review, route, guests: vec![person] },
+            GuestEdit::AnswerByName { name, review, answers, route, date },
+        ];
+        Ok(guest.plan(context)?.then(EditPlan::new(context, edits.map(Edit::Guest).into())))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{control::op::Role, intent::tests::TestWorkspace};
+
+    #[test]
+    fn the_name_is_trimmed_and_must_be_free() {
+        let it = TestWorkspace::new(Role::Facilitator);
+        let plan =
+            |name: &str| it.plan(&AddGuest { name: name.to_owned(), dimensions: Vec::new() });
+        let added = GuestEdit::Add { name: "Ida".to_owned(), dimensions: Vec::new() };
+        assert_eq!(plan(" Ida ").unwrap().edits(), [Edit::Guest(added)]);
+        assert_eq!(plan("mara"), Err(Refusal::name_taken(NamedItem::Member, "mara")));
+        assert_eq!(plan(" "), Err(Refusal::nameless_member()));
+    }
+}

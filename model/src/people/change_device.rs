@@ -1,0 +1,51 @@
+//! Approving and revoking a device.
+
+use muster_base::ids::DeviceId;
+
+use crate::{
+    content::edit::Edit,
+    intent::{Caution, EditPlan, Intent, IntentContext},
+    rights::{Permission, refusal::Refusal},
+};
+
+/// Approves a marked device as the user's own.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::ApproveDevice`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ApproveDevice(pub DeviceId);
+
+impl Intent for ApproveDevice {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::ApproveDevice(self.0))?;
+        let plan = EditPlan::new(context, vec![Edit::ApproveDevice(self.0)]);
+        Ok(plan.with_cautions([Caution::UnverifiedDevice(self.0)]))
+    }
+}
+
+/// Revokes a device that is lost, stolen or no longer used.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::RevokeDevice`], such as [`Refusal::LastOwner`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RevokeDevice(pub DeviceId);
+
+impl Intent for RevokeDevice {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let (workspace, device) = (context.workspace, self.0);
+        workspace.may(Permission::RevokeDevice(device))?;
+        let mut cautions = vec![Caution::Revocation(device)];
+        cautions.extend(workspace.lacks_changes().then_some(Caution::ChangesMissing));
+        if device == workspace.device {
+            cautions.push(Caution::ThisDevice);
+        }
+        if let Some((member, _)) = workspace.device_of_member(device)
+            && member.devices.len() == 1
+        {
+            cautions.push(Caution::LastDevice(member.id));
+        }
+        Ok(EditPlan::new(context, vec![Edit::RevokeDevice(device)]).with_cautions(cautions))
+    }
+}

@@ -1,0 +1,55 @@
+//! Erasing people's words. Levels and signatures aren't affected.
+
+use muster_base::ids::{MemberId, ReviewId};
+
+use super::RemoveMember;
+use crate::{
+    content::{edit::Edit, words::WordsEdit},
+    intent::{Caution, EditPlan, Intent, IntentContext},
+    rights::{Permission, refusal::Refusal},
+};
+
+/// Removes a member, unless that has happened, and erases their words and address.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::Erase`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct EraseMember(pub MemberId);
+
+impl Intent for EraseMember {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::Erase(self.0))?;
+        let member = context.workspace.known_member(self.0)?;
+        if member.is_erased {
+            return Ok(EditPlan::default());
+        }
+        let mut cautions = vec![Caution::Erases(self.0)];
+        if member.removed.is_none() {
+            cautions.extend_from_slice(RemoveMember::KeepAnswers(self.0).plan(context)?.cautions());
+            cautions.retain(|it| !matches!(it, Caution::AnswersStay { .. } | Caution::Clock(_)));
+        }
+        Ok(EditPlan::new(context, vec![Edit::Words(WordsEdit::Erase(self.0))])
+            .with_cautions(cautions))
+    }
+}
+
+/// Erases everyone's words and addresses in a review that is closed or removed.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::EraseNotes`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct EraseNotes(pub ReviewId);
+
+impl Intent for EraseNotes {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::EraseNotes(self.0))?;
+        let edit = Edit::Words(WordsEdit::EraseNotes(self.0));
+        let title = match context.workspace.removed_reviews.get(&self.0) {
+            Some(removed) => removed.title.clone(),
+            None => context.workspace.review(self.0)?.title.clone(),
+        };
+        Ok(EditPlan::new(context, vec![edit]).with_cautions([Caution::ErasesNotes(title)]))
+    }
+}

@@ -1,0 +1,45 @@
+//! The course of one review: opening it, answering, deciding, finishing, signing and correcting.
+
+mod agree;
+pub mod answer_patch;
+mod change_framework;
+mod conflicts;
+mod correct;
+mod end;
+mod extend;
+mod finish;
+mod import;
+mod import_answers;
+mod invited;
+mod keep_value;
+mod leave_out;
+mod notes;
+mod open;
+mod record_answers;
+mod remove;
+mod rename;
+mod set_due;
+mod sign_off;
+pub mod stake;
+mod submit_answers;
+
+pub use self::{
+    agree::{Agree, CommentOnQuestion, WithdrawAgreement},
+    change_framework::ChangeFramework,
+    correct::{CorrectReview, DiscardCorrection},
+    end::{AcceptLate, Reveal},
+    extend::ExtendReview,
+    finish::FinishReview,
+    import::ImportReview,
+    import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
+    keep_value::KeepValue,
+    leave_out::LeaveOut,
+    notes::{WithdrawWords, WriteNote},
+    open::{Assign, OpenReview, ReviewedAssessment},
+    record_answers::{AddEvidence, AnswersToConfirm, ClearAnswers, GuestSource, RecordAnswers},
+    remove::{RemoveReview, RestoreReview},
+    rename::{Corrections, Rename},
+    set_due::SetDue,
+    sign_off::{AskToSign, SignOff},
+    submit_answers::SubmitAnswers,
+};

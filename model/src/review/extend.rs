@@ -1,0 +1,55 @@
+//! Going on after a review that was finished early, with more questions or more people.
+
+use std::collections::BTreeSet;
+
+use muster_base::time::Date;
+use muster_scoring::answer::{judgement::JudgementKey, setting::Setting};
+
+use super::OpenReview;
+use crate::{
+    content::edit::Edit,
+    control::ReviewState,
+    intent::{EditPlan, Intent, IntentContext},
+    rights::refusal::Refusal,
+    snapshot::{Review, Workspace},
+};
+
+/// Number of days for which the answers of a finished review are recent enough to count in the next one.
+const RECENT_DAYS: i64 = 30;
+
+/// Opens the next review with the summary and the answers of the user and of guests. The finished one stays signed.
+///
+/// # Errors
+///
+/// The refusals of [`OpenReview`].
+#[derive(Debug, Clone)]
+pub struct ExtendReview {
+    /// The successor of a review that [can be extended](Workspace::can_extend).
+    pub open: OpenReview,
+    /// Whether it goes from a short form to all questions.
+    pub all_questions: bool,
+}
+
+impl Intent for ExtendReview {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let open = Box::new(self.open.checked_edit(context)?);
+        let mut settings =
+            Vec::from_iter(self.all_questions.then(|| Setting::Baselines(BTreeSet::new())));
+        let (last, key) =
+            (self.open.assessment.last_review(context.workspace), JudgementKey::Summary);
+        if let Some(summary) = last.and_then(|it| it.settings.judged(&key).cloned()) {
+            settings.push(Setting::Judgement { key, value: Some(summary) });
+        }
+        Ok(EditPlan::new(context, vec![Edit::ExtendReview { open, settings }]))
+    }
+}
+
+impl Workspace {
+    /// Returns whether `review` is the last of its series, and was finished recently.
+    pub fn can_extend(&self, review: &Review, today: Date) -> bool {
+        review.state == ReviewState::Closed
+            && !review.is_imported()
+            && self.review_after(review).is_none()
+            && today.days_since_epoch() - review.as_of.days_since_epoch() <= RECENT_DAYS
+    }
+}

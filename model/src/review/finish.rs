@@ -1,0 +1,130 @@
+//! Finishing a review in one step: submitting, revealing, closing and signing.
+
+use muster_base::ids::ReviewId;
+use muster_scoring::{
+    answer::judgement::{JudgementKey, JudgementValue},
+    framework::Framework,
+    score::result_mark,
+};
+
+use super::{
+    SubmitAnswers,
+    end::{about, unsettled_at_closing},
+};
+use crate::{
+    content::edit::Edit,
+    control::{MAX_NOTE, ReviewState},
+    intent::{Caution, EditPlan, Intent, IntentContext},
+    rights::{
+        Permission,
+        refusal::{LimitedText, Refusal},
+    },
+    snapshot::{Review, checks::CheckReason},
+};
+
+/// Signs the result that the snapshot shows, and closes the review. Other members can still sign afterwards.
+///
+/// Its cautions come in the order of their weight.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::CloseReview`]
+/// - [`Refusal::NotRevealed`] if the user may not see the result yet
+/// - [`Refusal::SealedToSign`] if this device can't read all answers that count
+/// - [`Refusal::NothingToSign`] if no question is answered or checked in this review
+/// - [`Refusal::TooLong`] for the note
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FinishReview {
+    /// A review that isn't closed, and whose result the user can see.
+    pub review: ReviewId,
+    /// Note with the signature; may be empty.
+    pub note: String,
+}
+
+impl Intent for FinishReview {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::CloseReview(self.review))?;
+        let review = workspace.review(self.review)?;
+        if !workspace.shows_result(review) {
+            return Err(Refusal::NotRevealed);
+        }
+        if review.sealed {
+            return Err(Refusal::SealedToSign);
+        }
+        let framework = workspace.framework_of(review).ok_or(Refusal::PackNotHere)?;
+        let is_rated = review.result.as_ref().is_some_and(|it| it.coverage.answered > 0);
+        if !is_rated || !review.has_own_ratings() {
+            return Err(Refusal::NothingToSign);
+        }
+        let mut edits = submissions(context, review);
+        let (fingerprint, note) = (review.fingerprint.clone(), self.note.trim().to_owned());
+        LimitedText::SignOffNote.check_length(&note, MAX_NOTE)?;
+        edits.push(Edit::Finish { review: review.id, fingerprint, note });
+
+        let marked = workspace.marked_devices_in(review).first().map(|it| it.mark.member);
+        let mut awaited = workspace.awaited_members(review);
+        awaited.retain(|it| workspace.me != Some(*it) && review.state == ReviewState::Open);
+        Ok(EditPlan::new(context, edits)
+            .with_cautions(marked.map(Caution::UnapprovedDevice))
+            .with_cautions(about(awaited, Caution::UnsubmittedAtClosing))
+            .with_cautions(unsettled_at_closing(workspace, review))
+            .with_cautions(unsettled_question(framework, review))
+            .with_cautions(outdated_summary(review)))
+    }
+}
+
+/// Returns a caution about the question that most needs another look.
+fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution> {
+    let agreed = &review.board.agreed;
+    let disputed = review.disagreements.iter().find(|it| {
+        review.stake_of(it).is_some()
+            && !agreed.contains_key(&it.question)
+            && review.check_of(&it.question).is_none()
+    });
+    if review.hides_answers() {
+        return disputed.map(|_| Caution::SkipsDiscussion);
+    }
+    let mut doubted = review.doubted_checks(framework).into_iter();
+    if let Some((question, _)) = doubted.find(|it| it.1 <= CheckReason::OutvotedTest) {
+        return Some(Caution::NeedsCheck(review.id, question));
+    }
+    if let Some(it) = disputed {
+        return Some(Caution::Disagreement(review.id, it.question.clone()));
+    }
+    let (question, _) = agreed.iter().find(|(question, all)| {
+        review.check_of(question).is_none()
+            && all
+                .first()
+                .is_some_and(|it| !review.changed_since_agreement(question, &it.0).is_empty())
+    })?;
+    Some(Caution::DecisionOutdated(review.id, question.clone()))
+}
+
+/// Returns a caution if the result of `review` has changed since its summary was written.
+fn outdated_summary(review: &Review) -> Option<Caution> {
+    let JudgementValue::Summary { about, .. } = review.settings.judged(&JudgementKey::Summary)?
+    else {
+        return None;
+    };
+    (*about != result_mark(review.result.as_ref()?)).then_some(Caution::SummaryOutdated)
+}
+
+/// Returns the edits that submit the answers of the user and of guests, as far as these still count.
+fn submissions(context: &IntentContext<'_>, review: &Review) -> Vec<Edit> {
+    let workspace = context.workspace;
+    let mut edits = Vec::new();
+    if review.revealed.is_some() {
+        return edits;
+    }
+    for member in review.members_without_submission() {
+        let guest = workspace.is_guest(member).then_some(member);
+        // A person without answers has nothing to submit, so a refusal is no obstacle.
+        if (guest.is_some() || workspace.me == Some(member))
+            && let Ok(plan) = (SubmitAnswers { review: review.id, guest }).plan(context)
+        {
+            edits.extend(plan.into_edits());
+        }
+    }
+    edits
+}

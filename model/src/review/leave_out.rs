@@ -1,0 +1,90 @@
+//! Leaving questions out of a review.
+
+use std::collections::BTreeSet;
+
+use muster_base::ids::{NodeId, ReviewId};
+use muster_scoring::{
+    answer::{
+        judgement::{JudgementKey, JudgementValue},
+        setting::{Setting, supported::SettingError},
+    },
+    framework::{self, Framework, NaPolicy},
+};
+
+use crate::{
+    findings::judge::one_line,
+    intent::{EditPlan, Intent, IntentContext},
+    rights::{Permission, refusal::Refusal},
+    series::ChangeSettings,
+    snapshot::Review,
+};
+
+/// Leaves questions out from this review on, or asks them again. Answers to them are kept, and don't count meanwhile.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::SetBaselines`]
+/// - [`Refusal::Setting`] for an empty reason, and for questions that the framework can't do without
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LeaveOut {
+    /// A review that isn't closed.
+    pub review: ReviewId,
+    /// Questions, or groups of them.
+    pub questions: BTreeSet<NodeId>,
+    /// The reason, which reports print; `None` asks the questions again.
+    pub reason: Option<String>,
+}
+
+impl LeaveOut {
+    fn check_dispensable(
+        &self,
+        framework: &Framework,
+        review: &Review,
+    ) -> Result<(), SettingError> {
+        let questions = framework.assigned_questions(&self.questions);
+        for question in &questions {
+            if framework.scale_of(question).is_some_and(|it| it.na == framework::Permission::Deny) {
+                return Err(SettingError::Indispensable(
+                    framework.short_title(question).to_owned(),
+                ));
+            }
+        }
+        if framework.pack().measures.iter().all(|it| it.na != Some(NaPolicy::Block)) {
+            return Ok(());
+        }
+        for dimension in framework.dimensions() {
+            let all = framework.assigned_questions(&[dimension.id.clone()].into());
+            let mut scored = review.settings.asked_among(framework, all);
+            scored.retain(|it| it.scale.is_some());
+            if !scored.is_empty() && scored.iter().all(|it| questions.contains(it)) {
+                return Err(SettingError::EmptyDimension(
+                    framework.short_title(dimension).to_owned(),
+                ));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Intent for LeaveOut {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::SetBaselines(Some(self.review)))?;
+        let review = context.workspace.review(self.review)?;
+        let framework = context.workspace.planning_framework(review.assessment)?;
+        let reason = self.reason.as_deref().map(one_line).transpose()?;
+        if let Some(reason) = &reason {
+            self.check_dispensable(framework, review)?;
+            if reason.is_empty() {
+                return Err(SettingError::NoReason.into());
+            }
+        }
+        let value = reason.map(JudgementValue::Text);
+        let keys = framework
+            .assigned_questions(&self.questions)
+            .into_iter()
+            .map(|it| JudgementKey::LeftOut(it.id.clone()));
+        let settings = keys.map(|key| Setting::Judgement { key, value: value.clone() }).collect();
+        ChangeSettings { assessment: review.assessment, review: Some(review.id), settings }
+            .plan(context)
+    }
+}

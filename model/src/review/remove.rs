@@ -1,0 +1,79 @@
+//! Removing a review that was opened by mistake, and bringing it back.
+
+use muster_base::ids::ReviewId;
+
+use crate::{
+    content::edit::Edit,
+    intent::{EditPlan, Intent, IntentContext},
+    rights::{
+        Permission,
+        refusal::{NamedItem, Refusal},
+    },
+};
+
+/// Hides a review on every device, with its answers, agreed answers and comments. Actions stay, and so do targets
+/// unless the review was imported.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::RemoveReview`], such as [`Refusal::EndedReviewNeedsOwner`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RemoveReview {
+    /// A review in any state. Its signatures are kept, and hold again when it is restored.
+    pub review: ReviewId,
+}
+
+impl Intent for RemoveReview {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::RemoveReview(self.review))?;
+        Ok(EditPlan::new(context, vec![Edit::RemoveReview(self.review)]))
+    }
+}
+
+/// Brings a removed review back.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::RestoreReview`], such as [`Refusal::EndedReviewNeedsOwner`]
+/// - [`Refusal::NameTaken`] if another review has taken its title
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RestoreReview {
+    /// A removed review whose title no other review of the series has taken.
+    pub review: ReviewId,
+}
+
+impl Intent for RestoreReview {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::RestoreReview(self.review))?;
+        let removed = workspace.removed_reviews.get(&self.review).ok_or(Refusal::NoReview)?;
+        if workspace.has_review(removed.assessment, &removed.title) {
+            return Err(Refusal::name_taken(NamedItem::Review, &removed.title));
+        }
+        Ok(EditPlan::new(context, vec![Edit::RestoreReview(self.review)]))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        control::{
+            ReviewState,
+            op::{Role, Secrecy},
+        },
+        intent::tests::{REVIEW, TestWorkspace},
+    };
+
+    #[test]
+    fn removing_a_review_that_has_ended_takes_an_owner_but_no_confirmation() {
+        let cautions = |role, state| {
+            let it = TestWorkspace::new(role).with_review(Secrecy::Blind, state);
+            it.plan(&RemoveReview { review: REVIEW }).map(|it| it.cautions().to_vec())
+        };
+        assert_eq!(cautions(Role::Facilitator, ReviewState::Open), Ok(Vec::new()));
+        let refused = Err(Refusal::EndedReviewNeedsOwner);
+        assert_eq!(cautions(Role::Facilitator, ReviewState::Revealed), refused);
+        assert_eq!(cautions(Role::Owner, ReviewState::Closed), Ok(Vec::new()));
+    }
+}

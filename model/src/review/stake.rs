@@ -1,0 +1,145 @@
+//! The rule for Discuss: a group decides the disagreements that would change the headline, an essential or a finding.
+//!
+//! **Invariant:** the rule reads the answers as they were given, so deciding one question never adds another.
+
+use muster_scoring::advice::disagreement::Disagreement;
+use serde::Serialize;
+
+use crate::snapshot::{Review, findings::FIRST_LIST};
+
+/// The part of the result that depends on a disagreement, the weightiest first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Stake {
+    Tier,
+    Essential,
+    Finding,
+    /// The figure in a headline that names no tier.
+    Score,
+}
+
+impl Review {
+    /// Returns the reason to decide a question; `None` if its `answers` can count as they are.
+    pub fn stake_of(&self, answers: &Disagreement) -> Option<Stake> {
+        if answers.has_consensus() {
+            return None;
+        }
+        if answers.splits_tier {
+            return Some(Stake::Tier);
+        }
+        let split = answers.splits_goal?;
+        let is_among_weakest = self.fills_findings_up() && split.greater_gaps < FIRST_LIST;
+        if split.is_essential {
+            Some(Stake::Essential)
+        } else if is_among_weakest || self.has_stored_finding_on(&answers.question) {
+            Some(Stake::Finding)
+        } else {
+            split.moves_headline.then_some(Stake::Score)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{collections::BTreeMap, sync::Arc};
+
+    use muster_base::ids::NodeId;
+    use muster_scoring::{
+        advice::disagreement::find_disagreements,
+        answer::{Answer, AnswerValue},
+        framework::{Framework, Node, shipped_framework},
+        score::{ScoringInputs, score_review},
+    };
+    use proptest::{collection::vec, prelude::*};
+
+    use super::*;
+    use crate::{
+        control::{
+            ReviewState,
+            op::{Role, Secrecy},
+        },
+        intent::tests::{REVIEW, TODAY, TestWorkspace, member},
+    };
+
+    /// Returns the answers that `choose` gives to each question, as positions on its scale.
+    fn answer(framework: &Framework, mut choose: impl FnMut(&Node) -> Vec<usize>) -> ScoringInputs {
+        let mut inputs = ScoringInputs::new(*TODAY);
+        for question in framework.questions() {
+            let Some(scale) = framework.scale_of(question) else { continue };
+            for (position, person) in choose(question).into_iter().zip(0..) {
+                let level = scale.levels().take(position + 1).last().unwrap();
+                let answer = Answer::new(AnswerValue::Option(level.id.clone()));
+                inputs.answers_mut(question.id.clone()).insert(member(person), Arc::new(answer));
+            }
+        }
+        inputs
+    }
+
+    fn first_review(framework: &Framework, inputs: &ScoringInputs) -> Review {
+        let test =
+            TestWorkspace::new(Role::Owner).with_review(Secrecy::Blind, ReviewState::Revealed);
+        let mut review = Review::clone(&test.0.reviews[&REVIEW]);
+        review.result = Some(Arc::new(score_review(framework, inputs)));
+        review.inputs = Some(Arc::new(inputs.clone()));
+        review
+    }
+
+    fn stakes(framework: &Framework, inputs: &ScoringInputs) -> BTreeMap<NodeId, Stake> {
+        let (review, all) =
+            (first_review(framework, inputs), find_disagreements(framework, inputs));
+        all.iter().filter_map(|it| Some((it.question.clone(), review.stake_of(it)?))).collect()
+    }
+
+    /// Returns the stake of the last wanted question, if only that has several answers and the rest are
+    /// at the lowest level.
+    fn stake(pack: &str, is_wanted: fn(&Node) -> bool, positions: &[usize]) -> Option<Stake> {
+        let framework = shipped_framework(pack).unwrap();
+        let mut questions = framework.questions().into_iter();
+        let split = questions.rfind(|it| it.scale.is_some() && is_wanted(it)).unwrap();
+        let choose = |it: &Node| if it.id == split.id { positions.to_vec() } else { vec![0] };
+        stakes(&framework, &answer(&framework, choose)).remove(&split.id)
+    }
+
+    #[test]
+    fn the_effect_counts_and_not_the_distance() {
+        assert_eq!(stake("five-dimensions", |it| it.essential, &[1, 2]), Some(Stake::Essential));
+        assert_eq!(stake("five-dimensions", |it| it.essential, &[2, 4]), None);
+        assert_eq!(stake("five-dimensions", |it| !it.essential, &[0, 4]), None);
+        assert_eq!(stake("nis2", |it| !it.essential, &[0, 4, 4]), Some(Stake::Score));
+    }
+
+    #[test]
+    fn twenty_of_twenty_four_people_settle_a_question() {
+        let stake_with = |n| {
+            stake("five-dimensions", |it| it.essential, &[vec![1; 24 - n], vec![2; n]].concat())
+        };
+        assert_eq!([19, 20].map(stake_with), [Some(Stake::Essential), None]);
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(24))]
+
+        #[test]
+        fn every_split_finding_is_listed_and_decisions_add_nothing(
+            mut choices in vec(vec(1..5_usize, 2..4), 46),
+        ) {
+            let framework = shipped_framework("five-dimensions").unwrap();
+            let mut reached_by_some = Vec::new();
+            let mut inputs = answer(&framework, |question| {
+                let positions = choices.pop().unwrap();
+                if positions.iter().any(|it| *it >= 2) {
+                    reached_by_some.push(question.id.clone());
+                }
+                positions
+            });
+            let listed = stakes(&framework, &inputs);
+            for finding in first_review(&framework, &inputs).findings(&framework) {
+                prop_assert_eq!(listed.contains_key(&finding.id), reached_by_some.contains(&finding.id));
+            }
+            for id in listed.keys() {
+                inputs.agreed.insert(id.clone(), inputs.answers[id][&member(0)].value.clone());
+            }
+            prop_assert_eq!(stakes(&framework, &inputs), listed);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! Content that an assessment keeps when it moves to another version of its framework: targets, baselines and the
+//! plan.
+//!
+//! Facts (figures entered for a review, such as the number of incidents) aren't kept: they belong to that review.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_base::ids::{ActionId, MemberId, NodeId};
+use muster_scoring::{
+    answer::{
+        judgement::JudgementKey,
+        setting::{ReviewSettings, Setting, SettingKey},
+    },
+    framework::Framework,
+};
+
+use crate::{
+    content::action::{
+        Action, ActionEntry, ActionField, ActionOrigin, ActionPlan, FollowUpEntry, FollowUpKey,
+    },
+    editions::successor_nodes::SuccessorNodes,
+    snapshot::{Review, Workspace, succession::MigratedAssignments},
+};
+
+/// Content that is written into the migrated assessment.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct CarryOver {
+    /// Targets and baselines that fit the new version.
+    pub settings: Vec<Setting>,
+    /// Fields of all actions.
+    pub entries: Vec<(ActionId, ActionEntry)>,
+    /// Completions of routines, the interval of reviews, and the first dates and costs of actions.
+    pub follow_ups: Vec<FollowUpEntry>,
+    /// Number of open actions.
+    pub actions: usize,
+    /// Settings that are dropped because the new version has no such node or level.
+    pub dropped_settings: Vec<Setting>,
+    /// Actions that lose the node they belong to because the new version has no successor for it.
+    pub actions_without_node: Vec<ActionId>,
+}
+
+impl CarryOver {
+    /// Returns whether nothing is carried over.
+    pub fn is_empty(&self) -> bool {
+        self.settings.is_empty() && self.entries.is_empty()
+    }
+}
+
+/// Returns the content that an assessment keeps when its framework changes from `before` to `after`.
+pub fn carry_over(
+    before: &Framework,
+    after: &Framework,
+    settings: &ReviewSettings,
+    plan: Option<&ActionPlan>,
+) -> CarryOver {
+    let successors = SuccessorNodes::new(before, after);
+    let mut carry_over = CarryOver::default();
+    for setting in current_settings(settings) {
+        let updated = match &setting {
+            Setting::Target { node, target_level } => {
+                let successor = successors.successor_of_node(node);
+                successor.map(|node| Setting::Target { node, target_level: target_level.clone() })
+            }
+            Setting::Judgement { key: JudgementKey::LeftOut(node), value } => {
+                let key = successors.successor_of_node(node).map(JudgementKey::LeftOut);
+                key.map(|key| Setting::Judgement { key, value: value.clone() })
+            }
+            Setting::Baselines(_) | Setting::Judgement { .. } => Some(setting.clone()),
+            Setting::Fact { .. } => continue,
+        };
+        match updated.filter(|it| after.check_setting(it, None).is_ok()) {
+            Some(it) => carry_over.settings.push(it),
+            None => carry_over.dropped_settings.push(setting),
+        }
+    }
+    let actions = plan.into_iter().flat_map(|it| it.actions.values());
+    for action in actions {
+        carry_over.actions += usize::from(!action.is_closed());
+        let (entries, lost_node) = migrate_action(action, after, &successors);
+        if lost_node && !action.is_closed() {
+            carry_over.actions_without_node.push(action.id);
+        }
+        carry_over.entries.extend(entries.into_iter().map(|it| (action.id, it)));
+    }
+    let records = plan.into_iter().flat_map(|it| it.follow_ups.clone());
+    let kept =
+        records.filter(|it| matches!(it.0, FollowUpKey::Completion(..) | FollowUpKey::Interval));
+    carry_over.follow_ups = kept.map(|(key, value)| (key, Some(value))).collect();
+    carry_over.follow_ups.extend(plan.into_iter().flat_map(ActionPlan::estimate_records));
+    carry_over
+}
+
+/// Returns the targets and baselines in effect.
+fn current_settings(settings: &ReviewSettings) -> Vec<Setting> {
+    let targets = settings.targets().into_iter();
+    let targets = targets
+        .map(|(node, target_level)| Setting::Target { node, target_level: Some(target_level) });
+    let baselines = settings.baselines();
+    let baselines = (!baselines.is_empty()).then_some(Setting::Baselines(baselines));
+    let inherited = settings.judgement.keys().filter(|it| it.is_inherited());
+    let judgement =
+        inherited.filter_map(|it| settings.current_setting(&SettingKey::Judgement(it.clone())));
+    targets.chain(baselines).chain(judgement).collect()
+}
+
+/// Returns the fields of `action` for the new version, and whether it lost a node because that has no successor.
+fn migrate_action(
+    action: &Action,
+    after: &Framework,
+    successors: &SuccessorNodes<'_>,
+) -> (Vec<ActionEntry>, bool) {
+    let mut lost_node = false;
+    let mut successor = |id: &NodeId| {
+        let successor = successors.successor_of_node(id);
+        lost_node |= successor.is_none();
+        successor
+    };
+    let mut entries = Vec::new();
+    for field in ActionField::ALL {
+        let mut entry = action.current_entry(field);
+        if let ActionEntry::Node(Some(id)) = &entry {
+            entry = ActionEntry::Node(successor(id));
+        } else if let ActionEntry::Origin(Some(origin)) = &entry {
+            entry = ActionEntry::Origin(match origin {
+                ActionOrigin::Gap(id) => successor(id).map(ActionOrigin::Gap),
+                ActionOrigin::Disagreement(id) => successor(id).map(ActionOrigin::Disagreement),
+                ActionOrigin::Finding(_) => Some(origin.clone()),
+            });
+        } else if let ActionEntry::Routine(Some(routine)) = &mut entry
+            && routine.figure.is_none()
+        {
+            // The new version may name a figure for the same activity.
+            let mut offers = after.pack().cadence.iter();
+            let offer = offers.find(|it| it.text.values().any(|text| *text == action.title));
+            routine.figure = offer.and_then(|it| it.figure.clone());
+        }
+        if has_content(&entry) {
+            entries.push(entry);
+        }
+    }
+    (entries, lost_node)
+}
+
+fn has_content(entry: &ActionEntry) -> bool {
+    match entry {
+        ActionEntry::Title(text) | ActionEntry::Description(text) => !text.is_empty(),
+        ActionEntry::Origin(it) => it.is_some(),
+        ActionEntry::Review(it) => it.is_some(),
+        ActionEntry::Node(it) => it.is_some(),
+        ActionEntry::Owner(it) => it.is_some(),
+        ActionEntry::Due(it) | ActionEntry::Asked(it) | ActionEntry::Heard(it) => it.is_some(),
+        ActionEntry::Cost(it) => it.is_some(),
+        ActionEntry::Routine(it) => it.is_some(),
+        ActionEntry::Finding(it) => it.is_some(),
+        ActionEntry::Status(_) => true,
+        ActionEntry::Removed => false,
+    }
+}
+
+impl Workspace {
+    /// Returns the assignments for the review after `last`, which uses the framework `to`.
+    ///
+    /// They are those of `last`, except for removed questions and for members who may no longer answer.
+    pub fn next_assignments(&self, last: &Review, to: &Framework) -> BTreeSet<(MemberId, NodeId)> {
+        let Some(from) = self.framework_of(last) else { return BTreeSet::new() };
+        let mut assigned = migrate_assignments(from, to, &last.assignments).assigned;
+        assigned.retain(|(member, _)| self.may_be_assigned(*member).is_ok());
+        assigned
+    }
+}
+
+/// Migrates assignments to another version. A removed group is replaced by the successors of its questions.
+pub fn migrate_assignments(
+    before: &Framework,
+    after: &Framework,
+    assigned: &BTreeMap<MemberId, BTreeSet<NodeId>>,
+) -> MigratedAssignments {
+    let successors = SuccessorNodes::new(before, after);
+    let mut migrated = MigratedAssignments::default();
+    let assignments =
+        assigned.iter().flat_map(|(member, nodes)| nodes.iter().map(|node| (*member, node)));
+    for (member, node) in assignments {
+        let group =
+            if successors.is_question(node) { None } else { successors.successor_of_group(node) };
+        if let Some(group) = group {
+            migrated.assigned.insert((member, group.clone()));
+            continue;
+        }
+        let questions = successors.questions_below(node).into_iter();
+        let mut successor_questions =
+            questions.filter_map(|it| successors.later_questions.get(it)).flatten().peekable();
+        if successor_questions.peek().is_none() {
+            migrated.gone.push((member, node.clone()));
+        }
+        migrated.assigned.extend(successor_questions.map(|it| (member, it.clone())));
+    }
+    migrated
+}

@@ -1,0 +1,175 @@
+//! All that a review's result says about earlier reviews, now and as it was signed.
+//!
+//! Earlier reviews can be changed, removed or imported afterwards. So a facilitator's signature
+//! stores the [`Retrospect`] on the board.
+//! The exception is a comparison with a result that was declared wrong, by a correction or by removing a signed review.
+//! It would report a change that didn't happen, so it is computed again.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use muster_base::{
+    ids::{NodeId, ReviewId},
+    time::Date,
+};
+use muster_scoring::{framework::Framework, score::QuestionValue};
+
+use super::causes::ComparedAnswers;
+use crate::{
+    content::{
+        action::ActionPlan,
+        retrospect::{Causes, ImportedScores, PastResult, Retrospect},
+    },
+    snapshot::{Review, Workspace, basis::QuestionCounts, signing::Signature},
+};
+
+/// A plan with the day on which it is judged.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DatedPlan {
+    pub plan: Arc<ActionPlan>,
+    pub day: Date,
+}
+
+impl Workspace {
+    /// Returns the last review before `review` in its series whose result all members can see.
+    pub fn previous_result<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
+        self.earlier_results(review).pop()
+    }
+
+    /// Returns such reviews, oldest first. One that holds only what was carried over was abandoned, and is left out.
+    fn earlier_results<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {
+        let mut all = self.review_series(review);
+        all.retain(|it| {
+            it.id != review.id
+                && !it.hides_answers()
+                && it.has_complete_result()
+                && it.has_own_ratings()
+        });
+        all
+    }
+
+    /// Returns the first signature that covers the current result of `review`.
+    pub fn covering_signature(&self, review: &Review) -> Option<&Signature> {
+        self.sign_off(review.id)?.signatures.iter().find(|it| it.is_valid() && !it.outdated)
+    }
+
+    /// Returns the current plan as of its last change, or as of `review` if that is later.
+    pub fn latest_plan(&self, review: &Review) -> DatedPlan {
+        let plan = self.plans.get(&review.assessment).cloned().unwrap_or_default();
+        let changes = plan.actions.values().flat_map(|it| &it.history);
+        let day = changes.map(|it| it.written.at.date()).fold(review.as_of, Date::max);
+        DatedPlan { plan, day }
+    }
+
+    /// Returns the retrospect that deliverables of `review` show; `None` for the first review of a series.
+    pub fn retrospect(&self, review: &Review) -> Option<Arc<Retrospect>> {
+        let mut earlier = self.earlier_results(review);
+        if let Some(signature) = self.covering_signature(review) {
+            if let Some(stored) = self.signed_retrospect(review)
+                && !self.has_outdated_retrospect(review)
+            {
+                return Some(Arc::clone(stored));
+            }
+            // It is outdated, there was nothing to store, or the signer was no facilitator.
+            let before = self.events.iter().take_while(|it| it.op != signature.op);
+            let known: BTreeSet<ReviewId> = before.map(|it| ReviewId::of_op(it.op)).collect();
+            earlier.retain(|it| known.contains(&it.id));
+        }
+        self.look_back(review, &earlier).map(Arc::new)
+    }
+
+    fn signed_retrospect<'a>(&'a self, review: &'a Review) -> Option<&'a Arc<Retrospect>> {
+        let signed = self.covering_signature(review)?.review.as_deref().unwrap_or(review);
+        signed.board.retrospect.as_ref().filter(|it| it.about == retrospect_subject(signed))
+    }
+
+    /// Returns whether `review` was signed with a comparison to a result that has since been corrected or removed.
+    pub fn has_outdated_retrospect(&self, review: &Review) -> bool {
+        let Some(stored) = self.signed_retrospect(review) else { return false };
+        if !self.follows_correction(review) {
+            return false;
+        }
+        let has_result = |earlier: &Review, past: &PastResult| {
+            let figures =
+                |it: &PastResult| (it.day, it.score.clone(), it.tier.clone().map(|it| it.id));
+            self.past_result(earlier).is_some_and(|it| figures(&it) == figures(past))
+        };
+        let has_causes = |earlier: &Review| {
+            let both = ComparedAnswers::of(self, earlier).zip(ComparedAnswers::of(self, review));
+            both.is_some_and(|(before, now)| Causes::new(before, now) == stored.causes)
+        };
+        let mut earlier = self.earlier_results(review).into_iter();
+        !(stored.older.iter().all(|past| earlier.any(|it| has_result(it, past)))
+            && earlier.any(|it| has_result(it, &stored.previous) && has_causes(it)))
+    }
+
+    /// Returns the retrospect of `review` with today's reviews.
+    pub fn current_retrospect(&self, review: &Review) -> Option<Retrospect> {
+        self.look_back(review, &self.earlier_results(review))
+    }
+
+    fn look_back(&self, review: &Review, earlier: &[&Review]) -> Option<Retrospect> {
+        let (previous, older) = earlier.split_last()?;
+        let before = ComparedAnswers::of(self, previous)?;
+        // In reverse, so that the first measure of each node remains.
+        let measures = before.outcome.measures.iter().rev();
+        let scores = measures
+            .filter_map(|it| Some((it.node.clone()?, (it.measure.clone(), it.value.clone()))));
+        let figure = |id: &NodeId| {
+            let QuestionValue::Value { value, .. } = &before.outcome.questions.get(id)?.value
+            else {
+                return None;
+            };
+            Some((id.clone(), value.clone()?))
+        };
+        Some(Retrospect {
+            about: retrospect_subject(review),
+            older: older.iter().filter_map(|it| self.past_result(it)).collect(),
+            previous: self.past_result(previous)?,
+            scores: scores.collect(),
+            figures: before.framework.pack().featured.iter().filter_map(figure).collect(),
+            causes: Causes::new(before, ComparedAnswers::of(self, review)?),
+            has_other_edition: before.framework.hash() != self.framework_of(review)?.hash(),
+            people: if previous.is_imported() { 0 } else { before.outcome.coverage.people },
+            follows_copy: previous.origin().is_some() && review.origin().is_none(),
+            imported: previous.is_imported().then(|| {
+                if previous.rates_groups() {
+                    ImportedScores::Groups
+                } else {
+                    ImportedScores::Questions
+                }
+            }),
+        })
+    }
+
+    /// Returns the overall result of `review`; `None` if its framework isn't here. An unread review stays unread.
+    pub fn past_result(&self, review: &Review) -> Option<PastResult> {
+        if review.is_unread() {
+            let signed = review.summary.as_ref()?.result.clone();
+            return Some(PastResult { title: review.title.clone(), ..signed });
+        }
+        PastResult::new(self.framework_of(review)?, review)
+    }
+}
+
+impl PastResult {
+    pub(crate) fn new(framework: &Framework, review: &Review) -> Option<Self> {
+        let outcome = review.result.as_ref()?;
+        let stated = QuestionCounts::new(framework, outcome).suffices(framework).then_some(outcome);
+        let overall = stated.and_then(|it| it.overall());
+        Some(Self {
+            title: review.title.clone(),
+            day: review.as_of,
+            tier: stated.and_then(|it| it.tier.clone()).filter(|_| framework.has_tier_headline()),
+            range: overall.and_then(|it| it.range.clone()),
+            score: overall.and_then(|it| Some((it.measure.clone(), it.value.clone()?))),
+        })
+    }
+}
+
+/// Returns the value of [`Retrospect::about`]. A revision may have the same inputs as the one before it.
+fn retrospect_subject(review: &Review) -> String {
+    match review.revision() {
+        1 => review.inputs_hash.clone(),
+        revision => format!("{}/{revision}", review.inputs_hash),
+    }
+}

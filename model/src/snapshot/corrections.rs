@@ -1,0 +1,52 @@
+//! Corrections of finished reviews, and their effect on the rest of the series.
+
+use muster_base::ids::AssessmentId;
+
+use super::{Review, Workspace};
+
+impl Review {
+    /// Returns the number of the current revision, from 1.
+    pub fn revision(&self) -> usize {
+        self.corrections.len().saturating_add(1)
+    }
+
+    /// Returns whether the current revision is a correction that is neither signed nor closed.
+    pub fn is_being_corrected(&self) -> bool {
+        !self.corrections.is_empty() && self.can_be_amended()
+    }
+}
+
+impl Workspace {
+    /// Returns whether any revision of `review` has a signature.
+    pub fn was_signed(&self, review: &Review) -> bool {
+        self.sign_off(review.id).is_some_and(|it| it.all_signatures().next().is_some())
+    }
+
+    /// Returns the review that follows `review` in its series.
+    pub(crate) fn review_after(&self, review: &Review) -> Option<&Review> {
+        let later =
+            self.reviews.values().map(AsRef::as_ref).filter(|it| it.ordinal > review.ordinal);
+        later.filter(|it| self.is_in_series(review, it.assessment)).min_by_key(|it| it.ordinal)
+    }
+
+    /// Returns whether a review before `review` in its series was corrected, or removed although it was signed.
+    pub fn follows_correction(&self, review: &Review) -> bool {
+        let corrected = self.reviews.values().filter(|it| !it.corrections.is_empty());
+        let removed = self.removed_reviews.values().filter(|it| it.is_signed);
+        corrected
+            .map(|it| (it.ordinal, it.assessment))
+            .chain(removed.map(|it| (it.ordinal, it.assessment)))
+            .any(|(ordinal, of)| ordinal < review.ordinal && self.is_in_series(review, of))
+    }
+
+    /// Returns whether `assessment` has had reviews, and all of them were removed.
+    pub fn is_abandoned(&self, assessment: AssessmentId) -> bool {
+        self.removed_reviews.values().any(|it| it.assessment == assessment)
+            && self.reviews.values().all(|it| !self.is_in_series(it, assessment))
+    }
+
+    fn is_in_series(&self, review: &Review, assessment: AssessmentId) -> bool {
+        let both = self.assessments.get(&review.assessment).zip(self.assessments.get(&assessment));
+        both.is_some_and(|(one, other)| self.is_same_series(one, other))
+    }
+}

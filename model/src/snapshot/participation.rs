@@ -1,0 +1,126 @@
+//! Participation in a review: the members who have answered, those who haven't submitted, and those whose answers
+//! can't be read.
+
+use std::collections::BTreeMap;
+
+use muster_base::ids::{MemberId, NodeId};
+use muster_scoring::{
+    answer::AnswerState,
+    framework::{Framework, Node},
+};
+
+use super::{LaneAccess, LaneView, Review, Workspace, progress::Progress};
+use crate::control::{Invite, ReviewAlarm};
+
+/// Answers of one member in a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct AnswerCount {
+    /// Author of the answers, who may be a guest or removed.
+    pub member: MemberId,
+    /// Number of answers; `None` if this device can't decrypt them.
+    pub answers: Option<usize>,
+}
+
+impl Review {
+    /// Returns the questions that a new member is asked who joins with `invite`.
+    pub fn questions_for_invited<'a>(
+        &self,
+        framework: &'a Framework,
+        invite: &Invite,
+    ) -> Vec<&'a Node> {
+        let mut questions = self.questions(framework);
+        if !self.assignments.is_empty() || !invite.dimensions.is_empty() {
+            let assigned =
+                framework.assigned_questions(&invite.dimensions.iter().cloned().collect());
+            questions.retain(|question| assigned.iter().any(|it| it.id == question.id));
+        }
+        questions
+    }
+
+    /// Returns the members who answered anything, and those whose answers this device can't decrypt.
+    pub fn respondents(&self) -> Vec<AnswerCount> {
+        let count = |it: &LaneView| {
+            let answers = (it.access != LaneAccess::Sealed).then(|| count_answers(&it.answers));
+            AnswerCount { member: it.member, answers }
+        };
+        self.lanes.values().map(count).filter(|it| it.answers != Some(0)).collect()
+    }
+
+    /// Returns the members whose answers count although nothing is assigned to them. In a review without assignments
+    /// there are none: all members may answer.
+    pub fn unassigned_respondents(&self) -> Vec<AnswerCount> {
+        if self.assignments.is_empty() {
+            return Vec::new();
+        }
+        let others = self.lanes.values().filter(|it| !self.assignments.contains_key(&it.member));
+        let counted = others
+            .map(|it| AnswerCount { member: it.member, answers: Some(count_answers(&it.counted)) });
+        counted.filter(|it| it.answers != Some(0)).collect()
+    }
+
+    /// Returns the members who have an assignment or an answer, and haven't submitted.
+    pub fn members_without_submission(&self) -> Vec<MemberId> {
+        self.lanes.values().filter(|it| it.submitted.is_none()).map(|it| it.member).collect()
+    }
+}
+
+impl Workspace {
+    /// Returns the members whose answers are still expected: those who haven't submitted, except guests who have
+    /// answered, the user in a [private](super::ReviewContent::is_private) review, and a founder who finished while working alone.
+    /// None of these has anything to submit.
+    pub fn awaited_members(&self, review: &Review) -> Vec<MemberId> {
+        let has_nothing_to_submit = |lane: &LaneView| {
+            (self.is_guest(lane.member) && count_answers(&lane.answers) > 0)
+                || (review.is_private && self.me == Some(lane.member))
+                || self.was_completed_alone(review, lane)
+        };
+        let unsubmitted = review.lanes.values().filter(|it| it.submitted.is_none());
+        unsubmitted.filter(|it| !has_nothing_to_submit(it)).map(|it| it.member).collect()
+    }
+
+    /// Returns whether the founder answered all their questions in `lane` before the first colleague was admitted.
+    fn was_completed_alone(&self, review: &Review, lane: &LaneView) -> bool {
+        let is_founder = self.members.get(&lane.member).is_some_and(|it| it.seniority == 0);
+        if !is_founder {
+            return false;
+        }
+        let invites = self.invites.values().filter(|it| it.member != Some(lane.member));
+        let first_admission = invites.flat_map(|it| &it.joined).map(|it| it.1.at).min();
+        let last_answer = lane.answers.values().map(|it| it.now.at).max();
+        if last_answer.zip(first_admission).is_none_or(|(answered, admitted)| answered >= admitted)
+        {
+            return false;
+        }
+        let Some(framework) = self.framework_of(review) else { return false };
+        let questions = if review.assignments.is_empty() {
+            review.questions(framework)
+        } else {
+            review.questions_of(framework, lane.member)
+        };
+        Progress::count(framework, &questions, |it| review.answer_of(lane.member, it).is_some())
+            .is_complete()
+    }
+
+    /// Returns the members whose answers count but can't be read yet, as far as this device knows.
+    ///
+    /// Either the answers haven't arrived here, or only the device that wrote them has their key. That device has to
+    /// sync.
+    pub fn members_with_unavailable_answers(&self, review: &Review) -> Vec<MemberId> {
+        let are_own_on_other_device = self.has_sealed_answers(review.id);
+        let is_unavailable = |lane: &&LaneView| {
+            // The author of the reveal lacked the key. A device that has it publishes it when the reveal arrives.
+            let awaits_key = review.revealed.is_some()
+                && lane.submitted.is_some()
+                && lane.access == LaneAccess::Sealed;
+            awaits_key
+                || lane.alarm == Some(ReviewAlarm::NotReceived)
+                || (are_own_on_other_device && self.me == Some(lane.member))
+        };
+        review.lanes.values().filter(is_unavailable).map(|it| it.member).collect()
+    }
+}
+
+/// Counts the questions that have an answer.
+fn count_answers(answers: &BTreeMap<NodeId, AnswerState>) -> usize {
+    answers.values().filter(|it| it.is_given()).count()
+}

@@ -1,0 +1,65 @@
+//! The history of agreed answers.
+
+use muster_base::ids::{EditId, NodeId, ReviewId};
+
+use super::WorkspaceViews;
+use crate::{
+    content::agreement::Agreement,
+    control::fold::ReviewRecord,
+    document::{Board, PastValue},
+    snapshot::decisions::{AgreementStatus, PastAgreement},
+};
+
+impl WorkspaceViews {
+    /// Returns everything that the group agreed on for `question` in `review`.
+    pub(super) fn question_agreements(
+        &self,
+        review: ReviewId,
+        question: &NodeId,
+    ) -> Vec<PastAgreement> {
+        let record = self.control().reviews.get(&review).filter(|it| it.removed.is_none());
+        let Some(record) = record else { return Vec::new() };
+        let Some(board) = self.documents.board(record.assessment) else { return Vec::new() };
+        let all = board.agreement_history(review, question, None);
+        let counted = counted_history(board, record, question).unwrap_or_else(|| all.clone());
+        let with_words = |mut agreed: Option<Agreement>, at| {
+            if let Some(agreed) = &mut agreed {
+                self.words.shown.join_dissent(review, question, agreed, at);
+            }
+            agreed
+        };
+        let agreement = |it: PastValue<Option<Agreement>>| PastAgreement {
+            review,
+            question: question.clone(),
+            status: agreement_status(&counted, it.written.edit),
+            agreed: with_words(it.written.value, it.written.at),
+            replaced: it.replaced.into_iter().map(|it| with_words(it.value, it.at)).collect(),
+            by: self.control().member_id_of(&it.written.device),
+            at: it.written.at,
+        };
+        all.into_iter().map(agreement).collect()
+    }
+}
+
+/// Returns the history of the agreed answer to `question` up to the closing. `None` if the review isn't closed, or
+/// edits that the closing names haven't arrived.
+fn counted_history(
+    board: Board<'_>,
+    record: &ReviewRecord,
+    question: &NodeId,
+) -> Option<Vec<PastValue<Option<Agreement>>>> {
+    let heads = &record.finish()?.state.board;
+    board.0.has_edits(heads).then(|| board.agreement_history(record.id, question, Some(heads)))
+}
+
+/// Returns the status of the agreed answer that `edit` wrote. `counted` is the history up to the closing, or all of it
+/// if there is none.
+fn agreement_status(counted: &[PastValue<Option<Agreement>>], edit: EditId) -> AgreementStatus {
+    if !counted.iter().any(|it| it.written.edit == edit) {
+        AgreementStatus::Late
+    } else if counted.iter().flat_map(|it| &it.replaced).any(|it| it.edit == edit) {
+        AgreementStatus::Replaced
+    } else {
+        AgreementStatus::Current
+    }
+}

@@ -1,0 +1,79 @@
+//! Fingerprint of a result: a code that members read to each other. Equal codes mean equal inputs and tier.
+
+use std::collections::BTreeMap;
+
+use muster_base::{
+    ids::{EditId, FrameworkHash, MemberId, NodeId, RungId},
+    time::Date,
+};
+use muster_scoring::answer::{
+    judgement::JudgementKey,
+    setting::{EffectiveSetting, ReviewSettings},
+};
+use serde::Serialize;
+
+use crate::{content::agreement::Agreement, document::BoardView};
+
+/// Letters that neither look nor sound alike.
+const LETTERS: [char; 16] =
+    ['A', 'C', 'F', 'H', 'J', 'K', 'M', 'N', 'P', 'Q', 'R', 'T', 'U', 'W', 'X', 'Y'];
+
+/// The inputs of a review's result that the fingerprint covers.
+pub(super) struct FingerprintInputs<'a> {
+    pub(super) framework: FrameworkHash,
+    /// The heads that count in each lane in which anything counts.
+    pub(super) lanes: BTreeMap<MemberId, Vec<EditId>>,
+    pub(super) board: &'a BoardView,
+    pub(super) settings: &'a ReviewSettings,
+    pub(super) as_of: Date,
+}
+
+impl FingerprintInputs<'_> {
+    /// Returns the hash of all of it, without authors and times.
+    pub(super) fn hash(&self) -> blake3::Hash {
+        let agreed = self.board.agreed.iter().map(|(question, values)| {
+            (question, values.iter().map(|(agreement, _, _)| agreement).collect())
+        });
+        let agreed: BTreeMap<&NodeId, Vec<&Agreement>> = agreed.collect();
+        let ReviewSettings { baselines, facts, targets, judgement, .. } = self.settings;
+        let baselines = baselines.as_ref().map(EffectiveSetting::values);
+        let settings = (baselines, setting_values(facts), setting_values(targets));
+        let scored = hash_value(
+            "muster inputs v1",
+            &(self.framework, &self.lanes, agreed, self.as_of, settings),
+        );
+        let mut judgement = setting_values(judgement);
+        // Merely beginning a correction doesn't change the fingerprint.
+        judgement.retain(|key, _| **key != JudgementKey::FindingNumbers);
+        if judgement.is_empty() {
+            return scored;
+        }
+        hash_value("muster judgement v1", &(scored.as_bytes(), judgement))
+    }
+}
+
+fn setting_values<K: Ord, T>(
+    settings: &BTreeMap<K, EffectiveSetting<T>>,
+) -> BTreeMap<&K, Vec<Option<&T>>> {
+    settings.iter().map(|(name, setting)| (name, setting.values())).collect()
+}
+
+/// Returns four groups of four letters for these inputs and this tier.
+pub(crate) fn fingerprint_text(inputs: &blake3::Hash, tier: Option<&RungId>) -> String {
+    let hash = hash_value("muster fingerprint v1", &(inputs.as_bytes(), tier));
+    let mut out = String::new();
+    for (i, byte) in hash.as_bytes().iter().take(8).enumerate() {
+        if i > 0 && i % 2 == 0 {
+            out.push('-');
+        }
+        let letters = [byte >> 4, byte & 15].map(|it| LETTERS.get(usize::from(it)));
+        out.extend(letters.into_iter().flatten());
+    }
+    out
+}
+
+fn hash_value(context: &str, value: &impl Serialize) -> blake3::Hash {
+    // Encoding can't fail here. If it did, all devices would use the same value.
+    let bytes = postcard::to_stdvec(value).unwrap_or_default();
+    blake3::Hash::from_bytes(blake3::derive_key(context, &bytes))
+}

@@ -1,0 +1,171 @@
+//! Finds *late work*: what a device wrote after the cutoff of its removal or demotion, and an owner may accept.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId};
+
+use super::WorkspaceViews;
+use crate::{
+    control::{
+        WordsScope,
+        history_event::EventKind,
+        op::{ControlEntry, ControlOp},
+    },
+    snapshot::warning::{LateWork, Warning},
+};
+
+/// An envelope that may be late work.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct LateEnvelope {
+    pub id: EnvelopeId,
+    pub author: DeviceId,
+    pub stream: StreamId,
+}
+
+impl WorkspaceViews {
+    /// Returns whether `envelope` is a member's work, or may belong to late work that an owner accepted.
+    pub fn may_count(&self, author: DeviceId, envelope: EnvelopeId) -> bool {
+        let control = self.control();
+        control.devices.contains_key(&author)
+            || control.accepted_work(author).next().is_some()
+            || control.former.contains_key(&author)
+                && !self.documents.authority.is_cut_off(author, envelope)
+    }
+
+    /// Returns the reviews that take no late work: those that are finished, unless a late finish or correction waits.
+    pub fn final_reviews(&self) -> BTreeSet<ReviewId> {
+        let control = self.control();
+        control
+            .reviews
+            .values()
+            .filter(|it| !it.finishes.is_empty())
+            .map(|it| it.id)
+            .filter(|it| !self.has_late_revision(*it))
+            .collect()
+    }
+
+    fn has_late_revision(&self, id: ReviewId) -> bool {
+        let control = self.control();
+        control.late_operations.iter().filter_map(|it| self.entries.get(it)).any(|it| {
+            matches!(it.body.op, ControlOp::CorrectReview { review, .. } | ControlOp::Finish { review, .. } if review == id)
+                && control.decided_work.get(&it.author).is_none_or(|all| !all.contains_key(&it.id))
+        })
+    }
+
+    /// Returns the late work that no owner has decided on, by the member who wrote or recorded it. `sealed` are envelopes
+    /// that this device can't open.
+    pub fn late_work(
+        &self,
+        final_reviews: &BTreeSet<ReviewId>,
+        sealed: &[LateEnvelope],
+    ) -> BTreeMap<MemberId, BTreeSet<LateEnvelope>> {
+        let (control, authority) = (self.control(), &self.documents.authority);
+        let operations = control
+            .late_operations
+            .iter()
+            .filter_map(|it| self.entries.get(it))
+            .filter(|it| {
+                it.body.op.worked_review().is_none_or(|it| !final_reviews.contains(&it))
+                    && !self.is_ticket(it)
+            })
+            .map(|it| LateEnvelope { id: it.id, author: it.author, stream: StreamId::CONTROL });
+        let changes = self.documents.expired_changes().filter(|it| it.sealing_key.is_some());
+        let content = changes
+            .map(|it| LateEnvelope { id: it.envelope, author: it.author, stream: it.stream })
+            .chain(self.words.void.values().flatten().copied())
+            .chain(sealed.iter().copied().filter(|it| authority.is_cut_off(it.author, it.id)))
+            .filter(|it| authority.has_lost_rights(it.author, it.id));
+        let (mut open_streams, mut work) = (None, BTreeMap::<_, BTreeSet<_>>::new());
+        let content = content.filter(|it| {
+            open_streams
+                .get_or_insert_with(|| self.open_streams(final_reviews))
+                .contains(&it.stream)
+        });
+        for it in operations.chain(content) {
+            let is_decided =
+                control.decided_work.get(&it.author).is_some_and(|all| all.contains_key(&it.id));
+            let is_erased = control
+                .member_id_of(&it.author)
+                .is_some_and(|it| control.words.erased.contains(&it));
+            if !is_decided
+                && !is_erased
+                && let Some(member) = control.member_id_of(&self.real_device(it.author))
+            {
+                work.entry(member).or_default().insert(it);
+            }
+        }
+        work
+    }
+
+    /// Returns the recorder of a current or former stand-in device, and any other device itself.
+    fn real_device(&self, device: DeviceId) -> DeviceId {
+        let control = self.control();
+        let card =
+            control.device_card(&device).or_else(|| Some(&control.former.get(&device)?.card));
+        card.and_then(|it| it.recorder).unwrap_or(device)
+    }
+
+    /// Returns whether `entry` is an invitation by which no guest was added.
+    fn is_ticket(&self, entry: &ControlEntry) -> bool {
+        let ControlOp::Invite { invite: id, .. } = entry.body.op else { return false };
+        let mut late = self.control().late_operations.iter().filter_map(|it| self.entries.get(it));
+        !late.any(|it| matches!(it.body.op, ControlOp::Admit { invite, .. } if invite == id))
+    }
+
+    /// Returns the streams that take late work.
+    fn open_streams(&self, final_reviews: &BTreeSet<ReviewId>) -> BTreeSet<StreamId> {
+        let control = self.control();
+        let mut streams: BTreeSet<StreamId> =
+            control.assessments.keys().map(|it| StreamId::board(*it)).collect();
+        for member in control.members.keys().copied() {
+            streams
+                .extend(control.assessments.keys().map(|it| WordsScope::Plan(*it).of(member).id()));
+            for review in control
+                .reviews
+                .values()
+                .filter(|it| !final_reviews.contains(&it.id) && !it.is_excluded(member))
+            {
+                streams.insert(StreamId::lane(review.id, member));
+                streams.extend(WordsScope::of_review(review.id).map(|it| it.of(member).id()));
+            }
+        }
+        streams
+    }
+
+    /// Returns a warning for each member with late work, and the operations that these warnings cover.
+    pub(super) fn late_work_warnings(&self) -> (Vec<Warning>, BTreeSet<EnvelopeId>) {
+        let control = self.control();
+        let (mut warnings, mut covered) = (Vec::new(), BTreeSet::new());
+        for (member, envelopes) in self.late_work(&self.final_reviews(), &[]) {
+            let ids: BTreeSet<EnvelopeId> = envelopes.iter().map(|it| it.id).collect();
+            let events = control.log.iter().filter(|it| ids.contains(&it.op)).map(|it| &it.what);
+            let is_technical = |it: &EventKind| {
+                matches!(
+                    it,
+                    EventKind::AnnouncedKey(_)
+                        | EventKind::Invited(..)
+                        | EventKind::PreparedDevice(_)
+                )
+            };
+            let mut steps: Vec<_> = events.filter(|it| !is_technical(&it.kind)).cloned().collect();
+            steps.dedup();
+            let is_removed = envelopes
+                .iter()
+                .any(|it| control.former.contains_key(&self.real_device(it.author)));
+            warnings.push(Warning::LateWork(LateWork {
+                member,
+                name: control.name_of(member).to_owned(),
+                is_removed,
+                steps,
+            }));
+            covered.extend(ids);
+        }
+        // The operations of a guest whose admission is late have no known author.
+        let guests: BTreeSet<DeviceId> = covered
+            .iter()
+            .filter_map(|it| Some(self.entries.get(it)?.body.op.admitted_card()?.device))
+            .collect();
+        covered.extend(control.log.iter().filter(|it| guests.contains(&it.device)).map(|it| it.op));
+        (warnings, covered)
+    }
+}

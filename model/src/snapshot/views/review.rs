@@ -1,0 +1,559 @@
+//! Reviews as they are shown: lanes, shared decisions and result. They are only computed again after a change.
+//!
+//! The result of a closed review must not change. So it uses the board and roles as of its closing. Targets are
+//! the exception, if no score depends on them: they are plans for the future, and can still be set.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use muster_base::{
+    derived::Lazy,
+    ids::{AssessmentId, DeviceId, EditId, FrameworkHash, MemberId, NodeId, ReviewId, StreamId},
+    map_diff,
+    time::Date,
+    work,
+};
+use muster_scoring::{
+    answer::{
+        AnswerState,
+        setting::{ReviewSettings, Setting},
+    },
+    framework::Framework,
+    score::{QuestionAnswers, ScoredReview, ScoringInputs},
+};
+
+use super::{
+    HasLaneKey,
+    documents::DocumentStore,
+    fingerprint::{FingerprintInputs, fingerprint_text},
+    lane::CachedLane,
+    settings,
+    words::ShownWords,
+};
+use crate::{
+    content::agreement::SharedDecision,
+    control::{
+        Amendment,
+        fold::{ControlState, ReviewRecord},
+        op::Role,
+    },
+    document::BoardView,
+    snapshot::{LaneAccess, LaneView, Review, ReviewContent, agreement_basis, collect_answers},
+};
+
+pub(super) struct ReviewSource<'a> {
+    pub(super) control: &'a ControlState,
+    pub(super) documents: &'a DocumentStore,
+    pub(super) words: &'a ShownWords,
+    pub(super) frameworks: &'a BTreeMap<FrameworkHash, Arc<Framework>>,
+    pub(super) me: Option<MemberId>,
+    pub(super) readable: HasLaneKey<'a>,
+}
+
+impl ReviewSource<'_> {
+    pub(super) fn my_role(&self) -> Option<Role> {
+        self.control.members.get(&self.me?).map(|it| it.role)
+    }
+
+    /// Returns whether no person other than the user has Muster in this workspace, or an invitation that isn't revoked.
+    fn is_only_reader(&self) -> bool {
+        let control = self.control;
+        let mut readers = control.members.values().filter(|it| !it.guest && it.removed.is_none());
+        let mut tickets = control.invites.iter().filter(|it| !control.guest_invites.contains(it.0));
+        readers.all(|it| Some(it.id) == self.me)
+            && tickets.all(|(_, it)| it.member.is_some() || !it.is_open())
+    }
+
+    /// Returns the value of [`Review::is_private`] for a review with `lanes`.
+    fn is_private(&self, lanes: &BTreeMap<MemberId, LaneView>) -> bool {
+        let is_mine = |it: &LaneView| Some(it.member) == self.me;
+        let is_readable_guest = |it: &LaneView| {
+            it.access != LaneAccess::Sealed
+                && self.control.members.get(&it.member).is_some_and(|it| it.guest)
+        };
+        if self.is_only_reader() {
+            lanes.values().all(|it| is_mine(it) || is_readable_guest(it))
+        } else {
+            !lanes.is_empty() && lanes.values().all(is_mine)
+        }
+    }
+
+    /// Returns the settings that count for a review: in a closed one, those at its closing.
+    pub(super) fn review_settings(&self, record: &ReviewRecord) -> ReviewSettings {
+        self.review_settings_at(record.assessment, Some(record.id), board_heads(record))
+    }
+
+    /// Returns the settings to show, given the `counted` ones that the result is computed with.
+    ///
+    /// Both differ only in a closed review whose scores don't depend on targets: there the latest targets are shown.
+    fn shown_settings(
+        &self,
+        record: &ReviewRecord,
+        framework: Option<&Arc<Framework>>,
+        counted: &ReviewSettings,
+    ) -> ReviewSettings {
+        let is_closed = board_heads(record).is_some();
+        if !is_closed || framework.is_none_or(|it| it.counts_targets()) {
+            return counted.clone();
+        }
+        // Targets are inherited, so the review's other settings needn't be read again.
+        let board = self.documents.board(record.assessment);
+        let page = board.map(|it| it.settings(None, None)).unwrap_or_default();
+        let scopes = settings::setting_scopes(self.control, record.assessment, Some(record.id));
+        let latest = settings::effective_settings(self.control, &page, &scopes, Some(record.id));
+        let at_closing = counted.targets();
+        let targets_at_closing = (at_closing != latest.targets()).then_some(at_closing);
+        ReviewSettings { targets: latest.targets, targets_at_closing, ..counted.clone() }
+    }
+
+    /// Returns the settings for the next review of `assessment`.
+    pub(super) fn settings_after(&self, assessment: AssessmentId) -> ReviewSettings {
+        self.review_settings_at(assessment, None, None)
+    }
+
+    /// Returns the settings of `review`, or of the next review if it is `None`, as the board had them at `heads`;
+    /// `None` stands for the latest state.
+    fn review_settings_at(
+        &self,
+        assessment: AssessmentId,
+        review: Option<ReviewId>,
+        heads: Option<&[EditId]>,
+    ) -> ReviewSettings {
+        let Some(board) = self.documents.board(assessment) else {
+            return ReviewSettings::default();
+        };
+        let page = board.settings(review, heads);
+        if page.is_empty() {
+            return ReviewSettings::default();
+        }
+        let scopes = settings::setting_scopes(self.control, assessment, review);
+        settings::effective_settings(self.control, &page, &scopes, review)
+    }
+}
+
+/// Reviews as they were computed last, with the keys that tell whether they are still up to date.
+#[derive(Debug, Default)]
+pub(super) struct ReviewCache {
+    reviews: BTreeMap<ReviewId, CachedReview>,
+}
+
+#[derive(Debug)]
+struct CachedReview {
+    cache_key: ReviewCacheKey,
+    lanes: BTreeMap<MemberId, CachedLane>,
+    /// Intermediate results of scoring, so that only changed questions are scored again.
+    scored: Option<ScoredReview>,
+    review: Arc<Review>,
+}
+
+impl CachedReview {
+    /// Returns the settings of an unfinished review, unless they may have changed.
+    fn unchanged_settings(
+        &self,
+        source: &ReviewSource<'_>,
+        record: &ReviewRecord,
+    ) -> Option<&ReviewSettings> {
+        let ReviewCacheKey { record: before, board, scopes, .. } = &self.cache_key;
+        let is_unchanged = before.finish().is_none()
+            && record.finish().is_none()
+            && *board == source.documents.board_revision(record)
+            && *scopes
+                == settings::setting_scopes(source.control, record.assessment, Some(record.id));
+        is_unchanged.then_some(&self.review.settings)
+    }
+}
+
+/// Cache key of a review: equal keys mean equal reviews.
+#[derive(Debug, PartialEq, Eq)]
+struct ReviewCacheKey {
+    record: Arc<ReviewRecord>,
+    /// Role of each participant and of this device's member.
+    people: Vec<Option<Role>>,
+    /// The reviews whose settings apply to this one.
+    scopes: settings::SettingScopes,
+    me: Option<MemberId>,
+    is_only_reader: bool,
+    /// Revision of each lane, and whether it can be read here.
+    lanes: BTreeMap<MemberId, (u64, bool)>,
+    board: [u64; 3],
+    /// Whether each head of the board that counts in a closed review has arrived.
+    has_board_heads: Vec<bool>,
+    words: ShownWords,
+    /// Whether the framework is on this device.
+    has_pack: bool,
+}
+
+impl ReviewCacheKey {
+    fn new(
+        source: &ReviewSource<'_>,
+        record: &Arc<ReviewRecord>,
+        people: &BTreeSet<MemberId>,
+    ) -> Self {
+        let role = |it: &MemberId| Some(source.control.members.get(it)?.role);
+        let lane = |it: MemberId| {
+            let revision = source.documents.revision(StreamId::lane(record.id, it));
+            (it, (revision, (source.readable)(record.id, it)))
+        };
+        let has_arrived = |heads: &[EditId]| {
+            source.documents.board(record.assessment).is_some_and(|it| it.0.has_edits(heads))
+        };
+        Self {
+            record: Arc::clone(record),
+            people: people.iter().chain(&source.me).map(role).collect(),
+            scopes: settings::setting_scopes(source.control, record.assessment, Some(record.id)),
+            me: source.me,
+            is_only_reader: source.is_only_reader(),
+            lanes: people.iter().copied().map(lane).collect(),
+            words: source.words.of_review(record.id),
+            board: source.documents.board_revision(record),
+            has_board_heads: board_heads(record)
+                .unwrap_or_default()
+                .chunks(1)
+                .map(has_arrived)
+                .collect(),
+            has_pack: review_framework(source, record).is_some(),
+        }
+    }
+}
+
+impl ReviewCache {
+    /// Computes the review `id` as it is in `past`, which has a part of the edits of `documents`. Lanes with the same
+    /// edits aren't read again, and share their answers with this cache.
+    pub(super) fn past_review(
+        &self,
+        documents: &DocumentStore,
+        past: &ReviewSource<'_>,
+        id: ReviewId,
+    ) -> Option<Arc<Review>> {
+        let record = past.control.reviews.get(&id).filter(|it| it.removed.is_none())?;
+        let (people, current) = (past.documents.counted_members(record), self.reviews.get(&id));
+        let build_lane = |member: &MemberId| {
+            let stream = StreamId::lane(id, *member);
+            let same = current
+                .and_then(|it| it.lanes.get(member))
+                .filter(|_| past.documents.heads(stream) == documents.heads(stream))
+                .map(|it| it.for_revision(past.documents.revision(stream)));
+            (*member, CachedLane::new(past, record, *member, same.as_ref()))
+        };
+        let lanes = people.iter().map(build_lane).collect();
+        let (mut review, _) = build_review(past, record, &lanes, None);
+        if let Some(current) = current.filter(|it| it.review.inputs == review.inputs) {
+            review.share_result(&current.review);
+        }
+        Some(Arc::new(review))
+    }
+
+    /// Returns the reviews for which `is_wanted` holds. Only changed ones are computed again.
+    pub(super) fn refresh_reviews(
+        &mut self,
+        source: &ReviewSource<'_>,
+        is_wanted: impl Fn(&ReviewId) -> bool,
+    ) -> BTreeMap<ReviewId, Arc<Review>> {
+        let mut old_cache = std::mem::take(&mut self.reviews);
+        let shown = source.control.reviews.iter().filter(|(_, it)| it.removed.is_none());
+        for (id, record) in shown.filter(|(id, _)| is_wanted(id)) {
+            let people = source.documents.counted_members(record);
+            let cache_key = ReviewCacheKey::new(source, record, &people);
+            let entry = match old_cache.remove(id) {
+                Some(entry) if entry.cache_key == cache_key => CachedReview { cache_key, ..entry },
+                previous => {
+                    let lanes = refresh_lanes(source, record, &people, previous.as_ref());
+                    let (review, scored) = build_review(source, record, &lanes, previous);
+                    CachedReview { cache_key, lanes, scored, review: Arc::new(review) }
+                }
+            };
+            self.reviews.insert(*id, entry);
+        }
+        self.reviews.iter().map(|(id, entry)| (*id, Arc::clone(&entry.review))).collect()
+    }
+}
+
+/// Returns the lanes of `people`. Only those that changed since `previous` are built.
+fn refresh_lanes(
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    people: &BTreeSet<MemberId>,
+    previous: Option<&CachedReview>,
+) -> BTreeMap<MemberId, CachedLane> {
+    let (mut lanes, mut changed) = (BTreeMap::new(), Vec::new());
+    for member in people {
+        match previous.and_then(|it| it.lanes.get(member)) {
+            Some(old) if old.is_current(source, record) => drop(lanes.insert(*member, old.clone())),
+            old => changed.push((*member, old)),
+        }
+    }
+    let runner = source.documents.runner;
+    lanes.extend(runner.map(changed, |(it, old)| (it, CachedLane::new(source, record, it, old))));
+    lanes
+}
+
+/// Returns the day on which the age of evidence is judged. Without a reveal it is the day of the last answer that
+/// counts.
+fn as_of(record: &ReviewRecord, lanes: &BTreeMap<MemberId, CachedLane>) -> Date {
+    if record.reveal.is_some() || record.date.is_some() {
+        return record.as_of;
+    }
+    let last_answered = lanes.values().filter_map(|it| it.summary.last_answered).max();
+    last_answered.map_or(record.as_of, |it| record.as_of.max(it.date()))
+}
+
+/// Returns the heads of the board that count in a closed review.
+pub(super) fn board_heads(record: &ReviewRecord) -> Option<&[EditId]> {
+    record.finish().map(|it| it.state.board.as_slice())
+}
+
+/// Returns the role of `member`: as of the first closing that knew them, if there was one.
+fn role_in_review(control: &ControlState, record: &ReviewRecord, member: MemberId) -> Option<Role> {
+    let at_closing = record.last_finish().and_then(|it| it.people.get(&member)).copied();
+    at_closing.or_else(|| control.members.get(&member).map(|it| it.role))
+}
+
+/// Returns the framework to score `record` with; `None` if it is missing, or only a newer program can score it.
+fn review_framework<'a>(
+    source: &ReviewSource<'a>,
+    record: &ReviewRecord,
+) -> Option<&'a Arc<Framework>> {
+    source.frameworks.get(&source.control.assessments.get(&record.assessment)?.framework)
+}
+
+/// Returns the review that `record` describes, without using its `content`.
+pub(super) fn new_review(
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    content: Lazy<ReviewContent>,
+) -> Review {
+    let mut review = Review {
+        id: record.id,
+        assessment: record.assessment,
+        title: record.title.clone(),
+        secrecy: record.secrecy,
+        state: record.state,
+        due: record.due,
+        opened: record.opened,
+        revealed: record.reveal.as_ref().map(|it| it.at),
+        date: record.date,
+        ordinal: record.ordinal,
+        as_of: record.as_of,
+        assignments: counted_assignments(record),
+        late_submissions: record.late_submissions(),
+        amendments: shown_amendments(record),
+        corrections: record.corrections(),
+        withheld: None,
+        fixed_names: record.finish().map(|it| Arc::clone(&it.names)),
+        summary: source.summary(record).map(Arc::new),
+        content,
+    };
+    source.words.erase_names(&mut review);
+    review
+}
+
+/// Computes a review. Parts that didn't change since `previous` are reused.
+fn build_review(
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    cached: &BTreeMap<MemberId, CachedLane>,
+    previous: Option<CachedReview>,
+) -> (Review, Option<ScoredReview>) {
+    work::count(|it| &it.reviews_computed);
+    let framework = review_framework(source, record);
+    let lanes = build_lanes(record, cached);
+    let unchanged = previous.as_ref().and_then(|it| it.unchanged_settings(source, record));
+    let counted = unchanged.cloned().unwrap_or_else(|| source.review_settings(record));
+    let content = ReviewContent {
+        is_private: source.is_private(&lanes),
+        settings: source.shown_settings(record, framework, &counted),
+        sealed: cached.values().any(|it| it.is_incomplete),
+        board: build_board(source, record, framework, &lanes),
+        lanes,
+        withdrawn_on: cached.values().flat_map(|it| &it.summary.withdrawn_on).copied().collect(),
+        ..ReviewContent::default()
+    };
+    let mut review =
+        Review { as_of: as_of(record, cached), ..new_review(source, record, content.into()) };
+    review.restore_deciders();
+    review.board.add_carried_decisions(&counted);
+    let scored = framework.map(|framework| {
+        let old_review = previous.as_ref().map(|it| it.review.as_ref());
+        let mut inputs = scoring_inputs(source, framework, record, &review, old_review);
+        inputs.conflicts.extend(cached.values().flat_map(|it| &it.summary.conflicts).cloned());
+        let inputs = Arc::new(inputs);
+        let old_score = previous.and_then(|it| it.scored);
+        let scored = ScoredReview::update_or_score(framework, &inputs, old_score);
+        review.set_result(framework, inputs, Arc::clone(scored.outcome()));
+        scored
+    });
+    if scored.is_some() {
+        set_fingerprint(&mut review, source, record, cached, &counted);
+    }
+    source.words.join_review(&mut review);
+    (review, scored)
+}
+
+/// Sets the fingerprint of a scored review. `counted` are the settings that its result was computed with.
+fn set_fingerprint(
+    review: &mut Review,
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    cached: &BTreeMap<MemberId, CachedLane>,
+    counted: &ReviewSettings,
+) {
+    let counting = cached.iter().filter(|(_, it)| !it.heads.is_empty());
+    let assessment = source.control.assessments.get(&record.assessment);
+    let inputs_hash = FingerprintInputs {
+        framework: assessment.map_or(FrameworkHash::from_bytes([0; 32]), |it| it.framework),
+        lanes: counting.map(|(member, it)| (*member, it.heads.clone())).collect(),
+        board: &review.board,
+        settings: counted,
+        as_of: review.as_of,
+    }
+    .hash();
+    let tier = review.result.as_ref().and_then(|it| it.tier.as_ref()).map(|it| &it.id);
+    review.fingerprint = fingerprint_text(&inputs_hash, tier);
+    review.inputs_hash = inputs_hash.to_string();
+}
+
+/// Returns the amendments to tell readers of. The only respondent of a review is never late.
+fn shown_amendments(record: &ReviewRecord) -> Vec<Amendment> {
+    let is_alone = record.lanes.len() == 1;
+    let mut amendments = record.amendments.clone();
+    amendments.retain(|it| !is_alone || it.by != it.member);
+    amendments
+}
+
+/// Returns the assignments, without those of members whose answers are excluded.
+fn counted_assignments(record: &ReviewRecord) -> BTreeMap<MemberId, BTreeSet<NodeId>> {
+    let mut assignments = record.assignments.clone();
+    assignments.retain(|member, _| !record.is_excluded(*member));
+    assignments
+}
+
+/// Returns the inputs for scoring `review`. Parts that equal those of `previous` reuse its `Arc`s, so that only the
+/// other parts are scored again.
+fn scoring_inputs(
+    source: &ReviewSource<'_>,
+    framework: &Framework,
+    record: &ReviewRecord,
+    review: &Review,
+    previous: Option<&Review>,
+) -> ScoringInputs {
+    let old_inputs = previous.and_then(|it| it.inputs.as_ref());
+    let answers = previous
+        .and_then(|it| update_answers(it, &review.lanes))
+        .unwrap_or_else(|| collect_answers(&review.lanes));
+    let is_assigned_as_before = previous.is_some_and(|it| it.assignments == review.assignments);
+    let assigned = old_inputs.filter(|_| is_assigned_as_before).map(|it| Arc::clone(&it.assigned));
+    let find_assigned = || {
+        let nodes = review.assignments.values().flatten().cloned().collect();
+        let questions = framework.assigned_questions(&nodes).into_iter();
+        Arc::new(questions.map(|it| it.id.clone()).collect())
+    };
+    let agreed = review.board.agreed.iter().filter_map(|(question, values)| {
+        Some((question.clone(), values.first()?.0.value.clone()?))
+    });
+    // A note without a level must not make its author a respondent, because not every device reads it.
+    let has_only_notes =
+        |it: &LaneView| !record.assignments.contains_key(&it.member) && is_cleared(it);
+    let mut lanes = review.lanes.clone();
+    lanes.retain(|_, it| !has_only_notes(it));
+    let readable = || lanes.values().filter(|it| it.access != LaneAccess::Sealed);
+    let role = |it: &LaneView| {
+        let role = role_in_review(source.control, record, it.member)?;
+        let original = review.origin().and_then(|origin| origin.roles.get(&it.member));
+        Some((it.member, original.map_or(role.name(), String::as_str).to_owned()))
+    };
+    let settings = &review.settings;
+    let mut inputs = ScoringInputs {
+        answers,
+        agreed: agreed.collect(),
+        roles: readable().filter_map(role).collect(),
+        conflicts: review.board.conflicts.keys().cloned().collect(),
+        assigned: assigned.unwrap_or_else(find_assigned),
+        facts: settings.facts().into_iter().map(|(id, it)| (id.into(), it)).collect(),
+        targets: framework.question_targets(&settings.targets()),
+        baselines: settings.baselines(),
+        left_out: settings.left_out().into_keys().cloned().collect(),
+        ..ScoringInputs::new(review.as_of)
+    };
+    review.add_source_numbers(framework, &mut inputs);
+    inputs.checks = review.counting_checks(framework, &inputs);
+    inputs
+}
+
+/// Returns the same as [`collect_answers`], but reads only the lanes that have changed since `previous`, and shares the
+/// answers to all other questions with it. `None` if `previous` wasn't scored.
+fn update_answers(
+    previous: &Review,
+    lanes: &BTreeMap<MemberId, LaneView>,
+) -> Option<BTreeMap<NodeId, Arc<QuestionAnswers>>> {
+    let mut answers = previous.inputs.as_ref()?.answers.clone();
+    let members: BTreeSet<&MemberId> = previous.lanes.keys().chain(lanes.keys()).collect();
+    let nothing = Arc::default();
+    for member in members {
+        let [old, new] = [&previous.lanes, lanes].map(|it| {
+            it.get(member)
+                .filter(|it| it.access != LaneAccess::Sealed)
+                .map_or(&nothing, |it| &it.counted)
+        });
+        if Arc::ptr_eq(old, new) {
+            continue;
+        }
+        for question in map_diff::differing_keys(old, new, |old, new| old != new) {
+            let of_question = Arc::make_mut(answers.entry(question.clone()).or_default());
+            match new.get(question).and_then(|it| it.now.scored()) {
+                Some(answer) => of_question.insert(*member, Arc::clone(answer)),
+                None => of_question.remove(member),
+            };
+        }
+    }
+    answers.retain(|_, it| !it.is_empty());
+    Some(answers)
+}
+
+/// Returns the decisions on the board that count in a review.
+fn build_board(
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    framework: Option<&Arc<Framework>>,
+    lanes: &BTreeMap<MemberId, LaneView>,
+) -> BoardView {
+    let Some(board) = source.documents.board(record.assessment) else {
+        return BoardView::default();
+    };
+    let member_id_of = |it: &DeviceId| source.control.member_id_of(it);
+    let mut page = board.review_page(record.id, board_heads(record), &member_id_of);
+    // Targets that no score depends on may still be set after the closing, so they aren't reported as late.
+    if framework.is_none_or(|it| !it.counts_targets()) {
+        let is_target =
+            |it: &SharedDecision| matches!(it, SharedDecision::Set(Setting::Target { .. }));
+        page.late.retain(|it| !is_target(&it.decision));
+    }
+    let history = |member: MemberId, question: &NodeId| {
+        let lane = source.documents.lane(record.id, member);
+        let levels = lane.map(|it| it.history(question, None)).unwrap_or_default();
+        source.words.of_lane(record.id, member).history(question, levels)
+    };
+    page.restored_answers = agreement_basis::restored_answers(&page, lanes, history);
+    page
+}
+
+/// Returns the lanes of all participants. A member without assignments who cleared all answers is left out, unless
+/// the lane has a problem that users have to see ([`LaneView::alarm`]).
+fn build_lanes(
+    record: &ReviewRecord,
+    cached: &BTreeMap<MemberId, CachedLane>,
+) -> BTreeMap<MemberId, LaneView> {
+    let takes_part = |(member, it): &(&MemberId, &CachedLane)| {
+        record.assignments.contains_key(*member)
+            || !is_cleared(&it.view)
+            || !it.view.notes.is_empty()
+    };
+    cached.iter().filter(takes_part).map(|(member, it)| (*member, it.view.clone())).collect()
+}
+
+/// Returns whether `lane` is known to have neither an answer nor a problem.
+fn is_cleared(lane: &LaneView) -> bool {
+    let mut answers = lane.answers.values().chain(lane.counted.values());
+    lane.access != LaneAccess::Sealed && lane.alarm.is_none() && !answers.any(AnswerState::is_given)
+}

@@ -1,0 +1,337 @@
+//! Checks sign-offs: computes each finished review again, and compares it with the state that the finish claims.
+//!
+//! A finish names the heads of all lanes and of the board, and hashes of the inputs and the result. A signature *holds* if
+//! those heads lead to the same hashes on this device. If another result is shown, it still holds, but is
+//! *outdated*. It is *broken* if the heads lead to other hashes, and *unchecked* while edits, keys or the framework are
+//! missing here.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use muster_base::ids::{EditId, EnvelopeId, MemberId, ReviewId, StreamId};
+
+use super::{
+    HasLaneKey, WorkspaceViews,
+    words::{ShownWords, WordStore},
+};
+use crate::{
+    control::{
+        ReviewState,
+        fold::{FinishRecord, ReviewRecord, SignatureRecord},
+        op::SignedState,
+    },
+    snapshot::{
+        LaneAccess, Review, Workspace,
+        signing::{self, MissingInput, SignOff, Signature, SignatureStatus, SignedPart},
+        warning::Warning,
+    },
+};
+
+#[derive(Debug, Clone)]
+pub(super) struct CheckedSignature {
+    cache_key: SignatureCacheKey,
+    status: SignatureStatus,
+    /// The review as it was signed.
+    review: Option<Arc<Review>>,
+    /// The current review that it was last compared with, and whether that has another result.
+    compared: Option<(Arc<Review>, bool)>,
+}
+
+/// Cache key of a verified signature. A valid signature stays valid until one of its documents is rebuilt, or another
+/// lane becomes readable.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct SignatureCacheKey {
+    /// For each stream that the signature depends on, the number of times that it was rebuilt.
+    generations: Vec<u64>,
+    /// Revisions of these streams. They are compared only for unchecked or broken signatures, which new edits may still
+    /// make valid.
+    revisions: Vec<u64>,
+    /// Members whose lanes can be read here. The signed review is shown with them.
+    readable_lanes: BTreeSet<MemberId>,
+    /// The signature doesn't cover words, but the signed review must not keep any that were erased.
+    words: ShownWords,
+    has_pack: bool,
+    /// Number of operations received. Operations from before the signature may arrive late.
+    operations: usize,
+}
+
+impl WorkspaceViews {
+    /// Returns the state of `review` as it was shown last, for a signature; `None` if it has no result yet, or inputs
+    /// that can't be read here.
+    pub fn state_to_sign(&self, review: &Review) -> Option<SignedState> {
+        let outcome = review.result.as_ref().filter(|_| !review.sealed)?;
+        let (record, stream) =
+            (self.control().review(review.id)?, StreamId::board(review.assessment));
+        let mut board = self.documents.heads(stream);
+        if let Some(listed) = record.finish().map(|it| &it.state.board).filter(|it| **it != board) {
+            self.document(stream).filter(|it| it.has_edits(listed))?;
+            board.clone_from(listed);
+        }
+        Some(SignedState {
+            lanes: record.pinned_lanes(),
+            assignments: review.assignments.clone(),
+            day: review.as_of,
+            board,
+            inputs: *blake3::Hash::from_hex(&review.inputs_hash).ok()?.as_bytes(),
+            result: signing::outcome_digest(outcome),
+            tier: outcome.tier.as_ref().map(|it| it.id.clone()),
+        })
+    }
+
+    /// Verifies each signed finish. One whose documents didn't change since isn't computed again.
+    pub(super) fn verify_signatures(
+        &mut self,
+        shown: &Workspace,
+        readable: HasLaneKey<'_>,
+    ) -> BTreeMap<ReviewId, SignOff> {
+        let mut old_cache = std::mem::take(&mut self.checked_signatures);
+        let (mut new_cache, mut out) = (BTreeMap::new(), BTreeMap::new());
+        for record in self.control().reviews.values() {
+            if record.asked_to_sign.is_empty() && record.all_signatures().next().is_none() {
+                continue;
+            }
+            let Some(review) = shown.reviews.get(&record.id) else { continue };
+            let sign_off = build_sign_off(record, |finish| {
+                let known = old_cache.remove(&finish.op);
+                let Some(checked) = self.check_finish(finish, review, known, readable) else {
+                    return Vec::new();
+                };
+                let signatures = build_signatures(finish, &checked);
+                new_cache.insert(finish.op, checked);
+                signatures
+            });
+            out.insert(record.id, sign_off);
+        }
+        self.checked_signatures = new_cache;
+        out
+    }
+
+    /// Checks the state of `finish`, unless `known` is still valid, and compares it with the `current` review.
+    fn check_finish(
+        &self,
+        finish: &FinishRecord,
+        current: &Arc<Review>,
+        known: Option<CheckedSignature>,
+        readable: HasLaneKey<'_>,
+    ) -> Option<CheckedSignature> {
+        let record = self.control().review(current.id)?;
+        let cache_key = self.signature_cache_key(record, finish, readable);
+        if self.needs_newer_program(record.id) {
+            let status = SignatureStatus::Unchecked(MissingInput::NewerMuster);
+            return Some(CheckedSignature { cache_key, status, review: None, compared: None });
+        }
+        let mut known = known.filter(|it| it.cache_key.is_still_valid(it.status, &cache_key));
+        if let Some(unchanged) =
+            known.take_if(|it| it.compared.as_ref().is_some_and(|it| Arc::ptr_eq(&it.0, current)))
+        {
+            return Some(unchanged);
+        }
+        if finish.altered_lane.is_none()
+            && current.settings.targets_at_closing.is_none()
+            && self.state_to_sign(current).as_ref() == Some(&finish.state)
+            && !self.has_false_summary(current)
+        {
+            let compared = Some((Arc::clone(current), false));
+            return Some(CheckedSignature {
+                cache_key,
+                status: SignatureStatus::Holds,
+                review: None,
+                compared,
+            });
+        }
+        // A state that held as the current one was never computed by itself.
+        let known = known.filter(|it| it.status != SignatureStatus::Holds || it.review.is_some());
+        let checked =
+            known.unwrap_or_else(|| self.recompute_signed(record, finish, cache_key, readable));
+        let differs = checked.review.as_ref().is_some_and(|signed| {
+            signed.inputs_hash != current.inputs_hash
+                || current.result.as_deref().map(signing::outcome_digest)
+                    != Some(finish.state.result)
+        });
+        Some(CheckedSignature { compared: Some((Arc::clone(current), differs)), ..checked })
+    }
+
+    fn signature_cache_key(
+        &self,
+        record: &ReviewRecord,
+        finish: &FinishRecord,
+        readable: HasLaneKey<'_>,
+    ) -> SignatureCacheKey {
+        let lanes = finish.state.lanes.keys();
+        let lanes = lanes.map(|it| StreamId::lane(record.id, *it));
+        let streams: Vec<StreamId> = lanes.chain([StreamId::board(record.assessment)]).collect();
+        let participants = record.participants().into_iter();
+        let assessment = self.control().assessments.get(&record.assessment);
+        SignatureCacheKey {
+            generations: streams.iter().map(|it| self.documents.generation(*it)).collect(),
+            revisions: streams.iter().map(|it| self.documents.revision(*it)).collect(),
+            words: self.words.shown.of_review(record.id),
+            readable_lanes: participants.filter(|it| readable(record.id, *it)).collect(),
+            has_pack: assessment.is_some_and(|it| self.frameworks.contains_key(&it.framework)),
+            operations: self.entries.len(),
+        }
+    }
+
+    /// Computes the review again from the edits that `finish` names.
+    fn recompute_signed(
+        &self,
+        record: &ReviewRecord,
+        finish: &FinishRecord,
+        cache_key: SignatureCacheKey,
+        readable: HasLaneKey<'_>,
+    ) -> CheckedSignature {
+        let signed = &finish.state;
+        let board = StreamId::board(record.assessment);
+        let mut heads: BTreeMap<StreamId, BTreeSet<EditId>> = BTreeMap::new();
+        heads.entry(board).or_default().extend(&signed.board);
+        for (member, listed) in &signed.lanes {
+            heads.insert(StreamId::lane(record.id, *member), listed.clone());
+        }
+        // While a newcomer receives the log, this spares computing each signed review after every batch.
+        if cache_key.has_pack
+            && heads.iter().any(|(stream, edits)| !self.have_arrived(*stream, edits))
+        {
+            let has_keys = signed.lanes.keys().all(|it| readable(record.id, *it));
+            let missing = if has_keys { MissingInput::Changes } else { MissingInput::Key };
+            let status = SignatureStatus::Unchecked(missing);
+            return CheckedSignature { cache_key, status, review: None, compared: None };
+        }
+        let mut past = self.known_at_operation(finish.op, &heads);
+        past.process_pending();
+        past.words = WordStore::fixed(cache_key.words.clone());
+        let source = past.review_source(readable);
+        let review = self.cache.past_review(&self.documents, &source, record.id);
+        let status = match &review {
+            Some(review) => past.compare_signed(review, finish),
+            None => SignatureStatus::Broken(SignedPart::Inputs),
+        };
+        let review = review.filter(|_| status == SignatureStatus::Holds);
+        CheckedSignature { cache_key, status, review, compared: None }
+    }
+
+    /// Returns whether `edits` are on this device, whether they count or not.
+    fn have_arrived(&self, stream: StreamId, edits: &BTreeSet<EditId>) -> bool {
+        let heads = self.documents.heads(stream);
+        edits.iter().all(|edit| {
+            heads.contains(edit)
+                || self.documents.changes_of(stream).any(|it| it.edit_id() == Some(*edit))
+        })
+    }
+
+    /// Compares `finish` with the `review` that these views show. They must have only that operation and its ancestors.
+    fn compare_signed(&self, review: &Review, finish: &FinishRecord) -> SignatureStatus {
+        let signed = &finish.state;
+        if review.inputs.is_none() {
+            return SignatureStatus::Unchecked(MissingInput::Framework);
+        }
+        let is_sealed =
+            |member| review.lanes.get(member).is_some_and(|it| it.access == LaneAccess::Sealed);
+        if review.sealed && signed.lanes.keys().any(is_sealed) {
+            return SignatureStatus::Unchecked(MissingInput::Key);
+        }
+        let Some(computed) = self.state_to_sign(review) else {
+            return SignatureStatus::Unchecked(MissingInput::Changes);
+        };
+        let as_written = self.control().review(review.id).and_then(|it| it.finishes.last());
+        if let Some(member) = as_written.and_then(|it| it.altered_lane) {
+            SignatureStatus::Broken(SignedPart::Lane(member))
+        } else if computed.inputs != signed.inputs {
+            SignatureStatus::Broken(SignedPart::Inputs)
+        } else if computed.tier != signed.tier {
+            SignatureStatus::Broken(SignedPart::Tier)
+        } else if computed.result != signed.result || self.has_false_summary(review) {
+            SignatureStatus::Broken(SignedPart::Result)
+        } else {
+            SignatureStatus::Holds
+        }
+    }
+}
+
+impl SignatureCacheKey {
+    /// Returns whether a status with this cache key is also valid for the `current` key.
+    fn is_still_valid(&self, status: SignatureStatus, current: &Self) -> bool {
+        match status {
+            SignatureStatus::Holds => {
+                self.generations == current.generations
+                    && self.readable_lanes == current.readable_lanes
+                    && self.words == current.words
+            }
+            SignatureStatus::Unchecked(_) | SignatureStatus::Broken(_) => self == current,
+        }
+    }
+}
+
+fn latest_signatures(all: &[SignatureRecord]) -> impl Iterator<Item = &SignatureRecord> {
+    let mut last: BTreeMap<MemberId, EnvelopeId> = BTreeMap::new();
+    last.extend(all.iter().map(|it| (it.by, it.op)));
+    all.iter().filter(move |it| last.get(&it.by) == Some(&it.op))
+}
+
+/// Sorts the signatures of `record` by revision. `check` returns those of one finish.
+fn build_sign_off(
+    record: &ReviewRecord,
+    mut check: impl FnMut(&FinishRecord) -> Vec<Signature>,
+) -> SignOff {
+    let mut sign_off = SignOff { asked: record.asked_to_sign.clone(), ..SignOff::default() };
+    let mut current = record.standing_finishes();
+    current.retain(|it| record.state == ReviewState::Closed && !it.signatures.is_empty());
+    for signature in current.iter().flat_map(|it| check(it)) {
+        let is_same = |it: &Signature| {
+            (it.by, &it.fingerprint, it.status)
+                == (signature.by, &signature.fingerprint, signature.status)
+        };
+        if !sign_off.signatures.iter().any(is_same) {
+            sign_off.signatures.push(signature);
+        }
+    }
+    for revision in 0..record.corrections().len() {
+        let corrected = record.finishes.iter().filter(|finish| {
+            finish.corrections.len() == revision
+                && !finish.signatures.is_empty()
+                && current.iter().all(|it| it.op != finish.op)
+        });
+        sign_off.earlier.push(corrected.flat_map(&mut check).collect());
+    }
+    sign_off
+}
+
+/// Returns the last signature of each signer of `finish`, as it is shown.
+fn build_signatures(finish: &FinishRecord, checked: &CheckedSignature) -> Vec<Signature> {
+    let state = &finish.state;
+    let build = |it: &SignatureRecord| Signature {
+        op: it.op,
+        by: it.by,
+        device: it.device,
+        at: it.at,
+        note: it.note.clone(),
+        fingerprint: signing::fingerprint_text(&state.inputs, state.tier.as_ref()),
+        state: state.clone(),
+        proof: it.proof.clone(),
+        status: checked.status,
+        outdated: checked.compared.as_ref().is_some_and(|it| it.1),
+        review: checked.review.clone(),
+    };
+    latest_signatures(&finish.signatures).map(build).collect()
+}
+
+/// Returns warnings about invalid signatures, with the part that differs.
+pub(super) fn broken_signatures(workspace: &Workspace) -> Vec<Warning> {
+    let mut out = Vec::new();
+    let name = |it: MemberId| workspace.members.get(&it).map(|it| it.name.clone());
+    for (id, sign_off) in &workspace.sign_offs {
+        let title = workspace.reviews.get(id).map_or("", |it| it.title.as_str());
+        for it in sign_off.all_signatures() {
+            if let SignatureStatus::Broken(place) = it.status {
+                let whose = match place {
+                    SignedPart::Lane(member) => name(member),
+                    SignedPart::Inputs | SignedPart::Result | SignedPart::Tier => None,
+                };
+                let (by, review) = (name(it.by), title.to_owned());
+                out.push(Warning::SignatureBroken { by, review, place, whose });
+            }
+        }
+    }
+    out
+}

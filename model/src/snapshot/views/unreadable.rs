@@ -1,0 +1,75 @@
+//! Counts what this program can't read, and finds the reviews that need a newer one. [`crate::snapshot::compatibility`] has the rule.
+
+use std::collections::BTreeMap;
+
+use muster_base::ids::{DeviceId, EnvelopeId, FrameworkHash, MemberId, ReviewId};
+
+use super::{WorkspaceViews, authority::StreamTarget};
+use crate::{
+    control::fold::RejectReason,
+    snapshot::{
+        compatibility::{Compatibility, Unreadable, UnreadableScope},
+        warning::Warning,
+    },
+};
+
+impl WorkspaceViews {
+    /// Notes an envelope of an unknown kind, or with a payload of an unknown version.
+    pub fn add_unknown_envelope(&mut self, envelope: EnvelopeId, author: DeviceId) {
+        self.unknown_envelopes.insert(envelope, author);
+    }
+
+    /// Notes that the bytes with the hash `pack` have arrived, and that this program can't read them.
+    pub fn add_newer_pack(&mut self, pack: FrameworkHash) {
+        self.newer_packs.insert(pack);
+    }
+
+    /// Returns whether only a newer program can compute the result of `review`.
+    pub fn needs_newer_program(&self, review: ReviewId) -> bool {
+        let control = self.control();
+        let Some(record) = control.reviews.get(&review) else { return false };
+        let assessment = control.assessments.get(&record.assessment);
+        assessment.is_some_and(|it| self.newer_packs.contains(&it.framework))
+    }
+
+    pub(super) fn compatibility(&self) -> Compatibility {
+        let control = self.control();
+        let reviews = control.reviews.keys().copied();
+        let packs = control.assessments.values().map(|it| it.framework);
+        Compatibility {
+            newer_reviews: reviews.filter(|it| self.needs_newer_program(*it)).collect(),
+            newer_packs: packs.filter(|it| self.newer_packs.contains(it)).collect(),
+        }
+    }
+
+    /// Returns one warning for each author and scope. Envelopes of strangers and former members don't count.
+    pub(super) fn unreadable_warnings(&self) -> Vec<Warning> {
+        let control = self.control();
+        let mut counts: BTreeMap<(UnreadableScope, MemberId), usize> = BTreeMap::new();
+        let mut add = |scope, author: Option<MemberId>, count: usize| {
+            if let Some(member) = author {
+                let total = counts.entry((scope, member)).or_default();
+                *total = total.saturating_add(count);
+            }
+        };
+        for line in control.log.iter().filter(|it| it.reject_reason == Some(RejectReason::Newer)) {
+            add(UnreadableScope::Workspace, line.by, 1);
+        }
+        for device in self.unknown_envelopes.values() {
+            add(UnreadableScope::Workspace, control.devices.get(device).copied(), 1);
+        }
+        for (stream, device, count) in self.documents.unknown_entries() {
+            let scope = match self.documents.authority.target(stream) {
+                Some(StreamTarget::Lane(review, _)) => UnreadableScope::Review(review),
+                Some(StreamTarget::Board(assessment)) => UnreadableScope::Assessment(assessment),
+                None => continue,
+            };
+            add(scope, control.member_id_of(&device), count);
+        }
+        let warnings = counts.into_iter().map(|((scope, member), count)| {
+            let by = control.name_of(member).to_owned();
+            Warning::Unreadable(Unreadable { by, scope, count })
+        });
+        warnings.collect()
+    }
+}

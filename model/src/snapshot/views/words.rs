@@ -1,0 +1,335 @@
+//! The decrypted [words](crate::content::words) of a workspace, and those of them that count and may be shown on this device.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use muster_base::{
+    ids::{AssessmentId, DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId},
+    time::Timestamp,
+};
+
+use super::{LateEnvelope, WorkspaceViews, authority::WriteAuthority};
+use crate::{
+    content::{
+        action::{ActionComment, ActionPlan},
+        agreement::{Agreement, SharedDecision},
+        words::{AnswerField, Subject, Text, TextContent, Texts, UnclearLine, versions_of},
+    },
+    control::{WordsScope, WordsStream, fold::ControlState, op::ControlOp},
+    document::{AnswerWords, ConflictContent},
+    snapshot::Review,
+};
+
+/// Fewest bytes from which the same wording under two names is taken for one note.
+const MIN_MISFILED: usize = 16;
+
+#[derive(Debug, Default)]
+pub(super) struct WordStore {
+    /// Every text by its envelope, with the key that sealed it. An unsent text has none.
+    received: BTreeMap<WordsStream, BTreeMap<EnvelopeId, ReceivedText>>,
+    /// Streams that changed since `shown` was made.
+    changed: BTreeSet<WordsStream>,
+    /// The keys of the texts in `shown`.
+    keys: BTreeMap<WordsStream, BTreeSet<KeyId>>,
+    pub(super) shown: ShownWords,
+    /// Texts whose authors lacked the right to write them.
+    pub(super) void: BTreeMap<WordsStream, Vec<LateEnvelope>>,
+}
+
+#[derive(Debug)]
+struct ReceivedText {
+    text: Arc<Text>,
+    key: Option<KeyId>,
+}
+
+/// The words that count and that the user may read. Comparing is quick while they are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) struct ShownWords {
+    streams: BTreeMap<WordsStream, Texts>,
+    /// The names to show for erased members.
+    erased: BTreeMap<MemberId, String>,
+}
+
+impl WordStore {
+    /// Returns a store that shows `shown`, whatever the control history says.
+    pub(super) fn fixed(shown: ShownWords) -> Self {
+        Self { shown, ..Self::default() }
+    }
+
+    /// Notes that the control history has changed.
+    pub(super) fn update_control(&mut self, control: &ControlState) {
+        self.changed.extend(self.received.keys());
+        let erased = control.members.values().filter(|it| it.is_erased);
+        self.shown.erased = erased.map(|it| (it.id, it.name.clone())).collect();
+    }
+
+    /// Decides which texts of the changed streams `device` shows.
+    pub(super) fn update_shown(
+        &mut self,
+        control: &ControlState,
+        authority: &WriteAuthority,
+        device: DeviceId,
+    ) {
+        let me = control.member_id_of(&device).and_then(|it| control.members.get(&it));
+        for stream in std::mem::take(&mut self.changed) {
+            let is_readable = me.is_some_and(|it| control.reads_words(stream, it))
+                && !self.shown.erased.contains_key(&stream.member);
+            let id = stream.id();
+            let counts = |envelope: EnvelopeId, text: &Text| {
+                let author = control
+                    .member_id_of(&text.author)
+                    .zip(authority.role_at(text.author, envelope));
+                author.is_some_and(|(member, role)| text.content.allows_author(member, role))
+                    && !authority.is_cut_off(text.author, envelope)
+            };
+            let (mut texts, mut keys, mut void) = (Vec::new(), BTreeSet::new(), Vec::new());
+            for (envelope, it) in self.received.get(&stream).into_iter().flatten() {
+                if control.words.withdrawn.contains(*envelope, it.text.author) {
+                    continue;
+                }
+                if !counts(*envelope, &it.text) {
+                    void.extend(it.key.map(|_| LateEnvelope {
+                        id: *envelope,
+                        author: it.text.author,
+                        stream: id,
+                    }));
+                } else if is_readable {
+                    texts.push(Arc::clone(&it.text));
+                    keys.extend(it.key);
+                }
+            }
+            texts.sort_by(|a, b| {
+                (&a.content.subject, a.order()).cmp(&(&b.content.subject, b.order()))
+            });
+            texts.dedup_by_key(|it| it.id);
+            self.keys.insert(stream, keys);
+            self.void.insert(stream, void);
+            if *self.shown.texts(stream) != texts {
+                self.shown.streams.insert(stream, Arc::new(texts));
+            }
+        }
+    }
+}
+
+impl ShownWords {
+    fn texts(&self, stream: WordsStream) -> Texts {
+        self.streams.get(&stream).cloned().unwrap_or_default()
+    }
+
+    fn in_scope(&self, scope: WordsScope) -> impl Iterator<Item = (&WordsStream, &Texts)> {
+        let [first, last] = [0, u8::MAX].map(|it| scope.of(MemberId::from_bytes([it; 16])));
+        self.streams.range(first..=last)
+    }
+
+    /// Returns the texts of all members in `scope`, each after those that its author had seen.
+    fn conversation(&self, scope: WordsScope) -> Vec<&TextContent> {
+        let mut texts: Vec<&Arc<Text>> =
+            self.in_scope(scope).flat_map(|(_, it)| it.iter()).collect();
+        texts.sort_by_key(|it| it.order());
+        texts.into_iter().map(|it| &it.content).collect()
+    }
+
+    /// Returns the part that concerns `review`.
+    pub(super) fn of_review(&self, review: ReviewId) -> Self {
+        let streams = WordsScope::of_review(review).into_iter().flat_map(|it| self.in_scope(it));
+        let streams = streams.map(|(stream, texts)| (*stream, Arc::clone(texts))).collect();
+        Self { streams, erased: self.erased.clone() }
+    }
+
+    pub(super) fn of_lane(&self, review: ReviewId, member: MemberId) -> AnswerWords {
+        let scopes = [WordsScope::Answers(review), WordsScope::Confidential(review)];
+        AnswerWords { streams: scopes.map(|it| self.texts(it.of(member))) }
+    }
+
+    /// Returns the latest version of each unclear line, unless it is empty.
+    fn unclear_lines(&self, review: ReviewId) -> Vec<UnclearLine> {
+        let streams = self.in_scope(WordsScope::Confidential(review));
+        let subjects =
+            streams.flat_map(|it| it.1.chunk_by(|a, b| a.content.subject == b.content.subject));
+        let to_line = |versions: &[Arc<Text>]| {
+            let TextContent { stream, subject, text, at, .. } = &versions.last()?.content;
+            let Subject::Unclear(topic) = subject else { return None };
+            let (topic, text) = (topic.clone(), text.clone());
+            Some(UnclearLine { review, member: stream.member, topic, sent: *at, text })
+        };
+        subjects.filter_map(to_line).filter(|it| !it.text.is_empty()).collect()
+    }
+
+    /// Adds comments and dissent to `review`. Its fingerprint must have been computed before.
+    pub(super) fn join_review(&self, review: &mut Review) {
+        let unclear_lines = self.unclear_lines(review.id);
+        let board = &mut review.content.board;
+        board.unclear_lines = unclear_lines;
+        for it in self.conversation(WordsScope::Discussion(review.id)) {
+            if let Subject::Comment(question) = &it.subject {
+                board.comments.push((
+                    question.clone(),
+                    Some(it.stream.member),
+                    it.at,
+                    it.text.clone(),
+                ));
+            }
+        }
+        for (question, agreements) in &mut board.agreed {
+            for (agreed, _, at) in agreements {
+                self.join_dissent(review.id, question, agreed, *at);
+            }
+        }
+        for (question, values) in &mut board.conflicts {
+            for value in values {
+                if let ConflictContent::Agreed(Some(agreed)) = &mut value.content {
+                    self.join_dissent(review.id, question, agreed, value.at);
+                }
+            }
+        }
+        for late in &mut board.late {
+            if let SharedDecision::Agreed { question, agreed: Some(agreed) } = &mut late.decision {
+                self.join_dissent(review.id, question, agreed, late.at);
+            }
+        }
+    }
+
+    /// Takes the names of erased members out of `review`.
+    pub(super) fn erase_names(&self, review: &mut Review) {
+        for (member, name) in &self.erased {
+            if let Some(fixed) =
+                review.fixed_names.as_mut().and_then(|it| Arc::make_mut(it).people.get_mut(member))
+            {
+                fixed.clone_from(name);
+            }
+        }
+    }
+
+    /// Adds the dissenters' words to an agreed answer that was written `at`.
+    pub(super) fn join_dissent(
+        &self,
+        review: ReviewId,
+        question: &NodeId,
+        agreed: &mut Agreement,
+        at: Timestamp,
+    ) {
+        for (member, words) in &mut agreed.dissent {
+            let texts = self.texts(WordsScope::Discussion(review).of(*member));
+            let versions = versions_of(&texts, &Subject::Dissent(question.clone()));
+            if let Some(text) = versions.iter().rfind(|it| it.content.at == at) {
+                words.clone_from(&text.content.text);
+            }
+        }
+    }
+
+    /// Adds the comments to the actions of `plan`.
+    pub(super) fn join_plan(
+        &self,
+        assessment: AssessmentId,
+        mut plan: Arc<ActionPlan>,
+    ) -> Arc<ActionPlan> {
+        for it in self.conversation(WordsScope::Plan(assessment)) {
+            if let Subject::ActionComment(action) = &it.subject
+                && let Some(action) = Arc::make_mut(&mut plan).actions.get_mut(action)
+            {
+                action.comments.push(ActionComment {
+                    text: it.text.clone(),
+                    by: Some(it.stream.member),
+                    at: it.at,
+                });
+            }
+        }
+        plan
+    }
+}
+
+impl WorkspaceViews {
+    /// Adds the text of `envelope`, which `key` sealed. It is shown after [`Self::process_pending`].
+    pub fn add_text(&mut self, envelope: EnvelopeId, key: Option<KeyId>, text: Text) {
+        let stream = text.content.stream;
+        self.words
+            .received
+            .entry(stream)
+            .or_default()
+            .insert(envelope, ReceivedText { text: Arc::new(text), key });
+        self.words.changed.insert(stream);
+    }
+
+    /// Takes out a text that was in no envelope, by the id that it had instead.
+    pub fn remove_unsent_text(&mut self, stream: WordsStream, id: EnvelopeId) {
+        self.words.received.entry(stream).or_default().remove(&id);
+        self.words.changed.insert(stream);
+    }
+
+    /// Returns whether texts wait for [`Self::process_pending`].
+    pub fn has_pending_texts(&self) -> bool {
+        !self.words.changed.is_empty()
+    }
+
+    /// Returns whether `text` has arrived in an envelope.
+    pub fn is_sealed_text(&self, text: &Text) -> bool {
+        let mut received =
+            self.words.received.get(&text.content.stream).into_iter().flat_map(BTreeMap::values);
+        received.any(|it| it.key.is_some() && it.text.id == text.id)
+    }
+
+    /// Returns every decrypted text with its envelope, whether it counts or not.
+    pub fn received_texts(&self) -> impl Iterator<Item = (EnvelopeId, &TextContent)> {
+        self.words.received.values().flatten().map(|(envelope, it)| (*envelope, &it.text.content))
+    }
+
+    /// Returns the operations that erase notes of `member` which were first recorded for another guest, and then replaced.
+    ///
+    /// All replaced versions of such a note go, so that none becomes current again.
+    pub fn withdrawals_of_misfiled_notes(&self, member: MemberId) -> Vec<ControlOp> {
+        let mut notes: BTreeMap<_, Vec<(EnvelopeId, &Text)>> = BTreeMap::new();
+        for (envelope, it) in self.words.received.values().flatten() {
+            let TextContent { stream, subject, .. } = &it.text.content;
+            if let WordsScope::Answers(review) | WordsScope::Confidential(review) = stream.scope
+                && let Subject::Answer(question, AnswerField::Note) = subject
+            {
+                notes
+                    .entry((stream.member, review, question))
+                    .or_default()
+                    .push((*envelope, &it.text));
+            }
+        }
+        let own =
+            notes.iter().filter(|(key, _)| key.0 == member).flat_map(|(_, versions)| versions);
+        let own: BTreeSet<&str> = own.map(|(_, it)| it.content.text.as_str()).collect();
+        let contains = |whole: &str, part: &str| part.len() >= MIN_MISFILED && whole.contains(part);
+        let is_misfiled =
+            |text: &str| own.iter().any(|it| contains(it, text) || contains(text, it));
+        let mut withdrawals = Vec::new();
+        for ((other, review, _), mut versions) in notes {
+            let replaced: BTreeSet<_> =
+                versions.iter().flat_map(|(_, it)| it.content.replaces.clone()).collect();
+            versions.retain(|(_, it)| replaced.contains(&it.id));
+            if other != member
+                && self.control().members.get(&other).is_some_and(|it| it.guest)
+                && versions.iter().any(|(_, it)| is_misfiled(&it.content.text))
+            {
+                let envelopes = versions.into_iter().map(|(envelope, _)| envelope).collect();
+                withdrawals.push(ControlOp::WithdrawWords { review, member: other, envelopes });
+            }
+        }
+        withdrawals
+    }
+
+    /// Returns the keys of the words that count and that the user may read.
+    pub fn word_keys(&self) -> impl Iterator<Item = (WordsStream, KeyId)> {
+        self.words.keys.iter().flat_map(|(stream, keys)| keys.iter().map(|it| (*stream, *it)))
+    }
+
+    /// Returns the words of the answers of `member` that the user may read.
+    pub fn answer_words(&self, review: ReviewId, member: MemberId) -> AnswerWords {
+        self.words.shown.of_lane(review, member)
+    }
+
+    /// Returns the latest version of a text, if the user may read it.
+    pub fn latest_text(&self, stream: WordsStream, subject: &Subject) -> Option<&str> {
+        Some(&versions_of(self.words.shown.streams.get(&stream)?, subject).last()?.content.text)
+    }
+
+    /// Returns the [number](TextContent::number) for a text that follows all others in `scope`.
+    pub fn next_text_number(&self, scope: WordsScope) -> u64 {
+        self.words.shown.conversation(scope).last().map_or(0, |it| it.number.saturating_add(1))
+    }
+}
