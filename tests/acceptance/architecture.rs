@@ -290,6 +290,12 @@ fn imports_are_found_in_groups_and_relative_paths() {
 /// Folders with all their modules, lowest first. A module may use only those before it.
 #[rustfmt::skip]
 const LAYERS: &[(&str, &[&str])] = &[
+    ("model/scoring/src", &["framework", "answer", "score", "advice"]),
+    ("model/formats/src", &["file", "table", "questions", "answers", "detect", "slide_template"]),
+    ("model/src", &[
+        "editions", "control", "content", "document", "snapshot", "rights", "intent",
+        "series", "findings", "review", "people", "plan",
+    ]),
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/src", &["format", "store", "replica", "transport", "node"]),
     ("sync/src/format", &[
