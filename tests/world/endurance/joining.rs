@@ -17,10 +17,7 @@ use muster_model::{
     people::PlannedInvitation,
     snapshot::Workspace,
 };
-use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    framework::{Framework, shipped_framework},
-};
+use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::{keys::identity::RecoverySecret, ticket::Ticket},
     node::{
@@ -29,7 +26,7 @@ use muster_sync::{
     },
     transport::folder::FolderKind,
 };
-use muster_world::rng::SeededRng;
+use muster_world::{rng::SeededRng, simulation::small_framework};
 use tempfile::TempDir;
 
 use super::simulation::setting;
@@ -102,13 +99,9 @@ struct Team {
     folder: Option<PathBuf>,
 }
 
-fn framework() -> std::sync::Arc<Framework> {
-    shipped_framework("five-dimensions").unwrap()
-}
-
 /// Returns the question that all answer, and its levels.
 fn question() -> (NodeId, Vec<Answer>) {
-    let framework = framework();
+    let framework = small_framework();
     let node = framework.questions()[0];
     let options = framework.scale_of(node).unwrap().options.iter();
     (node.id.clone(), options.map(|it| Answer::new(AnswerValue::Option(it.id.clone()))).collect())
@@ -137,7 +130,7 @@ impl Team {
             .unwrap()
             .text;
         ana.commit(Edit::CreateAssessment {
-            pack: framework().canonical_bytes(),
+            pack: small_framework().canonical_bytes(),
             title: "Security".into(),
             scope: String::new(),
         })

@@ -2,7 +2,10 @@
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use muster_base::{
     ids::{FileId, ReviewId},
@@ -21,7 +24,11 @@ use muster_sync::{
     },
 };
 
+use crate::crypto_provider::SeededCrypto;
+
 pub(crate) struct Backup {
+    /// Its restores share the cache of verified signatures and decrypted keys.
+    crypto: SeededCrypto,
     sync: FolderSync,
     pub(crate) files: BTreeMap<String, Vec<u8>>,
     /// The code that the user has written down.
@@ -47,7 +54,12 @@ fn answers(workspace: &Workspace, left_out: &BTreeSet<ReviewId>) -> BTreeSet<Str
 
 impl Backup {
     pub(crate) fn new(paper: Option<String>) -> Self {
-        Self { sync: FolderSync::new(FolderKind::Backup), files: BTreeMap::new(), paper }
+        Self {
+            crypto: SeededCrypto::new(u64::MAX),
+            sync: FolderSync::new(FolderKind::Backup),
+            files: BTreeMap::new(),
+            paper,
+        }
     }
 
     /// Brings the backup up to date, and restores it. Returns the name of the case, or what went wrong.
@@ -122,7 +134,9 @@ impl Backup {
         );
         let store =
             SqliteStore::in_memory().expect("memory works").with_local_key(identity.local_key());
-        let mut restored = Replica::open(shown.id, identity, Box::new(store)).expect("it is empty");
+        let crypto = Arc::new(self.crypto.clone());
+        let mut restored = Replica::open_with(crypto, shown.id, identity, Box::new(store), None)
+            .expect("it is empty");
         restored.enter_recovery_code(&code).expect("memory works");
         restored.import_records(&copy.records).expect("memory works");
         restored
