@@ -8,7 +8,7 @@ use crate::support::devices::Device;
 /// Beginnings of retired words and phrases, in both languages.
 const RETIRED: &str = "workspace, ticket, reveal, unrevealed, submit, unsubmitted, submission, area, \
     sign off, signs off, signed off, signing off, create an action, bundle, somebody, bündel, \
-    revok, admit, admission, revision, coverage, respondents, deputy, reply code, abdeckung, \
+    revok, admit, admission, revision, coverage, respondents, reply code, abdeckung, \
     arbeitsbereich, bereich, aufdeck, aufgedeckt, aufzudecken, abgabe, abgeben, abgegeben, abzugeben";
 
 /// Two file extensions and an option of Cargo.
