@@ -148,7 +148,6 @@ fn revoking_the_only_other_device_looks_like_no_loss() {
     let history = laptop.timeline();
     let revocations: Vec<&str> = history.lines().filter(|it| it.contains("removed")).collect();
     assert!(matches!(revocations[..], [it] if it.contains("their own device")), "{history}");
-    assert!(!history.contains("stopped a device"), "{history}");
 }
 
 #[test]

@@ -28,8 +28,6 @@ pub(crate) enum Failure {
     Decision(Advice),
     /// A change is stored, but a step that follows it has failed. The step is printed when the session ends.
     Unfinished,
-    /// The command failed, and its output explains why.
-    AlreadyReported,
     /// The reader of standard output has closed it.
     OutputClosed,
     /// Standard output can't be written.
@@ -64,7 +62,7 @@ impl Failure {
         match self {
             // A reader such as `head` closed the pipe on purpose, which is no error.
             Self::OutputClosed => 0,
-            Self::Command(_) | Self::Failed(_) | Self::AlreadyReported | Self::Output(_) => 1,
+            Self::Command(_) | Self::Failed(_) | Self::Output(_) => 1,
             Self::Usage(_) => 2,
             Self::Decision(_) => 3,
             Self::Unfinished => 4,
@@ -93,7 +91,7 @@ impl Failure {
                 "The change is saved, but not complete",
                 "Fix the cause, then check with `muster doctor`",
             )),
-            Self::AlreadyReported | Self::OutputClosed => None,
+            Self::OutputClosed => None,
         }
     }
 }
