@@ -188,9 +188,13 @@ impl AnswerTable {
                 ActionColumn::Status => {
                     (is_plan || has_word(heading, ACTION)) && self.has_words(column)
                 }
+                ActionColumn::Closed => {
+                    is_plan
+                        || found.contains_key(&ActionColumn::Status)
+                            && self.cells(column).all(|it| crate::parse_day(it).is_some())
+                }
                 ActionColumn::Description
                 | ActionColumn::Resolution
-                | ActionColumn::Closed
                 | ActionColumn::Origin
                 | ActionColumn::OriginOf => is_plan,
             };
