@@ -12,10 +12,8 @@ use muster_sync::{
         keys,
     },
     replica::Replica,
-    transport::{
-        attachments,
-        folder::{FolderKind, FolderSync},
-    },
+    store::attachments,
+    transport::folder::{FolderKind, FolderSync},
 };
 
 thread_local! {
@@ -48,6 +46,6 @@ fn take_in(replica: &mut Replica, bytes: &[u8]) {
     let read = read.map(|(number, it)| (format!("{number}.muster"), Ok(it))).collect();
     let intake = FolderSync::new(FolderKind::Shared).take_in(replica, read).unwrap();
     for attached in &intake.attachments {
-        let _file = files::parse_stored_file(attached);
+        let _file = attachments::parse_stored_file(attached);
     }
 }
