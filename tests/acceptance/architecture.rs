@@ -435,7 +435,7 @@ fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
         let found = names.into_iter().filter(|it| mentions(&code, it)).chain(uses);
         problems.extend(found.map(|it| format!("{path} names {it}")));
     }
-    assert!(problems.is_empty(), "use `workspace::visible` instead:\n{}", problems.join("\n"));
+    assert!(problems.is_empty(), "use `snapshot::visible` instead:\n{}", problems.join("\n"));
 }
 
 #[test]

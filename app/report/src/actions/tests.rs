@@ -19,7 +19,7 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
         owner_name: "=cmd|'/c calc'!A1".to_owned(),
         due: Date::new(2026, 12, 1),
         cost: None,
-        status: plan::ActionState::Open,
+        status: action::ActionState::Open,
         progress: Progress::Open,
         first_due: None,
         first_cost: None,

@@ -103,7 +103,7 @@ fn samples() -> Vec<(&'static str, Vec<u8>)> {
         ("a.yaml", yaml.as_bytes().to_vec()),
         ("l.csv", b"id,question,level\na,Why?,1\n".to_vec()),
         ("o.json", own.into()),
-        ("e.xlsx", crate::table::workbook::write_workbook(&[("list".to_owned(), rows.to_vec())]).unwrap()),
+        ("e.xlsx", table::workbook::write_workbook(&[("list".to_owned(), rows.to_vec())]).unwrap()),
     ]
 }
 

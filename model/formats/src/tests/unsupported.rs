@@ -15,7 +15,7 @@ fn a_survey_form_is_not_read_as_a_list() {
     // In a workbook, the name of the sheet is enough.
     let rows = [["type", "name", "label"], ["text", "why", "Why?"]];
     let rows = rows.iter().map(|it| it.map(str::to_owned).to_vec()).collect();
-    let bytes = crate::table::workbook::write_workbook(&[("survey".to_owned(), rows)]).unwrap();
+    let bytes = table::workbook::write_workbook(&[("survey".to_owned(), rows)]).unwrap();
     let file = SourceFile { path: "form.xlsx", bytes: &bytes };
     assert_refused(import_framework(&file, &ImportOptions::default()), "XLSForm");
 }
@@ -64,7 +64,7 @@ fn the_workbook_of_a_library_is_not_read_as_a_list() {
     let sheets = sheets.map(|(name, rows)| {
         (name.to_owned(), rows.map(|it| it.map(str::to_owned).to_vec()).to_vec())
     });
-    let bytes = crate::table::workbook::write_workbook(&sheets).unwrap();
+    let bytes = table::workbook::write_workbook(&sheets).unwrap();
     let file = SourceFile { path: "shed.xlsx", bytes: &bytes };
     assert_refused(import_framework(&file, &ImportOptions::default()), "CISO Assistant XLSX");
     assert_eq!(
