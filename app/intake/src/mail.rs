@@ -307,7 +307,7 @@ fn find_unread_reason(headers: &[MailHeader<'_>], address: &str) -> Option<Unrea
     if is_server || kind.contains("delivery-status") || !value("X-Failed-Recipients").is_empty() {
         Some(UnreadReason::NotDelivered)
     } else if kind.contains("disposition-notification") {
-        Some(UnreadReason::Receipt)
+        Some(UnreadReason::ReadReceipt)
     } else if value("Auto-Submitted").starts_with("auto-replied")
         || !value("X-Autoreply").is_empty()
         || value("Precedence") == "auto_reply"

@@ -10,7 +10,7 @@
 //! rule:
 //!
 //! 1. `revocations`: read until the set of removals, revoked devices and role changes no longer changes.
-//! 2. `receipts`: read again to keep late operations that an owner accepted or a reveal counted on.
+//! 2. `exemptions`: read again to keep late operations that an owner accepted or a reveal counted on.
 //!
 //! These steps are repeated only if a device presented a recovery code while another replaced it (see `recoveries`).
 //! Reviews need no step of their own, because a finish lists what counts (see `finishes` and `listed`).
@@ -26,7 +26,7 @@ mod keys;
 mod listed;
 mod marks;
 mod order;
-mod receipts;
+mod exemptions;
 mod recoveries;
 mod revocations;
 mod rules;
@@ -47,7 +47,7 @@ pub(crate) use self::disputes::Standpoint;
 use self::{
     causal_index::CausalIndex,
     order::OperationQueue,
-    receipts::Receipts,
+    exemptions::Exemptions,
     revocations::{Revocation, Revocations},
     rules::PendingOperation,
 };
@@ -121,10 +121,10 @@ fn fold_operations(
     work::count(|it| &it.folds);
     let mut suspended = recoveries::find_disputed(entries, past);
     loop {
-        let read = |revocations: &Revocations, receipts: &Receipts| {
+        let read = |revocations: &Revocations, exemptions: &Exemptions| {
             let suspended = &suspended;
             let context =
-                FoldContext { workspace, past, revocations, receipts, suspended, verify_claim };
+                FoldContext { workspace, past, revocations, exemptions, suspended, verify_claim };
             read_operations(entries, &context)
         };
         let mut control = settle_history(entries, past, read);
@@ -146,16 +146,16 @@ type Reading = (ControlState, BTreeMap<EnvelopeId, Revocation>);
 fn settle_history(
     entries: &BTreeMap<EnvelopeId, ControlEntry>,
     past: &CausalIndex,
-    read: impl Fn(&Revocations, &Receipts) -> Reading,
+    read: impl Fn(&Revocations, &Exemptions) -> Reading,
 ) -> ControlState {
     let (control, revocations) =
-        settle_revocations(Revocations::initial(entries), |it| read(it, &Receipts::default()));
-    let receipts = Receipts::find(&control, past, &revocations);
-    if receipts.accepted().next().is_some() {
+        settle_revocations(Revocations::initial(entries), |it| read(it, &Exemptions::default()));
+    let exemptions = Exemptions::find(&control, past, &revocations);
+    if exemptions.accepted().next().is_some() {
         // Accepted work changes the order of operations, so the revocations have to be settled again.
-        settle_revocations(revocations.restart(entries), |it| read(it, &receipts)).0
+        settle_revocations(revocations.restart(entries), |it| read(it, &exemptions)).0
     } else if control.has_removed_authors() {
-        read(&revocations, &receipts).0
+        read(&revocations, &exemptions).0
     } else {
         control
     }
@@ -168,7 +168,7 @@ struct FoldContext<'a> {
     past: &'a CausalIndex,
     /// Revocations that this reading assumes to be in force.
     revocations: &'a Revocations,
-    receipts: &'a Receipts,
+    exemptions: &'a Exemptions,
     /// Recoveries that this reading treats as void.
     suspended: &'a BTreeSet<EnvelopeId>,
     verify_claim: VerifyClaimOf<'a>,
@@ -195,7 +195,7 @@ fn read_operations(
 ) -> Reading {
     let mut control = ControlState::default();
     let mut effective_revocations = BTreeMap::new();
-    let mut queue = OperationQueue::new(context.workspace, entries, context.receipts);
+    let mut queue = OperationQueue::new(context.workspace, entries, context.exemptions);
     while let Some(entry) = queue.next() {
         // An operation that some members can't decrypt is skipped, so that all devices get the same state. Its
         // descendants are never released from the queue.

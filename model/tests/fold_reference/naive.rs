@@ -54,7 +54,7 @@ impl Author {
 #[derive(Debug, Clone, Default)]
 struct Assumptions {
     revocations: BTreeMap<OpIndex, Rank>,
-    receipts: Receipts,
+    exemptions: Exemptions,
     /// The operations that are read: all, or one side of a dispute.
     part: BTreeSet<OpIndex>,
     /// Recoveries that are taken to be void.
@@ -62,16 +62,16 @@ struct Assumptions {
 }
 
 /// Reasons for an operation to count although a revocation hadn't seen it;
-/// `control/fold/receipts.rs` explains the rule.
+/// `control/fold/exemptions.rs` explains the rule.
 #[derive(Debug, Clone, Default)]
-struct Receipts {
+struct Exemptions {
     /// Pairs of a review and one of its endings.
     endings: Vec<(OpIndex, OpIndex)>,
     /// Pairs of a revocation and accepted work, which is read before it.
     waits_for: BTreeSet<(OpIndex, OpIndex)>,
 }
 
-impl Receipts {
+impl Exemptions {
     /// Returns the operations that are read before one whose author didn't know them.
     fn read_before(&self, index: OpIndex) -> impl Iterator<Item = OpIndex> {
         self.waits_for.iter().filter(move |(later, _)| *later == index).map(|(_, it)| *it)
@@ -275,17 +275,17 @@ fn settle_recoveries<'a>(
 
 /// Folds the history in two steps.
 ///
-/// 1. Settle the revocations without any receipts.
-/// 2. Find the receipts. If they change the order, settle the revocations again.
+/// 1. Settle the revocations without any exemptions.
+/// 2. Find the exemptions. If they change the order, settle the revocations again.
 fn read_in_steps<'a>(
     entries: &'a [HistoryEntry],
     causal_pasts: &'a [BTreeSet<OpIndex>],
     assumed: Assumptions,
 ) -> ReferenceFold<'a> {
     let first = settle_revocations(entries, causal_pasts, assumed);
-    let receipts = first.find_receipts();
-    let assumed = Assumptions { receipts, ..first.assumed };
-    if assumed.receipts.waits_for.is_empty() {
+    let exemptions = first.find_exemptions();
+    let assumed = Assumptions { exemptions, ..first.assumed };
+    if assumed.exemptions.waits_for.is_empty() {
         ReferenceFold::read_with(entries, causal_pasts, assumed)
     } else {
         settle_revocations(entries, causal_pasts, assumed)
@@ -380,12 +380,12 @@ impl<'a> ReferenceFold<'a> {
         reading
     }
 
-    /// Returns the operation to be read next: parents and receipts come first, then the most senior member, then
+    /// Returns the operation to be read next: parents and exemptions come first, then the most senior member, then
     /// the smallest id.
     fn next(&self, unread: &BTreeSet<OpIndex>) -> Option<OpIndex> {
         let ready = unread.iter().copied().filter(|index| {
             let parents = self.entries[*index].parents.iter().copied();
-            parents.chain(self.assumed.receipts.read_before(*index)).all(|it| !unread.contains(&it))
+            parents.chain(self.assumed.exemptions.read_before(*index)).all(|it| !unread.contains(&it))
         });
         ready.min_by_key(|index| {
             let entry = &self.entries[*index];

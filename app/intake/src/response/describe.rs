@@ -193,7 +193,7 @@ pub fn unread(line: &UnreadLine) -> String {
         UnreadReason::Encrypted => tr!("reply-unread-encrypted").to_owned(),
         UnreadReason::Packed => tr!("reply-unread-packed", name = text),
         UnreadReason::NotDelivered => tr!("reply-unread-bounce").to_owned(),
-        UnreadReason::AutomaticReply | UnreadReason::Receipt => {
+        UnreadReason::AutomaticReply | UnreadReason::ReadReceipt => {
             tr!("reply-unread-automatic").to_owned()
         }
         UnreadReason::UnknownColumn => tr!("reply-unread-column", name = text),

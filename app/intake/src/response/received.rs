@@ -84,7 +84,8 @@ pub enum UnreadReason {
     NotDelivered,
     AutomaticReply,
     /// A mail program confirms that the request was shown.
-    Receipt,
+    #[serde(rename = "receipt")]
+    ReadReceipt,
     /// The text is the heading of a sheet column that the import doesn't know.
     UnknownColumn,
     /// Another sheet of a workbook; the text is its name.

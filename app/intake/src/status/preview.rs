@@ -197,7 +197,7 @@ impl Comparison<'_> {
     /// Returns whether a person wrote the reply, and all of it, or a date in it, belongs to no line.
     fn is_prose(&self) -> bool {
         let automatic =
-            [UnreadReason::AutomaticReply, UnreadReason::Receipt, UnreadReason::NotDelivered];
+            [UnreadReason::AutomaticReply, UnreadReason::ReadReceipt, UnreadReason::NotDelivered];
         let has_loose_date = self.response.context.remarks.iter().any(|it| mentions_date(it));
         (has_loose_date || !self.reply.has_words())
             && !self.response.context.unread.iter().any(|it| automatic.contains(&it.reason))

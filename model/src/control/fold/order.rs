@@ -1,7 +1,7 @@
 //! Deterministic order in which all devices read the operations.
 //!
 //! An operation is read after its parents. A revocation also waits for accepted late work (see
-//! [`receipts`](crate::control::fold::receipts)).
+//! [`exemptions`](crate::control::fold::exemptions)).
 //!
 //! If several operations are ready, the one by the most senior member comes first. For the same member, the smallest id
 //! comes first. Seniority is the order of admission, and admissions are operations too. So the order can't be sorted in
@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{DeviceId, EnvelopeId, WorkspaceId};
 
-use super::receipts::Receipts;
+use super::exemptions::Exemptions;
 use crate::control::op::ControlEntry;
 
 #[derive(Debug, Default)]
@@ -94,14 +94,14 @@ enum AuthorPlace {
 
 impl<'a> OperationQueue<'a> {
     /// Queues `entries`. The genesis operation of `workspace` comes first, and a revocation after the accepted work in
-    /// `receipts`.
+    /// `exemptions`.
     pub(super) fn new(
         workspace: WorkspaceId,
         entries: &'a BTreeMap<EnvelopeId, ControlEntry>,
-        receipts: &Receipts,
+        exemptions: &Exemptions,
     ) -> Self {
         let (mut waiting, without_parents) = WaitingOperations::new(entries);
-        for (revocation, work) in receipts.accepted() {
+        for (revocation, work) in exemptions.accepted() {
             waiting.wait_for(revocation, work);
         }
         let place = |it: EnvelopeId| {

@@ -67,7 +67,7 @@ impl Revocations {
         Self { readings_left, ..Self::default() }
     }
 
-    /// Returns the same revocations with `readings_left` reset, to settle them again once receipts are known.
+    /// Returns the same revocations with `readings_left` reset, to settle them again once exemptions are known.
     pub(super) fn restart(&self, entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
         Self { applied: self.applied.clone(), ..Self::initial(entries) }
     }

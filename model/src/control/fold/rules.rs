@@ -4,7 +4,7 @@
 //! before it produced, the ancestors of its own operation, and the findings of earlier readings in `FoldContext`.
 //!
 //! An operation *follows from* another one if its author had seen that one. A revocation also voids operations of its
-//! target that are concurrent with it (see `revocations`), unless an owner accepts them (see `receipts`).
+//! target that are concurrent with it (see `revocations`), unless an owner accepts them (see `exemptions`).
 
 mod corrections;
 mod endings;
@@ -271,16 +271,16 @@ impl PendingOperation<'_> {
                 continue;
             }
             // Lane keys and submissions survive a removal if an ending had already counted on them.
-            let has_receipt =
-                || self.context.receipts.is_kept_by_ending(self.context.past, self.entry, id);
+            let is_exempt =
+                || self.context.exemptions.is_kept_by_ending(self.context.past, self.entry, id);
             match revocation.kind {
                 RevocationKind::Role(_, new_role) if !self.follows_from(self.id, id) => {
                     role = role.min(new_role);
                 }
-                RevocationKind::Remove(_) if self.is_removed_with(device, id) && !has_receipt() => {
+                RevocationKind::Remove(_) if self.is_removed_with(device, id) && !is_exempt() => {
                     return Err(RejectReason::AuthorRemoved);
                 }
-                RevocationKind::Revoke(_) if !has_receipt() => {
+                RevocationKind::Revoke(_) if !is_exempt() => {
                     return Err(RejectReason::DeviceRevoked);
                 }
                 RevocationKind::Role(..)
@@ -330,7 +330,7 @@ impl PendingOperation<'_> {
     /// owner accepted it.
     fn counts_as_before(&self, id: EnvelopeId) -> bool {
         self.follows_from(id, self.id)
-            || (self.context.receipts.is_accepted(self.id, id) && self.is_work())
+            || (self.context.exemptions.is_accepted(self.id, id) && self.is_work())
     }
 
     /// Returns whether this is an invitation or admission that a promotion to owner has seen, but not the revocation `id`. A

@@ -50,7 +50,7 @@ pub struct ControlState {
     pub dispute: Option<Dispute>,
     /// Claims that the user of a device has chosen against.
     pub(super) refused_claims: BTreeSet<(DeviceId, EnvelopeId)>,
-    /// Void operations that an owner could accept (see `receipts`).
+    /// Void operations that an owner could accept (see `exemptions`).
     pub(crate) late_operations: BTreeSet<EnvelopeId>,
     /// For each device: its late envelopes that an owner decided on, and whether they count.
     pub(crate) decided_work: BTreeMap<DeviceId, BTreeMap<EnvelopeId, WorkDecision>>,

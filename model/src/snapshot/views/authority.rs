@@ -5,7 +5,7 @@
 //! received. Envelopes up to the cutoff are judged by the old rights, later ones by the new rights.
 //!
 //! Example: Ben wrote envelopes 1 to 5, and Ana removes him when she has 1 to 3. Then 4 and 5 are *expired*. They count
-//! when an owner accepts them (see `control/fold/receipts.rs`).
+//! when an owner accepts them (see `control/fold/exemptions.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,7 @@
 //! Second implementation of the rules: the author of an operation, with seniority, role and the operations they knew.
 //!
-//! A revocation voids the concurrent operations of its target. This file also finds the exceptions, called *receipts*:
-//! work that an owner accepted, and submissions that an ending had seen. `control/fold/receipts.rs` gives the
+//! A revocation voids the concurrent operations of its target. This file also finds the *exemptions*:
+//! work that an owner accepted, and submissions that an ending had seen. `control/fold/exemptions.rs` gives the
 //! reasons. An *ending* is a reveal or a finish.
 //!
 //! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 
 use muster_model::control::op::Role;
 
-use super::{Author, Person, PersonIndex, Rank, Receipts, ReferenceFold};
+use super::{Author, Person, PersonIndex, Rank, Exemptions, ReferenceFold};
 use crate::history::{Device, OpIndex, Operation};
 
 /// Reason why an operation has no author with rights.
@@ -106,11 +106,11 @@ impl ReferenceFold<'_> {
         }
     }
 
-    /// Returns the receipts that this reading found.
+    /// Returns the exemptions that this reading found.
     ///
     /// Accepted work is read before the revocations of its author. A pair is left out if it has that order anyway,
     /// or if the two would wait for each other.
-    pub(super) fn find_receipts(&self) -> Receipts {
+    pub(super) fn find_exemptions(&self) -> Exemptions {
         let mut waits_for: BTreeSet<(OpIndex, OpIndex)> = BTreeSet::new();
         let mut revocations: Vec<OpIndex> = self.assumed.revocations.keys().copied().collect();
         revocations.sort_by_key(|it| self.entries[*it].id);
@@ -130,7 +130,7 @@ impl ReferenceFold<'_> {
             .reviews
             .iter()
             .flat_map(|(index, review)| review.endings.iter().map(|it| (*index, *it)));
-        Receipts { endings: endings.collect(), waits_for }
+        Exemptions { endings: endings.collect(), waits_for }
     }
 
     /// Returns whether the revocation is about the device or its person.
@@ -147,7 +147,7 @@ impl ReferenceFold<'_> {
 
     /// Returns whether `later` can only be read after `earlier`.
     ///
-    /// An operation is read after its ancestors and after its receipts; this follows both kinds of link.
+    /// An operation is read after its ancestors and after its exemptions; this follows both kinds of link.
     /// `waits_for` holds the pairs of an operation and another that it waits for.
     fn must_follow(
         &self,
@@ -174,7 +174,7 @@ impl ReferenceFold<'_> {
         self.knew(revocation, index)
             || self.supports_owner(revocation, index)
             || (self.is_work(index)
-                && self.assumed.receipts.waits_for.contains(&(revocation, index)))
+                && self.assumed.exemptions.waits_for.contains(&(revocation, index)))
     }
 
     /// Returns whether a non-owner's `revocation` of their own rights would void an invitation or admission that a promotion to
@@ -229,7 +229,7 @@ impl ReferenceFold<'_> {
 
     /// Returns whether the operation is a lane key or submission that survives the concurrent `removal`: the author of
     /// an ending had seen the operation, but not the removal.
-    fn has_receipt(&self, index: OpIndex, removal: OpIndex) -> bool {
+    fn is_exempt(&self, index: OpIndex, removal: OpIndex) -> bool {
         let (Operation::LaneKey { review, .. }
         | Operation::Submit { review, .. }
         | Operation::DeliverReply { review, .. }) = self.entries[index].operation
@@ -239,7 +239,7 @@ impl ReferenceFold<'_> {
         let had_seen = |(of, ending): &(OpIndex, OpIndex)| {
             *of == review && self.knew(*ending, index) && !self.knew(*ending, removal)
         };
-        self.are_concurrent(index, removal) && self.assumed.receipts.endings.iter().any(had_seen)
+        self.are_concurrent(index, removal) && self.assumed.exemptions.endings.iter().any(had_seen)
     }
 
     /// Returns the author with the role that counts; `None` if a revocation took their rights, even a concurrent one.
@@ -276,7 +276,7 @@ impl ReferenceFold<'_> {
                     role = role.min(*lower);
                 }
                 Operation::Remove(..) | Operation::Revoke(..)
-                    if self.has_receipt(index, *revocation) => {}
+                    if self.is_exempt(index, *revocation) => {}
                 Operation::Remove(target, _)
                     if self.person_index(*target) == Some(person)
                         && self.is_removed_with(by, *revocation) =>

@@ -9,7 +9,7 @@ use super::*;
 use crate::control::{
     fold::{
         FoldContext, descriptions,
-        receipts::Receipts,
+        exemptions::Exemptions,
         revocations::{Revocation, Revocations},
         rules::PendingOperation,
     },
@@ -105,25 +105,25 @@ fn plausible_history(operations: &[RandomOperation]) -> Story {
 fn fold_slowly(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> ControlState {
     let past = CausalIndex::new(entries);
     let mut revocations = Revocations::initial(entries);
-    let mut receipts = Receipts::default();
+    let mut exemptions = Exemptions::default();
     loop {
         let verify_claim = |_: EnvelopeId, claim: &JoinClaim<'_>| claim.proof == b"ok";
         let context = FoldContext {
             workspace: workspace(),
             past: &past,
             revocations: &revocations,
-            receipts: &receipts,
+            exemptions: &exemptions,
             suspended: &BTreeSet::new(),
             verify_claim: &verify_claim,
         };
         let (mut control, effective_revocations) = read_slowly(entries, &context);
         if let Some(more) = revocations.next_reading(effective_revocations) {
             revocations = more;
-        } else if receipts == Receipts::default()
-            && Receipts::find(&control, &past, &revocations) != receipts
+        } else if exemptions == Exemptions::default()
+            && Exemptions::find(&control, &past, &revocations) != exemptions
         {
-            receipts = Receipts::find(&control, &past, &revocations);
-            if receipts.accepted().next().is_some() {
+            exemptions = Exemptions::find(&control, &past, &revocations);
+            if exemptions.accepted().next().is_some() {
                 revocations = revocations.restart(entries);
             }
         } else {
@@ -151,7 +151,7 @@ fn read_slowly(
             (!beginning, member.map_or(usize::MAX, |it| it.seniority), entry.id)
         };
         let can_be_read = |entry: &&ControlEntry| {
-            let mut accepted = context.receipts.accepted().filter(|it| it.0 == entry.id);
+            let mut accepted = context.exemptions.accepted().filter(|it| it.0 == entry.id);
             !read.contains(&entry.id)
                 && entry.body.parents.iter().all(|it| read.contains(it))
                 && accepted.all(|it| read.contains(&it.1))

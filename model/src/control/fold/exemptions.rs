@@ -1,10 +1,10 @@
-//! Receipts: operations that let others count although a revocation hadn't seen them.
+//! Exemptions: operations that let others count although a revocation hadn't seen them.
 //!
 //! A revocation voids all operations of its target that its author hadn't seen, because they could be backdated. Honest
 //! *late work* looks the same, so it counts only when an owner accepts it with [`ControlOp::DecideWork`]. The revocation
 //! is then read after the accepted operations. These never change rights or erase anything.
 //!
-//! An *ending*, which is a reveal or a finish, is a receipt too: the lane keys and submissions of a removed member count if its
+//! An *ending*, which is a reveal or a finish, grants an exemption too: the lane keys and submissions of a removed member count if its
 //! author had seen them, but not the revocation.
 //!
 //! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that both are the same.
@@ -18,22 +18,22 @@ use crate::control::op::{ControlEntry, ControlOp, ReplyClaim};
 
 /// Operations that prove what had arrived before a revocation was known.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Receipts {
+pub(super) struct Exemptions {
     /// The endings of each review.
     endings: BTreeMap<ReviewId, Vec<EnvelopeId>>,
     /// For each revocation: the accepted operations that are read before it.
     accepted: BTreeMap<EnvelopeId, BTreeSet<EnvelopeId>>,
 }
 
-impl Receipts {
-    /// Finds the receipts. `control` is the result of reading the history without any receipts.
+impl Exemptions {
+    /// Finds the exemptions. `control` is the result of reading the history without any exemptions.
     pub(super) fn find(
         control: &ControlState,
         past: &CausalIndex,
         revocations: &Revocations,
     ) -> Self {
         let endings = control.reviews.iter().map(|(id, it)| (*id, it.endings.clone())).collect();
-        let mut receipts = Self { endings, accepted: BTreeMap::new() };
+        let mut exemptions = Self { endings, accepted: BTreeMap::new() };
         let read: BTreeSet<EnvelopeId> = control.log.iter().map(|it| it.op).collect();
         for (id, revocation) in revocations.iter() {
             let targets = control.decided_work.keys().filter(|device| {
@@ -42,7 +42,7 @@ impl Receipts {
                     .is_some_and(|it| revocation.kind.applies_to(**device, it))
             });
             // Work that can only be read after the revocation is left out, because both would wait for each other forever.
-            let later = receipts.operations_read_after(past, id);
+            let later = exemptions.operations_read_after(past, id);
             let accepted = targets.flat_map(|it| control.accepted_work(*it)).filter(|op| {
                 read.contains(op)
                     && !past.includes(id, *op)
@@ -50,10 +50,10 @@ impl Receipts {
             });
             let accepted: BTreeSet<EnvelopeId> = accepted.collect();
             if !accepted.is_empty() {
-                receipts.accepted.insert(id, accepted);
+                exemptions.accepted.insert(id, accepted);
             }
         }
-        receipts
+        exemptions
     }
 
     /// Returns `first` and the operations that can only be read after it, because of the work accepted so far.
