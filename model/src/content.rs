@@ -4,7 +4,7 @@ pub mod action;
 pub mod agreement;
 pub mod edit;
 pub mod retrospect;
-pub mod revision;
+pub mod patch;
 pub mod splice;
 pub mod summary;
 pub mod words;

@@ -55,7 +55,7 @@ pub enum Permission {
     AcceptLate(ReviewId),
     /// Closing a review, revealed or not.
     CloseReview(ReviewId),
-    /// Beginning the next revision of a signed or closed review.
+    /// Beginning the next version of a signed or closed review.
     CorrectReview(ReviewId),
     /// Replacing a review that is neither signed nor closed by one with another framework.
     ChangeFramework(ReviewId),

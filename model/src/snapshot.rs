@@ -255,7 +255,7 @@ pub struct RemovedReview {
     pub state: ReviewState,
     /// See [`Review::ordinal`].
     pub ordinal: usize,
-    /// Whether any of its revisions has a signature.
+    /// Whether any of its versions has a signature.
     pub is_signed: bool,
     /// Time of the removal, as claimed.
     pub at: Timestamp,
@@ -295,7 +295,7 @@ pub struct Review {
     pub late_submissions: BTreeSet<MemberId>,
     /// Accepted late submissions and excluded answers. A member with excluded answers has no lane and no assignments.
     pub amendments: Vec<Amendment>,
-    /// The corrections that began revision 2 and each later one.
+    /// The corrections that began version 2 and each later one.
     pub corrections: Vec<Correction>,
     /// Names and titles at the first signature or the closing; `None` until then.
     pub fixed_names: Option<Arc<FixedNames>>,

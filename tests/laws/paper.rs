@@ -13,7 +13,7 @@ use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry, AddressedFinding},
         edit::Edit,
-        revision::ShownTexts,
+        patch::ShownTexts,
     },
     control::op::Secrecy,
     findings::{ChangeFindings, FindingChange, WriteJudgement},

@@ -149,7 +149,7 @@ impl ReviewContext {
                 local_time::local_day(ended)
             )
         } else if self.review.is_being_corrected() {
-            format!("Saved in version {}", self.review.revision())
+            format!("Saved in version {}", self.review.version())
         } else {
             "Saved and counted".to_owned()
         }

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use muster_base::ids::WorkspaceId;
 use muster_model::{
-    content::revision::ShownTexts,
+    content::patch::ShownTexts,
     findings::{ChangeFindings, FindingChange, RecordCheck, WriteJudgement},
     plan::RequestDecision,
     review::Agree,

@@ -147,7 +147,7 @@ pub(super) struct ReviewFacts {
     /// Sentences about the original of a copy.
     #[serde(skip)]
     pub(super) origin: Option<String>,
-    /// Fingerprint of the last signed revision before this one; empty if there is none, or it is the same.
+    /// Fingerprint of the last signed version before this one; empty if there is none, or it is the same.
     #[serde(skip)]
     pub(super) replaced_fingerprint: String,
     /// Day on which the last correction began.

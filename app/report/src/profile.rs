@@ -17,7 +17,7 @@ use muster_core::{
     },
 };
 use muster_model::{
-    content::{action::MAX_TITLE, revision::ShownTexts},
+    content::{action::MAX_TITLE, patch::ShownTexts},
     findings::WriteJudgement,
     snapshot::{Review, Workspace},
 };

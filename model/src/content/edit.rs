@@ -19,7 +19,7 @@ use muster_scoring::answer::{
 use super::{
     action::{ActionEntry, FollowUpEntry},
     agreement::Agreement,
-    revision::Revision,
+    patch::Patch,
     words::WordsEdit,
 };
 use crate::control::op::{RenameTarget, Role, Secrecy, WorkDecision};
@@ -55,10 +55,10 @@ pub enum Edit {
         settings: Vec<Setting>,
     },
     /// Changes the summary or findings as one change.
-    Revise {
+    Patch {
         review: ReviewId,
         /// Each part at most once.
-        revisions: Vec<Revision>,
+        patches: Vec<Patch>,
     },
     /// Adds or changes actions of the plan as one change. A new action needs a title.
     Plan {
@@ -185,7 +185,7 @@ pub enum Edit {
         /// Due date for answers; `None` removes it.
         due: Option<Date>,
     },
-    /// Begins the next revision of a closed review.
+    /// Begins the next version of a closed review.
     CorrectReview { review: ReviewId, reason: String },
     /// Gives up the unfinished correction of a review.
     DiscardCorrection(ReviewId),

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 /// A review's comparison with those before it. It names no respondent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Retrospect {
-    /// The [`inputs_hash`](crate::snapshot::ReviewContent::inputs_hash) of the result that is compared, and from revision 2 on a slash and that number.
+    /// The [`inputs_hash`](crate::snapshot::ReviewContent::inputs_hash) of the result that is compared, and from version 2 on a slash and that number.
     pub about: String,
     /// Reviews before the previous one, oldest first.
     pub older: Vec<PastResult>,

@@ -136,7 +136,7 @@ pub enum EventKind {
     RemovedReview(Option<String>),
     /// Brought a removed review back.
     RestoredReview(Option<String>),
-    /// Began the next revision of a review.
+    /// Began the next version of a review.
     CorrectedReview(Option<String>),
     /// Gave up the correction of the review with this title.
     DiscardedCorrection(Option<String>),

@@ -98,7 +98,7 @@ pub enum AmendmentKind {
     Excluded,
 }
 
-/// The beginning of a new revision of a review.
+/// The beginning of a new version of a review.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Correction {
     pub by: MemberId,

@@ -168,7 +168,7 @@ impl Carrier<'_> {
         let ranked = if is_known { earlier.standings_for_findings(self.old) } else { Vec::new() };
         let mut findings = earlier.findings_among(&ranked);
         let (last_number, mut dismissed) = earlier.carried_list();
-        let used = earlier.numbers_of_earlier_revisions().into_values();
+        let used = earlier.numbers_of_earlier_versions().into_values();
         let mut last_number =
             findings.iter().map(|it| it.number).chain(used).fold(last_number, usize::max);
         for part in self.late_parts() {

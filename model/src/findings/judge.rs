@@ -13,7 +13,7 @@ use crate::{
     content::{
         action::MAX_TITLE,
         edit::Edit,
-        revision::{Revision, ShownTexts, TextField},
+        patch::{Patch, ShownTexts, TextField},
         splice::merge_texts,
     },
     control::ReviewState,
@@ -56,10 +56,10 @@ pub struct WriteJudgement {
 impl Intent for WriteJudgement {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         let review = judged_review(context.workspace, self.review)?;
-        let (mut settings, mut revisions) = (Vec::new(), Vec::new());
+        let (mut settings, mut patches) = (Vec::new(), Vec::new());
         for (key, text) in &self.texts {
             if *key == JudgementKey::Summary {
-                revisions.push(self.revise_summary(context.workspace, review, text)?);
+                patches.push(self.patch_summary(context.workspace, review, text)?);
                 continue;
             }
             let line = one_line(text)?;
@@ -67,18 +67,18 @@ impl Intent for WriteJudgement {
             settings.push(Setting::Judgement { key: key.clone(), value });
         }
         let named: Vec<JudgementKey> = self.texts.iter().map(|it| it.0.clone()).collect();
-        Ok(plan_revisions(context, review, revisions)?
+        Ok(plan_patches(context, review, patches)?
             .then(plan_changed(context, review, settings, &named)?))
     }
 }
 
 impl WriteJudgement {
-    fn revise_summary(
+    fn patch_summary(
         &self,
         workspace: &Workspace,
         review: &Review,
         typed: &str,
-    ) -> Result<Revision, Refusal> {
+    ) -> Result<Patch, Refusal> {
         let key = JudgementKey::Summary;
         let stored = review.settings.judged_text(&key).unwrap_or_default();
         let text = rebase_text(self.shown.get(&TextField::Summary), typed, stored);
@@ -91,7 +91,7 @@ impl WriteJudgement {
             LimitedText::Summary.check_length(&text, max_length(stored))?;
             Some(JudgementValue::Summary { text, about })
         };
-        Ok(Revision { shown: self.shown.clone(), ..new_revision(review, key, origin, after) })
+        Ok(Patch { shown: self.shown.clone(), ..new_patch(review, key, origin, after) })
     }
 }
 
@@ -110,13 +110,13 @@ fn rebase_text(shown: Option<&String>, typed: &str, stored: &str) -> String {
     }
 }
 
-fn new_revision(
+fn new_patch(
     review: &Review,
     key: JudgementKey,
     origin: JudgementValue,
     after: Option<JudgementValue>,
-) -> Revision {
-    Revision {
+) -> Patch {
+    Patch {
         before: review.settings.judged(&key).cloned(),
         settles_conflict: has_conflict(review, &key),
         key,
@@ -131,21 +131,21 @@ fn has_conflict(review: &Review, key: &JudgementKey) -> bool {
     review.settings.judgement.get(key).is_some_and(|it| !it.conflicting_values.is_empty())
 }
 
-/// Plans those of `revisions` that change a value or settle a conflict.
-fn plan_revisions(
+/// Plans those of `patches` that change a value or settle a conflict.
+fn plan_patches(
     context: &IntentContext<'_>,
     review: &Review,
-    mut revisions: Vec<Revision>,
+    mut patches: Vec<Patch>,
 ) -> Result<EditPlan, Refusal> {
-    revisions.retain(|it| it.settles_conflict || it.before != it.after);
-    if revisions.is_empty() {
+    patches.retain(|it| it.settles_conflict || it.before != it.after);
+    if patches.is_empty() {
         return Ok(EditPlan::default());
     }
     let framework = context.workspace.planning_framework(review.assessment)?;
-    for it in &revisions {
+    for it in &patches {
         framework.check_setting(&it.to_setting(), Some(review.id))?;
     }
-    Ok(EditPlan::new(context, vec![Edit::Revise { review: review.id, revisions }]))
+    Ok(EditPlan::new(context, vec![Edit::Patch { review: review.id, patches }]))
 }
 
 /// Changes the list of findings. The first change stores Muster's suggestions, so that their order stays.
@@ -277,30 +277,30 @@ impl Intent for ChangeFindings {
         }
         assign_positions(&mut findings, index.is_none().then_some(&self.id));
         values.extend(findings.into_iter().map(|it| (it.id, JudgementValue::Finding(it.content))));
-        let revisions =
-            values.into_iter().map(|(id, value)| self.revise(review, &listed, id, value));
-        plan_revisions(context, review, revisions.collect())
+        let patches =
+            values.into_iter().map(|(id, value)| self.patch_finding(review, &listed, id, value));
+        plan_patches(context, review, patches.collect())
     }
 }
 
 impl ChangeFindings {
-    /// Returns the revision that gives the finding `id` its `value`. `listed` are the findings before the change.
-    fn revise(
+    /// Returns the patch that gives the finding `id` its `value`. `listed` are the findings before the change.
+    fn patch_finding(
         &self,
         review: &Review,
         listed: &[ReviewFinding],
         id: Name,
         value: JudgementValue,
-    ) -> Revision {
+    ) -> Patch {
         let origin = listed.iter().find(|it| it.id == id).map(|it| it.content.clone());
         let origin = JudgementValue::Finding(origin.unwrap_or_default());
         let is_named = id == self.id;
-        let revision = new_revision(review, JudgementKey::Finding(id), origin, Some(value));
+        let patch = new_patch(review, JudgementKey::Finding(id), origin, Some(value));
         if is_named {
             let shown = self.change.as_ref().map(|it| it.shown.clone());
-            Revision { shown: shown.unwrap_or_default(), ..revision }
+            Patch { shown: shown.unwrap_or_default(), ..patch }
         } else {
-            Revision { is_incidental: true, settles_conflict: false, ..revision }
+            Patch { is_incidental: true, settles_conflict: false, ..patch }
         }
     }
 }

@@ -51,7 +51,7 @@ pub enum Caution {
     SummaryOutdated,
     /// The review with this title follows the one that is corrected, and may have repeated its answers.
     LaterReview(String),
-    /// This number of decisions arrived after the closing, and count in the next revision.
+    /// This number of decisions arrived after the closing, and count in the next version.
     CountsLateDecisions(usize),
     // Answers and agreed answers.
     /// Submitted answers have conflicting values, of which the first one counts.

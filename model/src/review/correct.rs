@@ -11,7 +11,7 @@ use crate::{
     },
 };
 
-/// Begins the next revision of a review. It keeps the answers, the day and the place in the series, and has to be
+/// Begins the next version of a review. It keeps the answers, the day and the place in the series, and has to be
 /// signed again.
 ///
 /// # Errors
@@ -44,7 +44,7 @@ impl Intent for CorrectReview {
     }
 }
 
-/// Gives up a correction, so that the revision before it counts again.
+/// Gives up a correction, so that the version before it counts again.
 ///
 /// # Errors
 ///

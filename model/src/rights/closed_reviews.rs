@@ -20,7 +20,7 @@ impl Workspace {
         };
         if let Edit::Answer { review, .. }
         | Edit::Agree { review, .. }
-        | Edit::Revise { review, .. }
+        | Edit::Patch { review, .. }
         | Edit::Assign { review, .. }
         | Edit::SetDue { review, .. }
         | Edit::Submit(review) = edit

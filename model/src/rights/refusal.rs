@@ -150,7 +150,7 @@ pub enum Refusal {
     LateNotSubmitted,
     /// The user has signed this result with the same note.
     SignedAlready,
-    /// The review is neither signed nor closed, so it can be changed without a new revision.
+    /// The review is neither signed nor closed, so it can be changed without a new version.
     NothingToCorrect,
     /// The review has no correction that is neither signed nor closed.
     NothingToDiscard,

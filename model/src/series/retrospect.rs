@@ -166,10 +166,10 @@ impl PastResult {
     }
 }
 
-/// Returns the value of [`Retrospect::about`]. A revision may have the same inputs as the one before it.
+/// Returns the value of [`Retrospect::about`]. A version may have the same inputs as the one before it.
 fn retrospect_subject(review: &Review) -> String {
-    match review.revision() {
+    match review.version() {
         1 => review.inputs_hash.clone(),
-        revision => format!("{}/{revision}", review.inputs_hash),
+        version => format!("{}/{version}", review.inputs_hash),
     }
 }

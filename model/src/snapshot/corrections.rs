@@ -5,19 +5,19 @@ use muster_base::ids::AssessmentId;
 use super::{Review, Workspace};
 
 impl Review {
-    /// Returns the number of the current revision, from 1.
-    pub fn revision(&self) -> usize {
+    /// Returns the number of the current version, from 1.
+    pub fn version(&self) -> usize {
         self.corrections.len().saturating_add(1)
     }
 
-    /// Returns whether the current revision is a correction that is neither signed nor closed.
+    /// Returns whether the current version is a correction that is neither signed nor closed.
     pub fn is_being_corrected(&self) -> bool {
         !self.corrections.is_empty() && self.can_be_amended()
     }
 }
 
 impl Workspace {
-    /// Returns whether any revision of `review` has a signature.
+    /// Returns whether any version of `review` has a signature.
     pub fn was_signed(&self, review: &Review) -> bool {
         self.sign_off(review.id).is_some_and(|it| it.all_signatures().next().is_some())
     }

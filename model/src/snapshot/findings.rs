@@ -139,10 +139,10 @@ impl Review {
         findings
     }
 
-    /// Gives each new finding the number that it had in an earlier revision, or else one that was never used.
+    /// Gives each new finding the number that it had in an earlier version, or else one that was never used.
     fn number_new_findings(&self, findings: &mut [ReviewFinding]) {
         let (last_carried, _) = self.carried_list();
-        let mut kept = self.numbers_of_earlier_revisions();
+        let mut kept = self.numbers_of_earlier_versions();
         // A correction of the previous review may have taken a number since.
         kept.retain(|_, number| *number > last_carried);
         let mut last = kept.values().copied().fold(last_carried, usize::max);
@@ -154,20 +154,20 @@ impl Review {
         }
     }
 
-    /// Returns the number of each finding of an earlier revision, also of those that a correction took out.
-    pub(crate) fn numbers_of_earlier_revisions(&self) -> BTreeMap<Name, usize> {
+    /// Returns the number of each finding of an earlier version, also of those that a correction took out.
+    pub(crate) fn numbers_of_earlier_versions(&self) -> BTreeMap<Name, usize> {
         match self.settings.judged(&JudgementKey::FindingNumbers) {
             Some(JudgementValue::FindingNumbers(numbers)) => numbers.clone(),
             Some(_) | None => BTreeMap::new(),
         }
     }
 
-    /// Returns the setting with which the next revision keeps the numbers of the findings; `None` if there are none.
+    /// Returns the setting with which the next version keeps the numbers of the findings; `None` if there are none.
     pub fn setting_to_keep_numbers(&self, framework: &Framework) -> Option<Setting> {
         if self.hides_answers() || self.sealed {
             return None;
         }
-        let mut numbers = self.numbers_of_earlier_revisions();
+        let mut numbers = self.numbers_of_earlier_versions();
         for it in self.findings(framework) {
             numbers.retain(|_, number| *number != it.number);
             numbers.insert(it.id, it.number);

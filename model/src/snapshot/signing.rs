@@ -21,7 +21,7 @@ pub struct SignOff {
     pub asked: BTreeMap<MemberId, AuthoredOperation>,
     /// Last signature of each signer under each standing result, those of the result that is shown first.
     pub signatures: Vec<Signature>,
-    /// Last signature of each signer in each earlier revision. They don't count for the current one.
+    /// Last signature of each signer in each earlier version. They don't count for the current one.
     pub earlier: Vec<Vec<Signature>>,
 }
 
@@ -109,7 +109,7 @@ pub enum SignOffProgress {
 }
 
 impl SignOff {
-    /// Returns the signatures of all revisions.
+    /// Returns the signatures of all versions.
     pub fn all_signatures(&self) -> impl Iterator<Item = &Signature> {
         self.earlier.iter().flatten().chain(&self.signatures)
     }

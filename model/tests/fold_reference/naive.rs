@@ -86,7 +86,7 @@ pub(crate) struct Finish {
     excluded: BTreeSet<(OpIndex, Device)>,
     replaces: Vec<OpIndex>,
     /// Number of corrections before it.
-    pub(crate) revision: usize,
+    pub(crate) version: usize,
     /// Signatures: the operation and its author.
     pub(crate) signed: Vec<(OpIndex, Device)>,
 }

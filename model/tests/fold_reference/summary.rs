@@ -203,7 +203,7 @@ fn summarize_reference_review(
         name: reference.names.get(&NamedItem::Review(at)).map(ToString::to_string),
         due: it.due,
         is_closed: reference.is_finished(at, None),
-        finishes: reference.standing(at, None).iter().map(|it| (it.index, it.revision)).collect(),
+        finishes: reference.standing(at, None).iter().map(|it| (it.index, it.version)).collect(),
         revealed: it.endings.first().copied(),
         removed_by: it.removed_by,
         assigned: it.assigned.clone(),

@@ -98,7 +98,7 @@ fn is_document_edit(edit: &Edit) -> bool {
             | Edit::Comment { .. }
             | Edit::CommentAction { .. }
             | Edit::Set { .. }
-            | Edit::Revise { .. }
+            | Edit::Patch { .. }
             | Edit::Plan { .. }
             | Edit::FollowUp { .. }
     )
@@ -201,7 +201,7 @@ impl Replica {
             Edit::Set { assessment, review, settings } => {
                 self.write_settings(assessment, review, &settings, now)
             }
-            Edit::Revise { review, revisions } => self.write_revisions(review, &revisions, now),
+            Edit::Patch { review, patches } => self.write_patches(review, &patches, now),
             Edit::FollowUp { assessment, entries } => {
                 self.write_follow_ups(assessment, entries, now)
             }

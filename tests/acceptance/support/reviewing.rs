@@ -5,7 +5,7 @@ use std::{fs, sync::Arc};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::text::explain;
 use muster_model::{
-    content::revision::ShownTexts,
+    content::patch::ShownTexts,
     control::op::RenameTarget,
     findings::WriteJudgement,
     people::EraseNotes,

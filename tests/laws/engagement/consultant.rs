@@ -16,7 +16,7 @@ use muster_model::{
     content::{
         action::{self, ActionAssignee, ActionEntry, ActionState},
         edit::{Edit, GuestEdit, ImportedContent},
-        revision::ShownTexts,
+        patch::ShownTexts,
     },
     control::op::RenameTarget,
     findings::{ChangeFindings, FindingChange, RecordCheck, WriteJudgement},

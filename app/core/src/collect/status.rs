@@ -35,7 +35,8 @@ pub struct ReviewSummary<'a> {
     pub date: Date,
     pub imported: bool,
     /// 1, and one more for each correction.
-    pub revision: usize,
+    #[serde(rename = "revision")]
+    pub version: usize,
     /// Due date of the next review, if this is the last of its site.
     pub next: Option<NextReview>,
 }
@@ -52,7 +53,7 @@ impl<'a> ReviewSummary<'a> {
             due: review.due,
             date: local_time::judged_on(review),
             imported: review.is_imported(),
-            revision: review.revision(),
+            version: review.version(),
             next: workspace.next_review(review, today),
         }
     }

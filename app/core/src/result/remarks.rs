@@ -68,19 +68,19 @@ pub fn describe_amendments(amendments: &[Amendment], name: NameOfMember<'_>) -> 
     sentences.collect()
 }
 
-/// Describes the revisions of `review`, its concurrent results, and the effect of an earlier review's correction. The latter may score both
+/// Describes the versions of `review`, its concurrent results, and the effect of an earlier review's correction. The latter may score both
 /// again, so this isn't for every frame.
 pub fn describe_corrections(workspace: &Workspace, review: &Review) -> Vec<String> {
-    let revisions = review.corrections.iter().zip(2_usize..).map(|(it, n)| {
+    let versions = review.corrections.iter().zip(2_usize..).map(|(it, n)| {
         let day = labels::format_day(local_time::local_day(it.at));
-        tr!("correct-revision", n = n, day = day, reason = &it.reason)
+        tr!("correct-version", n = n, day = day, reason = &it.reason)
     });
     let is_recalculated = workspace.has_outdated_retrospect(review);
     let signatures = workspace.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);
     let concurrent = signatures.filter(|it| it.outdated).map(|it| {
         tr!("correct-finished-twice", name = plain_name(workspace, it.by), code = &it.fingerprint)
     });
-    revisions
+    versions
         .chain(concurrent)
         .chain(is_recalculated.then(|| tr!("correct-recalculated").to_owned()))
         .collect()

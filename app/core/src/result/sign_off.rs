@@ -124,12 +124,12 @@ pub fn sign_off_rows(
     out
 }
 
-/// Describes the signatures of the revisions that were corrected, in one line each.
+/// Describes the signatures of the versions that were corrected, in one line each.
 pub fn describe_earlier_signatures(workspace: &Workspace, review: &Review) -> Vec<String> {
-    let revisions = workspace.sign_off(review.id).into_iter().flat_map(|it| &it.earlier);
+    let versions = workspace.sign_off(review.id).into_iter().flat_map(|it| &it.earlier);
     let name = |it| labels::member_name(workspace, it);
     let mut lines = Vec::new();
-    for (signatures, n) in revisions.zip(1_usize..) {
+    for (signatures, n) in versions.zip(1_usize..) {
         for it in signatures {
             let signed = if it.is_valid() {
                 tr!("results-signed-at", at = labels::format_moment(it.at))

@@ -37,7 +37,7 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
     };
     if let Some(review) = cx.review() {
         let id = review.id;
-        offer(Remedy::Correct, id, tr!("correct-revise"), Permission::CorrectReview(id));
+        offer(Remedy::Correct, id, tr!("correct-start"), Permission::CorrectReview(id));
         if review.is_being_corrected() {
             offer(Remedy::DiscardCorrection, id, tr!("correct-discard"), Permission::OpenReview);
         }

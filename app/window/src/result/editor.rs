@@ -16,7 +16,7 @@ use muster_core::{
 };
 use muster_model::{
     content::{
-        revision::{ShownTexts, TextField},
+        patch::{ShownTexts, TextField},
         splice::{merge_texts, move_cursor},
     },
     control::ReviewState,

@@ -45,8 +45,8 @@ pub enum CorrectionDialog {
     Name(WorkspaceId, NameForm),
     /// Corrects title, due date and scope of a review.
     Review(Box<ReviewForm>),
-    /// Asks for the reason of a new revision.
-    Revise(CorrectReview),
+    /// Asks for the reason of a new version.
+    NewVersion(CorrectReview),
     /// Asks for another framework.
     Framework(ReviewId, Option<FrameworkHash>),
     /// Waits until this review is written, or else a new one, and then shows it.
@@ -87,7 +87,7 @@ pub fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         CorrectionDialog::Closed => CorrectionDialog::Closed,
         CorrectionDialog::Name(workspace, form) => draw_name_dialog(ui, cx, workspace, form),
         CorrectionDialog::Review(form) => draw_review_dialog(ui, cx, form),
-        CorrectionDialog::Revise(intent) => remedies::draw_revision_dialog(ui, cx, intent),
+        CorrectionDialog::NewVersion(intent) => remedies::draw_version_dialog(ui, cx, intent),
         CorrectionDialog::Framework(id, chosen) => {
             remedies::draw_framework_dialog(ui, cx, id, chosen)
         }

@@ -153,7 +153,7 @@ fn correction_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     for it in remedies::offers(cx) {
         let (icon, synonyms) = match it.remedy {
             Remedy::Correct | Remedy::DiscardCorrection => {
-                (icon::PENCIL, tr!("correct-revise-synonyms"))
+                (icon::PENCIL, tr!("correct-start-synonyms"))
             }
             Remedy::AskOthers => (icon::PLUS, ""),
             Remedy::AllQuestions => (icon::LIST_CHECKS, tr!("correct-full-synonyms")),

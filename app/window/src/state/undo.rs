@@ -9,7 +9,7 @@ use muster_model::{
         action::{ActionEntry, ActionField, ActionPlan},
         agreement::Agreement,
         edit::{Edit, GuestEdit},
-        revision::Revision,
+        patch::Patch,
         words::{LineTopic, WordsEdit},
     },
     control::op::RenameTarget,
@@ -205,7 +205,7 @@ impl UndoHistory {
                 let (settings, subject) = undo_settings(current, settings);
                 (Edit::Set { assessment: *assessment, review: *review, settings }, subject)
             }
-            Edit::Revise { review, revisions } => undo_revisions(*review, revisions),
+            Edit::Patch { review, patches } => undo_patches(*review, patches),
             Edit::Plan { assessment, entries } => {
                 let (entries, subject) = undo_plan(workspace.plans.get(assessment), entries);
                 (Edit::Plan { assessment: *assessment, entries }, subject)
@@ -502,10 +502,10 @@ fn undo_settings(
     (restored, subject)
 }
 
-fn undo_revisions(review: ReviewId, revisions: &[Revision]) -> (Edit, UndoSubject) {
-    let settings: Vec<Setting> = revisions.iter().map(Revision::to_setting).collect();
-    let revisions = revisions.iter().map(Revision::inverse).collect();
-    (Edit::Revise { review, revisions }, settings_subject(&settings))
+fn undo_patches(review: ReviewId, patches: &[Patch]) -> (Edit, UndoSubject) {
+    let settings: Vec<Setting> = patches.iter().map(Patch::to_setting).collect();
+    let patches = patches.iter().map(Patch::inverse).collect();
+    (Edit::Patch { review, patches }, settings_subject(&settings))
 }
 
 /// Returns the entries that undo `entries`, and the subject of the change. They restore the current value of each

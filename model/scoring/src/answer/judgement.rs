@@ -54,7 +54,7 @@ pub enum JudgementKey {
     SourceNumbers,
     /// The questions that the imported file marks as out of scope.
     OutOfScope,
-    /// The numbers that findings had in earlier revisions of the review.
+    /// The numbers that findings had in earlier versions of the review.
     FindingNumbers,
 }
 

@@ -89,7 +89,7 @@ impl ReviewRecord {
         self.standing_finishes().first().copied()
     }
 
-    /// Returns the finishes that no other one replaces. The latest revision comes first, then the one with the most
+    /// Returns the finishes that no other one replaces. The latest version comes first, then the one with the most
     /// signers, then that of the most senior author.
     pub fn standing_finishes(&self) -> Vec<&FinishRecord> {
         self.standing_among(&|_| true)
@@ -133,7 +133,7 @@ impl ReviewRecord {
         self.finishes.iter().any(|it| is_seen(it.op)) && self.correction_among(is_seen).is_none()
     }
 
-    /// Returns the corrections that led to the current revision, the first one first.
+    /// Returns the corrections that led to the current version, the first one first.
     pub fn corrections(&self) -> Vec<Correction> {
         let finished = self.last_finish().into_iter().flat_map(|it| &it.corrections);
         finished.chain(self.open_correction()).cloned().collect()

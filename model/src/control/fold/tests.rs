@@ -5,7 +5,7 @@ mod corrections;
 mod finishes;
 mod laws;
 mod recovery;
-mod revisions;
+mod versions;
 mod rights;
 mod stories;
 mod submit;

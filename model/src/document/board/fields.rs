@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{
     content::{
-        revision::{Revision, TextField},
+        patch::{Patch, TextField},
         splice::{find_splices, merge_texts, padded},
     },
     document::{
@@ -45,7 +45,7 @@ type Fields = Map<String, Value>;
 #[derive(Serialize, Deserialize)]
 struct FieldBase {
     base: Fields,
-    /// See [`Revision::is_incidental`].
+    /// See [`Patch::is_incidental`].
     incidental: bool,
 }
 
@@ -89,21 +89,21 @@ struct Draft {
 }
 
 impl Board<'_> {
-    /// Encodes `revisions` as one edit, like [`Self::prepare_edit`].
+    /// Encodes `patches` as one edit, like [`Self::prepare_edit`].
     ///
     /// # Errors
     ///
     /// [`InvalidEdit::Empty`] if they change nothing, and [`InvalidEdit::TooLarge`].
-    pub fn prepare_revisions(
+    pub fn prepare_patches(
         self,
         author: DeviceId,
         at: Timestamp,
         review: ReviewId,
-        revisions: &[Revision],
+        patches: &[Patch],
     ) -> Result<Vec<u8>, InvalidEdit> {
         let (entries, mut draft) = (&self.settings_and_fields(review, None), Draft::default());
-        for it in revisions {
-            Part { board: self, review, key: &it.key, heads: None, entries }.revise(it, &mut draft);
+        for it in patches {
+            Part { board: self, review, key: &it.key, heads: None, entries }.apply_patch(it, &mut draft);
         }
         let last = self.0.last_edit_of(author);
         let replaced = draft.entries.keys().flat_map(|key| self.0.unseen_by(last, key));
@@ -238,48 +238,48 @@ impl Part<'_> {
         })
     }
 
-    /// Adds the entries and splices for `revision` to `draft`.
-    fn revise(&self, revision: &Revision, draft: &mut Draft) {
+    /// Adds the entries and splices for `patch` to `draft`.
+    fn apply_patch(&self, patch: &Patch, draft: &mut Draft) {
         let own_key = self.own_key();
         let version = self.versions(self.stored(&own_key)).into_iter().next();
         let (current, base) = version.map_or((None, None), |it| (it.value.content, it.value.base));
         let has_fields = |it: &Option<JudgementValue>| {
             matches!(it, Some(JudgementValue::Summary { .. } | JudgementValue::Finding(_)))
         };
-        let is_stale = current != revision.before;
+        let is_stale = current != patch.before;
         // Neither a move nor an undo overrules a removal that has arrived meanwhile.
         if is_stale
             && !has_fields(&current)
-            && (revision.is_incidental || !has_fields(&revision.after))
+            && (patch.is_incidental || !has_fields(&patch.after))
         {
             return;
         }
-        let is_removal = revision.after == Some(JudgementValue::Removed);
-        if is_removal || !(is_stale || has_fields(&revision.after)) {
-            draft.entries.insert(own_key.to_text(), self.whole(revision.after.clone()));
+        let is_removal = patch.after == Some(JudgementValue::Removed);
+        if is_removal || !(is_stale || has_fields(&patch.after)) {
+            draft.entries.insert(own_key.to_text(), self.whole(patch.after.clone()));
             return;
         }
-        let current = fields_or_origin(current.as_ref(), revision);
-        self.revise_fields(revision, &current, draft);
-        if base.is_none() || !revision.is_incidental {
+        let current = fields_or_origin(current.as_ref(), patch);
+        self.patch_fields(patch, &current, draft);
+        if base.is_none() || !patch.is_incidental {
             let base = FieldBase {
                 base: base.map_or(current, |it| it.base),
-                incidental: revision.is_incidental,
+                incidental: patch.is_incidental,
             };
             draft.entries.insert(own_key.to_text(), to_json(&base));
         }
     }
 
-    /// Applies the difference that `revision` makes to the `current` fields.
-    fn revise_fields(&self, revision: &Revision, current: &Fields, draft: &mut Draft) {
-        let before = fields_or_origin(revision.before.as_ref(), revision);
-        let after = fields_or_origin(revision.after.as_ref(), revision);
+    /// Applies the difference that `patch` makes to the `current` fields.
+    fn patch_fields(&self, patch: &Patch, current: &Fields, draft: &mut Draft) {
+        let before = fields_or_origin(patch.before.as_ref(), patch);
+        let after = fields_or_origin(patch.after.as_ref(), patch);
         for (name, now) in current {
             let (Some(before), Some(after)) = (before.get(name), after.get(name)) else { continue };
             let field = TextField::from_name(name);
             let wording = |it: &Value| match it.as_str() {
                 None | Some("") => {
-                    field.and_then(|it| revision.shown.get(&it)).cloned().unwrap_or_default()
+                    field.and_then(|it| patch.shown.get(&it)).cloned().unwrap_or_default()
                 }
                 Some(text) => text.to_owned(),
             };
@@ -294,7 +294,7 @@ impl Part<'_> {
             // After a whole setting, the key of a field may still hold an earlier value.
             let counted = values.first().filter(|it| it.value.content == *now);
             let is_settled = values.is_empty()
-                || (counted.is_some() && (values.len() == 1 || !revision.settles_conflict));
+                || (counted.is_some() && (values.len() == 1 || !patch.settles_conflict));
             let text = counted.and_then(|it| it.value.text.clone());
             let stored = match wanted.as_str() {
                 _ if wanted == *now && is_settled => continue,
@@ -364,8 +364,8 @@ pub(super) fn is_known_field(part: &JudgementKey, name: &str, text: &str) -> boo
     is_fully_read(text, read)
 }
 
-fn fields_or_origin(value: Option<&JudgementValue>, revision: &Revision) -> Fields {
-    value.and_then(to_fields).or_else(|| to_fields(&revision.origin)).unwrap_or_default()
+fn fields_or_origin(value: Option<&JudgementValue>, patch: &Patch) -> Fields {
+    value.and_then(to_fields).or_else(|| to_fields(&patch.origin)).unwrap_or_default()
 }
 
 /// Returns the fields of a summary or finding, sorted by name; `None` for other values.

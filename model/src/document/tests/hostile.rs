@@ -174,8 +174,8 @@ fn hostile_splice(
     applied: &[EditId],
     bases: &mut Vec<TextBase>,
 ) -> Vec<u8> {
-    let honest = texts::revision(board, |it| it.observation = format!("Tür {} is open.", random.0));
-    let bytes = Board(board).prepare_revisions(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
+    let honest = texts::patch(board, |it| it.observation = format!("Tür {} is open.", random.0));
+    let bytes = Board(board).prepare_patches(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
     let (mut edit, mut texts): (EditContent, Vec<TextEdit>) = postcard::from_bytes(&bytes).unwrap();
     bases.push(texts[0].base.clone());
     for _ in 0..=random.roll(2) {
@@ -234,7 +234,7 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
             assert_eq!(texts::finding(&other), texts::finding(&board));
         }
         texts::write(
-            texts::revision(&board, |it| it.observation = "Repaired.".into()),
+            texts::patch(&board, |it| it.observation = "Repaired.".into()),
             &mut board,
             B,
         );

@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::content::{
     agreement::SharedDecision,
-    revision::{Revision, TextField},
+    patch::{Patch, TextField},
 };
 
 pub(super) const REVIEW: ReviewId = ReviewId::from_bytes([5; 16]);
@@ -37,11 +37,11 @@ pub(super) fn finding(board: &SharedDocument) -> Finding {
 }
 
 /// Plans a change of the finding, whose suggested observation is [`WORDING`].
-pub(super) fn revision(board: &SharedDocument, change: impl FnOnce(&mut Finding)) -> Revision {
+pub(super) fn patch(board: &SharedDocument, change: impl FnOnce(&mut Finding)) -> Patch {
     let before = versions(board, None).into_iter().next().flatten();
     let mut changed = before.as_ref().and_then(JudgementValue::to_finding).unwrap_or_default();
     change(&mut changed);
-    Revision {
+    Patch {
         key: key(),
         before,
         after: Some(JudgementValue::Finding(changed)),
@@ -52,19 +52,19 @@ pub(super) fn revision(board: &SharedDocument, change: impl FnOnce(&mut Finding)
     }
 }
 
-fn adding(board: &SharedDocument, sentence: &str) -> Revision {
-    revision(board, |it| {
+fn adding(board: &SharedDocument, sentence: &str) -> Patch {
+    patch(board, |it| {
         let shown = if it.observation.is_empty() { WORDING } else { &it.observation };
         it.observation = format!("{shown} {sentence}");
     })
 }
 
 pub(super) fn write(
-    revision: Revision,
+    patch: Patch,
     board: &mut SharedDocument,
     author: DeviceId,
 ) -> DocumentEdit {
-    let bytes = Board(board).prepare_revisions(author, Timestamp(1), REVIEW, &[revision]);
+    let bytes = Board(board).prepare_patches(author, Timestamp(1), REVIEW, &[patch]);
     let edit = decode(author, &bytes.unwrap());
     assert_eq!(board.apply_edits([&edit]), BTreeMap::new());
     edit
@@ -83,8 +83,8 @@ fn write_whole(board: &mut SharedDocument, observation: &str) -> DocumentEdit {
     edit
 }
 
-/// Writes two revisions concurrently, and returns the merged board.
-fn merge(board: &SharedDocument, of_a: Revision, of_b: Revision) -> SharedDocument {
+/// Writes two patches concurrently, and returns the merged board.
+fn merge(board: &SharedDocument, of_a: Patch, of_b: Patch) -> SharedDocument {
     let (mut a, mut b) = (board.clone(), board.clone());
     let edits = [write(of_a, &mut a, A), write(of_b, &mut b, B)];
     assert!(a.apply_edits(&edits).is_empty() && b.apply_edits(&edits).is_empty());
@@ -97,22 +97,22 @@ fn two_people_who_begin_with_the_same_wording_keep_their_sentences_and_fields() 
     let (mut old, mut cleared) = (new_board(), new_board());
     write_whole(&mut old, WORDING);
     let first =
-        revision(&cleared, |it| (it.observation, it.response) = ("No.".into(), "No.".into()));
+        patch(&cleared, |it| (it.observation, it.response) = ("No.".into(), "No.".into()));
     write(first.clone(), &mut cleared, A);
     write(first.inverse(), &mut cleared, A);
     assert_eq!(versions(&cleared, None), [None]);
     for (board, carried) in [(new_board(), ""), (new_board(), WORDING), (old, ""), (cleared, "")] {
-        let of_a = revision(&board, |it| {
+        let of_a = patch(&board, |it| {
             it.observation = WORDING.replace("offen.", "zu. Seit Mai.");
             it.severity = Some(Severity::High);
         });
-        let of_b = revision(&board, |it| {
+        let of_b = patch(&board, |it| {
             it.observation = format!("{WORDING}\nAsk Ben.");
             it.position = 7;
         });
         let origin =
             JudgementValue::Finding(Finding { observation: carried.into(), ..Finding::default() });
-        let [of_a, of_b] = [of_a, of_b].map(|it| Revision { origin: origin.clone(), ..it });
+        let [of_a, of_b] = [of_a, of_b].map(|it| Patch { origin: origin.clone(), ..it });
         let expected = Finding {
             observation: "Die Tür 🦀 ist zu. Seit Mai. Backups are not tested.\nAsk Ben.".into(),
             severity: Some(Severity::High),
@@ -127,11 +127,11 @@ fn two_people_who_begin_with_the_same_wording_keep_their_sentences_and_fields() 
 }
 
 #[test]
-fn a_stale_revision_and_its_undo_keep_what_arrived_meanwhile() {
+fn a_stale_patch_and_its_undo_keep_what_arrived_meanwhile() {
     let mut board = new_board();
     let stale = adding(&board, "Mine.");
     write(adding(&board, "Theirs."), &mut board, B);
-    write(revision(&board, |it| it.severity = Some(Severity::Low)), &mut board, B);
+    write(patch(&board, |it| it.severity = Some(Severity::Low)), &mut board, B);
     let theirs = finding(&board);
     write(stale.clone(), &mut board, A);
     assert_eq!(finding(&board).observation, format!("{WORDING} Theirs. Mine."));
@@ -143,9 +143,9 @@ fn a_stale_revision_and_its_undo_keep_what_arrived_meanwhile() {
 fn values_that_can_not_merge_are_a_conflict_until_it_is_settled() {
     let board = new_board();
     let mine = || adding(&board, "Mine.");
-    let rated = |severity| revision(&board, |it| it.severity = Some(severity));
-    let removal = Revision { after: Some(JudgementValue::Removed), ..mine() };
-    let other_wording = Revision { shown: BTreeMap::new(), ..adding(&board, "Theirs.") };
+    let rated = |severity| patch(&board, |it| it.severity = Some(severity));
+    let removal = Patch { after: Some(JudgementValue::Removed), ..mine() };
+    let other_wording = Patch { shown: BTreeMap::new(), ..adding(&board, "Theirs.") };
     let mut with_whole_value = new_board();
     write(mine(), &mut with_whole_value, A);
     with_whole_value.apply_edits([&write_whole(&mut new_board(), "Theirs.")]);
@@ -156,16 +156,16 @@ fn values_that_can_not_merge_are_a_conflict_until_it_is_settled() {
         with_whole_value,
     ] {
         write(
-            Revision { is_incidental: true, ..revision(&merged, |it| it.position = 3) },
+            Patch { is_incidental: true, ..patch(&merged, |it| it.position = 3) },
             &mut merged,
             A,
         );
         assert_eq!(versions(&merged, None).len(), 2);
         let counted = finding(&merged);
-        write(Revision { settles_conflict: true, ..revision(&merged, |_| ()) }, &mut merged, A);
+        write(Patch { settles_conflict: true, ..patch(&merged, |_| ()) }, &mut merged, A);
         assert_eq!(versions(&merged, None), [Some(JudgementValue::Finding(counted))]);
     }
-    let kept = Revision { is_incidental: true, ..revision(&board, |_| ()) };
+    let kept = Patch { is_incidental: true, ..patch(&board, |_| ()) };
     assert_eq!(versions(&merge(&board, kept, removal), None), [Some(JudgementValue::Removed)]);
 }
 
@@ -198,7 +198,7 @@ proptest! {
                 prop_assert!(board.apply_edits(&edits).is_empty());
                 *board = SharedDocument::load(DocumentKind::Board, &board.save()).unwrap();
             }
-            let change = revision(board, |it| {
+            let change = patch(board, |it| {
                 let mut sentences = split(if it.observation.is_empty() { WORDING } else { &it.observation });
                 // One sentence always stays, because an empty text brings the suggestion back.
                 let at = place % sentences.len();

@@ -40,11 +40,11 @@ impl WorkspaceViews {
             .values()
             .filter(|it| !it.finishes.is_empty())
             .map(|it| it.id)
-            .filter(|it| !self.has_late_revision(*it))
+            .filter(|it| !self.has_late_version(*it))
             .collect()
     }
 
-    fn has_late_revision(&self, id: ReviewId) -> bool {
+    fn has_late_version(&self, id: ReviewId) -> bool {
         let control = self.control();
         control.late_operations.iter().filter_map(|it| self.entries.get(it)).any(|it| {
             matches!(it.body.op, ControlOp::CorrectReview { review, .. } | ControlOp::Finish { review, .. } if review == id)

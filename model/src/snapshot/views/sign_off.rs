@@ -269,7 +269,7 @@ fn latest_signatures(all: &[SignatureRecord]) -> impl Iterator<Item = &Signature
     all.iter().filter(move |it| last.get(&it.by) == Some(&it.op))
 }
 
-/// Sorts the signatures of `record` by revision. `check` returns those of one finish.
+/// Sorts the signatures of `record` by version. `check` returns those of one finish.
 fn build_sign_off(
     record: &ReviewRecord,
     mut check: impl FnMut(&FinishRecord) -> Vec<Signature>,
@@ -286,9 +286,9 @@ fn build_sign_off(
             sign_off.signatures.push(signature);
         }
     }
-    for revision in 0..record.corrections().len() {
+    for version in 0..record.corrections().len() {
         let corrected = record.finishes.iter().filter(|finish| {
-            finish.corrections.len() == revision
+            finish.corrections.len() == version
                 && !finish.signatures.is_empty()
                 && current.iter().all(|it| it.op != finish.op)
         });

@@ -25,7 +25,7 @@ impl ReferenceFold<'_> {
         standing.sort_by_key(|finish| {
             let signers: BTreeSet<Device> =
                 finish.signed.iter().filter(|it| self.sees(viewer, it.0)).map(|it| it.1).collect();
-            (Reverse(finish.revision), Reverse(signers.len()), finish.author)
+            (Reverse(finish.version), Reverse(signers.len()), finish.author)
         });
         standing
     }
@@ -67,7 +67,7 @@ impl ReferenceFold<'_> {
         replaces.retain(|it| self.knew(index, *it));
         let previous =
             self.standing(review, Some(index)).into_iter().find(|it| replaces.contains(&it.index));
-        let revision = previous.map_or(0, |it| it.revision + 1);
+        let version = previous.map_or(0, |it| it.version + 1);
         let named = if self.knew_ending(review, index) {
             Vec::new()
         } else {
@@ -75,7 +75,7 @@ impl ReferenceFold<'_> {
         };
         self.end_collecting(index, review, &named);
         let finish =
-            Finish { index, author: author.person, listed, excluded, replaces, revision, signed };
+            Finish { index, author: author.person, listed, excluded, replaces, version, signed };
         let review = self.reviews.get_mut(&review)?;
         review.add_listed(&finish);
         review.finishes.push(finish);

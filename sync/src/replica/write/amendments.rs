@@ -21,7 +21,7 @@ use super::{WriteResult, judgement::MAX_SETTINGS, refuse_edit};
 use crate::replica::{Replica, WriteError};
 
 impl Replica {
-    /// Begins the next revision of `review`.
+    /// Begins the next version of `review`.
     pub(super) fn correct_review(
         &mut self,
         review: ReviewId,

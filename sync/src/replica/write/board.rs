@@ -10,7 +10,7 @@ use muster_model::{
     content::{
         action::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
         agreement::Agreement,
-        revision::Revision,
+        patch::Patch,
         words::Subject,
     },
     control::{ReviewState, WordsScope, op::Role},
@@ -99,19 +99,19 @@ impl Replica {
     }
 
     /// Writes changes of the summary and of findings in one edit; none if they are on the board already.
-    pub(super) fn write_revisions(
+    pub(super) fn write_patches(
         &mut self,
         review: ReviewId,
-        revisions: &[Revision],
+        patches: &[Patch],
         now: Timestamp,
     ) -> WriteResult {
         let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
-        let settings: Vec<Setting> = revisions.iter().map(Revision::to_setting).collect();
+        let settings: Vec<Setting> = patches.iter().map(Patch::to_setting).collect();
         self.check_settings(assessment, Some(review), &settings)?;
         let empty = SharedDocument::new(DocumentKind::Board);
         let board = self.state.views.board(assessment).unwrap_or(Board(&empty));
         let payload =
-            match board.prepare_revisions(self.identity.device_id(), now, review, revisions) {
+            match board.prepare_patches(self.identity.device_id(), now, review, patches) {
                 Err(InvalidEdit::Empty) => return Ok(Vec::new()),
                 prepared => prepared.map_err(Refusal::from)?,
             };

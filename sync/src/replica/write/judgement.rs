@@ -28,7 +28,7 @@ pub(super) fn judged_review(edit: &Edit) -> Option<ReviewId> {
     }
     let (Edit::Agree { review, .. }
     | Edit::Set { review: Some(review), .. }
-    | Edit::Revise { review, .. }
+    | Edit::Patch { review, .. }
     | Edit::AcceptLate { review, .. }
     | Edit::SignOff { review, .. }
     | Edit::Finish { review, .. }

@@ -3,7 +3,7 @@
 use std::fs;
 
 use muster_model::{
-    content::revision::ShownTexts,
+    content::patch::ShownTexts,
     findings::{HideJudgement, WriteJudgement},
 };
 use muster_scoring::answer::judgement::JudgementKey;

@@ -26,8 +26,8 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         Edit::Set { assessment: _, review: _, settings } => {
             settings.iter().flat_map(setting_texts).collect()
         }
-        Edit::Revise { review: _, revisions } => {
-            revisions.iter().flat_map(|it| setting_texts(&it.to_setting())).collect()
+        Edit::Patch { review: _, patches } => {
+            patches.iter().flat_map(|it| setting_texts(&it.to_setting())).collect()
         }
         Edit::Plan { assessment: _, entries } => {
             entries.iter().flat_map(|(_, it)| action_entry_texts(it)).collect()

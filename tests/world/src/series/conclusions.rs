@@ -5,7 +5,7 @@ use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry, ActionState},
         edit::Edit,
-        revision::ShownTexts,
+        patch::ShownTexts,
     },
     findings::{ChangeFindings, FindingChange, WriteJudgement},
     plan::ChangeActions,

@@ -6,7 +6,7 @@ use muster_base::ids::Name;
 use muster_model::{
     content::{
         edit::Edit,
-        revision::{Revision, TextField},
+        patch::{Patch, TextField},
     },
     snapshot::Workspace,
 };
@@ -64,7 +64,7 @@ impl Simulation {
         }
         self.texts.known.insert(changed.join(" "));
         let after = Some(content(changed.join(" ")));
-        let revisions = vec![Revision {
+        let patches = vec![Patch {
             key: key.clone(),
             before,
             after: after.clone(),
@@ -74,7 +74,7 @@ impl Simulation {
             settles_conflict: false,
         }];
         let is_allowed = self.may_facilitate(&name);
-        let written = self.world.edit(&name, Edit::Revise { review: self.review, revisions });
+        let written = self.world.edit(&name, Edit::Patch { review: self.review, patches });
         if written.is_ok() && !is_allowed {
             return Err(format!("{name} could edit a text"));
         }

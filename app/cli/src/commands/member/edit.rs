@@ -3,7 +3,7 @@
 use muster_base::ids::MemberId;
 use muster_core::people::assignment;
 use muster_model::{
-    content::revision::ShownTexts,
+    content::patch::ShownTexts,
     control::op::RenameTarget,
     findings::WriteJudgement,
     intent::Intent,

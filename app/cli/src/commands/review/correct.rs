@@ -48,19 +48,19 @@ pub(super) async fn run(
     let Some(reason) = args.reason else {
         let review = find::review_for_step(workspace, wanted, Review::is_being_corrected)?;
         session.commit(workspace, &DiscardCorrection(review.id), args.yes.into()).await?;
-        let revision = review.corrections.len();
+        let version = review.corrections.len();
         out.line(format!(
-            "Version {revision} of {} counts again.",
+            "Version {version} of {} counts again.",
             labels::review_title(workspace, &review)
         ))?;
-        return out.json(json!({ "review": review.id, "revision": revision }));
+        return out.json(json!({ "review": review.id, "revision": version }));
     };
     let review = find::review_for_step(workspace, wanted, |_| false)?;
     session
         .commit(workspace, &CorrectReview { review: review.id, reason }, args.yes.into())
         .await?;
-    let (title, revision) = (labels::review_title(workspace, &review), review.revision() + 1);
-    out.line(format!("Started version {revision} of {title}. It is a draft until it is signed."))?;
+    let (title, version) = (labels::review_title(workspace, &review), review.version() + 1);
+    out.line(format!("Started version {version} of {title}. It is a draft until it is signed."))?;
     out.note("Change what was wrong, then use `muster review finish`.")?;
     if workspace.reviews.values().any(|it| it.id != review.id && it.state != ReviewState::Closed) {
         out.note(format!(
@@ -68,5 +68,5 @@ pub(super) async fn run(
             review.title
         ))?;
     }
-    out.json(json!({ "review": review.id, "revision": revision }))
+    out.json(json!({ "review": review.id, "revision": version }))
 }

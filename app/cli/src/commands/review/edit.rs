@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_core::{collect::status::ReviewSummary, result::brief::Brief, text::labels};
 use muster_model::{
-    content::revision::TextField,
+    content::patch::TextField,
     control::op::RenameTarget,
     findings::WriteJudgement,
     intent::EditPlan,

@@ -9,7 +9,7 @@ use muster_base::{
 use muster_model::{
     content::{
         action::{Action, ActionEntry, ActionOrigin, ActionState, AddressedFinding, MAX_TITLE},
-        revision::{ShownTexts, TextField},
+        patch::{ShownTexts, TextField},
     },
     plan::sort_actions,
     snapshot::{

@@ -85,13 +85,13 @@ impl ReportForm {
             ReportKind::Record => tr!("report-file-record"),
         };
         let site = site_name(workspace, review.assessment);
-        let revision = match review.corrections.len() {
+        let version = match review.corrections.len() {
             0 => String::new(),
-            corrections => tr!("report-file-revision", n = corrections + 1),
+            corrections => tr!("report-file-version", n = corrections + 1),
         };
         let when =
             if self.kind == ReportKind::Page { today.to_string() } else { review.title.clone() };
-        client_file_name(&[&workspace.name, &site, kind, &when, &revision], self.format.extension())
+        client_file_name(&[&workspace.name, &site, kind, &when, &version], self.format.extension())
     }
 }
 

@@ -23,7 +23,7 @@ pub struct SignOffPanel {
     pub progress: SignOffProgress,
     /// Members who have signed or are asked to.
     pub rows: Vec<SignatoryRow>,
-    /// Signatures of earlier revisions, in one line each.
+    /// Signatures of earlier versions, in one line each.
     pub earlier: Vec<String>,
     /// Whether the user may ask others to sign.
     pub can_ask: bool,

@@ -1,4 +1,4 @@
-//! Carries out the remedies for a review, with the dialogs for a new revision and for another framework.
+//! Carries out the remedies for a review, with the dialogs for a new version and for another framework.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ use crate::{
 pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, review: ReviewId) {
     cx.drafts.correct = match remedy {
         Remedy::Correct => {
-            CorrectionDialog::Revise(CorrectReview { review, reason: String::new() })
+            CorrectionDialog::NewVersion(CorrectReview { review, reason: String::new() })
         }
         Remedy::ChangeFramework => CorrectionDialog::Framework(review, None),
         Remedy::DiscardCorrection => return cx.commit(&DiscardCorrection(review)),
@@ -129,7 +129,7 @@ fn confirm_plan(
     if dialog::confirm(ui, button)? { plan.ok() } else { Some(EditPlan::default()) }
 }
 
-pub(super) fn draw_revision_dialog(
+pub(super) fn draw_version_dialog(
     ui: &mut Ui,
     cx: &mut ShellContext<'_>,
     mut intent: CorrectReview,
@@ -137,19 +137,19 @@ pub(super) fn draw_revision_dialog(
     let Some(review) = cx.workspace().and_then(|it| it.reviews.get(&intent.review)) else {
         return CorrectionDialog::Closed;
     };
-    let title = tr!("correct-revise-title", title = &review.title);
+    let title = tr!("correct-start-title", title = &review.title);
     let result = dialog::show(ui, &title, 520.0, |ui| {
-        dialog::head(ui, &title, &tr!("correct-revise-means", n = review.revision() + 1));
+        dialog::head(ui, &title, &tr!("correct-start-means", n = review.version() + 1));
         field::field(ui, tr!("correct-reason"), "", &mut intent.reason);
         let plan = cx.plan(&intent);
         match &plan {
             Err(problem) if !intent.reason.is_empty() => text::small(ui, problem),
             Ok(_) | Err(_) => text::small(ui, tr!("correct-reason-means")),
         };
-        confirm_plan(ui, cx, tr!("correct-revise-now"), plan)
+        confirm_plan(ui, cx, tr!("correct-start-now"), plan)
     });
     match result {
-        DialogResult::Open => return CorrectionDialog::Revise(intent),
+        DialogResult::Open => return CorrectionDialog::NewVersion(intent),
         DialogResult::With(plan) => cx.commit_confirmed(plan),
         DialogResult::Dismissed => {}
     }

@@ -1,6 +1,6 @@
 //! Changes of the summary and of findings, which several facilitators may write at once.
 //!
-//! A [`Revision`] holds a value before and after the change. Only the difference is written, so it keeps whatever has
+//! A [`Patch`] holds a value before and after the change. Only the difference is written, so it keeps whatever has
 //! arrived since it was planned. The same holds for its inverse.
 
 use std::collections::BTreeMap;
@@ -61,7 +61,7 @@ impl TextField {
 
 /// A change of the summary or of one finding.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Revision {
+pub struct Patch {
     pub key: JudgementKey,
     /// The stored value when the change was planned.
     pub before: Option<JudgementValue>,
@@ -77,13 +77,13 @@ pub struct Revision {
     pub settles_conflict: bool,
 }
 
-impl Revision {
+impl Patch {
     /// Returns the setting that results if nothing else has changed.
     pub fn to_setting(&self) -> Setting {
         Setting::Judgement { key: self.key.clone(), value: self.after.clone() }
     }
 
-    /// Returns the revision that undoes this one.
+    /// Returns the patch that undoes this one.
     #[must_use]
     pub fn inverse(&self) -> Self {
         let (before, after) = (self.after.clone(), self.before.clone());

@@ -42,18 +42,18 @@ fn pinned(review: &ReviewRecord) -> BTreeSet<EditId> {
 }
 
 #[test]
-fn each_signature_stays_with_the_revision_that_its_author_saw() {
+fn each_signature_stays_with_the_version_that_its_author_saw() {
     let (review, rejected) = fold(&format!("{CORRECTED} k2 ana corrects r\n s gus <c1 signs r"));
     assert_eq!((rejected, review.state), (vec![], ReviewState::Revealed));
-    let revisions = review.finishes.iter();
+    let versions = review.finishes.iter();
     let signed: Vec<Vec<_>> =
-        revisions.map(|it| it.signatures.iter().map(|it| it.op).collect()).collect();
+        versions.map(|it| it.signatures.iter().map(|it| it.op).collect()).collect();
     assert_eq!(signed, [vec![op("c1"), op("s")], vec![op("c2")]]);
     assert!(review.finish().is_none());
 }
 
 #[test]
-fn concurrent_corrections_begin_one_revision() {
+fn concurrent_corrections_begin_one_version() {
     for ending in ["k2 ana <c1 corrects r", "k2 gus <c1 corrects r"] {
         let (review, rejected) = fold(&format!("{CORRECTED}{ending}"));
         assert_eq!((rejected, review.corrections().len()), (vec![], 1));
@@ -83,7 +83,7 @@ fn a_corrected_review_keeps_its_answers_and_its_day() {
 }
 
 #[test]
-fn a_concurrent_removal_takes_no_answers_out_of_a_finished_revision() {
+fn a_concurrent_removal_takes_no_answers_out_of_a_finished_version() {
     let (review, _) = fold(&format!("{CORRECTED} z ana <c1 removes cleo"));
     assert_eq!(pinned(&review), BTreeSet::from_iter(heads("b+c")));
 }
@@ -91,7 +91,7 @@ fn a_concurrent_removal_takes_no_answers_out_of_a_finished_revision() {
 proptest! {
     /// Ana's operations are read before Fay's, and those of Gus after them.
     #[test]
-    fn work_from_before_the_last_closing_changes_no_signed_revision(
+    fn work_from_before_the_last_closing_changes_no_signed_version(
         steps in prop::collection::vec(any::<(Index, Index, Index)>(), 1..10),
     ) {
         let verbs = ["discards r", "corrects r", "reveals r ben=z", "assigns r ben more", "drops r", "submits r z"];
@@ -112,7 +112,7 @@ proptest! {
 }
 
 #[test]
-fn a_discarded_correction_leaves_the_revision_before_it() {
+fn a_discarded_correction_leaves_the_version_before_it() {
     let (before, _) = fold(CORRECTED);
     let begun = format!(
         "{CORRECTED} k2 ana corrects r Slip\n b3 ben submits r d\n a3 ana reveals r ben=d\n d ana discards r\n"
