@@ -79,7 +79,7 @@ pub struct EditPlan {
 }
 
 impl EditPlan {
-    /// Creates a plan. It has a caution if an edit can't be undone and the clock is far from the records, or if it
+    /// Creates a plan. It has a caution if an edit can't be undone and the clock is far from the history, or if it
     /// concludes a review with unreadable entries.
     pub(crate) fn new(context: &IntentContext<'_>, edits: Vec<Edit>) -> Self {
         let doubt =

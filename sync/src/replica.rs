@@ -89,7 +89,7 @@ use crate::{
         keys::{KeysPayload, PersonalKeyPayload, identity::Identity},
         ticket,
     },
-    store::{EnvelopeStore, StoreError, StoredRecord},
+    store::{EnvelopeStore, StoreError, LogRecord},
 };
 
 /// Number of records that are read from the log at once.
@@ -285,7 +285,7 @@ impl Replica {
         self.finish_start(&unsent)
     }
 
-    fn finish_start(mut self, unsent: &[StoredRecord]) -> Result<Self, StoreError> {
+    fn finish_start(mut self, unsent: &[LogRecord]) -> Result<Self, StoreError> {
         self.read_second_pass(unsent)?;
         self.refresh()?;
         if let Err(err) = self.commit_applied_heads() {
@@ -340,10 +340,10 @@ impl Replica {
     }
 
     /// Verifies and indexes the new records of the log. Returns the records of the unsent edits.
-    fn index_log(&mut self) -> Result<Vec<StoredRecord>, StoreError> {
+    fn index_log(&mut self) -> Result<Vec<LogRecord>, StoreError> {
         let (workspace, key) = (self.workspace, self.identity.local_key());
         let verify =
-            |page: &[StoredRecord]| map_records(page, |it| (it.row, it.verify(workspace, &key)));
+            |page: &[LogRecord]| map_records(page, |it| (it.row, it.verify(workspace, &key)));
         self.read_applied_heads()?;
         self.read_sitting()?;
         // These are read first, so that an edit which another process seals meanwhile is found twice and not missed.
@@ -363,7 +363,7 @@ impl Replica {
         Ok(unsent)
     }
 
-    fn read_page(&mut self, after: u64) -> Result<Vec<StoredRecord>, StoreError> {
+    fn read_page(&mut self, after: u64) -> Result<Vec<LogRecord>, StoreError> {
         let page = self.store.records_after(after, PAGE)?;
         // Otherwise a damaged file could be read in a circle.
         if page.last().is_some_and(|it| it.row <= after) {
@@ -390,7 +390,7 @@ impl Replica {
     }
 
     /// Opens the envelopes that [`Self::index_log`] has found, and applies the `unsent` edits.
-    fn open_indexed(&mut self, unsent: &[StoredRecord]) {
+    fn open_indexed(&mut self, unsent: &[LogRecord]) {
         self.update_unsent(unsent);
         self.process_pending();
         self.find_stand_ins();
@@ -813,11 +813,11 @@ impl Replica {
     /// former facilitator still has keys of a blind review.
     fn lanes_with_keys(&self) -> impl Fn(ReviewId, MemberId) -> bool + use<> {
         let mut readable = BTreeSet::new();
-        for (review, record) in &self.control().reviews {
-            for (member, lane) in &record.lanes {
+        for (review, folded) in &self.control().reviews {
+            for (member, lane) in &folded.lanes {
                 let has_key = lane.keys.iter().any(|it| self.state.keys.keyring.contains(it))
                     || lane.keys.is_empty() && !lane.published_keys.is_empty();
-                if has_key && self.state.views.may_read_lane(record, *member) {
+                if has_key && self.state.views.may_read_lane(folded, *member) {
                     readable.insert((*review, *member));
                 }
             }

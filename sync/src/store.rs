@@ -67,7 +67,7 @@ impl From<io::Error> for StoreError {
 
 /// A record as it was read from the log, not verified yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct StoredRecord {
+pub struct LogRecord {
     /// Number of the record in this store, from 1. Other stores number their records differently.
     pub row: u64,
     /// All bytes of the envelope.
@@ -79,7 +79,7 @@ pub struct StoredRecord {
     pub mark: Option<[u8; 32]>,
 }
 
-impl StoredRecord {
+impl LogRecord {
     /// Verifies the record: by its `mark` if it has a valid one, otherwise by its signature.
     ///
     /// A mark can't be made without `key`, so an altered file is detected either way. Checking a mark takes a few
@@ -132,8 +132,8 @@ pub trait EnvelopeStore: Send {
 
     /// Returns up to `limit` records after `row`, in order; including those that other processes appended.
     ///
-    /// Only [`StoredRecord::verify`] tells whether a record is unchanged.
-    fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<StoredRecord>, StoreError>;
+    /// Only [`LogRecord::verify`] tells whether a record is unchanged.
+    fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<LogRecord>, StoreError>;
 
     /// Returns the record of the envelope `id`, if it is here and its checksum is valid.
     fn read_record(&mut self, id: EnvelopeId) -> Result<Option<Vec<u8>>, StoreError>;
@@ -145,7 +145,7 @@ pub trait EnvelopeStore: Send {
     fn remove_unsent(&mut self, ids: &[EnvelopeId]) -> Result<(), StoreError>;
 
     /// Returns the records of the unsent edits, the oldest first; including those that other processes added.
-    fn unsent_records(&mut self) -> Result<Vec<StoredRecord>, StoreError>;
+    fn unsent_records(&mut self) -> Result<Vec<LogRecord>, StoreError>;
 
     /// Returns whether another process wrote since the last call.
     fn has_changed(&mut self) -> Result<bool, StoreError>;

@@ -33,7 +33,7 @@ use muster_model::{
 use muster_scoring::{answer::AnswerRoute, framework::Framework};
 use muster_sync::{
     format::request_book::{
-        AskedMember, ContactEntry, ContactEvent, FormRecord, Letter, RequestBook, RequestSettings,
+        AskedMember, ContactEntry, ContactEvent, FormOutline, Letter, RequestBook, RequestSettings,
     },
     node::NodeHandle,
 };
@@ -209,7 +209,7 @@ impl Ask {
         if let (AskPurpose::AnswersAt(link), Some(form)) =
             (&self.purpose, self.book.form(self.review.id))
         {
-            settings.form = Some(FormRecord { link: link.trim().to_owned(), ..form.clone() });
+            settings.form = Some(FormOutline { link: link.trim().to_owned(), ..form.clone() });
         }
         settings
     }

@@ -30,7 +30,7 @@ use muster_scoring::{
 };
 use muster_sync::{
     format::request_book::{
-        AskedMember, FormPart, FormRecord, FormTool, RequestBook, RequestSettings,
+        AskedMember, FormPart, FormOutline, FormTool, RequestBook, RequestSettings,
     },
     node::NodeHandle,
 };
@@ -65,7 +65,7 @@ fn extensions(tool: FormTool) -> [&'static str; 2] {
 }
 
 /// Explains how the user makes the form from its file.
-pub fn describe_steps(form: &FormRecord) -> String {
+pub fn describe_steps(form: &FormOutline) -> String {
     match form.tool {
         FormTool::Microsoft => tr!("ask-form-microsoft").to_owned(),
         FormTool::Google => tr!("ask-form-google").to_owned(),
@@ -89,7 +89,7 @@ pub fn uses_form(book: &RequestBook, member: &Member) -> bool {
 
 /// Returns the parts that `member` answers; none if the form lacks one of their questions.
 pub fn find_parts<'a>(
-    form: &'a FormRecord,
+    form: &'a FormOutline,
     review: &Review,
     framework: &Framework,
     member: MemberId,
@@ -152,7 +152,7 @@ struct FormContent {
     description: String,
     /// The title and the questions of each part.
     parts: Vec<(String, Vec<FormQuestion>)>,
-    /// See [`FormRecord::has_choice`].
+    /// See [`FormOutline::has_choice`].
     has_choice: bool,
 }
 
@@ -220,7 +220,7 @@ impl WriteForm {
     }
 
     /// Returns the form. It keeps its link if it is the same as before.
-    fn to_record(&self, framework: &Framework) -> FormRecord {
+    fn to_outline(&self, framework: &Framework) -> FormOutline {
         let mut shares: Vec<Vec<NodeId>> = Vec::new();
         for guest in self.guests() {
             let questions = questions_for(&self.review, framework, guest);
@@ -244,18 +244,18 @@ impl WriteForm {
         let same =
             self.book.form(self.review.id).filter(|it| it.tool == self.tool && it.parts == parts);
         let link = same.map(|it| it.link.clone()).unwrap_or_default();
-        FormRecord { review: self.review.id, tool: self.tool, parts, has_choice, link }
+        FormOutline { review: self.review.id, tool: self.tool, parts, has_choice, link }
     }
 
-    fn compose(&self) -> Result<(FormRecord, Vec<u8>), Advice> {
+    fn compose(&self) -> Result<(FormOutline, Vec<u8>), Advice> {
         let framework = &self.framework.in_language(self.language.code());
-        let (record, names) = (self.to_record(framework), question_text::question_names(framework));
-        if record.parts.is_empty() {
+        let (outline, names) = (self.to_outline(framework), question_text::question_names(framework));
+        if outline.parts.is_empty() {
             return Err(Advice::new(tr!("ask-form-nobody"), ""));
         }
         let question =
             |id: &NodeId| Some(FormQuestion::new(framework, framework.node(id)?, names.get(id)?));
-        let parts = record
+        let parts = outline
             .parts
             .iter()
             .map(|it| (it.title.clone(), it.questions.iter().filter_map(question).collect()));
@@ -268,14 +268,14 @@ impl WriteForm {
                 describe_readers(self.tool, &self.review)
             ),
             parts: parts.collect(),
-            has_choice: record.has_choice,
+            has_choice: outline.has_choice,
         };
         let bytes = match self.tool {
             FormTool::Microsoft => microsoft::write(&content)?,
             FormTool::Google => google::write(&content).into_bytes(),
             FormTool::LimeSurvey => limesurvey::write(&content).into_bytes(),
         };
-        Ok((record, bytes))
+        Ok((outline, bytes))
     }
 }
 

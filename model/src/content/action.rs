@@ -567,7 +567,7 @@ impl Action {
 pub struct ActionPlan {
     /// By id.
     pub actions: BTreeMap<ActionId, Action>,
-    /// Records of the time between two reviews.
+    /// Follow-ups from the time between two reviews.
     pub follow_ups: BTreeMap<FollowUpKey, FollowUpValue>,
     /// State and response of the verdicts that differ from the one that counts, and were given concurrently.
     pub conflicting_verdicts: BTreeMap<FollowUpKey, Vec<(FindingStatus, String)>>,

@@ -67,7 +67,7 @@ pub enum Edit {
         /// Action and the new value of one of its fields, each field once.
         entries: Vec<(ActionId, ActionEntry)>,
     },
-    /// Writes records of the time between two reviews as one change, each key once.
+    /// Writes follow-ups as one change, each key once.
     FollowUp { assessment: AssessmentId, entries: Vec<FollowUpEntry> },
     /// Adds a comment to a question.
     Comment {

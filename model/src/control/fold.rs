@@ -54,16 +54,16 @@ use self::{
 pub use self::{
     disputes::{Claim, Dispute, DisputeState},
     erasures::{ErasureOrder, WithdrawnTexts},
-    finishes::{FinishRecord, SignatureRecord},
+    finishes::{FoldedFinish, FoldedSignature},
     keys::NamedKeys,
     marks::{DeviceMark, MarkReason},
     recoveries::{RecoveryCode, RecoveryCodeStatus, SuspendedRecovery},
     rules::RejectReason,
     state::{
-        ControlState, FolderSwitch, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord,
+        ControlState, FolderSwitch, FormerDevice, FoldedLane, LaneSubmission, FoldedReview,
         RoleChange, RoleHistory,
     },
-    words::WordsRecord,
+    words::FoldedErasures,
 };
 use super::history_event::HistoryLine;
 use crate::control::op::{ControlEntry, DeviceCard};

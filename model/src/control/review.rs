@@ -9,7 +9,7 @@ use muster_base::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    fold::ReviewRecord,
+    fold::FoldedReview,
     op::{Role, Secrecy},
 };
 
@@ -129,7 +129,7 @@ pub enum Visibility {
 
 impl Visibility {
     /// Returns the visibility of a review for a member with `role`, which is `None` for a device without a member.
-    /// `reveal` is any record of its reveal, if there was one.
+    /// `reveal` is any trace of its reveal, if there was one.
     pub(crate) fn new<T>(secrecy: Secrecy, reveal: Option<&T>, role: Option<Role>) -> Self {
         if secrecy == Secrecy::Open || reveal.is_some() {
             Self::Shared
@@ -141,7 +141,7 @@ impl Visibility {
     }
 }
 
-impl ReviewRecord {
+impl FoldedReview {
     /// Returns the answers that a member with `role` may see.
     pub(crate) fn visibility(&self, role: Option<Role>) -> Visibility {
         Visibility::new(self.secrecy, self.reveal.as_ref(), role)

@@ -61,7 +61,7 @@ pub enum BoardEdit {
     Plan { action: ActionId, entry: ActionEntry },
     /// Writes the status of an action that is assigned to the author, who may have no right to plan.
     ReportStatus { action: ActionId, status: ActionState },
-    /// Writes a record of the time between two reviews.
+    /// Writes a follow-up.
     FollowUp(FollowUpEntry),
     /// Adds requests to guests. Their secrets and addresses are sealed with `key`, which only facilitators have.
     Requests { key: KeyId, sealed: String },

@@ -15,7 +15,7 @@ use crate::{
 /// without `--yes`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Caution {
-    /// The step can't be undone, and the clock is far from the records.
+    /// The step can't be undone, and the clock is far from the history.
     Clock(ClockDoubt),
     /// The due date has passed.
     PastDue(Date),

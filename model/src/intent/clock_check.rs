@@ -15,20 +15,20 @@ use crate::{
 const MAX_PAUSE: i64 = 300;
 /// Number of days by which the next review may be overdue without raising a doubt.
 const MAX_DELAY: i64 = 90;
-/// Number of days by which a clock may be behind the records without raising a doubt.
+/// Number of days by which a clock may be behind the history without raising a doubt.
 const MAX_BEHIND: i64 = 7;
 
-/// A clock that is far from the records. The clock that wrote the records may be the wrong one.
+/// A clock that is far from the history. The clock that wrote the history may be the wrong one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClockDoubt {
     /// Day according to the clock, in UTC.
     pub today: Date,
-    /// Day of the latest record that follows the earlier ones without a long pause, in UTC.
+    /// Day of the latest change that follows the earlier ones without a long pause, in UTC.
     pub recorded: Date,
 }
 
 impl Workspace {
-    /// Returns a doubt about the clock if `edit` can't be undone and `now` is far from the records.
+    /// Returns a doubt about the clock if `edit` can't be undone and `now` is far from the history.
     pub fn clock_doubt_before(&self, edit: &Edit, now: Timestamp) -> Option<ClockDoubt> {
         if let Edit::Reveal(review)
         | Edit::CloseReview(review)
@@ -48,7 +48,7 @@ impl Workspace {
         if is_irreversible { self.clock_doubt(now) } else { None }
     }
 
-    /// Returns a doubt about the clock if `now` is far from the records of the running review, or else from the last
+    /// Returns a doubt about the clock if `now` is far from the history of the running review, or else from the last
     /// event.
     pub fn clock_doubt(&self, now: Timestamp) -> Option<ClockDoubt> {
         if let Some(review) = self.current_review().filter(|it| it.state != ReviewState::Closed) {
@@ -75,7 +75,7 @@ impl Workspace {
 
 /// Returns the last of `days` that is reached from `start` without a long pause.
 ///
-/// The latest day alone wouldn't do: a device with a wrong clock may have written records just before the step.
+/// The latest day alone wouldn't do: a device with a wrong clock may have written changes just before the step.
 fn last_connected_day(start: Date, mut days: Vec<Date>) -> Date {
     days.sort_unstable();
     days.into_iter().fold(start, |last, day| {

@@ -53,7 +53,7 @@ impl Intent for CompleteRoutine {
             return Ok(EditPlan::default());
         }
         let value = FollowUpValue::Completion { figure: self.figure.clone() };
-        let plan = plan_record(context, assessment, FollowUpKey::Completion(id, day), Some(value));
+        let plan = plan_follow_up(context, assessment, FollowUpKey::Completion(id, day), Some(value));
         if days.last() >= Some(&day) {
             return Ok(plan);
         }
@@ -78,7 +78,7 @@ impl Intent for WithdrawCompletion {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         let Self { assessment, routine: id, day } = *self;
         let (routine, days) = find_routine(context.workspace, assessment, id)?;
-        let plan = plan_record(context, assessment, FollowUpKey::Completion(id, day), None);
+        let plan = plan_follow_up(context, assessment, FollowUpKey::Completion(id, day), None);
         let (action, next) =
             (context.workspace.action(assessment, id)?, Some(routine.next_after(day)));
         let due = match days.as_slice() {
@@ -147,7 +147,7 @@ impl Intent for SetFindingStatus {
                 Some(FindingChange { status: Some(status), response, ..FindingChange::default() });
             let plan =
                 ChangeFindings { review: review.id, id: self.id.clone(), change }.plan(context)?;
-            return Ok(plan.then(plan_record(context, review.assessment, key, None)));
+            return Ok(plan.then(plan_follow_up(context, review.assessment, key, None)));
         }
         let stored =
             workspace.plans.get(&review.assessment).and_then(|it| it.verdict(review.id, &self.id));
@@ -159,7 +159,7 @@ impl Intent for SetFindingStatus {
         let is_as_reviewed =
             status == FindingStatus::Open && finding.state.is_open() && response.is_empty();
         let verdict = FollowUpValue::Verdict(Verdict { status, response, day: context.today });
-        Ok(plan_record(context, review.assessment, key, (!is_as_reviewed).then_some(verdict)))
+        Ok(plan_follow_up(context, review.assessment, key, (!is_as_reviewed).then_some(verdict)))
     }
 }
 
@@ -182,7 +182,7 @@ impl Intent for RequestDecision {
         let (text, day) = (trim_request(&self.text)?, context.today);
         let value =
             (!text.is_empty()).then_some(FollowUpValue::Request(DecisionRequest { text, day }));
-        Ok(plan_record(context, assessment, FollowUpKey::Request(self.review), value))
+        Ok(plan_follow_up(context, assessment, FollowUpKey::Request(self.review), value))
     }
 }
 
@@ -201,7 +201,7 @@ impl Intent for SetInterval {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         context.workspace.may(Permission::ChangePlan)?;
         let value = Some(FollowUpValue::Interval(self.interval));
-        Ok(plan_record(context, self.assessment, FollowUpKey::Interval, value))
+        Ok(plan_follow_up(context, self.assessment, FollowUpKey::Interval, value))
     }
 }
 
@@ -224,7 +224,7 @@ fn has_conflict(context: &IntentContext<'_>, assessment: AssessmentId, key: &Fol
 }
 
 /// Plans to write `value`, unless it is the only one stored already.
-fn plan_record(
+fn plan_follow_up(
     context: &IntentContext<'_>,
     assessment: AssessmentId,
     key: FollowUpKey,

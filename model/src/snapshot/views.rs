@@ -58,7 +58,7 @@ use super::{GuestHistory, QuestionHistory};
 use crate::{
     control::{
         Visibility,
-        fold::{ControlState, JoinClaim, RejectReason, ReviewRecord, Standpoint, fold_history},
+        fold::{ControlState, JoinClaim, RejectReason, FoldedReview, Standpoint, fold_history},
         history_event::HistoryLine,
         op::ControlEntry,
     },
@@ -323,7 +323,7 @@ impl WorkspaceViews {
 
     /// Returns whether this device's member may see the answers of `author` in `review`. A removed device keeps the
     /// rights of its member's last role.
-    pub fn may_read_lane(&self, review: &ReviewRecord, author: MemberId) -> bool {
+    pub fn may_read_lane(&self, review: &FoldedReview, author: MemberId) -> bool {
         let control = self.control();
         let me = control.member_id_of(&self.device);
         let role = me.and_then(|it| control.members.get(&it)).map(|it| it.role);
@@ -351,13 +351,13 @@ impl WorkspaceViews {
     /// A member without assignments has answered all once their lane contains anything.
     pub fn has_answered_all(&self, review: ReviewId, member: MemberId) -> bool {
         let control = self.control();
-        let Some(record) = control.reviews.get(&review) else { return false };
+        let Some(folded) = control.reviews.get(&review) else { return false };
         let Some(lane) = self.lane(review, member) else { return false };
-        let assessment = control.assessments.get(&record.assessment);
+        let assessment = control.assessments.get(&folded.assessment);
         let framework = assessment.and_then(|it| self.frameworks.get(&it.framework));
         let Some(framework) = framework else { return false };
-        let Some(assigned) = record.assignments.get(&member) else { return true };
-        let settings = self.review_source(&|_, _| true).review_settings(record);
+        let Some(assigned) = folded.assignments.get(&member) else { return true };
+        let settings = self.review_source(&|_, _| true).review_settings(folded);
         let answers = lane.answers();
         let is_answered = |it: &NodeId| answers.get(it).is_some_and(|it| it.now.answer.is_some());
         let asked = settings.asked_among(framework, framework.assigned_questions(assigned));
@@ -367,16 +367,16 @@ impl WorkspaceViews {
     /// Returns the heads that a reveal of `review` must name, by member: the heads of the lane on this device, plus the
     /// submitted heads, whose edits may not have arrived yet.
     pub fn heads_to_pin(&self, review: ReviewId) -> BTreeMap<MemberId, Vec<EditId>> {
-        let Some(record) = self.control().reviews.get(&review) else { return BTreeMap::new() };
+        let Some(folded) = self.control().reviews.get(&review) else { return BTreeMap::new() };
         let heads = |member: MemberId| {
-            let submitted = record.lanes.get(&member).and_then(|it| it.last_submission());
+            let submitted = folded.lanes.get(&member).and_then(|it| it.last_submission());
             let mut heads = self.lane_heads(review, member);
             heads.extend(submitted.into_iter().flat_map(|(_, heads)| heads));
             heads.sort_unstable();
             heads.dedup();
             heads
         };
-        let people = self.documents.lane_members(record);
+        let people = self.documents.lane_members(folded);
         people.into_iter().map(|it| (it, heads(it))).collect()
     }
 
@@ -389,15 +389,15 @@ impl WorkspaceViews {
         question: &NodeId,
         only_member: Option<MemberId>,
     ) -> QuestionHistory {
-        let record = self.control().reviews.get(&review);
-        let mut people = record.map(|it| self.documents.counted_members(it)).unwrap_or_default();
+        let folded = self.control().reviews.get(&review);
+        let mut people = folded.map(|it| self.documents.counted_members(it)).unwrap_or_default();
         people.retain(|member| only_member.is_none_or(|it| it == *member));
-        people.retain(|member| record.is_some_and(|it| self.may_read_lane(it, *member)));
-        let record = record.filter(|it| it.is_pinned());
+        people.retain(|member| folded.is_some_and(|it| self.may_read_lane(it, *member)));
+        let folded = folded.filter(|it| it.is_pinned());
         let readable = |_: ReviewId, _: MemberId| true;
         let source = self.review_source(&readable);
         let pasts = people.into_iter().filter_map(|member| {
-            let counted = record.map(|_| pinned_edits(&source, review, member).heads);
+            let counted = folded.map(|_| pinned_edits(&source, review, member).heads);
             let levels = self.lane(review, member)?.history(question, counted.as_deref());
             Some((member, self.answer_words(review, member).history(question, levels)))
         });
@@ -410,16 +410,16 @@ impl WorkspaceViews {
     /// Returns all answers that were recorded for guests in reviews that aren't closed.
     pub fn guest_history(&self) -> GuestHistory {
         let mut history = GuestHistory::new();
-        for record in self.control().reviews.values().filter(|it| it.finish().is_none()) {
-            for member in self.documents.lane_members(record) {
-                let Some(lane) = self.lane(record.id, member) else { continue };
+        for folded in self.control().reviews.values().filter(|it| it.finish().is_none()) {
+            for member in self.documents.lane_members(folded) {
+                let Some(lane) = self.lane(folded.id, member) else { continue };
                 let answers = lane.answers();
                 let recorded = answers.iter().filter(|(_, state)| {
                     state.now.answer.as_ref().is_some_and(|it| it.recording.is_some())
                 });
                 for (question, _) in recorded {
-                    let key = (record.id, member, question.clone());
-                    let words = self.answer_words(record.id, member);
+                    let key = (folded.id, member, question.clone());
+                    let words = self.answer_words(folded.id, member);
                     history.insert(key, words.history(question, lane.history(question, None)));
                 }
             }

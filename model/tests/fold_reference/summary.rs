@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId};
 use muster_model::control::{
     ControlState, Member, ReviewState,
-    fold::{LaneRecord, MarkReason, ReviewRecord},
+    fold::{FoldedLane, MarkReason, FoldedReview},
     op::{LogCutoff, Role, SyncSwitch},
 };
 
@@ -333,7 +333,7 @@ impl Numbers {
         tickets.collect()
     }
 
-    fn summarize_review(&self, review: &ReviewRecord) -> ReviewSummary {
+    fn summarize_review(&self, review: &FoldedReview) -> ReviewSummary {
         let signed = review.all_signatures();
         ReviewSummary {
             name: corrected_name(&review.title),
@@ -367,7 +367,7 @@ impl Numbers {
         }
     }
 
-    fn summarize_lane(&self, lane: &LaneRecord) -> LaneSummary {
+    fn summarize_lane(&self, lane: &FoldedLane) -> LaneSummary {
         // These histories use fake keys: a published key is its own number, repeated 32 times.
         let submissions = lane.submissions.iter();
         LaneSummary {

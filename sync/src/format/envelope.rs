@@ -206,7 +206,7 @@ impl fmt::Debug for SealedEnvelope {
 
 /// An envelope that its author signed for the workspace.
 ///
-/// Only [`SealedEnvelope::verify`], [`seal_envelope`] and [`StoredRecord::verify`](crate::store::StoredRecord::verify)
+/// Only [`SealedEnvelope::verify`], [`seal_envelope`] and [`LogRecord::verify`](crate::store::LogRecord::verify)
 /// make one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VerifiedEnvelope {

@@ -92,7 +92,7 @@ pub enum FormTool {
 
 /// A form as it was written. Later mails describe it from this, whatever has been assigned since.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FormRecord {
+pub struct FormOutline {
     pub review: ReviewId,
     pub tool: FormTool,
     pub parts: Vec<FormPart>,
@@ -114,7 +114,7 @@ pub struct FormPart {
 pub struct RequestSettings {
     /// The text with which requests begin; an empty one restores the default.
     pub opening: Option<String>,
-    pub form: Option<FormRecord>,
+    pub form: Option<FormOutline>,
 }
 
 /// A note on the way in which a member is asked. It contains no secret.
@@ -235,7 +235,7 @@ pub struct RequestBook {
     /// In the order in which they were written.
     pub contacts: Vec<ContactNote>,
     /// The oldest first.
-    pub forms: Vec<FormRecord>,
+    pub forms: Vec<FormOutline>,
     /// Whether there are requests in the format of another version of Muster, and no member was asked again since.
     pub has_unreadable: bool,
 }
@@ -282,7 +282,7 @@ impl RequestBook {
     }
 
     /// Returns the form that was last written for `review`.
-    pub fn form(&self, review: ReviewId) -> Option<&FormRecord> {
+    pub fn form(&self, review: ReviewId) -> Option<&FormOutline> {
         self.forms.iter().rfind(|it| it.review == review)
     }
 

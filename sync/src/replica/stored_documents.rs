@@ -21,7 +21,7 @@ use muster_base::{
 };
 use muster_model::{
     content::words::Text,
-    control::fold::ReviewRecord,
+    control::fold::FoldedReview,
     document::{DocumentKind, SharedDocument},
     snapshot::views::{DocumentChange, DocumentSource, WorkspaceViews},
 };
@@ -35,7 +35,7 @@ use crate::{
         keys::{KeyRing, identity::Identity},
     },
     store::{
-        EnvelopeStore, StoreError, StoredRecord,
+        EnvelopeStore, StoreError, LogRecord,
         documents::{DocumentFolder, DocumentHeader},
     },
 };
@@ -44,7 +44,7 @@ use crate::{
 const LANES_AT_ONCE: usize = 10;
 
 /// Function that reads the given rows of the log, through a database connection of its own. The rows are ascending.
-pub type ReadRows = Arc<dyn Fn(&[u64]) -> Result<Vec<StoredRecord>, StoreError> + Send + Sync>;
+pub type ReadRows = Arc<dyn Fn(&[u64]) -> Result<Vec<LogRecord>, StoreError> + Send + Sync>;
 
 /// The places from which documents are read.
 #[expect(missing_debug_implementations, reason = "a function has no useful form")]
@@ -92,7 +92,7 @@ type OpenedEnvelope = (VerifiedEnvelope, Option<Vec<DocumentChange>>);
 impl StreamReader {
     /// Returns the envelopes of `stream`. Fails if one of them is no longer as it was when its row was noted.
     fn read_stream(&self, stream: StreamId) -> Result<Vec<OpenedEnvelope>, StoreError> {
-        let open = |record: &StoredRecord| {
+        let open = |record: &LogRecord| {
             let envelope = record.verify(self.workspace, &self.folder.key).ok()?;
             let EnvelopeHeader { kind, stream: found, .. } = *envelope.header();
             let payload = if kind == EnvelopeKind::Words { None } else { self.decrypt(&envelope) };
@@ -232,13 +232,13 @@ impl Replica {
     }
 
     /// Indexes the log, and returns the records of the unsent edits. Writes nothing.
-    pub(super) fn read_first_pass(&mut self) -> Result<Vec<StoredRecord>, StoreError> {
+    pub(super) fn read_first_pass(&mut self) -> Result<Vec<LogRecord>, StoreError> {
         self.state.is_first_pass = self.storage.is_some();
         self.index_log()
     }
 
     /// Opens the history and the content. Every snapshot needs the boards, so other threads load them meanwhile.
-    pub(super) fn read_second_pass(&mut self, unsent: &[StoredRecord]) -> Result<(), StoreError> {
+    pub(super) fn read_second_pass(&mut self, unsent: &[LogRecord]) -> Result<(), StoreError> {
         let Some(folder) = &self.document_folder() else {
             self.open_indexed(unsent);
             return self.read_needed_reviews();
@@ -400,7 +400,7 @@ impl Replica {
 }
 
 /// Returns the board and the lanes that `review` is computed from.
-fn streams_of(review: &ReviewRecord) -> Vec<StreamId> {
+fn streams_of(review: &FoldedReview) -> Vec<StreamId> {
     let lanes = review.lanes.keys().map(|member| StreamId::lane(review.id, *member));
     lanes.chain([StreamId::board(review.assessment)]).collect()
 }

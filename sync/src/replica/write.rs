@@ -498,8 +498,8 @@ impl Replica {
     /// A lane with several keys gets one entry per key.
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let control = self.control();
-        let review_record = control.reviews.get(&review).ok_or(Refusal::NoReview)?;
-        if review_record.state == ReviewState::Revealed {
+        let folded_review = control.reviews.get(&review).ok_or(Refusal::NoReview)?;
+        if folded_review.state == ReviewState::Revealed {
             return refuse_edit(RejectReason::AlreadyRevealed);
         }
         let mut lanes = Vec::new();
@@ -536,8 +536,8 @@ impl Replica {
         &self,
         review: ReviewId,
     ) -> Result<std::sync::Arc<Framework>, WriteError> {
-        let review_record = self.control().review(review).ok_or(Refusal::NoReview)?;
-        self.assessment_framework(review_record.assessment)
+        let folded_review = self.control().review(review).ok_or(Refusal::NoReview)?;
+        self.assessment_framework(folded_review.assessment)
     }
 
     pub(super) fn assessment_framework(

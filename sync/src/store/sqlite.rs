@@ -12,7 +12,7 @@ use std::{
 use muster_base::ids::EnvelopeId;
 use rusqlite::{Connection, OptionalExtension as _, params};
 
-use super::{EnvelopeStore, StoreError, StoredRecord};
+use super::{EnvelopeStore, StoreError, LogRecord};
 use crate::format::{
     envelope::{MAX_RECORD, VerifiedEnvelope, is_intact},
     keys::LocalKey,
@@ -33,7 +33,7 @@ pub use salvage::{SalvagedLog, read_log_files, salvage_log};
 #[derive(Debug)]
 pub struct SqliteStore {
     db: Connection,
-    /// Key for the marks of new records (see [`StoredRecord::mark`]); without it they get none.
+    /// Key for the marks of new records (see [`LogRecord::mark`]); without it they get none.
     key: Option<LocalKey>,
     /// `SQLite`'s `data_version` at the last check. It changes when another connection commits.
     last_data_version: i64,
@@ -132,7 +132,7 @@ impl SqliteStore {
     }
 
     /// Reads some rows of the log at `path`, which may be open for writing. Nothing is checked.
-    pub(crate) fn read_rows(path: &Path, rows: &[u64]) -> Result<Vec<StoredRecord>, StoreError> {
+    pub(crate) fn read_rows(path: &Path, rows: &[u64]) -> Result<Vec<LogRecord>, StoreError> {
         let mut log = Self::new(file::open_read_only(path)?)?;
         // Outside a transaction, each query would take and release a lock.
         log.execute_cached("BEGIN")?;
@@ -284,7 +284,7 @@ impl EnvelopeStore for SqliteStore {
         file::rewrite_log(&self.db)
     }
 
-    fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<StoredRecord>, StoreError> {
+    fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<LogRecord>, StoreError> {
         let Ok(row) = i64::try_from(row) else { return Ok(Vec::new()) };
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
         let sql = "SELECT row, record, mark, id FROM envelope WHERE row > ?1 ORDER BY row LIMIT ?2";
@@ -313,7 +313,7 @@ impl EnvelopeStore for SqliteStore {
         })
     }
 
-    fn unsent_records(&mut self) -> Result<Vec<StoredRecord>, StoreError> {
+    fn unsent_records(&mut self) -> Result<Vec<LogRecord>, StoreError> {
         unsent::read_records(&self.db)
     }
 
@@ -356,12 +356,12 @@ fn check_tables(db: &Connection) -> Result<(), StoreError> {
 }
 
 /// Reads a row. A damaged record is returned as it is, and fails to verify later.
-fn read_row(row: &rusqlite::Row<'_>) -> Result<StoredRecord, StoreError> {
+fn read_row(row: &rusqlite::Row<'_>) -> Result<LogRecord, StoreError> {
     let number: i64 = row.get(0)?;
     let record = row.get_ref(1)?.as_blob().unwrap_or_default();
     let mark = row.get_ref(2)?.as_blob_or_null().unwrap_or_default();
     let id = row.get_ref(3)?.as_blob().unwrap_or_default();
-    Ok(StoredRecord {
+    Ok(LogRecord {
         row: u64::try_from(number).unwrap_or_default(),
         record: record.get(..MAX_RECORD).unwrap_or(record).to_vec(),
         id: id.try_into().ok().map(EnvelopeId::from_bytes),

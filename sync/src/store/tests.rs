@@ -145,7 +145,7 @@ fn only_a_mark_of_this_device_replaces_signature_verification() {
     // Only this device can create the mark, so the signature isn't checked again.
     let (id, record) = (written[0].id(), forged_record(&written[0]));
     let mark = Some(key.record_mark(workspace, id, &record));
-    let marked = StoredRecord { row: 1, record: record.clone(), id: Some(id), mark };
+    let marked = LogRecord { row: 1, record: record.clone(), id: Some(id), mark };
     assert!(marked.verify(workspace, &key).is_ok());
     assert_eq!(marked.verify_fully(workspace), Err(EnvelopeFlaw::BadSignature));
 
@@ -159,7 +159,7 @@ fn only_a_mark_of_this_device_replaces_signature_verification() {
         honest.mark,
         None,
     ] {
-        let forged = StoredRecord { row: 1, record: record.clone(), id: Some(id), mark };
+        let forged = LogRecord { row: 1, record: record.clone(), id: Some(id), mark };
         assert_eq!(forged.verify(workspace, &key), Err(EnvelopeFlaw::BadSignature));
     }
 }

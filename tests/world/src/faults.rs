@@ -17,7 +17,7 @@ use muster_base::ids::EnvelopeId;
 use muster_sync::{
     format::envelope::VerifiedEnvelope,
     replica::ReadRows,
-    store::{EnvelopeStore, StoreError, StoredRecord},
+    store::{EnvelopeStore, StoreError, LogRecord},
 };
 
 /// Kind of failure.
@@ -206,7 +206,7 @@ impl EnvelopeStore for FaultyStore {
         self.call(|it| it.wipe_replaced(), |it| it.wipe_replaced())
     }
 
-    fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<StoredRecord>, StoreError> {
+    fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<LogRecord>, StoreError> {
         self.call(|it| it.records_after(row, limit), no_half_work)
     }
 
@@ -222,7 +222,7 @@ impl EnvelopeStore for FaultyStore {
         self.call(|it| it.remove_unsent(ids), |it| it.remove_unsent(ids))
     }
 
-    fn unsent_records(&mut self) -> Result<Vec<StoredRecord>, StoreError> {
+    fn unsent_records(&mut self) -> Result<Vec<LogRecord>, StoreError> {
         self.call(|it| it.unsent_records(), no_half_work)
     }
 

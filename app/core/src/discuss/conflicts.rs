@@ -1,6 +1,6 @@
-//! Records with conflicting values: the values, their authors, and the reason why the user can't choose.
+//! Items with conflicting values: the values, their authors, and the reason why the user can't choose.
 //!
-//! A *record* here is one person's answer, an agreed answer, or a field of an action in the plan.
+//! An *item* here is one person's answer, an agreed answer, or a field of an action in the plan.
 
 use muster_base::ids::{ActionId, MemberId, NodeId, ReviewId};
 use muster_model::{
@@ -24,7 +24,7 @@ use crate::{
     text::{i18n::tr, labels, refusal},
 };
 
-/// Identifies a record that can have conflicting values.
+/// Identifies an item that can have conflicting values.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ConflictPlace {
@@ -34,7 +34,7 @@ pub enum ConflictPlace {
     Action(ActionId, ActionField),
 }
 
-/// A record with conflicting values.
+/// An item with conflicting values.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct ConflictCase {
     pub place: ConflictPlace,
@@ -42,7 +42,7 @@ pub struct ConflictCase {
     pub location: String,
     /// Question, or field of an action.
     pub question: String,
-    /// Sentence about the owner of the record and the origin of the conflict.
+    /// Sentence about the owner of the item and the origin of the conflict.
     pub explanation: String,
     /// All values; the first one counts until one is chosen.
     pub values: Vec<ConflictValue>,
@@ -67,7 +67,7 @@ pub struct ConflictValue {
     pub keep: Option<KeepValue>,
 }
 
-/// Returns all records with conflicting values, those that the user can settle first.
+/// Returns all items with conflicting values, those that the user can settle first.
 pub fn conflict_cases(workspace: &Workspace) -> Vec<ConflictCase> {
     let all = workspace.conflicts();
     let mut cases: Vec<ConflictCase> =

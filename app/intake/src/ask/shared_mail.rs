@@ -11,7 +11,7 @@ use muster_core::{
 };
 use muster_model::snapshot::visible::Visible;
 use muster_scoring::framework::Node;
-use muster_sync::format::request_book::{FormRecord, Letter};
+use muster_sync::format::request_book::{FormOutline, Letter};
 
 use super::request::{RequestContext, RequestText, spoken_name};
 use crate::form;
@@ -21,7 +21,7 @@ const MAX_ACTIONS: usize = 5;
 
 impl RequestContext<'_> {
     /// Writes the request or reminder to fill in `form`.
-    pub(crate) fn write_for_form(&self, form: &FormRecord, letter: Letter) -> RequestText {
+    pub(crate) fn write_for_form(&self, form: &FormOutline, letter: Letter) -> RequestText {
         let subject = tr!("ask-form-subject", title = self.title(), review = &self.review.title);
         let (subject, opening) = if letter == Letter::Request {
             (subject, self.opening())
@@ -38,7 +38,7 @@ impl RequestContext<'_> {
     }
 
     /// Lists the parts with their time and all their people, so that a reminder doesn't tell who is late.
-    fn describe_parts(&self, form: &FormRecord) -> String {
+    fn describe_parts(&self, form: &FormOutline) -> String {
         let guests =
             self.workspace.members.values().filter(|it| form::uses_form(self.requests, it));
         let people: Vec<_> = guests

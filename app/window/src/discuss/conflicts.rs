@@ -1,6 +1,6 @@
-//! Conflicts: records that were edited concurrently on two devices. All values are kept until the user chooses one.
+//! Conflicts: items that were edited concurrently on two devices. All values are kept until the user chooses one.
 //!
-//! A *record* here is one person's answer, an agreed answer, or a field of an action in the plan.
+//! An *item* here is one person's answer, an agreed answer, or a field of an action in the plan.
 
 pub mod data;
 
@@ -56,7 +56,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     });
 }
 
-/// Draws a record with its conflicting values.
+/// Draws an item with its conflicting values.
 fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, case: &ConflictCase) {
     card(ui, |ui| {
         text::caption(ui, &case.location);

@@ -29,8 +29,8 @@ impl ActionPlan {
         Estimate { due: copied.due.or(due), cost: copied.cost.or(cost) }
     }
 
-    /// Returns the records with which a copy of the plan, which has no history, keeps the estimates.
-    pub fn estimate_records(&self) -> impl Iterator<Item = FollowUpEntry> {
+    /// Returns the follow-ups with which a copy of the plan, which has no history, keeps the estimates.
+    pub fn estimate_entries(&self) -> impl Iterator<Item = FollowUpEntry> {
         let all = self.work().map(|it| (it.id, self.estimate(it)));
         all.filter(|it| it.1 != Estimate::default())
             .map(|(id, it)| (FollowUpKey::Estimate(id), Some(FollowUpValue::Estimate(it))))

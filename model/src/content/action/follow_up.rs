@@ -1,4 +1,4 @@
-//! Records of the time between two reviews: verdicts on findings, the decision asked for, and completed routines.
+//! Follow-ups between two reviews: verdicts on findings, the decision asked for, and completed routines.
 //!
 //! **Invariant:** they are no input of the review that they name, so they change neither its result nor its signature.
 
@@ -15,7 +15,7 @@ use super::{ActionPlan, Estimate};
 /// Maximum length of the decision asked for, in characters.
 pub const MAX_REQUEST: usize = 400;
 
-/// Subject of a record. Its value is the [`FollowUpValue`] of the same name.
+/// Subject of a follow-up. Its value is the [`FollowUpValue`] of the same name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FollowUpKey {
@@ -31,7 +31,7 @@ pub enum FollowUpKey {
     Interval,
 }
 
-/// Content of a record.
+/// Content of a follow-up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FollowUpValue {
@@ -42,7 +42,7 @@ pub enum FollowUpValue {
     Interval(ReviewInterval),
 }
 
-/// A record to write; `None` takes it back.
+/// A follow-up to write; `None` takes it back.
 pub type FollowUpEntry = (FollowUpKey, Option<FollowUpValue>);
 
 /// A facilitator's verdict on a finding, given after its review.

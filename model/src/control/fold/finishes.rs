@@ -18,7 +18,7 @@ use muster_base::{
     time::Timestamp,
 };
 
-use super::state::{ControlState, ReviewRecord};
+use super::state::{ControlState, FoldedReview};
 use crate::control::{
     Amendment, Correction, FixedNames, ReviewState,
     op::{Role, SignedState},
@@ -26,7 +26,7 @@ use crate::control::{
 
 /// A finish of a review, with its signatures.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FinishRecord {
+pub struct FoldedFinish {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
@@ -48,12 +48,12 @@ pub struct FinishRecord {
     /// operations, that proves a false list.
     pub(crate) altered_lane: Option<MemberId>,
     /// Signatures in the order of the history, the author's first.
-    pub signatures: Vec<SignatureRecord>,
+    pub signatures: Vec<FoldedSignature>,
 }
 
 /// A signature under the state of a finish.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SignatureRecord {
+pub struct FoldedSignature {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
@@ -78,27 +78,27 @@ pub(super) struct Reopening {
     pub(super) ended_by: Vec<EnvelopeId>,
 }
 
-impl ReviewRecord {
+impl FoldedReview {
     /// Returns the finish whose result is shown; `None` unless the review is finished.
-    pub fn finish(&self) -> Option<&FinishRecord> {
+    pub fn finish(&self) -> Option<&FoldedFinish> {
         self.last_finish().filter(|_| self.state == ReviewState::Closed)
     }
 
     /// Returns the finish that is shown or being corrected.
-    pub fn last_finish(&self) -> Option<&FinishRecord> {
+    pub fn last_finish(&self) -> Option<&FoldedFinish> {
         self.standing_finishes().first().copied()
     }
 
     /// Returns the finishes that no other one replaces. The latest version comes first, then the one with the most
     /// signers, then that of the most senior author.
-    pub fn standing_finishes(&self) -> Vec<&FinishRecord> {
+    pub fn standing_finishes(&self) -> Vec<&FoldedFinish> {
         self.standing_among(&|_| true)
     }
 
     pub(super) fn standing_among(
         &self,
         is_seen: &impl Fn(EnvelopeId) -> bool,
-    ) -> Vec<&FinishRecord> {
+    ) -> Vec<&FoldedFinish> {
         let mut finishes: Vec<_> = self.finishes.iter().filter(|it| is_seen(it.op)).collect();
         let replaced: BTreeSet<_> = finishes.iter().flat_map(|it| &it.replaces).collect();
         finishes.retain(|it| !replaced.contains(&it.op));
@@ -140,12 +140,12 @@ impl ReviewRecord {
     }
 
     /// Returns the signatures of all finishes.
-    pub fn all_signatures(&self) -> impl Iterator<Item = &SignatureRecord> {
+    pub fn all_signatures(&self) -> impl Iterator<Item = &FoldedSignature> {
         self.finishes.iter().flat_map(|it| &it.signatures)
     }
 
     /// Lets exactly that count which `finish` lists.
-    pub(super) fn reset_to(&mut self, finish: &FinishRecord) {
+    pub(super) fn reset_to(&mut self, finish: &FoldedFinish) {
         for lane in self.lanes.values_mut() {
             Arc::make_mut(lane).pinned = None;
         }
@@ -156,7 +156,7 @@ impl ReviewRecord {
     }
 
     /// Lets everything count that `finish` lists, too, unless it belongs to no member.
-    pub(super) fn add_listed(&mut self, finish: &FinishRecord) {
+    pub(super) fn add_listed(&mut self, finish: &FoldedFinish) {
         for (member, heads) in
             finish.state.lanes.iter().filter(|it| finish.people.contains_key(it.0))
         {

@@ -8,7 +8,7 @@ use muster_base::{
 
 use super::{
     RejectReason,
-    state::{ControlState, LaneSubmission, ReviewRecord},
+    state::{ControlState, LaneSubmission, FoldedReview},
 };
 use crate::control::{
     Invite, WaitReason,
@@ -26,7 +26,7 @@ pub(super) struct LastingInvite {
     pub(super) reviews: Vec<ReviewId>,
 }
 
-impl ReviewRecord {
+impl FoldedReview {
     /// Returns the reveal and the removal, each with its time.
     pub(super) fn ends_of_collecting(&self) -> impl Iterator<Item = (EnvelopeId, Timestamp)> {
         self.reveal.iter().chain(&self.removed).map(|it| (it.op, it.at))

@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, ReviewId};
 
-use super::{ControlState, FinishRecord, causal_index::CausalIndex};
+use super::{ControlState, FoldedFinish, causal_index::CausalIndex};
 use crate::control::op::{ControlEntry, ControlOp};
 
 type Entries = BTreeMap<EnvelopeId, ControlEntry>;
@@ -27,7 +27,7 @@ impl ControlState {
                 matches!(it.body.op, ControlOp::LaneKey { .. } | ControlOp::DeliverReply { .. })
             })
             .collect();
-        let is_affected = |review: ReviewId, finish: &FinishRecord| {
+        let is_affected = |review: ReviewId, finish: &FoldedFinish| {
             let mut listed = finish.state.lanes.keys().chain(finish.state.assignments.keys());
             listed.any(|it| !finish.people.contains_key(it))
                 || void.iter().any(|it| {

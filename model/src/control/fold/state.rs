@@ -20,13 +20,13 @@ use crate::control::{
     fold::{
         causal_index::CausalIndex,
         disputes::Dispute,
-        finishes::{FinishRecord, Reopening},
+        finishes::{FoldedFinish, Reopening},
         invitations::LastingInvite,
         marks::DeviceMark,
         recoveries::{RecoveryCode, SuspendedRecovery},
         revocations::RevocationKind,
         rules::RejectReason,
-        words::WordsRecord,
+        words::FoldedErasures,
     },
     history_event::HistoryLine,
     op::{
@@ -72,10 +72,10 @@ pub struct ControlState {
     pub requests: BTreeMap<DeviceId, JoinRequest>,
     pub assessments: BTreeMap<AssessmentId, Assessment>,
     /// Reviews of `assessments`, including removed ones. [`Self::review`] leaves those out.
-    pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
+    pub reviews: BTreeMap<ReviewId, Arc<FoldedReview>>,
     /// Orders to erase, by operation.
     pub erasure_orders: BTreeMap<EnvelopeId, super::ErasureOrder>,
-    pub words: WordsRecord,
+    pub words: FoldedErasures,
     /// Control keys that members have named, in the order of the history.
     pub control_keys: Vec<KeyId>,
     /// For each control key, the operations that introduced it, including rejected ones.
@@ -172,7 +172,7 @@ pub(super) struct DeviceAdmission {
 
 /// A review as the control history describes it: people, keys and state, without any answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ReviewRecord {
+pub struct FoldedReview {
     pub id: ReviewId,
     pub assessment: AssessmentId,
     pub title: String,
@@ -198,26 +198,26 @@ pub struct ReviewRecord {
     /// Assignments of members who were removed. They get them back if they return while the review is open.
     pub(super) assigned_before_removal: BTreeMap<MemberId, BTreeSet<NodeId>>,
     /// Lanes of members who made a key or are named by a reveal.
-    pub lanes: BTreeMap<MemberId, Arc<LaneRecord>>,
+    pub lanes: BTreeMap<MemberId, Arc<FoldedLane>>,
     /// The first ending of the collection.
     pub reveal: Option<AuthoredOperation>,
     /// All endings: reveals and finishes.
     pub(super) endings: Vec<EnvelopeId>,
     /// All finishes, including corrected and concurrent ones, in the order of the history.
-    pub finishes: Vec<FinishRecord>,
+    pub finishes: Vec<FoldedFinish>,
     pub(super) reopenings: Vec<Reopening>,
     /// Members who are asked to sign it off, with the operation that asked first.
     pub asked_to_sign: BTreeMap<MemberId, AuthoredOperation>,
     /// Accepted late submissions and excluded answers, in the order of the history.
     pub amendments: Vec<Amendment>,
-    /// Set while the review is removed. The record is kept, because later reviews may inherit settings made in this
+    /// Set while the review is removed. It is kept, because later reviews may inherit settings made in this
     /// one.
     pub removed: Option<AuthoredOperation>,
 }
 
 /// State of a lane according to the control history: its keys, its submissions, and the edits that count.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct LaneRecord {
+pub struct FoldedLane {
     /// Keys announced by the member, in the order of the history. Their answers may be encrypted with any of them.
     pub keys: Vec<KeyId>,
     /// Keys that were published to all members. They aren't checked; one that matches no id in `keys` decrypts nothing.
@@ -332,7 +332,7 @@ impl ControlState {
     }
 
     /// Returns the review called `id`, unless it was removed.
-    pub fn review(&self, id: ReviewId) -> Option<&ReviewRecord> {
+    pub fn review(&self, id: ReviewId) -> Option<&FoldedReview> {
         self.reviews.get(&id).map(AsRef::as_ref).filter(|it| it.removed.is_none())
     }
 
@@ -367,9 +367,9 @@ impl ControlState {
     }
 }
 
-impl ReviewRecord {
-    /// Returns the record of `member`'s lane, and creates it if needed.
-    pub(super) fn lane_mut(&mut self, member: MemberId) -> &mut LaneRecord {
+impl FoldedReview {
+    /// Returns `member`'s lane, and creates it if needed.
+    pub(super) fn lane_mut(&mut self, member: MemberId) -> &mut FoldedLane {
         Arc::make_mut(self.lanes.entry(member).or_default())
     }
 
@@ -403,7 +403,7 @@ impl ReviewRecord {
         if self.state != ReviewState::Revealed {
             return BTreeSet::new();
         }
-        let is_late = |lane: &LaneRecord| {
+        let is_late = |lane: &FoldedLane| {
             lane.latest.iter().flat_map(|it| &it.heads).any(|it| !lane.counts(&[*it]))
         };
         let late =
@@ -423,7 +423,7 @@ impl ReviewRecord {
     }
 }
 
-impl LaneRecord {
+impl FoldedLane {
     /// Returns when the lane was submitted last, and the heads that were submitted.
     pub fn last_submission(&self) -> Option<(Timestamp, Vec<EditId>)> {
         unite_submissions(&self.latest)

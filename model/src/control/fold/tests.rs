@@ -23,7 +23,7 @@ use muster_base::{
     time::Timestamp,
 };
 
-use super::{ControlState, JoinClaim, LaneRecord, causal_index::CausalIndex, fold_history};
+use super::{ControlState, JoinClaim, FoldedLane, causal_index::CausalIndex, fold_history};
 use crate::control::{
     Member, ReviewState,
     history_event::{EventKind, HistoryEvent},
@@ -338,18 +338,18 @@ impl Story {
     fn parse_signing(&self, parents: &[EnvelopeId], words: &[&str]) -> ControlOp {
         let known = self.state_after(parents);
         let review = ReviewId::of_op(op(words[1]));
-        let record = known.reviews.get(&review);
+        let folded = known.reviews.get(&review);
         let signature = Endorsement { note: words[2..].join(" "), proof: Vec::new() };
         if words[0] == "signs" {
-            let finish = record.and_then(|it| it.last_finish()).map_or(op("none"), |it| it.op);
+            let finish = folded.and_then(|it| it.last_finish()).map_or(op("none"), |it| it.op);
             return ControlOp::Sign { review, finish, signature };
         }
         let mut state = SignedState::empty(Timestamp(0).date());
-        if let Some(it) = record {
+        if let Some(it) = folded {
             (state.lanes, state.assignments, state.day) =
                 (it.pinned_lanes(), it.assignments.clone(), it.as_of);
         }
-        let replaces = record.into_iter().flat_map(|it| &it.finishes).map(|it| it.op).collect();
+        let replaces = folded.into_iter().flat_map(|it| &it.finishes).map(|it| it.op).collect();
         ControlOp::Finish {
             review,
             state,
@@ -442,7 +442,7 @@ fn event_text(event: &HistoryEvent) -> String {
     if joined { kind } else { format!("{}: {kind}", event.who.as_deref().unwrap_or("?")) }
 }
 
-fn lane_text(lane: &LaneRecord) -> String {
+fn lane_text(lane: &FoldedLane) -> String {
     let mut out = format!("; {} keys, {} open", lane.keys.len(), lane.published_keys.len());
     if !lane.submissions.is_empty() {
         write!(out, ", submitted {} times", lane.submissions.len()).unwrap();

@@ -12,7 +12,7 @@ use crate::control::{
 
 /// The control history's statements about words.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct WordsRecord {
+pub struct FoldedErasures {
     /// Erased members, in the order of the history.
     pub erased: Vec<MemberId>,
     pub withdrawn: super::WithdrawnTexts,

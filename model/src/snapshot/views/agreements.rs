@@ -5,7 +5,7 @@ use muster_base::ids::{EditId, NodeId, ReviewId};
 use super::WorkspaceViews;
 use crate::{
     content::agreement::Agreement,
-    control::fold::ReviewRecord,
+    control::fold::FoldedReview,
     document::{Board, PastValue},
     snapshot::decisions::{AgreementStatus, PastAgreement},
 };
@@ -17,11 +17,11 @@ impl WorkspaceViews {
         review: ReviewId,
         question: &NodeId,
     ) -> Vec<PastAgreement> {
-        let record = self.control().reviews.get(&review).filter(|it| it.removed.is_none());
-        let Some(record) = record else { return Vec::new() };
-        let Some(board) = self.documents.board(record.assessment) else { return Vec::new() };
+        let folded = self.control().reviews.get(&review).filter(|it| it.removed.is_none());
+        let Some(folded) = folded else { return Vec::new() };
+        let Some(board) = self.documents.board(folded.assessment) else { return Vec::new() };
         let all = board.agreement_history(review, question, None);
-        let counted = counted_history(board, record, question).unwrap_or_else(|| all.clone());
+        let counted = counted_history(board, folded, question).unwrap_or_else(|| all.clone());
         let with_words = |mut agreed: Option<Agreement>, at| {
             if let Some(agreed) = &mut agreed {
                 self.words.shown.join_dissent(review, question, agreed, at);
@@ -45,11 +45,11 @@ impl WorkspaceViews {
 /// edits that the closing names haven't arrived.
 fn counted_history(
     board: Board<'_>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     question: &NodeId,
 ) -> Option<Vec<PastValue<Option<Agreement>>>> {
-    let heads = &record.finish()?.state.board;
-    board.0.has_edits(heads).then(|| board.agreement_history(record.id, question, Some(heads)))
+    let heads = &folded.finish()?.state.board;
+    board.0.has_edits(heads).then(|| board.agreement_history(folded.id, question, Some(heads)))
 }
 
 /// Returns the status of the agreed answer that `edit` wrote. `counted` is the history up to the closing, or all of it

@@ -9,7 +9,7 @@ use muster_base::ids::EnvelopeId;
 
 use super::WorkspaceViews;
 use crate::control::{
-    fold::{RejectReason, ReviewRecord},
+    fold::{RejectReason, FoldedReview},
     op::{ControlEntry, ControlOp},
 };
 
@@ -55,7 +55,7 @@ impl WorkspaceViews {
 
         // A further reveal only lets late answers count.
         let is_further_reveal = self.is_in_batch()
-            && matches!(op, Reveal { review, .. } if self.control().review(*review).is_some_and(ReviewRecord::is_pinned));
+            && matches!(op, Reveal { review, .. } if self.control().review(*review).is_some_and(FoldedReview::is_pinned));
         if !is_further_reveal
             && !matches!(
                 op,

@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{
     content::action::ActionPlan,
-    control::fold::{ControlState, ReviewRecord},
+    control::fold::{ControlState, FoldedReview},
     document::{Board, BoardPart, DocumentKind, EditError, Lane, SharedDocument},
     snapshot::warning::ChangeRefusal,
 };
@@ -293,12 +293,12 @@ impl DocumentStore {
         }
     }
 
-    /// Returns the members who should have a lane in `record`: those with assignments, a lane key or answers.
-    pub(super) fn lane_members(&self, record: &ReviewRecord) -> BTreeSet<MemberId> {
-        let mut people = record.participants();
+    /// Returns the members who should have a lane in `folded`: those with assignments, a lane key or answers.
+    pub(super) fn lane_members(&self, folded: &FoldedReview) -> BTreeSet<MemberId> {
+        let mut people = folded.participants();
         for (id, stream) in &self.streams {
             if let Some(StreamTarget::Lane(review, member)) = self.authority.target(*id)
-                && review == record.id
+                && review == folded.id
                 && stream.written_document().is_some()
             {
                 people.insert(member);
@@ -308,9 +308,9 @@ impl DocumentStore {
     }
 
     /// Returns [`Self::lane_members`] without those whose answers are excluded.
-    pub(super) fn counted_members(&self, record: &ReviewRecord) -> BTreeSet<MemberId> {
-        let mut people = self.lane_members(record);
-        people.retain(|it| !record.is_excluded(*it));
+    pub(super) fn counted_members(&self, folded: &FoldedReview) -> BTreeSet<MemberId> {
+        let mut people = self.lane_members(folded);
+        people.retain(|it| !folded.is_excluded(*it));
         people
     }
 
@@ -335,14 +335,14 @@ impl DocumentStore {
         self.streams.get(&stream).map(|it| it.generation).or_else(stored).unwrap_or(0)
     }
 
-    /// Returns numbers that change whenever the board changes in a way that can affect `record`.
-    pub(super) fn board_revision(&self, record: &ReviewRecord) -> [u64; 3] {
-        let board = StreamId::board(record.assessment);
+    /// Returns numbers that change whenever the board changes in a way that can affect `folded`.
+    pub(super) fn board_revision(&self, folded: &FoldedReview) -> [u64; 3] {
+        let board = StreamId::board(folded.assessment);
         let revision = |part| self.part_revisions.get(&(board, part)).copied().unwrap_or(0);
         [
             self.generation(board),
             revision(BoardPart::Inherited),
-            revision(BoardPart::Review(record.id)),
+            revision(BoardPart::Review(folded.id)),
         ]
     }
 

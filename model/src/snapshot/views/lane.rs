@@ -20,7 +20,7 @@ use super::{documents::PresentEdits, review::ReviewSource};
 use crate::{
     control::{
         ReviewAlarm, Visibility,
-        fold::{LaneRecord, ReviewRecord},
+        fold::{FoldedLane, FoldedReview},
     },
     document::{AnswerWords, Lane},
     snapshot::{LaneAccess, LaneView},
@@ -66,19 +66,19 @@ struct LaneCacheKey {
     words: AnswerWords,
     access: LaneAccess,
     /// Entries of the control history about the lane.
-    record: Option<Arc<LaneRecord>>,
+    folded: Option<Arc<FoldedLane>>,
     /// Whether the reveal or the closing has pinned the edits that count.
     is_pinned: bool,
 }
 
 impl LaneCacheKey {
-    fn new(source: &ReviewSource<'_>, record: &ReviewRecord, member: MemberId) -> Self {
+    fn new(source: &ReviewSource<'_>, folded: &FoldedReview, member: MemberId) -> Self {
         Self {
-            revision: source.documents.revision(StreamId::lane(record.id, member)),
-            words: source.words.of_lane(record.id, member),
-            access: lane_access(source, record, member),
-            record: record.lanes.get(&member).cloned(),
-            is_pinned: record.is_pinned(),
+            revision: source.documents.revision(StreamId::lane(folded.id, member)),
+            words: source.words.of_lane(folded.id, member),
+            access: lane_access(source, folded, member),
+            folded: folded.lanes.get(&member).cloned(),
+            is_pinned: folded.is_pinned(),
         }
     }
 
@@ -89,8 +89,8 @@ impl LaneCacheKey {
 
 impl CachedLane {
     /// Returns whether nothing about the lane has changed since this view was built.
-    pub(super) fn is_current(&self, source: &ReviewSource<'_>, record: &ReviewRecord) -> bool {
-        self.cache_key == LaneCacheKey::new(source, record, self.view.member)
+    pub(super) fn is_current(&self, source: &ReviewSource<'_>, folded: &FoldedReview) -> bool {
+        self.cache_key == LaneCacheKey::new(source, folded, self.view.member)
     }
 
     /// Returns this view for another copy of the same document, which has `revision`.
@@ -103,21 +103,21 @@ impl CachedLane {
     /// Builds the view of the lane of `member`. It shares the answers of `previous` if they are unchanged.
     pub(super) fn new(
         source: &ReviewSource<'_>,
-        record: &ReviewRecord,
+        folded: &FoldedReview,
         member: MemberId,
         previous: Option<&Self>,
     ) -> Self {
-        let cache_key = LaneCacheKey::new(source, record, member);
-        let lane_record = cache_key.record.as_deref();
+        let cache_key = LaneCacheKey::new(source, folded, member);
+        let folded_lane = cache_key.folded.as_deref();
         let is_sealed = cache_key.access == LaneAccess::Sealed;
-        let stream = StreamId::lane(record.id, member);
+        let stream = StreamId::lane(folded.id, member);
         // A submission or reveal alone doesn't need the document.
         let document =
             LazyCell::new(|| if is_sealed { None } else { source.documents.read_document(stream) });
         let lane = || document.as_deref().map(Lane);
         let lane_heads = if is_sealed { Vec::new() } else { source.documents.heads(stream) };
         let PresentEdits { heads, is_partial: is_incomplete } =
-            counted_edits(source, record, member, cache_key.access);
+            counted_edits(source, folded, member, cache_key.access);
         let answers = match previous.filter(|it| it.cache_key.has_same_answers(&cache_key)) {
             Some(previous) => Arc::clone(&previous.view.answers),
             None => lane().map(|it| Arc::new(cache_key.words.answers(it))).unwrap_or_default(),
@@ -134,7 +134,7 @@ impl CachedLane {
         let view = LaneView {
             member,
             access: cache_key.access,
-            submitted: lane_record.and_then(LaneRecord::last_submission),
+            submitted: folded_lane.and_then(FoldedLane::last_submission),
             notes: if is_sealed {
                 BTreeMap::new()
             } else {
@@ -143,7 +143,7 @@ impl CachedLane {
             answers,
             counted,
             late: late_questions,
-            alarm: lane_record.and_then(|it| it.alarm).or(not_received),
+            alarm: folded_lane.and_then(|it| it.alarm).or(not_received),
         };
         Self { summary: AnswerSummary::of(&view), view, heads, is_incomplete, cache_key }
     }
@@ -151,20 +151,20 @@ impl CachedLane {
 
 fn counted_edits(
     source: &ReviewSource<'_>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     member: MemberId,
     access: LaneAccess,
 ) -> PresentEdits {
     if access == LaneAccess::Sealed {
         PresentEdits {
             heads: Vec::new(),
-            is_partial: may_count(record, record.lanes.get(&member).map(AsRef::as_ref)),
+            is_partial: may_count(folded, folded.lanes.get(&member).map(AsRef::as_ref)),
         }
-    } else if record.is_pinned() {
-        pinned_edits(source, record.id, member)
+    } else if folded.is_pinned() {
+        pinned_edits(source, folded.id, member)
     } else {
         PresentEdits {
-            heads: source.documents.heads(StreamId::lane(record.id, member)),
+            heads: source.documents.heads(StreamId::lane(folded.id, member)),
             is_partial: false,
         }
     }
@@ -176,8 +176,8 @@ pub(super) fn pinned_edits(
     review: ReviewId,
     member: MemberId,
 ) -> PresentEdits {
-    let record = source.control.reviews.get(&review).and_then(|it| it.lanes.get(&member));
-    let heads = record.and_then(|it| it.pinned.clone()).unwrap_or_default();
+    let folded = source.control.reviews.get(&review).and_then(|it| it.lanes.get(&member));
+    let heads = folded.and_then(|it| it.pinned.clone()).unwrap_or_default();
     // In a large review many members submit nothing.
     if heads.is_empty() {
         return PresentEdits::default();
@@ -185,14 +185,14 @@ pub(super) fn pinned_edits(
     source.documents.present_edits(StreamId::lane(review, member), &heads)
 }
 
-fn lane_access(source: &ReviewSource<'_>, record: &ReviewRecord, member: MemberId) -> LaneAccess {
+fn lane_access(source: &ReviewSource<'_>, folded: &FoldedReview, member: MemberId) -> LaneAccess {
     let mine = source.me == Some(member);
-    let has_announced_key = record.lanes.get(&member).is_some_and(|it| !it.keys.is_empty());
+    let has_announced_key = folded.lanes.get(&member).is_some_and(|it| !it.keys.is_empty());
     let readable = if has_announced_key {
-        (source.readable)(record.id, member)
+        (source.readable)(folded.id, member)
     } else {
         // The member has announced no key, so nothing is written yet. Predict whether this device will get the key.
-        mine || record.visibility(source.my_role()) != Visibility::OwnOnly
+        mine || folded.visibility(source.my_role()) != Visibility::OwnOnly
     };
     match (readable, mine) {
         (true, true) => LaneAccess::Mine,
@@ -202,9 +202,9 @@ fn lane_access(source: &ReviewSource<'_>, record: &ReviewRecord, member: MemberI
 }
 
 /// Returns whether the answers in a sealed lane count, or may count after the reveal.
-fn may_count(record: &ReviewRecord, lane: Option<&LaneRecord>) -> bool {
+fn may_count(folded: &FoldedReview, lane: Option<&FoldedLane>) -> bool {
     let Some(lane) = lane else { return false };
-    if record.is_pinned() {
+    if folded.is_pinned() {
         lane.pinned.as_ref().is_some_and(|it| !it.is_empty())
     } else {
         !lane.keys.is_empty()

@@ -36,7 +36,7 @@ use crate::{
     content::agreement::SharedDecision,
     control::{
         Amendment,
-        fold::{ControlState, ReviewRecord},
+        fold::{ControlState, FoldedReview},
         op::Role,
     },
     document::BoardView,
@@ -81,8 +81,8 @@ impl ReviewSource<'_> {
     }
 
     /// Returns the settings that count for a review: in a closed one, those at its closing.
-    pub(super) fn review_settings(&self, record: &ReviewRecord) -> ReviewSettings {
-        self.review_settings_at(record.assessment, Some(record.id), board_heads(record))
+    pub(super) fn review_settings(&self, folded: &FoldedReview) -> ReviewSettings {
+        self.review_settings_at(folded.assessment, Some(folded.id), board_heads(folded))
     }
 
     /// Returns the settings to show, given the `counted` ones that the result is computed with.
@@ -90,19 +90,19 @@ impl ReviewSource<'_> {
     /// Both differ only in a closed review whose scores don't depend on targets: there the latest targets are shown.
     fn shown_settings(
         &self,
-        record: &ReviewRecord,
+        folded: &FoldedReview,
         framework: Option<&Arc<Framework>>,
         counted: &ReviewSettings,
     ) -> ReviewSettings {
-        let is_closed = board_heads(record).is_some();
+        let is_closed = board_heads(folded).is_some();
         if !is_closed || framework.is_none_or(|it| it.counts_targets()) {
             return counted.clone();
         }
         // Targets are inherited, so the review's other settings needn't be read again.
-        let board = self.documents.board(record.assessment);
+        let board = self.documents.board(folded.assessment);
         let page = board.map(|it| it.settings(None, None)).unwrap_or_default();
-        let scopes = settings::setting_scopes(self.control, record.assessment, Some(record.id));
-        let latest = settings::effective_settings(self.control, &page, &scopes, Some(record.id));
+        let scopes = settings::setting_scopes(self.control, folded.assessment, Some(folded.id));
+        let latest = settings::effective_settings(self.control, &page, &scopes, Some(folded.id));
         let at_closing = counted.targets();
         let targets_at_closing = (at_closing != latest.targets()).then_some(at_closing);
         ReviewSettings { targets: latest.targets, targets_at_closing, ..counted.clone() }
@@ -153,14 +153,14 @@ impl CachedReview {
     fn unchanged_settings(
         &self,
         source: &ReviewSource<'_>,
-        record: &ReviewRecord,
+        folded: &FoldedReview,
     ) -> Option<&ReviewSettings> {
-        let ReviewCacheKey { record: before, board, scopes, .. } = &self.cache_key;
+        let ReviewCacheKey { folded: before, board, scopes, .. } = &self.cache_key;
         let is_unchanged = before.finish().is_none()
-            && record.finish().is_none()
-            && *board == source.documents.board_revision(record)
+            && folded.finish().is_none()
+            && *board == source.documents.board_revision(folded)
             && *scopes
-                == settings::setting_scopes(source.control, record.assessment, Some(record.id));
+                == settings::setting_scopes(source.control, folded.assessment, Some(folded.id));
         is_unchanged.then_some(&self.review.settings)
     }
 }
@@ -168,7 +168,7 @@ impl CachedReview {
 /// Cache key of a review: equal keys mean equal reviews.
 #[derive(Debug, PartialEq, Eq)]
 struct ReviewCacheKey {
-    record: Arc<ReviewRecord>,
+    folded: Arc<FoldedReview>,
     /// Role of each participant and of this device's member.
     people: Vec<Option<Role>>,
     /// The reviews whose settings apply to this one.
@@ -188,32 +188,32 @@ struct ReviewCacheKey {
 impl ReviewCacheKey {
     fn new(
         source: &ReviewSource<'_>,
-        record: &Arc<ReviewRecord>,
+        folded: &Arc<FoldedReview>,
         people: &BTreeSet<MemberId>,
     ) -> Self {
         let role = |it: &MemberId| Some(source.control.members.get(it)?.role);
         let lane = |it: MemberId| {
-            let revision = source.documents.revision(StreamId::lane(record.id, it));
-            (it, (revision, (source.readable)(record.id, it)))
+            let revision = source.documents.revision(StreamId::lane(folded.id, it));
+            (it, (revision, (source.readable)(folded.id, it)))
         };
         let has_arrived = |heads: &[EditId]| {
-            source.documents.board(record.assessment).is_some_and(|it| it.0.has_edits(heads))
+            source.documents.board(folded.assessment).is_some_and(|it| it.0.has_edits(heads))
         };
         Self {
-            record: Arc::clone(record),
+            folded: Arc::clone(folded),
             people: people.iter().chain(&source.me).map(role).collect(),
-            scopes: settings::setting_scopes(source.control, record.assessment, Some(record.id)),
+            scopes: settings::setting_scopes(source.control, folded.assessment, Some(folded.id)),
             me: source.me,
             is_only_reader: source.is_only_reader(),
             lanes: people.iter().copied().map(lane).collect(),
-            words: source.words.of_review(record.id),
-            board: source.documents.board_revision(record),
-            has_board_heads: board_heads(record)
+            words: source.words.of_review(folded.id),
+            board: source.documents.board_revision(folded),
+            has_board_heads: board_heads(folded)
                 .unwrap_or_default()
                 .chunks(1)
                 .map(has_arrived)
                 .collect(),
-            has_pack: review_framework(source, record).is_some(),
+            has_pack: review_framework(source, folded).is_some(),
         }
     }
 }
@@ -227,18 +227,18 @@ impl ReviewCache {
         past: &ReviewSource<'_>,
         id: ReviewId,
     ) -> Option<Arc<Review>> {
-        let record = past.control.reviews.get(&id).filter(|it| it.removed.is_none())?;
-        let (people, current) = (past.documents.counted_members(record), self.reviews.get(&id));
+        let folded = past.control.reviews.get(&id).filter(|it| it.removed.is_none())?;
+        let (people, current) = (past.documents.counted_members(folded), self.reviews.get(&id));
         let build_lane = |member: &MemberId| {
             let stream = StreamId::lane(id, *member);
             let same = current
                 .and_then(|it| it.lanes.get(member))
                 .filter(|_| past.documents.heads(stream) == documents.heads(stream))
                 .map(|it| it.for_revision(past.documents.revision(stream)));
-            (*member, CachedLane::new(past, record, *member, same.as_ref()))
+            (*member, CachedLane::new(past, folded, *member, same.as_ref()))
         };
         let lanes = people.iter().map(build_lane).collect();
-        let (mut review, _) = build_review(past, record, &lanes, None);
+        let (mut review, _) = build_review(past, folded, &lanes, None);
         if let Some(current) = current.filter(|it| it.review.inputs == review.inputs) {
             review.share_result(&current.review);
         }
@@ -253,14 +253,14 @@ impl ReviewCache {
     ) -> BTreeMap<ReviewId, Arc<Review>> {
         let mut old_cache = std::mem::take(&mut self.reviews);
         let shown = source.control.reviews.iter().filter(|(_, it)| it.removed.is_none());
-        for (id, record) in shown.filter(|(id, _)| is_wanted(id)) {
-            let people = source.documents.counted_members(record);
-            let cache_key = ReviewCacheKey::new(source, record, &people);
+        for (id, folded) in shown.filter(|(id, _)| is_wanted(id)) {
+            let people = source.documents.counted_members(folded);
+            let cache_key = ReviewCacheKey::new(source, folded, &people);
             let entry = match old_cache.remove(id) {
                 Some(entry) if entry.cache_key == cache_key => CachedReview { cache_key, ..entry },
                 previous => {
-                    let lanes = refresh_lanes(source, record, &people, previous.as_ref());
-                    let (review, scored) = build_review(source, record, &lanes, previous);
+                    let lanes = refresh_lanes(source, folded, &people, previous.as_ref());
+                    let (review, scored) = build_review(source, folded, &lanes, previous);
                     CachedReview { cache_key, lanes, scored, review: Arc::new(review) }
                 }
             };
@@ -273,76 +273,76 @@ impl ReviewCache {
 /// Returns the lanes of `people`. Only those that changed since `previous` are built.
 fn refresh_lanes(
     source: &ReviewSource<'_>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     people: &BTreeSet<MemberId>,
     previous: Option<&CachedReview>,
 ) -> BTreeMap<MemberId, CachedLane> {
     let (mut lanes, mut changed) = (BTreeMap::new(), Vec::new());
     for member in people {
         match previous.and_then(|it| it.lanes.get(member)) {
-            Some(old) if old.is_current(source, record) => drop(lanes.insert(*member, old.clone())),
+            Some(old) if old.is_current(source, folded) => drop(lanes.insert(*member, old.clone())),
             old => changed.push((*member, old)),
         }
     }
     let runner = source.documents.runner;
-    lanes.extend(runner.map(changed, |(it, old)| (it, CachedLane::new(source, record, it, old))));
+    lanes.extend(runner.map(changed, |(it, old)| (it, CachedLane::new(source, folded, it, old))));
     lanes
 }
 
 /// Returns the day on which the age of evidence is judged. Without a reveal it is the day of the last answer that
 /// counts.
-fn as_of(record: &ReviewRecord, lanes: &BTreeMap<MemberId, CachedLane>) -> Date {
-    if record.reveal.is_some() || record.date.is_some() {
-        return record.as_of;
+fn as_of(folded: &FoldedReview, lanes: &BTreeMap<MemberId, CachedLane>) -> Date {
+    if folded.reveal.is_some() || folded.date.is_some() {
+        return folded.as_of;
     }
     let last_answered = lanes.values().filter_map(|it| it.summary.last_answered).max();
-    last_answered.map_or(record.as_of, |it| record.as_of.max(it.date()))
+    last_answered.map_or(folded.as_of, |it| folded.as_of.max(it.date()))
 }
 
 /// Returns the heads of the board that count in a closed review.
-pub(super) fn board_heads(record: &ReviewRecord) -> Option<&[EditId]> {
-    record.finish().map(|it| it.state.board.as_slice())
+pub(super) fn board_heads(folded: &FoldedReview) -> Option<&[EditId]> {
+    folded.finish().map(|it| it.state.board.as_slice())
 }
 
 /// Returns the role of `member`: as of the first closing that knew them, if there was one.
-fn role_in_review(control: &ControlState, record: &ReviewRecord, member: MemberId) -> Option<Role> {
-    let at_closing = record.last_finish().and_then(|it| it.people.get(&member)).copied();
+fn role_in_review(control: &ControlState, folded: &FoldedReview, member: MemberId) -> Option<Role> {
+    let at_closing = folded.last_finish().and_then(|it| it.people.get(&member)).copied();
     at_closing.or_else(|| control.members.get(&member).map(|it| it.role))
 }
 
-/// Returns the framework to score `record` with; `None` if it is missing, or only a newer program can score it.
+/// Returns the framework to score `folded` with; `None` if it is missing, or only a newer program can score it.
 fn review_framework<'a>(
     source: &ReviewSource<'a>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
 ) -> Option<&'a Arc<Framework>> {
-    source.frameworks.get(&source.control.assessments.get(&record.assessment)?.framework)
+    source.frameworks.get(&source.control.assessments.get(&folded.assessment)?.framework)
 }
 
-/// Returns the review that `record` describes, without using its `content`.
+/// Returns the review that `folded` describes, without using its `content`.
 pub(super) fn new_review(
     source: &ReviewSource<'_>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     content: Lazy<ReviewContent>,
 ) -> Review {
     let mut review = Review {
-        id: record.id,
-        assessment: record.assessment,
-        title: record.title.clone(),
-        secrecy: record.secrecy,
-        state: record.state,
-        due: record.due,
-        opened: record.opened,
-        revealed: record.reveal.as_ref().map(|it| it.at),
-        date: record.date,
-        ordinal: record.ordinal,
-        as_of: record.as_of,
-        assignments: counted_assignments(record),
-        late_submissions: record.late_submissions(),
-        amendments: shown_amendments(record),
-        corrections: record.corrections(),
+        id: folded.id,
+        assessment: folded.assessment,
+        title: folded.title.clone(),
+        secrecy: folded.secrecy,
+        state: folded.state,
+        due: folded.due,
+        opened: folded.opened,
+        revealed: folded.reveal.as_ref().map(|it| it.at),
+        date: folded.date,
+        ordinal: folded.ordinal,
+        as_of: folded.as_of,
+        assignments: counted_assignments(folded),
+        late_submissions: folded.late_submissions(),
+        amendments: shown_amendments(folded),
+        corrections: folded.corrections(),
         withheld: None,
-        fixed_names: record.finish().map(|it| Arc::clone(&it.names)),
-        summary: source.summary(record).map(Arc::new),
+        fixed_names: folded.finish().map(|it| Arc::clone(&it.names)),
+        summary: source.summary(folded).map(Arc::new),
         content,
     };
     source.words.erase_names(&mut review);
@@ -352,31 +352,31 @@ pub(super) fn new_review(
 /// Computes a review. Parts that didn't change since `previous` are reused.
 fn build_review(
     source: &ReviewSource<'_>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     cached: &BTreeMap<MemberId, CachedLane>,
     previous: Option<CachedReview>,
 ) -> (Review, Option<ScoredReview>) {
     work::count(|it| &it.reviews_computed);
-    let framework = review_framework(source, record);
-    let lanes = build_lanes(record, cached);
-    let unchanged = previous.as_ref().and_then(|it| it.unchanged_settings(source, record));
-    let counted = unchanged.cloned().unwrap_or_else(|| source.review_settings(record));
+    let framework = review_framework(source, folded);
+    let lanes = build_lanes(folded, cached);
+    let unchanged = previous.as_ref().and_then(|it| it.unchanged_settings(source, folded));
+    let counted = unchanged.cloned().unwrap_or_else(|| source.review_settings(folded));
     let content = ReviewContent {
         is_private: source.is_private(&lanes),
-        settings: source.shown_settings(record, framework, &counted),
+        settings: source.shown_settings(folded, framework, &counted),
         sealed: cached.values().any(|it| it.is_incomplete),
-        board: build_board(source, record, framework, &lanes),
+        board: build_board(source, folded, framework, &lanes),
         lanes,
         withdrawn_on: cached.values().flat_map(|it| &it.summary.withdrawn_on).copied().collect(),
         ..ReviewContent::default()
     };
     let mut review =
-        Review { as_of: as_of(record, cached), ..new_review(source, record, content.into()) };
+        Review { as_of: as_of(folded, cached), ..new_review(source, folded, content.into()) };
     review.restore_deciders();
     review.board.add_carried_decisions(&counted);
     let scored = framework.map(|framework| {
         let old_review = previous.as_ref().map(|it| it.review.as_ref());
-        let mut inputs = scoring_inputs(source, framework, record, &review, old_review);
+        let mut inputs = scoring_inputs(source, framework, folded, &review, old_review);
         inputs.conflicts.extend(cached.values().flat_map(|it| &it.summary.conflicts).cloned());
         let inputs = Arc::new(inputs);
         let old_score = previous.and_then(|it| it.scored);
@@ -385,7 +385,7 @@ fn build_review(
         scored
     });
     if scored.is_some() {
-        set_fingerprint(&mut review, source, record, cached, &counted);
+        set_fingerprint(&mut review, source, folded, cached, &counted);
     }
     source.words.join_review(&mut review);
     (review, scored)
@@ -395,12 +395,12 @@ fn build_review(
 fn set_fingerprint(
     review: &mut Review,
     source: &ReviewSource<'_>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     cached: &BTreeMap<MemberId, CachedLane>,
     counted: &ReviewSettings,
 ) {
     let counting = cached.iter().filter(|(_, it)| !it.heads.is_empty());
-    let assessment = source.control.assessments.get(&record.assessment);
+    let assessment = source.control.assessments.get(&folded.assessment);
     let inputs_hash = FingerprintInputs {
         framework: assessment.map_or(FrameworkHash::from_bytes([0; 32]), |it| it.framework),
         lanes: counting.map(|(member, it)| (*member, it.heads.clone())).collect(),
@@ -415,17 +415,17 @@ fn set_fingerprint(
 }
 
 /// Returns the amendments to tell readers of. The only respondent of a review is never late.
-fn shown_amendments(record: &ReviewRecord) -> Vec<Amendment> {
-    let is_alone = record.lanes.len() == 1;
-    let mut amendments = record.amendments.clone();
+fn shown_amendments(folded: &FoldedReview) -> Vec<Amendment> {
+    let is_alone = folded.lanes.len() == 1;
+    let mut amendments = folded.amendments.clone();
     amendments.retain(|it| !is_alone || it.by != it.member);
     amendments
 }
 
 /// Returns the assignments, without those of members whose answers are excluded.
-fn counted_assignments(record: &ReviewRecord) -> BTreeMap<MemberId, BTreeSet<NodeId>> {
-    let mut assignments = record.assignments.clone();
-    assignments.retain(|member, _| !record.is_excluded(*member));
+fn counted_assignments(folded: &FoldedReview) -> BTreeMap<MemberId, BTreeSet<NodeId>> {
+    let mut assignments = folded.assignments.clone();
+    assignments.retain(|member, _| !folded.is_excluded(*member));
     assignments
 }
 
@@ -434,7 +434,7 @@ fn counted_assignments(record: &ReviewRecord) -> BTreeMap<MemberId, BTreeSet<Nod
 fn scoring_inputs(
     source: &ReviewSource<'_>,
     framework: &Framework,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     review: &Review,
     previous: Option<&Review>,
 ) -> ScoringInputs {
@@ -454,12 +454,12 @@ fn scoring_inputs(
     });
     // A note without a level must not make its author a respondent, because not every device reads it.
     let has_only_notes =
-        |it: &LaneView| !record.assignments.contains_key(&it.member) && is_cleared(it);
+        |it: &LaneView| !folded.assignments.contains_key(&it.member) && is_cleared(it);
     let mut lanes = review.lanes.clone();
     lanes.retain(|_, it| !has_only_notes(it));
     let readable = || lanes.values().filter(|it| it.access != LaneAccess::Sealed);
     let role = |it: &LaneView| {
-        let role = role_in_review(source.control, record, it.member)?;
+        let role = role_in_review(source.control, folded, it.member)?;
         let original = review.origin().and_then(|origin| origin.roles.get(&it.member));
         Some((it.member, original.map_or(role.name(), String::as_str).to_owned()))
     };
@@ -514,15 +514,15 @@ fn update_answers(
 /// Returns the decisions on the board that count in a review.
 fn build_board(
     source: &ReviewSource<'_>,
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     framework: Option<&Arc<Framework>>,
     lanes: &BTreeMap<MemberId, LaneView>,
 ) -> BoardView {
-    let Some(board) = source.documents.board(record.assessment) else {
+    let Some(board) = source.documents.board(folded.assessment) else {
         return BoardView::default();
     };
     let member_id_of = |it: &DeviceId| source.control.member_id_of(it);
-    let mut page = board.review_page(record.id, board_heads(record), &member_id_of);
+    let mut page = board.review_page(folded.id, board_heads(folded), &member_id_of);
     // Targets that no score depends on may still be set after the closing, so they aren't reported as late.
     if framework.is_none_or(|it| !it.counts_targets()) {
         let is_target =
@@ -530,9 +530,9 @@ fn build_board(
         page.late.retain(|it| !is_target(&it.decision));
     }
     let history = |member: MemberId, question: &NodeId| {
-        let lane = source.documents.lane(record.id, member);
+        let lane = source.documents.lane(folded.id, member);
         let levels = lane.map(|it| it.history(question, None)).unwrap_or_default();
-        source.words.of_lane(record.id, member).history(question, levels)
+        source.words.of_lane(folded.id, member).history(question, levels)
     };
     page.restored_answers = agreement_basis::restored_answers(&page, lanes, history);
     page
@@ -541,11 +541,11 @@ fn build_board(
 /// Returns the lanes of all participants. A member without assignments who cleared all answers is left out, unless
 /// the lane has a problem that users have to see ([`LaneView::alarm`]).
 fn build_lanes(
-    record: &ReviewRecord,
+    folded: &FoldedReview,
     cached: &BTreeMap<MemberId, CachedLane>,
 ) -> BTreeMap<MemberId, LaneView> {
     let takes_part = |(member, it): &(&MemberId, &CachedLane)| {
-        record.assignments.contains_key(*member)
+        folded.assignments.contains_key(*member)
             || !is_cleared(&it.view)
             || !it.view.notes.is_empty()
     };

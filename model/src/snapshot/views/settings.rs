@@ -13,7 +13,7 @@ use muster_scoring::answer::{
 
 use super::WorkspaceViews;
 use crate::{
-    control::fold::{ControlState, ReviewRecord},
+    control::fold::{ControlState, FoldedReview},
     document::{AuthoredValue, SettingsPage},
 };
 
@@ -26,14 +26,14 @@ impl WorkspaceViews {
     /// `None` if it isn't being corrected, or its board is incomplete.
     pub fn settings_before_correction(&self, id: ReviewId) -> Option<Vec<Setting>> {
         let control = self.control();
-        let record = control.review(id)?;
-        let (finish, correction) = (record.last_finish()?, record.open_correction()?);
+        let folded = control.review(id)?;
+        let (finish, correction) = (folded.last_finish()?, folded.open_correction()?);
         let board =
-            self.board(record.assessment).filter(|it| it.0.has_edits(&finish.state.board))?;
+            self.board(folded.assessment).filter(|it| it.0.has_edits(&finish.state.board))?;
         let heads = board.heads_until(id, &finish.state.board, correction.at);
         let before = board.settings(Some(id), Some(heads.as_slice()));
         let current = board.settings(Some(id), None);
-        let scopes = setting_scopes(control, record.assessment, Some(id));
+        let scopes = setting_scopes(control, folded.assessment, Some(id));
         let mut settings = Vec::new();
         for ((scope, key), values) in &current {
             if *scope != Some(id) || !reaches_next_review(key) {
@@ -76,10 +76,10 @@ pub(super) fn setting_scopes(
     assessment: AssessmentId,
     review: Option<ReviewId>,
 ) -> SettingScopes {
-    let record = review.and_then(|it| control.reviews.get(&it));
-    let until = record.map(|it| it.ordinal);
-    let closed_at = record.and_then(|it| Some(it.finishes.first()?.at));
-    let is_withdrawn = |it: &ReviewRecord| {
+    let folded = review.and_then(|it| control.reviews.get(&it));
+    let until = folded.map(|it| it.ordinal);
+    let closed_at = folded.and_then(|it| Some(it.finishes.first()?.at));
+    let is_withdrawn = |it: &FoldedReview| {
         it.date.is_some_and(|it| it.imported)
             && it.removed.is_some_and(|removed| closed_at.is_none_or(|at| at >= removed.at))
     };

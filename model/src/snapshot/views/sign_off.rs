@@ -19,7 +19,7 @@ use super::{
 use crate::{
     control::{
         ReviewState,
-        fold::{FinishRecord, ReviewRecord, SignatureRecord},
+        fold::{FoldedFinish, FoldedReview, FoldedSignature},
         op::SignedState,
     },
     snapshot::{
@@ -62,15 +62,15 @@ impl WorkspaceViews {
     /// that can't be read here.
     pub fn state_to_sign(&self, review: &Review) -> Option<SignedState> {
         let outcome = review.result.as_ref().filter(|_| !review.sealed)?;
-        let (record, stream) =
+        let (folded, stream) =
             (self.control().review(review.id)?, StreamId::board(review.assessment));
         let mut board = self.documents.heads(stream);
-        if let Some(listed) = record.finish().map(|it| &it.state.board).filter(|it| **it != board) {
+        if let Some(listed) = folded.finish().map(|it| &it.state.board).filter(|it| **it != board) {
             self.document(stream).filter(|it| it.has_edits(listed))?;
             board.clone_from(listed);
         }
         Some(SignedState {
-            lanes: record.pinned_lanes(),
+            lanes: folded.pinned_lanes(),
             assignments: review.assignments.clone(),
             day: review.as_of,
             board,
@@ -88,12 +88,12 @@ impl WorkspaceViews {
     ) -> BTreeMap<ReviewId, SignOff> {
         let mut old_cache = std::mem::take(&mut self.checked_signatures);
         let (mut new_cache, mut out) = (BTreeMap::new(), BTreeMap::new());
-        for record in self.control().reviews.values() {
-            if record.asked_to_sign.is_empty() && record.all_signatures().next().is_none() {
+        for folded in self.control().reviews.values() {
+            if folded.asked_to_sign.is_empty() && folded.all_signatures().next().is_none() {
                 continue;
             }
-            let Some(review) = shown.reviews.get(&record.id) else { continue };
-            let sign_off = build_sign_off(record, |finish| {
+            let Some(review) = shown.reviews.get(&folded.id) else { continue };
+            let sign_off = build_sign_off(folded, |finish| {
                 let known = old_cache.remove(&finish.op);
                 let Some(checked) = self.check_finish(finish, review, known, readable) else {
                     return Vec::new();
@@ -102,7 +102,7 @@ impl WorkspaceViews {
                 new_cache.insert(finish.op, checked);
                 signatures
             });
-            out.insert(record.id, sign_off);
+            out.insert(folded.id, sign_off);
         }
         self.checked_signatures = new_cache;
         out
@@ -111,14 +111,14 @@ impl WorkspaceViews {
     /// Checks the state of `finish`, unless `known` is still valid, and compares it with the `current` review.
     fn check_finish(
         &self,
-        finish: &FinishRecord,
+        finish: &FoldedFinish,
         current: &Arc<Review>,
         known: Option<CheckedSignature>,
         readable: HasLaneKey<'_>,
     ) -> Option<CheckedSignature> {
-        let record = self.control().review(current.id)?;
-        let cache_key = self.signature_cache_key(record, finish, readable);
-        if self.needs_newer_program(record.id) {
+        let folded = self.control().review(current.id)?;
+        let cache_key = self.signature_cache_key(folded, finish, readable);
+        if self.needs_newer_program(folded.id) {
             let status = SignatureStatus::Unchecked(MissingInput::NewerMuster);
             return Some(CheckedSignature { cache_key, status, review: None, compared: None });
         }
@@ -144,7 +144,7 @@ impl WorkspaceViews {
         // A state that held as the current one was never computed by itself.
         let known = known.filter(|it| it.status != SignatureStatus::Holds || it.review.is_some());
         let checked =
-            known.unwrap_or_else(|| self.recompute_signed(record, finish, cache_key, readable));
+            known.unwrap_or_else(|| self.recompute_signed(folded, finish, cache_key, readable));
         let differs = checked.review.as_ref().is_some_and(|signed| {
             signed.inputs_hash != current.inputs_hash
                 || current.result.as_deref().map(signing::outcome_digest)
@@ -155,20 +155,20 @@ impl WorkspaceViews {
 
     fn signature_cache_key(
         &self,
-        record: &ReviewRecord,
-        finish: &FinishRecord,
+        folded: &FoldedReview,
+        finish: &FoldedFinish,
         readable: HasLaneKey<'_>,
     ) -> SignatureCacheKey {
         let lanes = finish.state.lanes.keys();
-        let lanes = lanes.map(|it| StreamId::lane(record.id, *it));
-        let streams: Vec<StreamId> = lanes.chain([StreamId::board(record.assessment)]).collect();
-        let participants = record.participants().into_iter();
-        let assessment = self.control().assessments.get(&record.assessment);
+        let lanes = lanes.map(|it| StreamId::lane(folded.id, *it));
+        let streams: Vec<StreamId> = lanes.chain([StreamId::board(folded.assessment)]).collect();
+        let participants = folded.participants().into_iter();
+        let assessment = self.control().assessments.get(&folded.assessment);
         SignatureCacheKey {
             generations: streams.iter().map(|it| self.documents.generation(*it)).collect(),
             revisions: streams.iter().map(|it| self.documents.revision(*it)).collect(),
-            words: self.words.shown.of_review(record.id),
-            readable_lanes: participants.filter(|it| readable(record.id, *it)).collect(),
+            words: self.words.shown.of_review(folded.id),
+            readable_lanes: participants.filter(|it| readable(folded.id, *it)).collect(),
             has_pack: assessment.is_some_and(|it| self.frameworks.contains_key(&it.framework)),
             operations: self.entries.len(),
         }
@@ -177,23 +177,23 @@ impl WorkspaceViews {
     /// Computes the review again from the edits that `finish` names.
     fn recompute_signed(
         &self,
-        record: &ReviewRecord,
-        finish: &FinishRecord,
+        folded: &FoldedReview,
+        finish: &FoldedFinish,
         cache_key: SignatureCacheKey,
         readable: HasLaneKey<'_>,
     ) -> CheckedSignature {
         let signed = &finish.state;
-        let board = StreamId::board(record.assessment);
+        let board = StreamId::board(folded.assessment);
         let mut heads: BTreeMap<StreamId, BTreeSet<EditId>> = BTreeMap::new();
         heads.entry(board).or_default().extend(&signed.board);
         for (member, listed) in &signed.lanes {
-            heads.insert(StreamId::lane(record.id, *member), listed.clone());
+            heads.insert(StreamId::lane(folded.id, *member), listed.clone());
         }
         // While a newcomer receives the log, this spares computing each signed review after every batch.
         if cache_key.has_pack
             && heads.iter().any(|(stream, edits)| !self.have_arrived(*stream, edits))
         {
-            let has_keys = signed.lanes.keys().all(|it| readable(record.id, *it));
+            let has_keys = signed.lanes.keys().all(|it| readable(folded.id, *it));
             let missing = if has_keys { MissingInput::Changes } else { MissingInput::Key };
             let status = SignatureStatus::Unchecked(missing);
             return CheckedSignature { cache_key, status, review: None, compared: None };
@@ -202,7 +202,7 @@ impl WorkspaceViews {
         past.process_pending();
         past.words = WordStore::fixed(cache_key.words.clone());
         let source = past.review_source(readable);
-        let review = self.cache.past_review(&self.documents, &source, record.id);
+        let review = self.cache.past_review(&self.documents, &source, folded.id);
         let status = match &review {
             Some(review) => past.compare_signed(review, finish),
             None => SignatureStatus::Broken(SignedPart::Inputs),
@@ -221,7 +221,7 @@ impl WorkspaceViews {
     }
 
     /// Compares `finish` with the `review` that these views show. They must have only that operation and its ancestors.
-    fn compare_signed(&self, review: &Review, finish: &FinishRecord) -> SignatureStatus {
+    fn compare_signed(&self, review: &Review, finish: &FoldedFinish) -> SignatureStatus {
         let signed = &finish.state;
         if review.inputs.is_none() {
             return SignatureStatus::Unchecked(MissingInput::Framework);
@@ -263,20 +263,20 @@ impl SignatureCacheKey {
     }
 }
 
-fn latest_signatures(all: &[SignatureRecord]) -> impl Iterator<Item = &SignatureRecord> {
+fn latest_signatures(all: &[FoldedSignature]) -> impl Iterator<Item = &FoldedSignature> {
     let mut last: BTreeMap<MemberId, EnvelopeId> = BTreeMap::new();
     last.extend(all.iter().map(|it| (it.by, it.op)));
     all.iter().filter(move |it| last.get(&it.by) == Some(&it.op))
 }
 
-/// Sorts the signatures of `record` by version. `check` returns those of one finish.
+/// Sorts the signatures of `folded` by version. `check` returns those of one finish.
 fn build_sign_off(
-    record: &ReviewRecord,
-    mut check: impl FnMut(&FinishRecord) -> Vec<Signature>,
+    folded: &FoldedReview,
+    mut check: impl FnMut(&FoldedFinish) -> Vec<Signature>,
 ) -> SignOff {
-    let mut sign_off = SignOff { asked: record.asked_to_sign.clone(), ..SignOff::default() };
-    let mut current = record.standing_finishes();
-    current.retain(|it| record.state == ReviewState::Closed && !it.signatures.is_empty());
+    let mut sign_off = SignOff { asked: folded.asked_to_sign.clone(), ..SignOff::default() };
+    let mut current = folded.standing_finishes();
+    current.retain(|it| folded.state == ReviewState::Closed && !it.signatures.is_empty());
     for signature in current.iter().flat_map(|it| check(it)) {
         let is_same = |it: &Signature| {
             (it.by, &it.fingerprint, it.status)
@@ -286,8 +286,8 @@ fn build_sign_off(
             sign_off.signatures.push(signature);
         }
     }
-    for version in 0..record.corrections().len() {
-        let corrected = record.finishes.iter().filter(|finish| {
+    for version in 0..folded.corrections().len() {
+        let corrected = folded.finishes.iter().filter(|finish| {
             finish.corrections.len() == version
                 && !finish.signatures.is_empty()
                 && current.iter().all(|it| it.op != finish.op)
@@ -298,9 +298,9 @@ fn build_sign_off(
 }
 
 /// Returns the last signature of each signer of `finish`, as it is shown.
-fn build_signatures(finish: &FinishRecord, checked: &CheckedSignature) -> Vec<Signature> {
+fn build_signatures(finish: &FoldedFinish, checked: &CheckedSignature) -> Vec<Signature> {
     let state = &finish.state;
-    let build = |it: &SignatureRecord| Signature {
+    let build = |it: &FoldedSignature| Signature {
         op: it.op,
         by: it.by,
         device: it.device,

@@ -194,12 +194,12 @@ fn invitations_with_ticket(control: &ControlState) -> BTreeMap<InviteId, Invite>
 
 /// Lists the reviews that were removed.
 fn removed_reviews(control: &ControlState) -> BTreeMap<ReviewId, RemovedReview> {
-    let removed = control.reviews.values().filter_map(|record| {
-        let AuthoredOperation { at, by, .. } = record.removed?;
-        let (assessment, title) = (record.assessment, record.title.clone());
-        let (state, ordinal) = (record.state, record.ordinal);
-        let is_signed = record.all_signatures().next().is_some();
-        Some((record.id, RemovedReview { assessment, title, state, ordinal, is_signed, at, by }))
+    let removed = control.reviews.values().filter_map(|folded| {
+        let AuthoredOperation { at, by, .. } = folded.removed?;
+        let (assessment, title) = (folded.assessment, folded.title.clone());
+        let (state, ordinal) = (folded.state, folded.ordinal);
+        let is_signed = folded.all_signatures().next().is_some();
+        Some((folded.id, RemovedReview { assessment, title, state, ordinal, is_signed, at, by }))
     });
     removed.collect()
 }

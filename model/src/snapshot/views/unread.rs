@@ -24,7 +24,7 @@ use crate::{
     content::summary::{FileOrigin, SignedSummary},
     control::{
         WordsScope,
-        fold::{LaneRecord, ReviewRecord},
+        fold::{FoldedLane, FoldedReview},
         op::ControlOp,
     },
     snapshot::{Review, ReviewContent, Workspace, signing::SignOff},
@@ -70,10 +70,10 @@ impl WorkspaceViews {
     /// Returns the reviews that may stay unread, as far as the control history tells.
     pub fn settled_reviews(&self) -> BTreeSet<ReviewId> {
         let control = self.control();
-        let is_old = |record: &ReviewRecord| {
+        let is_old = |folded: &FoldedReview| {
             let later = control.reviews.values().filter(|it| {
-                it.assessment == record.assessment
-                    && it.ordinal > record.ordinal
+                it.assessment == folded.assessment
+                    && it.ordinal > folded.ordinal
                     && it.removed.is_none()
             });
             later.count() >= ALWAYS_READ
@@ -105,21 +105,21 @@ impl WorkspaceViews {
         let Some(loader) = self.unread.loader.clone() else { return };
         let mut cache = std::mem::take(&mut self.unread.cache);
         let (source, mut history) = (self.review_source(readable), None);
-        for record in self.unread.ids.iter().filter_map(|it| source.control.review(*it)) {
+        for folded in self.unread.ids.iter().filter_map(|it| source.control.review(*it)) {
             let cache_key = UnreadCacheKey {
-                board: self.documents.board_revision(record),
-                has_signed_board: self.has_signed_board(record),
+                board: self.documents.board_revision(folded),
+                has_signed_board: self.has_signed_board(folded),
                 packs: self.frameworks.len().saturating_add(self.newer_packs.len()),
             };
-            let cached = cache.remove(&record.id).filter(|it| it.cache_key == cache_key);
+            let cached = cache.remove(&folded.id).filter(|it| it.cache_key == cache_key);
             let unread = cached.unwrap_or_else(|| {
                 let history =
                     history.get_or_insert_with(|| Arc::new(FrozenHistory::new(self, &loader)));
-                UnreadReview::new(&source, record, Arc::clone(history), cache_key)
+                UnreadReview::new(&source, folded, Arc::clone(history), cache_key)
             });
-            workspace.reviews.insert(record.id, Arc::clone(&unread.review));
-            workspace.sign_offs.extend(unread.sign_off.clone().map(|it| (record.id, it)));
-            cache.insert(record.id, unread);
+            workspace.reviews.insert(folded.id, Arc::clone(&unread.review));
+            workspace.sign_offs.extend(unread.sign_off.clone().map(|it| (folded.id, it)));
+            cache.insert(folded.id, unread);
         }
         self.unread.cache = cache;
     }
@@ -144,9 +144,9 @@ impl WorkspaceViews {
         !review.sealed && both.is_some_and(|(summary, it)| !summary.describes(it, review))
     }
 
-    fn has_signed_board(&self, record: &ReviewRecord) -> bool {
-        let heads = board_heads(record).unwrap_or_default();
-        self.board(record.assessment).map_or(heads.is_empty(), |it| it.0.has_edits(heads))
+    fn has_signed_board(&self, folded: &FoldedReview) -> bool {
+        let heads = board_heads(folded).unwrap_or_default();
+        self.board(folded.assessment).map_or(heads.is_empty(), |it| it.0.has_edits(heads))
     }
 
     /// Returns views with the same control history and frameworks, and no documents.
@@ -175,33 +175,33 @@ impl Workspace {
     }
 }
 
-/// Returns whether `record` is finished, all members can read its levels, and there is nothing to warn of.
-fn is_settled(record: &ReviewRecord) -> bool {
-    let is_plain = |it: &LaneRecord| it.alarm.is_none() && it.published_keys.len() >= it.keys.len();
-    record.finish().is_some_and(|it| it.altered_lane.is_none())
-        && record.standing_finishes().len() == 1
-        && !record.is_secret()
-        && record.lanes.values().all(|it| is_plain(it))
+/// Returns whether `folded` is finished, all members can read its levels, and there is nothing to warn of.
+fn is_settled(folded: &FoldedReview) -> bool {
+    let is_plain = |it: &FoldedLane| it.alarm.is_none() && it.published_keys.len() >= it.keys.len();
+    folded.finish().is_some_and(|it| it.altered_lane.is_none())
+        && folded.standing_finishes().len() == 1
+        && !folded.is_secret()
+        && folded.lanes.values().all(|it| is_plain(it))
 }
 
 impl UnreadReview {
     fn new(
         source: &ReviewSource<'_>,
-        record: &ReviewRecord,
+        folded: &FoldedReview,
         history: Arc<FrozenHistory>,
         cache_key: UnreadCacheKey,
     ) -> Self {
-        let id = record.id;
+        let id = folded.id;
         let readable =
-            record.lanes.keys().copied().filter(|it| (source.readable)(id, *it)).collect();
+            folded.lanes.keys().copied().filter(|it| (source.readable)(id, *it)).collect();
         let parts = DerivedValue::new(move || history.load_review(id, &readable));
         let has_sign_off =
-            !record.asked_to_sign.is_empty() || record.all_signatures().next().is_some();
+            !folded.asked_to_sign.is_empty() || folded.all_signatures().next().is_some();
         let sign_off = has_sign_off.then(|| {
             let parts = parts.clone();
             Lazy::new(move || parts.sign_off.clone())
         });
-        let review = new_review(source, record, Lazy::new(move || parts.content.clone()));
+        let review = new_review(source, folded, Lazy::new(move || parts.content.clone()));
         Self { cache_key, review: Arc::new(review), sign_off }
     }
 }
@@ -251,18 +251,18 @@ impl FrozenHistory {
 
 impl ReviewSource<'_> {
     /// Returns the summary of a finished review, without the files that are erased or that the user may not read.
-    pub(super) fn summary(&self, record: &ReviewRecord) -> Option<SignedSummary> {
-        let (control, board) = (self.control, self.documents.board(record.assessment)?);
-        let mut summary = board.signed_summary(record.id, board_heads(record)?)?;
+    pub(super) fn summary(&self, folded: &FoldedReview) -> Option<SignedSummary> {
+        let (control, board) = (self.control, self.documents.board(folded.assessment)?);
+        let mut summary = board.signed_summary(folded.id, board_heads(folded)?)?;
         let me = self.me.and_then(|it| control.members.get(&it));
         summary.files.retain(|file| {
             let scope = match file.origin {
                 FileOrigin::Check => return true,
-                FileOrigin::Answer => WordsScope::Answers(record.id),
-                FileOrigin::Interview => WordsScope::Confidential(record.id),
+                FileOrigin::Answer => WordsScope::Answers(folded.id),
+                FileOrigin::Interview => WordsScope::Confidential(folded.id),
             };
             me.is_some_and(|it| control.reads_words(scope.of(file.member), it))
-                && !control.has_erased_notes(record.id)
+                && !control.has_erased_notes(folded.id)
                 && !control.words.erased.contains(&file.member)
         });
         Some(summary)

@@ -27,8 +27,8 @@ impl WorkspaceViews {
     /// Returns whether only a newer program can compute the result of `review`.
     pub fn needs_newer_program(&self, review: ReviewId) -> bool {
         let control = self.control();
-        let Some(record) = control.reviews.get(&review) else { return false };
-        let assessment = control.assessments.get(&record.assessment);
+        let Some(folded) = control.reviews.get(&review) else { return false };
+        let assessment = control.assessments.get(&folded.assessment);
         assessment.is_some_and(|it| self.newer_packs.contains(&it.framework))
     }
 

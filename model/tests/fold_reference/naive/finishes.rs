@@ -32,15 +32,15 @@ impl ReferenceFold<'_> {
 
     /// Returns whether a finish stands, and no correction of one is under way.
     pub(crate) fn is_finished(&self, review: OpIndex, viewer: Option<OpIndex>) -> bool {
-        let Some(record) = self.reviews.get(&review) else { return false };
+        let Some(folded) = self.reviews.get(&review) else { return false };
         let standing = self.standing(review, viewer);
         let is_under_way = |correction: &OpIndex| {
-            let mut ends = record.finishes.iter().map(|it| &it.index).chain(&record.discards);
+            let mut ends = folded.finishes.iter().map(|it| &it.index).chain(&folded.discards);
             self.sees(viewer, *correction)
                 && standing.iter().any(|it| self.knew(*correction, it.index))
                 && !ends.any(|it| self.sees(viewer, *it) && self.knew(*it, *correction))
         };
-        !standing.is_empty() && !record.corrections.iter().any(is_under_way)
+        !standing.is_empty() && !folded.corrections.iter().any(is_under_way)
     }
 
     /// Returns whether the operation comes in time to change the review.
@@ -141,15 +141,15 @@ impl ReferenceFold<'_> {
             };
             !*had_effect && of == *review && self.knew(index, *it)
         });
-        let record = self.reviews.get_mut(review)?;
-        let finish = record.finishes.iter_mut().find(|it| it.index == index)?;
+        let folded = self.reviews.get_mut(review)?;
+        let finish = folded.finishes.iter_mut().find(|it| it.index == index)?;
         if lost_key || finish.listed != *listed {
             let mut seen =
                 super::settle_recoveries(entries, self.causal_pasts, &self.causal_pasts[index]);
             let seen = seen.reviews.remove(review)?;
             finish.listed.extend(&seen.finishes.iter().find(|it| it.index == index)?.listed);
             for (whose, lane) in seen.lanes.into_iter().filter(|it| listed.contains_key(&it.0)) {
-                record.lanes.entry(whose).or_default().published_keys.extend(lane.published_keys);
+                folded.lanes.entry(whose).or_default().published_keys.extend(lane.published_keys);
             }
             self.apply_finishes();
         }

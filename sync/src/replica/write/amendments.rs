@@ -196,9 +196,9 @@ impl Replica {
         member: MemberId,
         now: Timestamp,
     ) -> WriteResult {
-        let record = self.control().review(review).ok_or(Refusal::NoReview)?;
-        let is_asked = record.assignments.is_empty() || record.assignments.contains_key(&member);
-        if is_asked || !record.is_pinned() {
+        let folded = self.control().review(review).ok_or(Refusal::NoReview)?;
+        let is_asked = folded.assignments.is_empty() || folded.assignments.contains_key(&member);
+        if is_asked || !folded.is_pinned() {
             return Ok(Vec::new());
         }
         let add = self.framework_of(review)?.dimensions().iter().map(|it| it.id.clone()).collect();

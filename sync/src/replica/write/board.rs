@@ -67,18 +67,18 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let control = self.control();
-        let review_record = control.review(review).ok_or(Refusal::NoReview)?;
-        let assessment = review_record.assessment;
+        let folded_review = control.review(review).ok_or(Refusal::NoReview)?;
+        let assessment = folded_review.assessment;
         let role = self.my_role();
         if role < Some(Role::Facilitator) {
             return refuse_edit(Refusal::RoleTooLow(Permission::Agree(review)));
         }
-        if review_record.state == ReviewState::Closed {
+        if folded_review.state == ReviewState::Closed {
             return refuse_edit(Refusal::ReviewClosed);
         }
         let sets_agreement =
             |it: &BoardEdit| matches!(it, BoardEdit::Agree { agreed: Some(_), .. });
-        if review_record.is_secret() && edits.iter().any(sets_agreement) {
+        if folded_review.is_secret() && edits.iter().any(sets_agreement) {
             return refuse_edit(Refusal::AgreedBeforeReveal);
         }
         self.write_board(assessment, edits, now)
@@ -138,8 +138,8 @@ impl Replica {
         if review.as_ref().is_some_and(|it| !belongs(it)) {
             return refuse_edit(Refusal::NoReviewInAssessment);
         }
-        let review_record = review.and_then(|it| control.reviews.get(&it));
-        let is_closed = review_record.is_some_and(|it| it.state == ReviewState::Closed);
+        let folded_review = review.and_then(|it| control.reviews.get(&it));
+        let is_closed = folded_review.is_some_and(|it| it.state == ReviewState::Closed);
         let framework = self.assessment_framework(assessment)?;
         // In a closed review only targets can still change, unless the framework computes the result with them.
         let may_change =

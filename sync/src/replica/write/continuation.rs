@@ -276,7 +276,7 @@ impl Copier<'_> {
             }
             edits.push(BoardEdit::FollowUp((key, Some(value))));
         }
-        edits.extend(plan.estimate_records().map(BoardEdit::FollowUp));
+        edits.extend(plan.estimate_entries().map(BoardEdit::FollowUp));
         self.write_board(assessment, &edits)
     }
 

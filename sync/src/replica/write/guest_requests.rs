@@ -30,7 +30,7 @@ use crate::{
         encoding::decode_exact,
         keys::ContentKey,
         request_book::{
-            AskedMember, AskedOwner, ContactEntry, ContactEvent, ContactNote, FormRecord,
+            AskedMember, AskedOwner, ContactEntry, ContactEvent, ContactNote, FormOutline,
             RequestBook, RequestExposure, RequestNote, RequestSettings, SentRequest, StatusRequest,
         },
     },
@@ -51,7 +51,7 @@ struct RequestBatch {
     opening: Option<String>,
     status: Vec<StatusRequest>,
     contacts: Vec<ContactNote>,
-    form: Option<FormRecord>,
+    form: Option<FormOutline>,
 }
 
 /// An entry that this device could open.

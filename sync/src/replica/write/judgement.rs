@@ -4,7 +4,7 @@
 use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
     content::{action::FollowUpKey, edit::Edit, summary::SignedSummary},
-    control::{ReviewState, fold::ReviewRecord, op::Role},
+    control::{ReviewState, fold::FoldedReview, op::Role},
     document::BoardEdit,
     rights::refusal::Refusal,
     snapshot::Review,
@@ -52,7 +52,7 @@ impl Replica {
     ) -> Result<(), WriteError> {
         let control = self.control();
         let Some(changed) = control.reviews.get(&changed) else { return Ok(()) };
-        let subject = |it: &ReviewRecord| {
+        let subject = |it: &FoldedReview| {
             control.assessments.get(&it.assessment).map(|it| (&it.title, &it.scope))
         };
         let later = control

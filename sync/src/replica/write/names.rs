@@ -80,8 +80,8 @@ impl Replica {
 
     /// Brings a removed review back, unless another one took its title.
     pub(super) fn restore_review(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
-        let record = self.control().reviews.get(&review).ok_or(Refusal::NoReview)?;
-        let (assessment, title) = (record.assessment, record.title.clone());
+        let folded = self.control().reviews.get(&review).ok_or(Refusal::NoReview)?;
+        let (assessment, title) = (folded.assessment, folded.title.clone());
         self.check_review_title(assessment, &title)?;
         self.write_one(ControlOp::RestoreReview { review }, now)
     }

@@ -54,11 +54,11 @@ impl Replica {
         note: Option<&str>,
         now: Timestamp,
     ) -> WriteResult {
-        let record = self.control().review(review).ok_or(Refusal::NoReview)?;
-        if record.finish().is_some() {
+        let folded = self.control().review(review).ok_or(Refusal::NoReview)?;
+        if folded.finish().is_some() {
             return refuse_edit(Refusal::ReviewClosed);
         }
-        let replaces = record.finishes.iter().map(|it| it.op).collect();
+        let replaces = folded.finishes.iter().map(|it| it.op).collect();
         if note.is_some() {
             self.store_retrospect(review, now)?;
         }

@@ -15,7 +15,7 @@ use muster_base::{
 use muster_model::{
     control::{
         ReviewState,
-        fold::{LaneSubmission, ReviewRecord},
+        fold::{LaneSubmission, FoldedReview},
         op::{ControlOp as Op, Role},
     },
     rights::refusal::Refusal,
@@ -84,7 +84,7 @@ impl Replica {
         due.map(|it| self.submission(it.id, me)).collect()
     }
 
-    fn is_submission_due(&self, review: &ReviewRecord, me: MemberId) -> bool {
+    fn is_submission_due(&self, review: &FoldedReview, me: MemberId) -> bool {
         let Some(lane) = review.lanes.get(&me) else { return false };
         let is_open = review.state == ReviewState::Open && review.removed.is_none();
         if !is_open || !review.has_lane(me) || lane.last_submission().is_none() {
@@ -163,12 +163,12 @@ impl Replica {
     /// Those of a revoked device are left out once `me` has answered every question again, because they may never arrive.
     pub(super) fn missing_submissions(&self, review: ReviewId, me: MemberId) -> Vec<EditId> {
         let views = &self.state.views;
-        let lane_record = self.control().reviews.get(&review).and_then(|it| it.lanes.get(&me));
-        let Some(lane_record) = lane_record else { return Vec::new() };
+        let folded_lane = self.control().reviews.get(&review).and_then(|it| it.lanes.get(&me));
+        let Some(folded_lane) = folded_lane else { return Vec::new() };
         let is_replaced = |it: &LaneSubmission| {
             self.control().former.contains_key(&it.device) && views.has_answered_all(review, me)
         };
-        let needed = lane_record.latest_submissions().iter().filter(|it| !is_replaced(it));
+        let needed = folded_lane.latest_submissions().iter().filter(|it| !is_replaced(it));
         let mut submitted: BTreeSet<EditId> = needed.flat_map(|it| it.heads.clone()).collect();
         let lane = views.lane(review, me);
         submitted.retain(|it| !lane.is_some_and(|lane| lane.0.has_edits(&[*it])));

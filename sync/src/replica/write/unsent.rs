@@ -40,7 +40,7 @@ use crate::{
         DerivedState, Replica, WriteError,
         keys::rule::{Audience, SealingKey},
     },
-    store::{SalvagedLog, SqliteStore, StoreError, StoredRecord},
+    store::{SalvagedLog, SqliteStore, StoreError, LogRecord},
 };
 
 /// Longest edit that waits, in bytes. A longer one gains little by it. [`MAX_EDITS`] of these fit into an envelope.
@@ -194,7 +194,7 @@ impl Replica {
     }
 
     /// Applies the unsent edits among `stored` that are new, and takes out those that another process has sealed.
-    pub(in crate::replica) fn update_unsent(&mut self, stored: &[StoredRecord]) {
+    pub(in crate::replica) fn update_unsent(&mut self, stored: &[LogRecord]) {
         let ids: Vec<EnvelopeId> = stored.iter().map(|it| record_id(&it.record)).collect();
         let gone = self.state.unsent.edits.extract_if(.., |it| !ids.contains(&it.id));
         let gone: Vec<UnsentEdit> = gone.collect();
@@ -203,7 +203,7 @@ impl Replica {
             self.process_pending();
             self.remove_from_views(&gone);
         }
-        for (StoredRecord { row, record, .. }, id) in stored.iter().zip(ids) {
+        for (LogRecord { row, record, .. }, id) in stored.iter().zip(ids) {
             if self.is_unsent(&id) || self.state.unsent.unreadable.contains(&id) {
                 continue;
             }

@@ -10,7 +10,7 @@ use muster_model::{
     content::words::{AnswerField, LineTopic, Subject, TextContent, UnclearLine, WordsEdit},
     control::{
         WordsScope, WordsStream,
-        fold::{RejectReason, ReviewRecord},
+        fold::{RejectReason, FoldedReview},
         op::{ControlOp, Role},
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
@@ -168,7 +168,7 @@ impl Replica {
         let (framework, views) = (self.framework_of(review)?, &self.state.views);
         let (lane, words) = (views.lane(review, me), views.answer_words(review, me));
         let is_guest = self.identity.guest_invite().is_some();
-        let is_pinned = self.control().review(review).is_some_and(ReviewRecord::is_pinned);
+        let is_pinned = self.control().review(review).is_some_and(FoldedReview::is_pinned);
         let mut split = SplitAnswers::default();
         for AnswerChange { question, answer, note } in changes {
             let stored = lane.and_then(|it| it.answer(&question));

@@ -283,7 +283,7 @@ fn assert_error_or_genuine(path: &Path, written: &[VerifiedEnvelope]) {
         SqliteStore::open_read_only(path).and_then(|mut store| store.records_after(0, usize::MAX));
     match read {
         Ok(rows) => {
-            let genuine = |row: &StoredRecord| written.iter().any(|it| it.record() == row.record);
+            let genuine = |row: &LogRecord| written.iter().any(|it| it.record() == row.record);
             assert!(
                 rows.iter().all(|row| genuine(row) || SealedEnvelope::parse(&row.record).is_err())
             );

@@ -5,7 +5,7 @@ use rusqlite::Connection;
 
 use crate::{
     format::envelope::{is_intact, unsent::record_id},
-    store::{StoreError, StoredRecord},
+    store::{StoreError, LogRecord},
 };
 
 const TABLES: [&str; 2] = ["unsent", "unsent_copy"];
@@ -29,7 +29,7 @@ pub(super) fn remove_record(db: &Connection, id: EnvelopeId) -> Result<(), Store
     Ok(())
 }
 
-pub(super) fn read_records(db: &Connection) -> Result<Vec<StoredRecord>, StoreError> {
+pub(super) fn read_records(db: &Connection) -> Result<Vec<LogRecord>, StoreError> {
     let mut query = db.prepare_cached("SELECT row, record, mark, id FROM unsent ORDER BY row")?;
     query.query_and_then([], super::read_row)?.collect()
 }

@@ -9,7 +9,7 @@ use muster_intake::{
     ask::RequestsWritten,
     form::{self, WriteForm},
 };
-use muster_sync::format::request_book::{FormRecord, FormTool, RequestBook};
+use muster_sync::format::request_book::{FormOutline, FormTool, RequestBook};
 
 use super::AskDialog;
 use crate::{
@@ -41,7 +41,7 @@ impl FormFields {
 
 impl AskDialog {
     /// Returns the form, if it was saved for the chosen tool and has the questions of all who are to use it.
-    fn saved_form(&self, cx: &PageContext<'_, Drafts>) -> Option<&FormRecord> {
+    fn saved_form(&self, cx: &PageContext<'_, Drafts>) -> Option<&FormOutline> {
         let (tool, shown) = (self.form.as_ref()?.tool, cx.shown()?);
         let saved = self.book.form(shown.review.id)?;
         let mut guests = self

@@ -1,4 +1,4 @@
-//! Model of Conflicts: the records with conflicting values that the user hasn't postponed.
+//! Model of Conflicts: the items with conflicting values that the user hasn't postponed.
 
 use std::collections::BTreeSet;
 
@@ -31,7 +31,7 @@ pub struct SettledConflict {
 /// The page.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ConflictsPage {
-    /// Records with conflicts, those that the user can settle first.
+    /// Items with conflicts, those that the user can settle first.
     pub cases: Vec<ConflictCase>,
     /// Sentences about conflicts that can’t be decided here.
     pub unlisted: Vec<String>,

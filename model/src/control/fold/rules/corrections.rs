@@ -120,7 +120,7 @@ impl PendingOperation<'_> {
         id: ReviewId,
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
-        let review = self.review_record(id)?;
+        let review = self.folded_review(id)?;
         if review.state != ReviewState::Open {
             author.require_owner()?;
         }

@@ -10,7 +10,7 @@ use muster_base::ids::{EditId, MemberId, ReviewId};
 
 use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::control::{
-    Amendment, AmendmentKind, ReviewAlarm, ReviewState, fold::state::LaneRecord, op::RevealedLane,
+    Amendment, AmendmentKind, ReviewAlarm, ReviewState, fold::state::FoldedLane, op::RevealedLane,
 };
 
 impl PendingOperation<'_> {
@@ -123,14 +123,14 @@ impl PendingOperation<'_> {
     /// Lets the answers of a member who came back count again in the review `id`.
     pub(super) fn end_exclusion(&mut self, id: ReviewId, member: MemberId) {
         if !self.control.is_removed(member)
-            && let Ok(review) = self.review_record(id)
+            && let Ok(review) = self.folded_review(id)
         {
             review.amendments.retain(|it| !it.excludes(member));
         }
     }
 }
 
-impl LaneRecord {
+impl FoldedLane {
     /// Pins the heads that an ending names, if they include all `submitted` ones. Otherwise pins those and raises an
     /// alarm, so that a facilitator can't leave out submitted answers.
     fn pin_heads(&mut self, submitted: Option<Vec<EditId>>, named: Option<Vec<EditId>>) {

@@ -11,7 +11,7 @@ use muster_base::{
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line_or_empty};
 use crate::control::{
     Correction, MAX_NOTE, ReviewState,
-    fold::{FinishRecord, ReviewRecord, SignatureRecord, finishes::Reopening},
+    fold::{FoldedFinish, FoldedReview, FoldedSignature, finishes::Reopening},
     op::{ControlOp, Endorsement, Role, SignedState},
 };
 
@@ -40,14 +40,14 @@ impl PendingOperation<'_> {
         self.end_corrections(author, *id)
     }
 
-    /// Returns the record of this finish, without signatures.
+    /// Returns this finish, without signatures.
     fn build_finish(
         &self,
         author: OperationAuthor,
         id: ReviewId,
         state: &SignedState,
         named: &[EnvelopeId],
-    ) -> Option<FinishRecord> {
+    ) -> Option<FoldedFinish> {
         let (review, at) = (self.control.reviews.get(&id)?, self.timestamp());
         let is_seen = |op| self.follows_from(self.id, op);
         let replaces: Vec<EnvelopeId> =
@@ -69,7 +69,7 @@ impl PendingOperation<'_> {
             map_diff::differing_keys(&pinned, &state.lanes, |one, other| one != other)
                 .next()
                 .copied();
-        Some(FinishRecord {
+        Some(FoldedFinish {
             op: self.id,
             at,
             seniority: self.control.seniority(&self.entry.author)?,
@@ -178,8 +178,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    fn signature_by(&self, author: OperationAuthor, signature: &Endorsement) -> SignatureRecord {
-        SignatureRecord {
+    fn signature_by(&self, author: OperationAuthor, signature: &Endorsement) -> FoldedSignature {
+        FoldedSignature {
             op: self.id,
             at: self.timestamp(),
             by: author.member,
@@ -190,7 +190,7 @@ impl PendingOperation<'_> {
     }
 }
 
-impl ReviewRecord {
+impl FoldedReview {
     fn update_state(&mut self) {
         if self.is_finished_among(&|_| true) {
             self.state = ReviewState::Closed;

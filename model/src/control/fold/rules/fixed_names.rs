@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{EnvelopeId, MemberId};
 
 use super::PendingOperation;
-use crate::control::{FixedNames, fold::ReviewRecord, op::RenameTarget};
+use crate::control::{FixedNames, fold::FoldedReview, op::RenameTarget};
 
 impl PendingOperation<'_> {
     /// Returns the names and titles of `review`, as the author of this operation knew them.
-    pub(super) fn known_names(&self, review: &ReviewRecord) -> Option<FixedNames> {
+    pub(super) fn known_names(&self, review: &FoldedReview) -> Option<FixedNames> {
         let assessment = self.control.assessments.get(&review.assessment)?;
         let title = |of, current: &str| self.name_known_to(self.id, of, current);
         Some(FixedNames {

@@ -217,15 +217,15 @@ impl PendingOperation<'_> {
     ) -> Result<(), RejectReason> {
         self.check_knows_of_removal(member)?;
         let mark = self.control.mark_for(member, card, inviter, self.timestamp());
-        let record = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
-        record.devices.push(card.clone());
+        let folded = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
+        folded.devices.push(card.clone());
         // A guest who gets a real device of their own is no longer a guest. That voids concurrent admissions by facilitators.
-        if record.guest && card.recorder.is_none() {
-            record.guest = false;
+        if folded.guest && card.recorder.is_none() {
+            folded.guest = false;
             self.control.rights_changes.insert(self.id, true);
         }
         // A new device brings a removed member back.
-        record.removed = None;
+        folded.removed = None;
         self.admit_device(card, member);
         self.control.marks.extend(mark.map(|it| (card.device, it)));
         self.restore_assignments(member, self.open_reviews());
@@ -252,8 +252,8 @@ impl PendingOperation<'_> {
             return;
         }
         for review in self.open_reviews() {
-            if let Ok(record) = self.review_record(review) {
-                let nodes = record.assignments.entry(member).or_default();
+            if let Ok(folded) = self.folded_review(review) {
+                let nodes = folded.assignments.entry(member).or_default();
                 nodes.extend(dimensions.iter().cloned());
             }
         }

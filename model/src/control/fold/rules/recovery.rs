@@ -81,9 +81,9 @@ impl PendingOperation<'_> {
     }
 
     fn add_restored_device(&mut self, card: &DeviceCard, member: MemberId, reason: MarkReason) {
-        if let Some(record) = self.control.members.get_mut(&member) {
-            record.devices.push(card.clone());
-            record.removed = None;
+        if let Some(folded) = self.control.members.get_mut(&member) {
+            folded.devices.push(card.clone());
+            folded.removed = None;
         }
         self.admit_device(card, member);
         let mark = DeviceMark::new(member, card, reason, self.timestamp());

@@ -17,7 +17,7 @@ use crate::control::{
     Assessment, ReviewState,
     fold::{
         Claimant, JoinClaim,
-        state::{LaneSubmission, ReviewRecord},
+        state::{LaneSubmission, FoldedReview},
     },
     op::{ControlOp, Role},
 };
@@ -65,7 +65,7 @@ impl PendingOperation<'_> {
             }
         }
         let ordinal = self.insert_ordinal(date.map(|it| it.day));
-        let review = ReviewRecord {
+        let review = FoldedReview {
             id,
             assessment: *assessment,
             title: single_line(title),
@@ -93,7 +93,7 @@ impl PendingOperation<'_> {
 
     /// Returns the position for a new review that took place on `day`, and moves the reviews after it up by one.
     fn insert_ordinal(&mut self, day: Option<Date>) -> usize {
-        let is_later = |it: &ReviewRecord| {
+        let is_later = |it: &FoldedReview| {
             day.is_some_and(|day| it.date.map_or(it.opened.date(), |it| it.day) > day)
         };
         let later = self.control.reviews.values().filter(|it| is_later(it)).map(|it| it.ordinal);
@@ -114,14 +114,14 @@ impl PendingOperation<'_> {
         } else {
             self.check_assignable(*member)?;
         }
-        let record = self.changeable_review(*review)?;
-        let nodes = record.assignments.entry(*member).or_default();
+        let folded = self.changeable_review(*review)?;
+        let nodes = folded.assignments.entry(*member).or_default();
         for it in remove {
             nodes.remove(it);
         }
         nodes.extend(add.iter().cloned());
         if nodes.is_empty() {
-            record.assignments.remove(member);
+            folded.assignments.remove(member);
         }
         Ok(())
     }
@@ -138,7 +138,7 @@ impl PendingOperation<'_> {
         // A new key is refused only if its author knew of the closing. A concurrent one is accepted: it changes nothing
         // that counts, and other devices need it to read the member's late answers.
         let follows_closing = self.knows_closing(id);
-        let review = self.review_record(id)?;
+        let review = self.folded_review(id)?;
         let is_announced = review.lanes.get(member).is_some_and(|it| it.keys.contains(key));
         if !is_announced {
             may_answer?;
@@ -239,19 +239,19 @@ impl PendingOperation<'_> {
     }
 
     /// Returns the review called `id`. An operation whose author knew that it was removed changes nothing in it.
-    pub(super) fn review(&mut self, id: ReviewId) -> Result<&mut ReviewRecord, RejectReason> {
+    pub(super) fn review(&mut self, id: ReviewId) -> Result<&mut FoldedReview, RejectReason> {
         let removal = self.control.reviews.get(&id).and_then(|it| it.removed.as_ref());
         if removal.is_some_and(|it| self.follows_from(self.id, it.op)) {
             return Err(RejectReason::ReviewRemoved);
         }
-        self.review_record(id)
+        self.folded_review(id)
     }
 
     /// Returns the review called `id`, even if it was removed.
-    pub(super) fn review_record(
+    pub(super) fn folded_review(
         &mut self,
         id: ReviewId,
-    ) -> Result<&mut ReviewRecord, RejectReason> {
+    ) -> Result<&mut FoldedReview, RejectReason> {
         self.control.reviews.get_mut(&id).map(Arc::make_mut).ok_or(RejectReason::NoSuchReview)
     }
 
@@ -281,7 +281,7 @@ impl PendingOperation<'_> {
     pub(super) fn changeable_review(
         &mut self,
         id: ReviewId,
-    ) -> Result<&mut ReviewRecord, RejectReason> {
+    ) -> Result<&mut FoldedReview, RejectReason> {
         let is_over = self.knows_closing(id);
         let review = self.review(id)?;
         if is_over { Err(RejectReason::Closed) } else { Ok(review) }

@@ -229,11 +229,11 @@ impl PendingOperation<'_> {
             return;
         }
         for review in self.open_reviews() {
-            let Ok(record) = self.review_record(review) else { continue };
-            if !record.lanes.contains_key(&member)
-                && let Some(nodes) = record.assignments.remove(&member)
+            let Ok(folded) = self.folded_review(review) else { continue };
+            if !folded.lanes.contains_key(&member)
+                && let Some(nodes) = folded.assignments.remove(&member)
             {
-                record.assigned_before_removal.insert(member, nodes);
+                folded.assigned_before_removal.insert(member, nodes);
             }
         }
     }
@@ -242,9 +242,9 @@ impl PendingOperation<'_> {
     pub(super) fn restore_assignments(&mut self, member: MemberId, reviews: Vec<ReviewId>) {
         for review in reviews {
             self.end_exclusion(review, member);
-            let Ok(record) = self.review_record(review) else { continue };
-            if let Some(nodes) = record.assigned_before_removal.remove(&member) {
-                record.assignments.entry(member).or_default().extend(nodes);
+            let Ok(folded) = self.folded_review(review) else { continue };
+            if let Some(nodes) = folded.assigned_before_removal.remove(&member) {
+                folded.assignments.entry(member).or_default().extend(nodes);
             }
         }
     }

@@ -32,7 +32,7 @@ impl PendingOperation<'_> {
         if !is_own && role < Role::Facilitator {
             return Err(RejectReason::NotFacilitator);
         }
-        self.review_record(review)?;
+        self.folded_review(review)?;
         self.control.members.get(&member).ok_or(RejectReason::NoSuchMember)?;
         let authors = if role == Role::Owner {
             vec![None]
@@ -54,7 +54,7 @@ impl PendingOperation<'_> {
         envelopes: &[EnvelopeId],
     ) -> Result<(), RejectReason> {
         author.require_owner()?;
-        self.review_record(review)?;
+        self.folded_review(review)?;
         self.control.words.erased_reviews.insert(review);
         self.withdraw_texts(envelopes, &[None]);
         Ok(())

@@ -3,7 +3,7 @@
 use super::*;
 use crate::control::{
     AmendmentKind,
-    fold::{RejectReason, ReviewRecord},
+    fold::{RejectReason, FoldedReview},
 };
 
 /// Ana founds, Fay facilitates, Ben and Cleo answer. Fay reveals `r` without having seen Ben's submission `sb`.
@@ -25,7 +25,7 @@ fn state_after(text: &str) -> ControlState {
     Story::from_script(&format!("{REVEALED}{text}")).fold()
 }
 
-fn review(control: &ControlState) -> &ReviewRecord {
+fn review(control: &ControlState) -> &FoldedReview {
     &control.reviews[&ReviewId::of_op(op("r"))]
 }
 

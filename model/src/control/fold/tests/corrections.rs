@@ -4,7 +4,7 @@
 //! calls his device “Laptop”.
 
 use super::*;
-use crate::control::fold::ReviewRecord;
+use crate::control::fold::FoldedReview;
 
 /// Ana owns, Fay facilitates, Ben and Cleo answer. `x2` is an open review.
 const TEAM: &str = "
@@ -22,8 +22,8 @@ fn state_after(text: &str) -> ControlState {
     Story::from_script(&format!("{TEAM}{text}")).fold()
 }
 
-fn review(control: &ControlState, label: &str) -> ReviewRecord {
-    ReviewRecord::clone(&control.reviews[&ReviewId::of_op(op(label))])
+fn review(control: &ControlState, label: &str) -> FoldedReview {
+    FoldedReview::clone(&control.reviews[&ReviewId::of_op(op(label))])
 }
 
 /// The reasons why operations had no effect.
@@ -176,9 +176,9 @@ fn only_an_owner_removes_a_revealed_or_signed_review() {
     let signed = "v ana reveals x2\n c ana closes x2\n s1 ana signs x2 fine\n r1 fay drops x2\n r2 ana drops x2\n b1 fay restores x2";
     let signed = state_after(signed);
     assert_eq!(reject_reasons(&signed), ["NotOwner", "NotOwner"]);
-    let record = review(&signed, "x2");
+    let folded = review(&signed, "x2");
     assert_eq!(
-        (record.removed.map(|it| it.op), record.all_signatures().count()),
+        (folded.removed.map(|it| it.op), folded.all_signatures().count()),
         (Some(op("r2")), 2)
     );
     let unaware = state_after(

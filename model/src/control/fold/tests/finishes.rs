@@ -26,7 +26,7 @@ fn state_after(text: &str) -> ControlState {
     Story::from_script(&format!("{TEAM}{text}")).fold()
 }
 
-fn review<'a>(control: &'a ControlState, label: &str) -> &'a crate::control::fold::ReviewRecord {
+fn review<'a>(control: &'a ControlState, label: &str) -> &'a crate::control::fold::FoldedReview {
     &control.reviews[&ReviewId::of_op(op(label))]
 }
 
@@ -109,12 +109,12 @@ const ENDED_TWICE: &str = "
 /// Returns the standing finishes, and the members whose answers count.
 fn after_two_endings(text: &str) -> (Vec<EnvelopeId>, Vec<&'static str>) {
     let control = state_after(&format!("{ENDED_TWICE}{text}"));
-    let record = review(&control, "r");
+    let folded = review(&control, "r");
     assert!(control.log.iter().all(|it| it.reject_reason.is_none()));
-    assert!(record.lanes.values().all(|it| it.alarm.is_none()));
+    assert!(folded.lanes.values().all(|it| it.alarm.is_none()));
     let counted =
-        ["ben", "cleo"].into_iter().filter(|it| record.pinned_lanes().contains_key(&member(it)));
-    (record.standing_finishes().iter().map(|it| it.op).collect(), counted.collect())
+        ["ben", "cleo"].into_iter().filter(|it| folded.pinned_lanes().contains_key(&member(it)));
+    (folded.standing_finishes().iter().map(|it| it.op).collect(), counted.collect())
 }
 
 #[test]

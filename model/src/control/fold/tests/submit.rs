@@ -20,10 +20,10 @@ const BEN: &str = "
     p ben admits phone own
 ";
 
-/// Returns the record of Ben's lane after `story`.
-fn lane(story: &str) -> LaneRecord {
+/// Returns Ben's lane after `story`.
+fn lane(story: &str) -> FoldedLane {
     let control = Story::from_script(&format!("{BEN}{story}")).fold();
-    LaneRecord::clone(&control.reviews[&ReviewId::of_op(op("r"))].lanes[&member("ben")])
+    FoldedLane::clone(&control.reviews[&ReviewId::of_op(op("r"))].lanes[&member("ben")])
 }
 
 /// Checks which edits of Ben's count after `story`, and the problem that is reported.

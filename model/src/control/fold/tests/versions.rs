@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use proptest::{prelude::*, sample::Index};
 
 use super::*;
-use crate::control::fold::{RejectReason, ReviewRecord};
+use crate::control::fold::{RejectReason, FoldedReview};
 
 /// Ana owns, Fay and Gus facilitate, Ben and Cleo answer.
 const TEAM: &str = "
@@ -31,13 +31,13 @@ const CORRECTED: &str = "
     c2 fay closes r
 ";
 
-fn fold(text: &str) -> (ReviewRecord, Vec<RejectReason>) {
+fn fold(text: &str) -> (FoldedReview, Vec<RejectReason>) {
     let control = Story::from_script(&format!("{TEAM}{text}")).fold();
     let review = control.reviews.values().next().unwrap();
-    (ReviewRecord::clone(review), control.log.iter().filter_map(|it| it.reject_reason).collect())
+    (FoldedReview::clone(review), control.log.iter().filter_map(|it| it.reject_reason).collect())
 }
 
-fn pinned(review: &ReviewRecord) -> BTreeSet<EditId> {
+fn pinned(review: &FoldedReview) -> BTreeSet<EditId> {
     review.lanes.values().flat_map(|it| it.pinned.iter().flatten().copied()).collect()
 }
 
@@ -103,7 +103,7 @@ proptest! {
             writeln!(text, "n{number} {author} <{parent} @0 {verb}").unwrap();
             known.push(format!("n{number}"));
         }
-        let outline = |it: ReviewRecord| {
+        let outline = |it: FoldedReview| {
             let closings: Vec<_> = it.finishes.iter().map(|it| it.op).collect();
             (closings, pinned(&it), it.all_signatures().count(), it.state, it.assignments, it.as_of, it.removed)
         };
