@@ -1,12 +1,12 @@
-//! Lanes and boards: documents that several devices write offline and that end up the same on every device.
+//! Lanes and dossiers: documents that several devices write offline and that end up the same on every device.
 //!
 //! Devices exchange a [`DocumentEdit`]: texts to put under keys, and the edits that its author had seen. Each device
-//! applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Board`] as shared
+//! applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Dossier`] as shared
 //! decisions.
 
 mod answer_words;
-mod board;
-mod board_view;
+mod dossier;
+mod dossier_view;
 mod edit;
 mod export;
 mod known;
@@ -18,12 +18,12 @@ use muster_base::{
     time::Timestamp,
 };
 
-pub(crate) use self::board::BoardPart;
+pub(crate) use self::dossier::DossierPart;
 pub use self::{
     answer_words::AnswerWords,
-    board::{Board, BoardEdit, SettingsPage},
-    board_view::{
-        BoardView, ConflictContent, ConflictingAgreements, ConflictingValue, LateDecision,
+    dossier::{Dossier, DossierEdit, SettingsPage},
+    dossier_view::{
+        DossierView, ConflictContent, ConflictingAgreements, ConflictingValue, LateDecision,
     },
     edit::{DocumentEdit, EditError, InvalidEdit},
     export::{ExportedValue, export_document},

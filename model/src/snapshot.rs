@@ -1,4 +1,4 @@
-//! The immutable snapshot that users are shown: folded control history, lanes, boards and results.
+//! The immutable snapshot that users are shown: folded control history, lanes, dossiers and results.
 //!
 //! **Invariant:** a snapshot is a pure function of the envelopes a device can open, in any order. Only in a dispute
 //! between owners does it depend on the side that the device follows.
@@ -67,7 +67,7 @@ use crate::{
         history_event::{EventKind, HistoryLine},
         op::{ReviewDate, Role, Secrecy},
     },
-    document::BoardView,
+    document::DossierView,
 };
 
 /// Snapshot of a workspace, as this device can see it.
@@ -121,11 +121,11 @@ pub struct Workspace {
     pub device_exit: Option<DeviceExit>,
 }
 
-/// Changes of this device's member in one review or board that don't count any more: a device was revoked, or the
+/// Changes of this device's member in one review or dossier that don't count any more: a device was revoked, or the
 /// member was removed or got another role.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExpiredChanges {
-    /// Review of the answers; `None` for decisions on the board of an assessment.
+    /// Review of the answers; `None` for decisions in the dossier of an assessment.
     pub review: Option<ReviewId>,
     /// Title of the review or assessment.
     pub title: String,
@@ -318,7 +318,7 @@ impl DerefMut for Review {
     }
 }
 
-/// The part of a review that follows from its answers and its board.
+/// The part of a review that follows from its answers and its dossier.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct ReviewContent {
     /// Whether secrecy has nothing to protect: only the user takes part, or also guests while no other person has
@@ -329,7 +329,7 @@ pub struct ReviewContent {
     /// Whether some answers that count are missing here or can't be decrypted. The result may then differ from the one
     /// that other members see.
     pub sealed: bool,
-    /// Hash of framework, counted heads of every lane, and board; hexadecimal.
+    /// Hash of framework, counted heads of every lane, and dossier; hexadecimal.
     pub inputs_hash: String,
     /// Speakable code of `inputs_hash` and tier: equal codes mean equal inputs and tier.
     pub fingerprint: String,
@@ -338,7 +338,7 @@ pub struct ReviewContent {
     /// Devices that took an answer back, also the last answer of a member who then has no lane.
     pub withdrawn_on: BTreeSet<DeviceId>,
     /// Shared decisions.
-    pub board: BoardView,
+    pub dossier: DossierView,
     /// The result of the answers that this device can read; `None` without the framework pack, or if the review needs a
     /// newer program.
     pub result: Option<Arc<ReviewOutcome>>,

@@ -151,7 +151,7 @@ struct DerivedState {
     pending_answers: Vec<VerifiedEnvelope>,
     unread: UnreadStreams,
     packs: PackParts,
-    /// Rows of each lane, board and stream of words, up to `last_row`.
+    /// Rows of each lane, dossier and stream of words, up to `last_row`.
     stream_rows: BTreeMap<StreamId, Arc<StreamRecords>>,
     /// Set during the first pass over the log, which decrypts no edits or words; see [`stored_documents`].
     is_first_pass: bool,
@@ -159,7 +159,7 @@ struct DerivedState {
     loaded_edits: usize,
     /// Set if loading a lane on demand failed. The snapshot then lacks answers.
     has_read_failed: Arc<AtomicBool>,
-    /// Edits of lanes and boards that aren't applied yet.
+    /// Edits of lanes and dossiers that aren't applied yet.
     pending_edits: Vec<(EnvelopeKind, DocumentChange)>,
     unsent: UnsentEdits,
     views: WorkspaceViews,
@@ -596,7 +596,7 @@ impl Replica {
                 Some(payload) => keys.add_personal(envelope, payload),
                 None => views.add_unknown_envelope(envelope.id(), author),
             },
-            EnvelopeKind::Lane | EnvelopeKind::Board => {
+            EnvelopeKind::Lane | EnvelopeKind::Dossier => {
                 let changes = edit_list::decode(envelope, payload);
                 pending_edits.extend(changes.into_iter().map(|it| (kind, it)));
             }
@@ -618,7 +618,7 @@ impl Replica {
     ///
     /// 1. collects keys that the control history and newer keys give to this device,
     /// 2. opens the envelopes that were waiting for them, and begins again while there are any,
-    /// 3. applies edits to lanes and boards,
+    /// 3. applies edits to lanes and dossiers,
     /// 4. updates which content is erased.
     fn process_pending(&mut self) {
         self.revision = self.revision.wrapping_add(1);
@@ -651,8 +651,8 @@ impl Replica {
         is_any
     }
 
-    /// Applies pending edits to lanes and boards. A board edit waits until the control history names the key that
-    /// sealed it. Only then will all members get that key, and so see the same board.
+    /// Applies pending edits to lanes and dossiers. A dossier edit waits until the control history names the key that
+    /// sealed it. Only then will all members get that key, and so see the same dossier.
     fn apply_edits(&mut self) {
         let DerivedState { pending_edits, views, loaded_edits, unread, .. } = &mut self.state;
         if pending_edits.is_empty() {

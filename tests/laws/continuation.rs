@@ -49,7 +49,7 @@ fn describe(workspace: &Workspace, review: &Review) -> [String; 5] {
     let findings = Brief::new(workspace, review).map(|it| it.findings).into_iter().flatten();
     let findings: Vec<_> =
         findings.map(|it| (it.number, it.title, it.severity, it.state)).collect();
-    let decisions = review.board.agreed.iter().map(|(id, all)| {
+    let decisions = review.dossier.agreed.iter().map(|(id, all)| {
         let (agreed, by, at) = &all[0];
         (id, &agreed.value, by.map(name), at, review.changed_since_agreement(id, agreed).len())
     });

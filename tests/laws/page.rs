@@ -1,11 +1,11 @@
-//! Holds the page for the board against the ledger, on a day after the review.
+//! Holds the board summary against the ledger, on a day after the review.
 
 use muster_base::money::CostTotal;
 use muster_core::{
     plan::follow_plan,
     result::{
         brief::{Brief, Statement, Trend},
-        page::BoardPage,
+        page::BoardSummary,
     },
     text::{day::format_near_day, money::format_sums},
 };
@@ -22,7 +22,7 @@ use crate::{
 pub(crate) fn check_page(workspace: &Workspace, last: &Round, today: &Ledger) {
     let review = &workspace.reviews[&last.review];
     let page =
-        BoardPage::new(workspace, review, &Brief::new(workspace, review).unwrap(), today.day);
+        BoardSummary::new(workspace, review, &Brief::new(workspace, review).unwrap(), today.day);
     let text = serde_json::to_string(&page).unwrap();
     assert!(!text.contains(RESPONDENT) && !text.contains(SECRET), "law 8: {text}");
     let recent = today
@@ -49,7 +49,7 @@ pub(crate) fn check_page(workspace: &Workspace, last: &Round, today: &Ledger) {
 }
 
 /// Law 2 has checked the trends of the brief.
-fn the_headline_has_a_verb_only_for_progress(page: &BoardPage, now: &Round) {
+fn the_headline_has_a_verb_only_for_progress(page: &BoardSummary, now: &Round) {
     let has = |wanted: Trend| {
         now.brief.change.iter().any(|it| matches!(it, Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. } if *trend == wanted))
     };
@@ -74,7 +74,7 @@ fn the_headline_has_a_verb_only_for_progress(page: &BoardPage, now: &Round) {
     assert!(standing.score.is_empty() || shows(&standing.score, now.score()), "law 7");
 }
 
-fn essentials_are_ticked_as_rated(page: &BoardPage, now: &Round) {
+fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round) {
     let ledger = &now.ledger;
     for question in ledger.scored_questions().into_iter().filter(|it| it.essential) {
         let (id, title) = (&question.id, ledger.framework.short_title(question));
@@ -98,7 +98,7 @@ fn essentials_are_ticked_as_rated(page: &BoardPage, now: &Round) {
     }
 }
 
-fn the_footnote_counts_what_was_not_rated(page: &BoardPage, now: &Round) {
+fn the_footnote_counts_what_was_not_rated(page: &BoardSummary, now: &Round) {
     let counts = now.counts();
     for (n, words) in [
         (counts.not_applicable, "not applicable"),
@@ -119,7 +119,7 @@ fn the_footnote_counts_what_was_not_rated(page: &BoardPage, now: &Round) {
     );
 }
 
-fn open_findings_are_those_of_today(page: &BoardPage, last: &Round, today: &Ledger) {
+fn open_findings_are_those_of_today(page: &BoardSummary, last: &Round, today: &Ledger) {
     let open = last.brief.findings.iter().filter(|it| {
         today.verdicts.get(&it.id).map_or(it.state.is_open(), |it| *it == FindingStatus::Open)
     });
@@ -139,7 +139,7 @@ fn open_findings_are_those_of_today(page: &BoardPage, last: &Round, today: &Ledg
     assert!(n == 0 || page.steps.entries.is_empty());
 }
 
-fn dates_and_costs_are_those_entered(page: &BoardPage, today: &Ledger) {
+fn dates_and_costs_are_those_entered(page: &BoardSummary, today: &Ledger) {
     let is_open = |it: &&Task| it.state.closed_on().is_none();
     let add_up =
         |tasks: Vec<&Task>| format_sums(&CostTotal::new(tasks.iter().map(|it| it.cost.as_ref())));

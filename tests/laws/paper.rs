@@ -1,4 +1,4 @@
-//! The page for the board fits one sheet and 300 words, in English and German.
+//! The board summary fits one sheet and 300 words, in English and German.
 //!
 //! `MUSTER_PAGES` names a folder for the files. `tests/system/reports` measures their type, and opens those for Word.
 

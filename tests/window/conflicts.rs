@@ -54,7 +54,7 @@ fn conflicting_agreements(role: Role) -> NodeState {
         at: NOW,
     };
     let versions = vec![agreement(3, mara, "most said so"), agreement(2, jonas, "to be careful")];
-    test_review.review.board.conflicts.insert(node_id(QUESTION), versions);
+    test_review.review.dossier.conflicts.insert(node_id(QUESTION), versions);
     test_review.node_state()
 }
 

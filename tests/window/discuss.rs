@@ -66,7 +66,7 @@ fn with_agreement(mut test_review: TestReview) -> TestReview {
         based_on: test_review.review.current_answers(&node_id(QUESTION)),
     };
     let mara = person(&test_review.workspace, MARA);
-    test_review.review.board.agreed.insert(node_id(QUESTION), vec![(agreement, Some(mara), NOW)]);
+    test_review.review.dossier.agreed.insert(node_id(QUESTION), vec![(agreement, Some(mara), NOW)]);
     test_review
 }
 
@@ -346,7 +346,7 @@ fn the_list_contains_the_shown_question_and_scrolls_to_it() {
 #[test]
 fn the_details_show_what_was_agreed_before() {
     let test_review = with_agreement(disagreement());
-    let (agreement, by, at) = test_review.review.board.agreed[&node_id(QUESTION)][0].clone();
+    let (agreement, by, at) = test_review.review.dossier.agreed[&node_id(QUESTION)][0].clone();
     let earlier = PastAgreement {
         review: test_review.review.id,
         question: node_id(QUESTION),

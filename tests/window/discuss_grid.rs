@@ -75,7 +75,7 @@ fn agreed_questions_are_marked_and_listed_last() {
     };
     let by = test_review.workspace.me;
     let agreements = vec![(agreed, by, NOW)];
-    test_review.review.board.agreed.insert(question, agreements);
+    test_review.review.dossier.agreed.insert(question, agreements);
     let (mut window, _) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Discuss);
     press(&mut window, "All questions");

@@ -131,7 +131,7 @@ fn with_agreement(mut test_review: TestReview) -> TestReview {
         based_on: test_review.review.current_answers(&question),
     };
     let by = test_review.workspace.me;
-    test_review.review.board.agreed.insert(question, vec![(agreed, by, fake_node::NOW)]);
+    test_review.review.dossier.agreed.insert(question, vec![(agreed, by, fake_node::NOW)]);
     test_review
 }
 

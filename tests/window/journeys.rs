@@ -232,7 +232,7 @@ fn revealed_answers_are_compared_and_agreed_on_with_dissent() {
     wait_until(&mut window, |it| {
         let node_state = it.state().node_state();
         let workspace = &node_state.workspaces[&devices.workspace].workspace;
-        !workspace.current_review().unwrap().board.agreed.is_empty()
+        !workspace.current_review().unwrap().dossier.agreed.is_empty()
     });
     go_to(&mut window, Screen::Collect);
     press(&mut window, "View result");
@@ -242,7 +242,7 @@ fn revealed_answers_are_compared_and_agreed_on_with_dissent() {
     let [workspace] = stored_workspaces(&data_dir).try_into().unwrap();
     let review = workspace.current_review().unwrap();
     assert_eq!(review.state, ReviewState::Revealed);
-    let (agreed, by, _) = &review.board.agreed[&question()][0];
+    let (agreed, by, _) = &review.dossier.agreed[&question()][0];
     assert_eq!(agreed.value, Some(AnswerValue::Option("level2".parse().unwrap())));
     assert_eq!(agreed.decision, Decision::Facilitator);
     assert_eq!(agreed.reason, "It has not been through a winter.");
@@ -309,7 +309,7 @@ fn a_conflict_between_agreed_answers_is_resolved_in_the_window_for_both_devices(
     for workspace in devices.sync() {
         assert_eq!(workspace.conflicts(), []);
         let review = workspace.reviews.values().next().unwrap();
-        let [(agreed, _, _)] = review.board.agreed[&question()].as_slice() else {
+        let [(agreed, _, _)] = review.dossier.agreed[&question()].as_slice() else {
             panic!("there is one agreed answer")
         };
         assert_eq!(agreed.value, Some(AnswerValue::Option("level4".parse().unwrap())));

@@ -197,7 +197,7 @@ fn agree_on_answers(team: &Team) {
     type_into(&mut window, "In the words of Jonas", "Nobody asked the night shift");
     type_into(&mut window, "Reason", "Two of three saw it themselves.");
     window.get_by_label("Agree on level 3").click_accesskit();
-    wait_until(&mut window, |it| !current_review(it).board.agreed.is_empty());
+    wait_until(&mut window, |it| !current_review(it).dossier.agreed.is_empty());
 }
 
 /// Mara plans an action.
@@ -289,7 +289,7 @@ fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path)
     assert!(mara.sign_offs.values().all(|it| it.progress() == SignOffProgress::Signed));
     let jonas = member_named(mara, "Jonas").id;
     let first = mara.reviews.values().min_by_key(|it| it.ordinal).unwrap();
-    let outcomes = first.board.agreed.values().map(|it| &it[0].0);
+    let outcomes = first.dossier.agreed.values().map(|it| &it[0].0);
     let agreement = outcomes.into_iter().find(|it| !it.dissent.is_empty()).unwrap();
     assert_eq!(agreement.decision, Decision::Majority);
     assert_eq!(agreement.dissent, [(jonas, "Nobody asked the night shift".to_owned())]);

@@ -1,5 +1,5 @@
 //! The plan on a given day: findings with their actions, totals and routines. Plan, Home, requests for status and the
-//! page for the board all show this one view.
+//! board summary all show this one view.
 //!
 //! **Invariant:** each action is listed once, and no finding comes from answers that are still secret.
 

@@ -1,4 +1,4 @@
-//! The content of a deliverable: the page for the board, the slides and the report.
+//! The content of a deliverable: the board summary, the slides and the report.
 //!
 //! **Invariant:** it contains no single answer, no words of a respondent, and no assignment. People are named only as
 //! author, signer, checker, owner of an action, or in the list of participants. Everything else is in `record`.
@@ -16,7 +16,7 @@ use muster_core::{
     result::{
         brief::{Brief, with_signed_targets},
         details,
-        page::BoardPage,
+        page::BoardSummary,
         remarks,
         site_comparison::SiteComparison,
     },
@@ -53,7 +53,7 @@ pub(super) struct ReportFacts {
     /// The result as a board reads it; `None` in the same cases as `result`.
     pub(super) brief: Option<Brief>,
     /// The brief with the plan.
-    pub(super) page: Option<BoardPage>,
+    pub(super) page: Option<BoardSummary>,
     /// The other sites as they are now, whatever was signed.
     #[serde(skip)]
     pub(super) sites: Option<SiteComparison>,
@@ -179,7 +179,7 @@ impl ReportFacts {
                 coverage: it.coverage,
                 rates_groups: review.rates_groups(),
             }),
-            page: brief.as_ref().map(|it| BoardPage::new(workspace, review, it, today)),
+            page: brief.as_ref().map(|it| BoardSummary::new(workspace, review, it, today)),
             brief,
             sites: SiteComparison::new(workspace, review),
             values: result.map(|it| values::gather_values(source, it)).unwrap_or_default(),

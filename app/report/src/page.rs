@@ -1,4 +1,4 @@
-//! The page for the board as it is printed: the view of a result, cut to one sheet.
+//! The board summary as it is printed: the view of a result, cut to one sheet.
 //!
 //! **Invariant:** it has at most [`MAX_WORDS`] words, and fits an A4 page at 9 pt. Entries that don't fit are counted.
 
@@ -8,7 +8,7 @@ mod limits;
 use muster_core::{
     charts::{ChartScene, scores::draw_scores},
     result::page::{
-        BoardPage, DECISION_ROOM, OpenItem, PageEntry, PageList, SUMMARY_ROOM, TextRoom,
+        BoardSummary, DECISION_ROOM, OpenItem, PageEntry, PageList, SUMMARY_ROOM, TextRoom,
     },
     text::{
         i18n::tr,
@@ -90,7 +90,7 @@ pub struct PrintedRow {
 
 impl PrintedPage {
     /// Prints as much of `page` as fits.
-    pub(crate) fn fit(page: &BoardPage, frame: &PageFrame) -> Self {
+    pub(crate) fn fit(page: &BoardSummary, frame: &PageFrame) -> Self {
         let fits = |limits| {
             let printed = Self::new(page, frame, limits);
             printed.count_words() <= MAX_WORDS && height::fits(&printed)
@@ -98,7 +98,7 @@ impl PrintedPage {
         Self::new(page, frame, Limits::widest(fits))
     }
 
-    fn new(page: &BoardPage, frame: &PageFrame, limits: Limits) -> Self {
+    fn new(page: &BoardSummary, frame: &PageFrame, limits: Limits) -> Self {
         let (listed, rest) = page.open.split_at(limits.rows.min(page.open.len()));
         let (scores, chart) = print_scores(page, limits);
         let remarks = [&page.worse, &page.accepted, &page.measured, &page.overdue_routines];
@@ -234,7 +234,7 @@ fn print_decision(text: &str) -> Option<[String; 3]> {
 }
 
 /// Draws the dimensions. If there are too many, the weakest stay.
-fn print_scores(page: &BoardPage, limits: Limits) -> (PrintedList, Option<ChartScene>) {
+fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<ChartScene>) {
     let mut chart = page.scores.chart();
     let all = chart.rows.len();
     if all > limits.dimensions {
@@ -277,7 +277,7 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
 }
 
 /// Steps and strengths are only examples, so those that are left out aren't counted.
-fn print_lists(page: &BoardPage, limits: Limits) -> Vec<PrintedList> {
+fn print_lists(page: &BoardSummary, limits: Limits) -> Vec<PrintedList> {
     let print = |list| PrintedList::new(list, limits.lines, limits.characters());
     let examples = |list| {
         Some(PrintedList { more: String::new(), ..print(list) }).filter(|it| !it.lines.is_empty())

@@ -107,7 +107,7 @@ impl RecordFacts {
             settings: settings::gather_settings(source),
             questions: questions::gather_questions(source),
             late_decisions: review
-                .board
+                .dossier
                 .late
                 .iter()
                 .map(|it| formatter.describe_late(it))

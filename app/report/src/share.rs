@@ -1,4 +1,4 @@
-//! The use case that saves a report, the page for the board, slides or the record.
+//! The use case that saves a report, the board summary, slides or the record.
 
 use std::{path::PathBuf, sync::Arc};
 

@@ -26,7 +26,7 @@ use muster_core::{
     result::{
         brief::{Brief, Statement},
         details::{ResultsPage, ReviewResult, SealNotice},
-        page::BoardPage,
+        page::BoardSummary,
         remarks,
     },
     text::i18n::tr,
@@ -92,7 +92,7 @@ impl ResultDraft {
 /// Content of the page.
 #[derive(Debug)]
 struct ResultPage {
-    view: BoardPage,
+    view: BoardSummary,
     brief: Brief,
     /// Rules and calculations behind the brief.
     result: ReviewResult,
@@ -123,7 +123,7 @@ impl ResultPage {
             || !review.respondents().is_empty()
             || (result.answered.0 > 0 && !is_new);
         has_answers.then_some(Self {
-            view: BoardPage::new(workspace, review, &brief, today),
+            view: BoardSummary::new(workspace, review, &brief, today),
             brief,
             result,
             subject: subtitle,

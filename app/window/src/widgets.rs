@@ -14,7 +14,7 @@ pub mod focus;
 pub mod form;
 pub mod layout;
 pub mod level;
-pub mod level_board;
+pub mod level_list;
 pub mod list;
 pub mod mapped_table;
 mod paint;

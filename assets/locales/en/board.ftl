@@ -1,4 +1,4 @@
-# The page for the board, and Result.
+# The board summary, and Result.
 board-improved-to = Security has improved to { $tier }
 board-improved-still = Security has improved, but is still { $tier }
 board-improved-within = Security has improved and remains { $tier }

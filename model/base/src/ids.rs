@@ -159,7 +159,7 @@ bytes_id!(
     /// An invitation: the Ed25519 public key derived from its ticket's secret.
     InviteId, 32);
 bytes_id!(
-    /// A stream of envelopes that build one view: the control history, a lane or a board.
+    /// A stream of envelopes that build one view: the control history, a lane or a dossier.
     StreamId, 16);
 bytes_id!(
     /// A content key: BLAKE3 of the key itself.
@@ -168,7 +168,7 @@ bytes_id!(
     /// A framework's content: BLAKE3 of its canonical form.
     FrameworkHash, 32);
 bytes_id!(
-    /// An edit of a lane or board: the number of its first entry in the document, followed by a hash of its stream, author
+    /// An edit of a lane or dossier: the number of its first entry in the document, followed by a hash of its stream, author
     /// and content.
     EditId, 32);
 
@@ -217,7 +217,7 @@ impl StreamId {
     }
 
     /// Returns the stream that holds an assessment's shared decisions.
-    pub fn board(assessment: AssessmentId) -> Self {
+    pub fn dossier(assessment: AssessmentId) -> Self {
         Self(first_half(derive_id("muster board v1", &[assessment.as_bytes()])))
     }
 }

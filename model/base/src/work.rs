@@ -24,7 +24,7 @@ pub struct Work<N = usize> {
     /// Folds of the control history.
     pub folds: N,
     pub reviews_computed: N,
-    pub board_keys_parsed: N,
+    pub dossier_keys_parsed: N,
 }
 
 /// The counters of a thread, if it is being measured.
@@ -66,7 +66,7 @@ pub fn measure<T>(task: impl FnOnce() -> T) -> (T, Work) {
         keys_unwrapped: read(&counters.keys_unwrapped),
         folds: read(&counters.folds),
         reviews_computed: read(&counters.reviews_computed),
-        board_keys_parsed: read(&counters.board_keys_parsed),
+        dossier_keys_parsed: read(&counters.dossier_keys_parsed),
     };
     (result, work)
 }

@@ -156,7 +156,7 @@ impl ActionField {
         Self::Routine,
     ];
 
-    /// Returns its name, as stored on boards and shown to users.
+    /// Returns its name, as stored in dossiers and shown to users.
     pub fn name(self) -> &'static str {
         match self {
             Self::Title => "title",

@@ -3,7 +3,7 @@
 use muster_base::ids::{EditId, MemberId, NodeId};
 use muster_scoring::answer::{AnswerValue, judgement::Decision, setting::Setting};
 
-/// A decision of the group, stored on the assessment's board.
+/// A decision of the group, stored in the assessment's dossier.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum SharedDecision {

@@ -101,7 +101,7 @@ pub enum Role {
     Observer,
     /// Answers in their own lanes.
     Respondent,
-    /// Runs reviews: assignments, reveal, board.
+    /// Runs reviews: assignments, reveal, dossier.
     Facilitator,
     /// Manages members, roles and keys.
     Owner,
@@ -212,8 +212,8 @@ pub struct SignedState {
     pub assignments: BTreeMap<MemberId, BTreeSet<NodeId>>,
     /// Day on which the age of evidence is judged.
     pub day: Date,
-    /// Heads of the board. Later decisions don't count.
-    pub board: Vec<EditId>,
+    /// Heads of the dossier. Later decisions don't count.
+    pub dossier: Vec<EditId>,
     /// Hash of everything the result depends on.
     pub inputs: [u8; 32],
     /// Hash of the result.
@@ -225,8 +225,8 @@ pub struct SignedState {
 impl SignedState {
     /// Returns a state in which nothing counts, without valid hashes.
     pub fn empty(day: Date) -> Self {
-        let (lanes, assignments, board) = Default::default();
-        Self { lanes, assignments, day, board, inputs: [0; 32], result: [0; 32], tier: None }
+        let (lanes, assignments, dossier) = Default::default();
+        Self { lanes, assignments, day, dossier, inputs: [0; 32], result: [0; 32], tier: None }
     }
 }
 
@@ -367,7 +367,7 @@ pub enum ControlOp {
         /// `None` for an imported or copied review.
         signature: Option<Endorsement>,
     },
-    /// Names the control key, which seals the control history and the boards from now on.
+    /// Names the control key, which seals the control history and the dossiers from now on.
     ChangeKey {
         key: KeyId,
         /// The changes of rights that the author knew.

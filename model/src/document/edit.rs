@@ -1,4 +1,4 @@
-//! Edits: the changes to lanes and boards that devices send each other.
+//! Edits: the changes to lanes and dossiers that devices send each other.
 //!
 //! A [`DocumentEdit`] is the stored form of a change to one document. The user's request, `edit::Edit`, becomes one or
 //! more of them, or an operation of the control history. [`InvalidEdit`] is the error for writing one on this device,
@@ -8,7 +8,7 @@
 //! operations. If an edit has `start` 5 and two entries, these are 5 and 6, and an edit with it as only parent has
 //! `start` 7.
 //!
-//! An edit of a board may also splice texts. Each inserted or deleted character has a number too, after the entries.
+//! An edit of a dossier may also splice texts. Each inserted or deleted character has a number too, after the entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,7 +35,7 @@ const MAX_TEXTS: usize = 8;
 /// Most operations that create and splice the texts of an edit.
 const MAX_TEXT_OPERATIONS: usize = 40_000;
 
-/// An edit of a lane or board: texts to put under keys.
+/// An edit of a lane or dossier: texts to put under keys.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DocumentEdit {
     /// Id: `start`, followed by a hash of stream, author and content. An edit therefore sorts after its ancestors.

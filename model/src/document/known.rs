@@ -4,14 +4,14 @@ use muster_scoring::answer::evidence::{Evidence, EvidenceContent};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Board, DocumentEdit, DocumentKind, Lane};
+use super::{Dossier, DocumentEdit, DocumentKind, Lane};
 
 impl DocumentKind {
     /// Returns the number of entries in `edit` with an unknown key, field or variant.
     pub(crate) fn count_unknown_entries(self, edit: &DocumentEdit) -> usize {
         let is_known = |key: &str, text: &str| match self {
             Self::Lane => Lane::is_known_entry(text),
-            Self::Board => Board::is_known_entry(key, text),
+            Self::Dossier => Dossier::is_known_entry(key, text),
         };
         edit.entries.iter().filter(|(key, text)| !is_known(key, text)).count()
     }

@@ -31,7 +31,7 @@ use muster_base::{
 };
 
 use super::{
-    AuthoredValue, Board, DocumentEdit, EditError, InvalidEdit, PastValue,
+    AuthoredValue, Dossier, DocumentEdit, EditError, InvalidEdit, PastValue,
     edit::{EditContent, MAX_PARENTS, TextBase, TextEdit, count_operations, lowest_start},
 };
 
@@ -55,10 +55,10 @@ pub enum DocumentKind {
     /// One respondent's answers in one review.
     Lane,
     /// The shared decisions of one assessment.
-    Board,
+    Dossier,
 }
 
-/// A document of texts under keys. [`Lane`](super::Lane) and [`Board`] interpret the texts.
+/// A document of texts under keys. [`Lane`](super::Lane) and [`Dossier`] interpret the texts.
 #[derive(Debug, Clone)]
 pub struct SharedDocument {
     kind: DocumentKind,
@@ -468,14 +468,14 @@ impl DocumentKind {
     fn allows_edit(self, edit: &DocumentEdit) -> bool {
         let is_allowed =
             |key: &str| !key.starts_with(texts::KEY_PREFIX) && self.allows_key(key, edit.start);
-        (self == Self::Board || edit.texts.is_empty()) && edit.written_keys().all(is_allowed)
+        (self == Self::Dossier || edit.texts.is_empty()) && edit.written_keys().all(is_allowed)
     }
 
     /// Returns whether an edit that begins with number `start` may write an entry under `key`.
     fn allows_key(self, key: &str, start: u32) -> bool {
         match self {
             Self::Lane => NodeId::is_valid(key),
-            Self::Board => Board::allows_key(key, start),
+            Self::Dossier => Dossier::allows_key(key, start),
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Tests of lanes and boards, with honest and hostile authors.
+//! Tests of lanes and dossiers, with honest and hostile authors.
 
-mod board;
+mod dossier;
 mod hostile;
 mod lane;
 mod laws;
@@ -21,8 +21,8 @@ fn new_lane() -> SharedDocument {
     SharedDocument::new(DocumentKind::Lane)
 }
 
-fn new_board() -> SharedDocument {
-    SharedDocument::new(DocumentKind::Board)
+fn new_dossier() -> SharedDocument {
+    SharedDocument::new(DocumentKind::Dossier)
 }
 
 fn question(name: &str) -> NodeId {

@@ -107,7 +107,7 @@ impl Carrier<'_> {
     }
 
     fn decisions(&self) -> impl Iterator<Item = (CarriedKey, Carried)> {
-        self.earlier.board.agreed.iter().filter_map(|(question, all)| {
+        self.earlier.dossier.agreed.iter().filter_map(|(question, all)| {
             let (Agreement { value, decision, reason, dissent, .. }, by, at) = all.first()?.clone();
             let value = value?;
             // Confirming what all had answered decided nothing, and would only hold back their next answers.
@@ -128,7 +128,7 @@ impl Carrier<'_> {
 
     /// Returns the judgement that arrived after the closing. Checks and new findings among it count from now on.
     fn late_parts(&self) -> impl Iterator<Item = (&JudgementKey, &JudgementValue)> {
-        self.earlier.board.late.iter().filter_map(|it| {
+        self.earlier.dossier.late.iter().filter_map(|it| {
             let SharedDecision::Set(Setting::Judgement { key, value }) = &it.decision else {
                 return None;
             };

@@ -29,8 +29,8 @@ use crate::{
     },
 };
 
-/// Maximum length of a summary, an observation or a next step, in characters. More doesn't fit on the page for the
-/// board.
+/// Maximum length of a summary, an observation or a next step, in characters. More doesn't fit in the board
+/// summary.
 pub const MAX_JUDGEMENT_TEXT: usize = 1_000;
 
 /// Room between the positions of two findings, for those that are added later.

@@ -106,8 +106,8 @@ impl Intent for WithdrawAgreement {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         let Self { review, question } = self.clone();
         context.workspace.may(Permission::Agree(review))?;
-        let board = &context.workspace.review(review)?.board;
-        if !board.agreed.contains_key(&question) && !board.conflicts.contains_key(&question) {
+        let dossier = &context.workspace.review(review)?.dossier;
+        if !dossier.agreed.contains_key(&question) && !dossier.conflicts.contains_key(&question) {
             return Ok(EditPlan::default());
         }
         Ok(EditPlan::new(context, vec![Edit::Agree { review, agreed: vec![(question, None)] }]))

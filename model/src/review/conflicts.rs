@@ -63,7 +63,7 @@ impl Workspace {
         let revealed = self.reviews.values().filter(|it| it.state == ReviewState::Revealed);
         let lanes = revealed.flat_map(|review| review.lanes.values().map(move |it| (review, it)));
         let conflicts = lanes.map(|(review, lane)| {
-            let agreed = &review.board.agreed;
+            let agreed = &review.dossier.agreed;
             let questions = lane
                 .counted
                 .iter()
@@ -99,7 +99,7 @@ impl Workspace {
                 add(question, subject, values);
             }
         }
-        for (question, values) in &review.board.conflicts {
+        for (question, values) in &review.dossier.conflicts {
             add(question, ConflictSubject::Agreed, values.clone());
         }
         conflicts

@@ -38,7 +38,7 @@ impl Intent for CorrectReview {
         LimitedText::CorrectionReason.check_length(&reason, LONGEST_NAME)?;
         let edits = vec![Edit::CorrectReview { review: review.id, reason }];
         let later = workspace.review_after(review).map(|it| Caution::LaterReview(it.title.clone()));
-        let late = review.board.late.len();
+        let late = review.dossier.late.len();
         let late = (late > 0).then_some(Caution::CountsLateDecisions(late));
         Ok(EditPlan::new(context, edits).with_cautions(later).with_cautions(late))
     }

@@ -88,7 +88,7 @@ pub(super) fn about<T>(items: Vec<T>, caution: impl FnOnce(Vec<T>) -> Caution) -
 /// Returns cautions about late submissions, conflicts and missing answers, which the closing leaves as they are.
 pub(super) fn unsettled_at_closing(workspace: &Workspace, review: &Review) -> Vec<Caution> {
     let late = review.late_submissions.iter().copied().collect();
-    let questions = review.board.conflicts.keys().cloned().collect();
+    let questions = review.dossier.conflicts.keys().cloned().collect();
     let mut cautions = Vec::from_iter(about(late, Caution::LateSubmissions));
     cautions.extend(about(questions, |it| Caution::ConflictingAgreements(review.id, it)));
     cautions.extend(unfinished_answers(workspace, review));

@@ -76,7 +76,7 @@ impl Intent for FinishReview {
 
 /// Returns a caution about the question that most needs another look.
 fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution> {
-    let agreed = &review.board.agreed;
+    let agreed = &review.dossier.agreed;
     let disputed = review.disagreements.iter().find(|it| {
         review.stake_of(it).is_some()
             && !agreed.contains_key(&it.question)

@@ -150,7 +150,7 @@ impl UnclearLine {
     /// Returns the version that `review` has of this line, or else an empty one.
     #[must_use]
     pub fn stored_in(&self, review: &Review) -> Self {
-        let mut lines = review.board.unclear_lines.iter();
+        let mut lines = review.dossier.unclear_lines.iter();
         let stored = lines.find(|it| it.member == self.member && it.topic == self.topic);
         stored.cloned().unwrap_or_else(|| Self { text: String::new(), ..self.clone() })
     }

@@ -210,7 +210,7 @@ impl Intent for ClearAnswers {
         }
         let source = self.guest.map(|it| GuestSource::suggested(it, context.today));
         let answers = questions.into_iter().map(|it| (it.clone(), None)).collect();
-        let lines = workspace.review(review)?.board.unclear_lines.iter();
+        let lines = workspace.review(review)?.dossier.unclear_lines.iter();
         let unclear = lines
             .filter(|it| {
                 Some(it.member) == self.guest && matches!(it.topic, LineTopic::Question(..))

@@ -1,7 +1,7 @@
 //! All that a review's result says about earlier reviews, now and as it was signed.
 //!
 //! Earlier reviews can be changed, removed or imported afterwards. So a facilitator's signature
-//! stores the [`Retrospect`] on the board.
+//! stores the [`Retrospect`] in the dossier.
 //! The exception is a comparison with a result that was declared wrong, by a correction or by removing a signed review.
 //! It would report a change that didn't happen, so it is computed again.
 
@@ -79,7 +79,7 @@ impl Workspace {
 
     fn signed_retrospect<'a>(&'a self, review: &'a Review) -> Option<&'a Arc<Retrospect>> {
         let signed = self.covering_signature(review)?.review.as_deref().unwrap_or(review);
-        signed.board.retrospect.as_ref().filter(|it| it.about == retrospect_subject(signed))
+        signed.dossier.retrospect.as_ref().filter(|it| it.about == retrospect_subject(signed))
     }
 
     /// Returns whether `review` was signed with a comparison to a result that has since been corrected or removed.

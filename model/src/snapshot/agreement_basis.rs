@@ -10,7 +10,7 @@ use muster_base::ids::{EditId, MemberId, NodeId};
 use muster_scoring::answer::{AnswerVersion, PastAnswer};
 
 use super::{LaneAccess, LaneView, Review};
-use crate::{content::agreement::Agreement, document::BoardView};
+use crate::{content::agreement::Agreement, document::DossierView};
 
 impl Review {
     /// Returns the current answers to `question` that this device can read: the member, and the change that wrote the
@@ -48,7 +48,7 @@ impl Review {
         let is_restored = |member: &MemberId| {
             let recorded = agreed.based_on.iter().find(|it| it.0 == *member);
             recorded
-                .is_some_and(|it| self.board.restored_answers.contains(&(question.clone(), it.1)))
+                .is_some_and(|it| self.dossier.restored_answers.contains(&(question.clone(), it.1)))
         };
         changed.filter(readable).filter(|it| !is_restored(it)).collect()
     }
@@ -59,13 +59,13 @@ impl Review {
 ///
 /// `history` returns all answers that a member ever gave to a question.
 pub(super) fn restored_answers(
-    board: &BoardView,
+    dossier: &DossierView,
     lanes: &BTreeMap<MemberId, LaneView>,
     history: impl Fn(MemberId, &NodeId) -> Vec<PastAnswer>,
 ) -> BTreeSet<(NodeId, EditId)> {
     let value = |it: &AnswerVersion| it.answer.as_ref().map(|it| it.value.clone());
     let mut found = BTreeSet::new();
-    for (question, agreements) in &board.agreed {
+    for (question, agreements) in &dossier.agreed {
         for (member, change) in agreements.iter().flat_map(|it| &it.0.based_on) {
             let lane = lanes.get(member).filter(|it| it.access != LaneAccess::Sealed);
             let current = lane.and_then(|it| it.answers.get(question)).map(|it| &it.now);

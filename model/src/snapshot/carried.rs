@@ -9,12 +9,12 @@ use muster_scoring::answer::{
 };
 
 use super::Review;
-use crate::{content::agreement::Agreement, document::BoardView};
+use crate::{content::agreement::Agreement, document::DossierView};
 
 impl Review {
     /// Returns the origin of the agreed answer to `question`, if that was decided in an earlier review.
     pub fn carried_decision(&self, question: &NodeId) -> Option<&Carried> {
-        if self.board.decided.contains(question) {
+        if self.dossier.decided.contains(question) {
             return None;
         }
         self.settings.carried(CarriedKey::Decision(question.clone()))
@@ -56,7 +56,7 @@ impl Review {
     }
 }
 
-impl BoardView {
+impl DossierView {
     pub(crate) fn is_left_open(&self, question: &NodeId) -> bool {
         self.agreed.get(question).is_some_and(|all| all.iter().all(|it| it.0.value.is_none()))
     }

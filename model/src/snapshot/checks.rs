@@ -161,7 +161,7 @@ impl Review {
         self.inputs.as_ref().is_some_and(|inputs| {
             !inputs.answers.is_empty()
                 || !inputs.imported.groups.is_empty()
-                || !self.board.decided.is_empty()
+                || !self.dossier.decided.is_empty()
                 || inputs.checks.keys().any(|id| self.has_new_check(id))
         })
     }
@@ -292,7 +292,7 @@ impl Review {
     pub fn is_disputed(&self, it: &QuestionStanding<'_>) -> bool {
         let id = &it.question.id;
         let has_dissent =
-            self.board.agreed.get(id).into_iter().flatten().any(|it| !it.0.dissent.is_empty());
+            self.dossier.agreed.get(id).into_iter().flatten().any(|it| !it.0.dissent.is_empty());
         let is_contested =
             has_dissent || it.is_contested_by(self.chosen_levels(id).values().flatten());
         (is_contested && self.check_of(id).is_none()) || !self.outvoted_tests(it).is_empty()

@@ -25,7 +25,7 @@ pub struct Compatibility {
 pub enum UnreadableScope {
     /// Operations and envelopes, whose subject is unknown.
     Workspace,
-    /// Entries of a board.
+    /// Entries of a dossier.
     Assessment(AssessmentId),
     /// Entries of a lane.
     Review(ReviewId),

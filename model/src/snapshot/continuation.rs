@@ -87,8 +87,8 @@ impl Workspace {
                 && !it.outdated
                 && self.marks.get(&it.device).is_none_or(|it| it.other_holder().is_none())
         });
-        let decided = review.board.decided.iter().filter_map(|question| {
-            let (_, by, at) = review.board.agreed.get(question)?.first()?;
+        let decided = review.dossier.decided.iter().filter_map(|question| {
+            let (_, by, at) = review.dossier.agreed.get(question)?.first()?;
             Some((question.clone(), (*by, *at)))
         });
         let own = ReviewOrigin {
@@ -132,7 +132,7 @@ impl Review {
         let Some((origin, entry)) = self.origin().zip(self.origin_entry()) else { return };
         let copied = (entry.by, entry.at);
         for (question, original) in origin.decided.clone() {
-            for (_, by, at) in self.board.agreed.get_mut(&question).into_iter().flatten() {
+            for (_, by, at) in self.dossier.agreed.get_mut(&question).into_iter().flatten() {
                 if (*by, *at) == copied {
                     (*by, *at) = original;
                 }

@@ -50,9 +50,9 @@ impl Workspace {
             let mut answers =
                 review.lanes.get(&mark.member).into_iter().flat_map(|it| it.counted.values());
             let mut signatures = self.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);
-            let agreed = review.board.agreed.values().flatten().map(|(_, by, at)| (by, at));
+            let agreed = review.dossier.agreed.values().flatten().map(|(_, by, at)| (by, at));
             let mut decisions =
-                agreed.chain(review.board.comments.iter().map(|(_, by, at, _)| (by, at)));
+                agreed.chain(review.dossier.comments.iter().map(|(_, by, at, _)| (by, at)));
             let kinds = [
                 (
                     MarkedUseKind::Answered,

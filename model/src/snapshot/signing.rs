@@ -84,7 +84,7 @@ pub enum SignedPart {
     Lane(MemberId),
     /// Other inputs: agreed answers, settings or the day of the result.
     Inputs,
-    /// The figures, or their summary on the board.
+    /// The figures, or their summary in the dossier.
     Result,
     /// The tier.
     Tier,
@@ -222,7 +222,7 @@ impl SignatureClaim {
 
 /// Returns the hash of everything that counts in `state`.
 pub fn signed_state_digest(state: &SignedState) -> [u8; 32] {
-    let bytes = postcard::to_stdvec(&(&state.lanes, &state.assignments, state.day, &state.board))
+    let bytes = postcard::to_stdvec(&(&state.lanes, &state.assignments, state.day, &state.dossier))
         .unwrap_or_default();
     blake3::derive_key("muster pins v1", &bytes)
 }

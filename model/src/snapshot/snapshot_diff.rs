@@ -41,14 +41,14 @@ impl SnapshotDiff {
                 diff.compare_answers(lane, old, review.state);
             }
             let has_changed = |it: &&NodeId| {
-                let previous = old.and_then(|old| old.board.agreed.get(it));
-                previous != review.board.agreed.get(it)
+                let previous = old.and_then(|old| old.dossier.agreed.get(it));
+                previous != review.dossier.agreed.get(it)
             };
-            let comments_before = old.map_or(0, |it| it.board.comments.len());
+            let comments_before = old.map_or(0, |it| it.dossier.comments.len());
             let new_decisions = [
-                review.board.agreed.keys().filter(has_changed).count(),
+                review.dossier.agreed.keys().filter(has_changed).count(),
                 review.settings.count_changes_since(old.map(|it| &it.settings)),
-                review.board.comments.len().saturating_sub(comments_before),
+                review.dossier.comments.len().saturating_sub(comments_before),
             ];
             diff.decisions = new_decisions.into_iter().fold(diff.decisions, usize::saturating_add);
         }

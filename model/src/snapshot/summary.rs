@@ -1,6 +1,6 @@
 //! The summary of a finished review: all that later reviews show of it.
 //!
-//! It is written on the board just before the review is finished, so the signature covers it. It is the signer's claim while
+//! It is written in the dossier just before the review is finished, so the signature covers it. It is the signer's claim while
 //! the review is [unread](Review::is_unread). Once the review is read, a false summary breaks the signature.
 
 use std::{collections::BTreeSet, iter};

@@ -2,10 +2,10 @@
 //! it.
 //!
 //! There are two kinds of content: *operations* of the control history, and *changes*, each of which is an edit of a
-//! lane or board with the data of its envelope. The control history decides who may write which document.
+//! lane or dossier with the data of its envelope. The control history decides who may write which document.
 //!
 //! Envelopes may arrive in any order and repeatedly. Changes that can't be applied yet wait, and unauthorised ones are
-//! refused. If new operations alter write permissions, the affected lanes and boards are rebuilt.
+//! refused. If new operations alter write permissions, the affected lanes and dossiers are rebuilt.
 
 mod agreements;
 mod ancestors;
@@ -62,7 +62,7 @@ use crate::{
         history_event::HistoryLine,
         op::ControlEntry,
     },
-    document::{Board, DocumentEdit, EditError, Lane, SharedDocument},
+    document::{Dossier, DocumentEdit, EditError, Lane, SharedDocument},
 };
 
 /// Returns whether the holder of the key and the device signed a claim. The cryptography lives elsewhere.
@@ -90,7 +90,7 @@ pub struct WorkspaceViews {
     /// the history needn't be folded again.
     next_state: Option<(EnvelopeId, OnceLock<ControlState>)>,
     batch: Option<batch::OperationBatch>,
-    /// Whether the lanes and boards were built with the current control history.
+    /// Whether the lanes and dossiers were built with the current control history.
     is_up_to_date: bool,
     frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
     /// Packs that have arrived, but can't be read.
@@ -108,7 +108,7 @@ pub struct WorkspaceViews {
     checked_signatures: BTreeMap<EnvelopeId, CheckedSignature>,
 }
 
-/// A change of a lane or board, as an opened envelope carries it. The same edit may come in several envelopes; it counts
+/// A change of a lane or dossier, as an opened envelope carries it. The same edit may come in several envelopes; it counts
 /// if one of them does.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DocumentChange {
@@ -118,7 +118,7 @@ pub struct DocumentChange {
     pub position: u16,
     /// The device that signed it.
     pub author: DeviceId,
-    /// The lane or board that it belongs to.
+    /// The lane or dossier that it belongs to.
     pub stream: StreamId,
     /// The key its envelope is sealed with; `None` where nothing was sealed.
     pub sealing_key: Option<KeyId>,
@@ -150,9 +150,9 @@ impl DocumentChange {
         self.edit.as_ref().ok().map(|it| it.id)
     }
 
-    /// Returns whether it only reports the status of actions. On a board, every member may do that.
+    /// Returns whether it only reports the status of actions. In a dossier, every member may do that.
     fn only_reports_status(&self) -> bool {
-        self.edit.as_ref().is_ok_and(|it| Board::only_reports_status(it))
+        self.edit.as_ref().is_ok_and(|it| Dossier::only_reports_status(it))
     }
 }
 
@@ -330,12 +330,12 @@ impl WorkspaceViews {
         me == Some(author) || review.visibility(role) != Visibility::OwnOnly
     }
 
-    /// Returns the board of `assessment`, if something was written there.
-    pub fn board(&self, assessment: AssessmentId) -> Option<Board<'_>> {
-        self.documents.board(assessment)
+    /// Returns the dossier of `assessment`, if something was written there.
+    pub fn dossier(&self, assessment: AssessmentId) -> Option<Dossier<'_>> {
+        self.documents.dossier(assessment)
     }
 
-    /// Returns the document of a lane or board, if something was written there.
+    /// Returns the document of a lane or dossier, if something was written there.
     pub fn document(&self, stream: StreamId) -> Option<&SharedDocument> {
         self.documents.document(stream)
     }
@@ -427,7 +427,7 @@ impl WorkspaceViews {
         history
     }
 
-    /// Brings the lanes and boards up to date with the control history: applies changes that new operations allow, and
+    /// Brings the lanes and dossiers up to date with the control history: applies changes that new operations allow, and
     /// takes out those that they forbid.
     pub fn process_pending(&mut self) {
         if self.is_up_to_date && !self.has_pending_texts() {

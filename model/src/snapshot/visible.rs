@@ -92,7 +92,7 @@ impl Visible {
                 lane.late.clear();
                 lane.notes.clear();
             }
-            for (agreement, ..) in redacted.board.agreed.values_mut().flatten() {
+            for (agreement, ..) in redacted.dossier.agreed.values_mut().flatten() {
                 agreement.based_on.clear();
             }
             *review = Arc::new(redacted);

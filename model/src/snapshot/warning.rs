@@ -44,7 +44,7 @@ pub enum Warning {
         /// Title of the review or assessment.
         title: Option<String>,
     },
-    /// A change of a lane or board never counts.
+    /// A change of a lane or dossier never counts.
     ChangeRefused { by: Option<String>, why: ChangeRefusal },
     /// Problem with a member's answers in a revealed review.
     ReviewAlarm {
@@ -157,14 +157,14 @@ impl Warning {
     }
 }
 
-/// Reason why a change of a lane or board never counts.
+/// Reason why a change of a lane or dossier never counts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChangeRefusal {
     /// These are the answers of another member.
     ForeignLane,
     /// An observer doesn't answer.
     Observer,
-    /// On a board, members other than facilitators and owners may only comment and report the status of actions.
+    /// In a dossier, members other than facilitators and owners may only comment and report the status of actions.
     OnlyComments,
     /// The edit is invalid, or not for this kind of document.
     InvalidEdit(EditError),

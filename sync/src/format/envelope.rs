@@ -18,7 +18,7 @@
 //! Numbers are big-endian. The *genesis* is the first envelope of a workspace; its id is the workspace's id. A bare
 //! record has the same id and signature as the complete one, so the chain of its author's envelopes stays verifiable.
 //!
-//! The payloads of lanes, boards and packs are compressed before they are padded.
+//! The payloads of lanes, dossiers and packs are compressed before they are padded.
 //!
 //! **Invariant:** envelopes are never encoded again: the signed bytes are stored and sent.
 
@@ -52,7 +52,7 @@ pub enum EnvelopeKind {
     /// Edits of one respondent's answers.
     Lane,
     /// Edits of an assessment's shared decisions.
-    Board,
+    Dossier,
     /// Copies and links of control keys and group keys.
     Keys,
     /// A part of a framework pack.
@@ -73,7 +73,7 @@ impl EnvelopeKind {
         match byte {
             0 => Self::Control,
             1 => Self::Lane,
-            2 => Self::Board,
+            2 => Self::Dossier,
             3 => Self::Keys,
             4 => Self::Pack,
             5 => Self::Words,
@@ -88,7 +88,7 @@ impl EnvelopeKind {
         match self {
             Self::Control => 0,
             Self::Lane => 1,
-            Self::Board => 2,
+            Self::Dossier => 2,
             Self::Keys => 3,
             Self::Pack => 4,
             Self::Words => 5,
@@ -263,7 +263,7 @@ impl VerifiedEnvelope {
 
     /// Returns whether it holds edits or words.
     pub(crate) fn has_content(&self) -> bool {
-        matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::Board | EnvelopeKind::Words)
+        matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::Dossier | EnvelopeKind::Words)
             && !self.is_bare()
     }
 

@@ -1,8 +1,8 @@
-//! Lanes and boards on disk: each is stored as an Automerge document, with the envelopes of the log that it covers.
+//! Lanes and dossiers on disk: each is stored as an Automerge document, with the envelopes of the log that it covers.
 //!
 //! Documents are stored when the program ends, and whenever many edits were applied; they then leave the memory.
 //!
-//! At the start, a first pass over the log only notes the envelopes of each lane and board. A stored document that covers
+//! At the start, a first pass over the log only notes the envelopes of each lane and dossier. A stored document that covers
 //! exactly these is used as it is. The second pass applies the control history, builds the other documents, a few at a time,
 //! and reads the words. It leaves out the reviews that stay [`unread`](super::unread).
 
@@ -56,19 +56,19 @@ pub struct DocumentStorage {
     pub max_loaded_edits: usize,
 }
 
-/// The envelopes of a lane, a board or a stream of words in the log.
+/// The envelopes of a lane, a dossier or a stream of words in the log.
 #[derive(Clone, Default)]
 pub(super) struct StreamRecords {
     rows: Vec<u64>,
     /// Hash over the ids of those with edits, in the order of the rows.
     coverage: [u8; 32],
-    is_board: bool,
+    is_dossier: bool,
 }
 
 impl StreamRecords {
     pub(super) fn add(&mut self, row: u64, envelope: &VerifiedEnvelope) {
         self.rows.push(row);
-        self.is_board |= envelope.header().kind == EnvelopeKind::Board;
+        self.is_dossier |= envelope.header().kind == EnvelopeKind::Dossier;
         if envelope.header().kind != EnvelopeKind::Words {
             self.coverage = blake3::keyed_hash(&self.coverage, envelope.id().as_bytes()).into();
         }
@@ -237,20 +237,20 @@ impl Replica {
         self.index_log()
     }
 
-    /// Opens the history and the content. Every snapshot needs the boards, so other threads load them meanwhile.
+    /// Opens the history and the content. Every snapshot needs the dossiers, so other threads load them meanwhile.
     pub(super) fn read_second_pass(&mut self, unsent: &[LogRecord]) -> Result<(), StoreError> {
         let Some(folder) = &self.document_folder() else {
             self.open_indexed(unsent);
             return self.read_needed_reviews();
         };
-        let boards = self.state.stream_rows.iter().filter(|it| it.1.is_board);
-        let mut boards: Vec<_> = boards.map(|(id, it)| (*id, it.coverage, None)).collect();
+        let dossiers = self.state.stream_rows.iter().filter(|it| it.1.is_dossier);
+        let mut dossiers: Vec<_> = dossiers.map(|(id, it)| (*id, it.coverage, None)).collect();
         rayon::in_place_scope(|scope| {
-            for (id, coverage, loaded) in &mut boards {
+            for (id, coverage, loaded) in &mut dossiers {
                 scope.spawn(move |_| {
                     let current = folder.read(*id).filter(|it| it.0.coverage == *coverage);
                     *loaded =
-                        current.and_then(|it| SharedDocument::load(DocumentKind::Board, &it.1));
+                        current.and_then(|it| SharedDocument::load(DocumentKind::Dossier, &it.1));
                 });
             }
             self.open_indexed(unsent);
@@ -259,8 +259,8 @@ impl Replica {
             self.choose_unread_reviews();
             self.read_skipped(Self::store_documents_if_many)
         })?;
-        for (id, board) in boards.into_iter().filter_map(|it| Some((it.0, it.2?))) {
-            self.state.views.offer_loaded(id, board);
+        for (id, dossier) in dossiers.into_iter().filter_map(|it| Some((it.0, it.2?))) {
+            self.state.views.offer_loaded(id, dossier);
         }
         Ok(())
     }
@@ -399,8 +399,8 @@ impl Replica {
     }
 }
 
-/// Returns the board and the lanes that `review` is computed from.
+/// Returns the dossier and the lanes that `review` is computed from.
 fn streams_of(review: &FoldedReview) -> Vec<StreamId> {
     let lanes = review.lanes.keys().map(|member| StreamId::lane(review.id, *member));
-    lanes.chain([StreamId::board(review.assessment)]).collect()
+    lanes.chain([StreamId::dossier(review.assessment)]).collect()
 }

@@ -17,7 +17,7 @@ pub struct VerifyReport {
     pub envelopes: usize,
     /// Number of these that this device can't decrypt.
     pub sealed: usize,
-    /// Number of lanes and boards that were rebuilt from the log.
+    /// Number of lanes and dossiers that were rebuilt from the log.
     pub views: usize,
     /// Sign-offs whose result was computed again and matches.
     #[serde(skip_serializing_if = "is_zero")]

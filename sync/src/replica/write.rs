@@ -1,12 +1,12 @@
 //! Edits as envelopes: each edit is checked first, then written in one transaction.
 //!
 //! An [`Edit`] is a change that the user asks for. It becomes *operations* of the control history (members, reviews,
-//! keys), changes to a lane or board, or both. An operation gets an envelope of its own; changes may wait as
+//! keys), changes to a lane or dossier, or both. An operation gets an envelope of its own; changes may wait as
 //! [`unsent`] edits. `commit_*` methods run a transaction, and the `write_*` methods here must
 //! be called within one.
 
 pub(super) mod amendments;
-mod board;
+mod dossier;
 mod continuation;
 pub(super) mod founding;
 mod guest_batches;
@@ -87,7 +87,7 @@ pub(super) fn refuse_edit<T>(why: impl Into<Refusal>) -> Result<T, WriteError> {
     Err(WriteError::Refused(why.into()))
 }
 
-/// Returns whether `edit` changes a lane or board, and computes no pin or cutoff.
+/// Returns whether `edit` changes a lane or dossier, and computes no pin or cutoff.
 fn is_document_edit(edit: &Edit) -> bool {
     matches!(
         edit,

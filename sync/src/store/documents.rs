@@ -1,4 +1,4 @@
-//! The folder in which a device stores its lanes and boards as Automerge documents, one file for each.
+//! The folder in which a device stores its lanes and dossiers as Automerge documents, one file for each.
 //!
 //! ```text
 //! file = seal(local key, postcard(DocumentHeader) | Automerge's `save`)

@@ -281,7 +281,7 @@ struct BundleIndex {
     key: Option<KeyId>,
     /// A record without its payload is listed under the id of its placeholder.
     envelopes: BTreeSet<ShortId>,
-    /// Lanes and boards of which it holds content.
+    /// Lanes and dossiers of which it holds content.
     streams: BTreeSet<StreamId>,
     attachments: BTreeSet<FileId>,
     /// Whether a readable answer ever referred to one of `attachments`.

@@ -58,7 +58,7 @@ impl User {
         }
     }
 
-    /// Returns the path of the page for the board. It is Markdown, so that tests can read it.
+    /// Returns the path of the board summary. It is Markdown, so that tests can read it.
     fn page(&self) -> String {
         self.device.dir.with_extension("md").to_str().unwrap().to_owned()
     }

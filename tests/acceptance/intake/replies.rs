@@ -230,7 +230,7 @@ fn a_reply_that_is_imported_again_changes_nothing() {
 }
 
 fn unclear_lines(device: &Device) -> Vec<String> {
-    device.review().board.unclear_lines.iter().map(|it| it.text.clone()).collect()
+    device.review().dossier.unclear_lines.iter().map(|it| it.text.clone()).collect()
 }
 
 #[test]

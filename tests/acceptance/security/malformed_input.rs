@@ -12,7 +12,7 @@ use muster_formats::answers::sheet;
 use muster_model::{
     content::agreement::Agreement,
     control::op::{ControlBody, WrappedKey},
-    document::{Board, BoardEdit, DocumentEdit, DocumentKind, Lane, SharedDocument},
+    document::{Dossier, DossierEdit, DocumentEdit, DocumentKind, Lane, SharedDocument},
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue, judgement::Decision},
@@ -316,9 +316,9 @@ fn malformed_changes_to_lanes_are_refused() {
 }
 
 #[test]
-fn malformed_changes_to_boards_are_refused() {
+fn malformed_changes_to_dossiers_are_refused() {
     let review = ReviewId::from_bytes([3; 16]);
-    let draft_agreement = |board: &SharedDocument, text: &str| {
+    let draft_agreement = |dossier: &SharedDocument, text: &str| {
         let agreed = Some(Agreement {
             value: None,
             decision: Decision::LeftOpen,
@@ -326,22 +326,22 @@ fn malformed_changes_to_boards_are_refused() {
             dissent: Vec::new(),
             based_on: Vec::new(),
         });
-        let edit = BoardEdit::Agree { review, question: node_id("gov"), agreed };
-        Board(board).prepare_edit(DEVICE, Timestamp(1), &[edit]).unwrap()
+        let edit = DossierEdit::Agree { review, question: node_id("gov"), agreed };
+        Dossier(dossier).prepare_edit(DEVICE, Timestamp(1), &[edit]).unwrap()
     };
-    let mut original = SharedDocument::new(DocumentKind::Board);
+    let mut original = SharedDocument::new(DocumentKind::Dossier);
     let first = draft_agreement(&original, "first");
     original.apply_edits([&decode_edit(&first).unwrap()]);
     let valid = [first, draft_agreement(&original, "second")];
     try_malformed(11, &valid, unchanged, |bytes| {
-        let mut board = original.clone();
+        let mut dossier = original.clone();
         let Some(hostile) = decode_edit(bytes) else { return false };
-        let accepted = board.apply_edits([&hostile]).is_empty();
+        let accepted = dossier.apply_edits([&hostile]).is_empty();
         if accepted {
-            let view = Board(&board).review_page(review, None, &|_| None);
+            let view = Dossier(&dossier).review_page(review, None, &|_| None);
             check_size(&[bytes, &[0; 400]].concat(), &format!("{view:?}"));
         } else {
-            assert_eq!(board.heads(), original.heads(), "a refused edit changes nothing");
+            assert_eq!(dossier.heads(), original.heads(), "a refused edit changes nothing");
         }
         accepted
     });

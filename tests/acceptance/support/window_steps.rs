@@ -53,7 +53,7 @@ pub(crate) fn record_status(device: &Device, file: &str) {
 /// Returns the comments on all questions and actions as `author: text`, sorted.
 pub(crate) fn comments(device: &Device) -> Vec<String> {
     let workspace = &device.snapshot().workspace;
-    let on_questions = workspace.reviews.values().flat_map(|it| &it.board.comments);
+    let on_questions = workspace.reviews.values().flat_map(|it| &it.dossier.comments);
     let actions = workspace.plans.values().flat_map(|it| it.actions.values());
     let on_actions = actions.flat_map(|it| &it.comments).map(|it| (it.by, &it.text));
     let mut all: Vec<String> = on_questions

@@ -44,7 +44,7 @@ const REVIEW_ROWS: &[Row] = &[
     ("keys_unwrapped", "keys unwrapped", Budget::None),
     ("folds", "folds of the control history", Budget::None),
     ("reviews_computed", "reviews computed", Budget::None),
-    ("board_keys_parsed", "board keys parsed", Budget::None),
+    ("dossier_keys_parsed", "dossier keys parsed", Budget::None),
 ];
 
 /// The name of a figure, its description and its budget.

@@ -1,11 +1,11 @@
-//! Fuzz target: edits of a lane and a board, as a member's device sends them.
+//! Fuzz target: edits of a lane and a dossier, as a member's device sends them.
 
 #![no_main]
 
 use std::collections::BTreeMap;
 
 use muster_base::ids::{DeviceId, EditId, StreamId};
-use muster_model::document::{Board, DocumentEdit, DocumentKind, Lane, SharedDocument};
+use muster_model::document::{Dossier, DocumentEdit, DocumentKind, Lane, SharedDocument};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let (stream, device) = (StreamId::from_bytes([6; 16]), DeviceId::from_bytes([1; 32]));
@@ -31,8 +31,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     edits.values().for_each(|it| drop(one_by_one.apply_edits([it])));
     let (answers, expected) = (Lane(&lane).answers(), Lane(&one_by_one).answers());
     assert_eq!(answers, expected, "one by one, edits lead to the same answers");
-    let mut board = SharedDocument::new(DocumentKind::Board);
-    board.apply_edits(edits.values());
-    let _plan = Board(&board).plan(&|_| None);
-    let _settings = Board(&board).settings(None, None);
+    let mut dossier = SharedDocument::new(DocumentKind::Dossier);
+    dossier.apply_edits(edits.values());
+    let _plan = Dossier(&dossier).plan(&|_| None);
+    let _settings = Dossier(&dossier).settings(None, None);
 });

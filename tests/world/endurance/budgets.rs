@@ -107,7 +107,7 @@ fn an_answer_computes_only_its_review_and_folds_nothing() {
         vec![Edit::Answer { review: saved.review, answers }],
     );
     assert_eq!((work.reviews_computed, work.folds), (1, 0));
-    assert!(work.board_keys_parsed <= 10, "{work:?}");
+    assert!(work.dossier_keys_parsed <= 10, "{work:?}");
 }
 
 #[test]
@@ -121,8 +121,8 @@ fn a_decision_in_the_tenth_review_costs_what_it_did_in_the_second() {
         work_of(&mut replica, edits)
     });
     assert_eq!((tenth.reviews_computed, tenth.folds), (1, 0));
-    assert!(second.board_keys_parsed > 0);
-    assert!(tenth.board_keys_parsed * 10 <= second.board_keys_parsed * 12, "{second:?}, {tenth:?}");
+    assert!(second.dossier_keys_parsed > 0);
+    assert!(tenth.dossier_keys_parsed * 10 <= second.dossier_keys_parsed * 12, "{second:?}, {tenth:?}");
 }
 
 /// Returns a facilitator's device with an open review, and the edits that import `count` guests.
@@ -142,7 +142,7 @@ fn an_import_folds_as_often_for_many_guests_as_for_few() {
         work_of(&mut replica, edits)
     });
     assert!(many.folds == few.folds && many.folds <= 8, "{few:?}, {many:?}");
-    assert_eq!((many.reviews_computed, many.board_keys_parsed), (1, few.board_keys_parsed));
+    assert_eq!((many.reviews_computed, many.dossier_keys_parsed), (1, few.dossier_keys_parsed));
 }
 
 #[test]

@@ -18,7 +18,7 @@ use muster_model::{
         ControlBody, ControlOp as Op, DeviceCard, Endorsement, RenameTarget, Role, SignedState,
         WrappedKey,
     },
-    document::{Board, BoardEdit, DocumentKind, Lane, SharedDocument},
+    document::{Dossier, DossierEdit, DocumentKind, Lane, SharedDocument},
     snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
@@ -230,7 +230,7 @@ impl Insider {
         let AttackTarget { review, assessment, attacker, victim, .. } = target;
         let (own_lane, victim_lane) =
             (StreamId::lane(*review, *attacker), StreamId::lane(*review, *victim));
-        let board = StreamId::board(*assessment);
+        let dossier = StreamId::dossier(*assessment);
         match attack {
             Attack::Reveal => self.forge_op(Op::Reveal { review: *review, lanes: Vec::new() }),
             Attack::Close => self.forge_op(empty_finish(*review)),
@@ -250,17 +250,17 @@ impl Insider {
                 let edit_bytes = forged_answer_edit(target);
                 self.forge_edit(Kind::Lane, victim_lane, &control_key, &edit_bytes)
             }
-            Attack::Equivocate => self.equivocate(board, &control_key),
+            Attack::Equivocate => self.equivocate(dossier, &control_key),
             Attack::Agree => {
                 let edit_bytes = self.agreement(target);
-                self.forge_edit(Kind::Board, board, &control_key, &edit_bytes)
+                self.forge_edit(Kind::Dossier, dossier, &control_key, &edit_bytes)
             }
             Attack::UnknownKey => {
                 let (key, edit_bytes) = (self.random_key(), forged_answer_edit(target));
                 self.forge_edit(Kind::Lane, own_lane, &key, &edit_bytes)
             }
             Attack::Nonsense => {
-                let kinds = [Kind::Control, Kind::Lane, Kind::Board, Kind::Pack, Kind::Other(200)];
+                let kinds = [Kind::Control, Kind::Lane, Kind::Dossier, Kind::Pack, Kind::Other(200)];
                 let kind = *self.rng.one_of(&kinds).unwrap_or(&Kind::Control);
                 let len = self.rng.below(2_000);
                 let payload = self.rng.bytes(len);
@@ -268,20 +268,20 @@ impl Insider {
             }
             Attack::DamagedEdit => {
                 let edit_bytes = self.rng.corrupt(&self.agreement(target));
-                self.forge_edit(Kind::Board, board, &control_key, &edit_bytes)
+                self.forge_edit(Kind::Dossier, dossier, &control_key, &edit_bytes)
             }
             Attack::SkipNumbers => {
                 (self.seq, self.prev) =
                     (self.seq.saturating_add(7), EnvelopeId::from_bytes([7; 32]));
                 self.forge_op(empty_finish(*review))
             }
-            Attack::PrivateKey => self.forge_with_private_key(target, board),
+            Attack::PrivateKey => self.forge_with_private_key(target, dossier),
         }
     }
 
     /// Writes operations that only the victim can decrypt. If the victim's device built on them, all other devices would
     /// wait for them forever.
-    fn forge_with_private_key(&mut self, target: &AttackTarget, board: StreamId) -> Vec<Vec<u8>> {
+    fn forge_with_private_key(&mut self, target: &AttackTarget, dossier: StreamId) -> Vec<Vec<u8>> {
         let key = self.random_key();
         let wrap = target.device.as_ref().and_then(|it| {
             let sealed = self.crypto.wrap_key(&key, &it.recipient).ok()?;
@@ -296,7 +296,7 @@ impl Insider {
             &payload.encode(),
         );
         let edit_bytes = self.agreement(target);
-        records.extend(self.forge_edit(Kind::Board, board, &key, &edit_bytes));
+        records.extend(self.forge_edit(Kind::Dossier, dossier, &key, &edit_bytes));
         self.control_key = Some(key);
         let rename =
             Op::Rename { of: RenameTarget::Member(target.attacker), to: FORGED.to_owned() };
@@ -318,33 +318,33 @@ impl Insider {
             based_on: Vec::new(),
         };
         let (review, question) = (target.review, target.question.clone());
-        let edit = BoardEdit::Agree { review, question, agreed: Some(agreed) };
-        self.first_board_edit(&edit)
+        let edit = DossierEdit::Agree { review, question, agreed: Some(agreed) };
+        self.first_dossier_edit(&edit)
     }
 
-    /// Returns `edit` as written on an empty board.
-    fn first_board_edit(&self, edit: &BoardEdit) -> Vec<u8> {
-        let (empty, author) = (SharedDocument::new(DocumentKind::Board), self.identity.device_id());
-        let prepared = Board(&empty).prepare_edit(author, Timestamp(1), std::slice::from_ref(edit));
+    /// Returns `edit` as written in an empty dossier.
+    fn first_dossier_edit(&self, edit: &DossierEdit) -> Vec<u8> {
+        let (empty, author) = (SharedDocument::new(DocumentKind::Dossier), self.identity.device_id());
+        let prepared = Dossier(&empty).prepare_edit(author, Timestamp(1), std::slice::from_ref(edit));
         prepared.unwrap_or_default()
     }
 
-    /// Returns an envelope with `edit` on the board of `assessment`, written as if the board were empty.
-    pub fn forge_board_edit(&mut self, assessment: AssessmentId, edit: &BoardEdit) -> Vec<Vec<u8>> {
+    /// Returns an envelope with `edit` in the dossier of `assessment`, written as if the dossier were empty.
+    pub fn forge_dossier_edit(&mut self, assessment: AssessmentId, edit: &DossierEdit) -> Vec<Vec<u8>> {
         let Some(control_key) = self.control_key.clone() else { return Vec::new() };
-        let edit_bytes = self.first_board_edit(edit);
-        self.forge_edit(Kind::Board, StreamId::board(assessment), &control_key, &edit_bytes)
+        let edit_bytes = self.first_dossier_edit(edit);
+        self.forge_edit(Kind::Dossier, StreamId::dossier(assessment), &control_key, &edit_bytes)
     }
 
     /// Writes two status reports with the same sequence number.
-    fn equivocate(&mut self, board: StreamId, control_key: &ContentKey) -> Vec<Vec<u8>> {
+    fn equivocate(&mut self, dossier: StreamId, control_key: &ContentKey) -> Vec<Vec<u8>> {
         let (seq, prev) = (self.seq, self.prev);
         let mut records = Vec::new();
         for status in [ActionState::Open, ActionState::InProgress] {
             (self.seq, self.prev) = (seq, prev);
-            let edit = BoardEdit::ReportStatus { action: ActionId::from_bytes([1; 16]), status };
-            let edit_bytes = self.first_board_edit(&edit);
-            records.extend(self.forge_edit(Kind::Board, board, control_key, &edit_bytes));
+            let edit = DossierEdit::ReportStatus { action: ActionId::from_bytes([1; 16]), status };
+            let edit_bytes = self.first_dossier_edit(&edit);
+            records.extend(self.forge_edit(Kind::Dossier, dossier, control_key, &edit_bytes));
         }
         records
     }
@@ -356,7 +356,7 @@ impl Insider {
         self.forge_envelope(Kind::Control, StreamId::CONTROL, &control_key, &body.encode())
     }
 
-    /// Returns an envelope with one edit of a lane or board.
+    /// Returns an envelope with one edit of a lane or dossier.
     fn forge_edit(
         &mut self,
         kind: Kind,

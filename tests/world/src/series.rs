@@ -117,7 +117,7 @@ fn name_of(person: usize) -> String {
 
 /// A team that carries out one review after the other. Its methods panic if a step is refused.
 ///
-/// Only the facilitator's device is complete. To save time, the others receive no answers and no board.
+/// Only the facilitator's device is complete. To save time, the others receive no answers and no dossier.
 #[derive(Debug)]
 pub struct Series {
     pub world: World,
@@ -210,12 +210,12 @@ impl Series {
 
     /// Gives the other devices the records that they need to answer.
     fn share_history(&mut self) {
-        use EnvelopeKind::{Board, Lane, Words};
+        use EnvelopeKind::{Dossier, Lane, Words};
 
         self.update_log();
         let is_needed = |record: &&Vec<u8>| {
             SealedEnvelope::parse(record)
-                .is_ok_and(|it| !matches!(it.header().kind, Lane | Words | Board))
+                .is_ok_and(|it| !matches!(it.header().kind, Lane | Words | Dossier))
         };
         let records: Vec<_> =
             self.log.iter().skip(self.shared).filter(is_needed).cloned().collect();

@@ -8,7 +8,7 @@
 //! Ana founds the workspace and owns it; her first device is number 0, called `ana`. Other devices are `p1`, `p2` and
 //! so on.
 
-mod board;
+mod dossier;
 mod check;
 mod erasure;
 mod events;

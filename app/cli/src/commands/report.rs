@@ -1,4 +1,4 @@
-//! `muster report`: saves the page for the board, the report or the slides.
+//! `muster report`: saves the board summary, the report or the slides.
 
 use std::path::PathBuf;
 

@@ -115,7 +115,7 @@ fn own_late_changes(workspace: &Workspace, other: &Workspace) -> BTreeSet<(Revie
             let questions = lane.late.iter().filter(is_own).cloned();
             out.extend(questions.map(|it| (review.id, LateChange::Answer(lane.member, it))));
         }
-        for late in review.board.late.iter().filter(|it| it.by == Some(me)) {
+        for late in review.dossier.late.iter().filter(|it| it.by == Some(me)) {
             let change = match &late.decision {
                 SharedDecision::Agreed { question, .. } => LateChange::Agreed(question.clone()),
                 SharedDecision::Set(setting) => LateChange::Setting(setting.key()),
@@ -236,5 +236,5 @@ pub fn late_decisions(workspace: &Workspace, review: &Review) -> Vec<String> {
     let Some(framework) = workspace.framework_of(review) else { return Vec::new() };
     let name = |it: MemberId| labels::member_label(workspace, it).name;
     let formatter = DecisionFormatter { framework, name: &name };
-    review.board.late.iter().map(|it| formatter.describe_late(it)).collect()
+    review.dossier.late.iter().map(|it| formatter.describe_late(it)).collect()
 }

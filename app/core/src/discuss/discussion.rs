@@ -58,7 +58,7 @@ pub fn agreement_state(review: &Review, question: &Node) -> AgreementState {
 }
 
 fn state_of(review: &Review, question: &NodeId) -> AgreementState {
-    let agreements = review.board.agreed.get(question).map_or(&[][..], Vec::as_slice);
+    let agreements = review.dossier.agreed.get(question).map_or(&[][..], Vec::as_slice);
     match agreements {
         _ if review.check_of(question).is_some() => AgreementState::Checked,
         [] => AgreementState::Open,
@@ -79,7 +79,7 @@ pub fn agenda(review: &Review) -> Vec<(&NodeId, AgreementState)> {
     let mut ranked: Vec<_> = with_stake.collect();
     ranked.sort_by_key(|it| it.0);
     let mut all: Vec<_> = ranked.into_iter().map(|(_, id)| (id, state_of(review, id))).collect();
-    for question in review.board.agreed.keys() {
+    for question in review.dossier.agreed.keys() {
         let state = state_of(review, question);
         if state.is_pending() && all.iter().all(|it| it.0 != question) {
             all.push((question, state));

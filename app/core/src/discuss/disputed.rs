@@ -74,7 +74,7 @@ impl<'a> DisputedQuestion<'a> {
     ) -> Option<Self> {
         let question = framework.node(&row.question)?;
         let state = discussion::agreement_state(review, question);
-        let agreed = review.board.agreed.get(&row.question).and_then(|it| it.first());
+        let agreed = review.dossier.agreed.get(&row.question).and_then(|it| it.first());
         let outcome = match (state, agreed) {
             (AgreementState::Open, _) => None,
             (AgreementState::Settled(_) | AgreementState::Carried, Some((agreed, ..))) => {

@@ -85,7 +85,7 @@ impl ExportSource<'_> {
 
     fn question(self, question: &Node) -> ExportedValue {
         let answers = self.review.lanes.values().filter_map(|it| self.answer(question, it));
-        let comments = self.review.board.comments.iter().filter(|it| it.0 == question.id);
+        let comments = self.review.dossier.comments.iter().filter(|it| it.0 == question.id);
         let comments = comments.map(|(_, by, at, comment)| {
             let by = labels::author_name(self.workspace, *by);
             Map(fields([("by", Text(by)), ("at", Time(*at)), ("text", text(comment))]))
@@ -117,7 +117,7 @@ impl ExportSource<'_> {
     }
 
     fn agreed(self, question: &Node) -> Option<ExportedValue> {
-        let (agreed, _, at) = self.review.board.agreed.get(&question.id)?.first()?;
+        let (agreed, _, at) = self.review.dossier.agreed.get(&question.id)?.first()?;
         let details = fields([
             ("at", Time(*at)),
             ("decision", keyword(&agreed.decision)),

@@ -19,7 +19,7 @@ use muster_scoring::answer::{
 use muster_system::local_time;
 use serde::Serialize;
 
-use super::{brief::Brief, page::BoardPage};
+use super::{brief::Brief, page::BoardSummary};
 use crate::{
     result::{
         details::partial_result,
@@ -31,7 +31,7 @@ use crate::{
 /// The page of a result, with all that it is made from.
 #[derive(Debug, Serialize)]
 pub struct ResultView<'a> {
-    pub page: BoardPage,
+    pub page: BoardSummary,
     pub brief: Brief,
     #[serde(flatten)]
     outcome: OutcomeJson<'a>,
@@ -89,7 +89,7 @@ impl<'a> ResultView<'a> {
             })
         };
         Some(Self {
-            page: BoardPage::new(workspace, review, &brief, today),
+            page: BoardSummary::new(workspace, review, &brief, today),
             brief,
             outcome: outcome_json(review.result.as_ref()?),
             framework: FrameworkName {
@@ -108,7 +108,7 @@ impl<'a> ResultView<'a> {
             inputs_hash: &review.inputs_hash,
             sealed: partial_result(workspace, review).is_some(),
             alarms: review.lanes.values().filter_map(alarm).collect(),
-            late_decisions: review.board.late.iter().cloned().map(without_file_keys).collect(),
+            late_decisions: review.dossier.late.iter().cloned().map(without_file_keys).collect(),
             amendments: &review.amendments,
         })
     }

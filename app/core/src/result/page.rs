@@ -1,5 +1,5 @@
-//! The one view of a result: the rating of a review, with the plan of a given day. Result, `muster result`, the page for the
-//! board, the report and the slides all show it.
+//! The one view of a result: the rating of a review, with the plan of a given day. Result, `muster result`, the board
+//! summary, the report and the slides all show it.
 //!
 //! It answers five questions. Where do we stand? Is it getting better? What is open, and who fixes it by when? What was fixed?
 //! What must we decide?
@@ -37,7 +37,7 @@ const STEPS: usize = 3;
 
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-pub struct BoardPage {
+pub struct BoardSummary {
     /// Day of the plan.
     pub day: Date,
     /// The rating and its direction, without a full stop.
@@ -130,7 +130,7 @@ struct PageSource<'a> {
     has_checks: bool,
 }
 
-impl BoardPage {
+impl BoardSummary {
     /// Joins `brief`, which is that of `review`, with the plan of `today`.
     pub fn new(workspace: &Workspace, review: &Review, brief: &Brief, today: Date) -> Self {
         let plan = &follow_plan(workspace, review, today);

@@ -3,7 +3,7 @@
 use muster_core::{
     collect::duration,
     plan::{PlanAction, PlanView},
-    result::{brief::Brief, page::BoardPage},
+    result::{brief::Brief, page::BoardSummary},
     text::{
         i18n::{self, tr},
         workspace_language::translate_workspace,
@@ -74,7 +74,7 @@ impl RequestContext<'_> {
         ));
         let review = workspace.reviews.get(&self.review.id)?;
         let brief = Brief::new(&workspace, review)?;
-        let page = BoardPage::new(&workspace, review, &brief, self.today);
+        let page = BoardSummary::new(&workspace, review, &brief, self.today);
         let view = PlanView::new(&workspace, review, self.today);
         let describe = |it: &PlanAction| match it.owner_name.as_str() {
             "" => it.title.clone(),
@@ -99,7 +99,7 @@ impl RequestContext<'_> {
 }
 
 /// Returns the headline, the score among the tiers, and the first open findings.
-fn describe_result(page: &BoardPage) -> String {
+fn describe_result(page: &BoardSummary) -> String {
     const MAX_FINDINGS: usize = 3;
     let mut lines = vec![format!("{}.", page.headline), page.standing.describe_score()];
     lines.retain(|it| !it.is_empty());

@@ -27,7 +27,7 @@ pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedRe
     if review.state == ReviewState::Closed {
         return replies;
     }
-    for line in &review.board.unclear_lines {
+    for line in &review.dossier.unclear_lines {
         let LineTopic::Question(question, route) = &line.topic else { continue };
         let stored = review.lanes.get(&line.member).and_then(|it| it.answers.get(question));
         let given = stored
@@ -74,13 +74,13 @@ pub fn about_actions(workspace: &Workspace, review: &Review) -> Vec<ReceivedResp
         Some(reply)
     };
     let earlier =
-        workspace.review_before(review).into_iter().flat_map(|it| &it.board.unclear_lines);
-    earlier.chain(&review.board.unclear_lines).filter_map(to_reply).collect()
+        workspace.review_before(review).into_iter().flat_map(|it| &it.dossier.unclear_lines);
+    earlier.chain(&review.dossier.unclear_lines).filter_map(to_reply).collect()
 }
 
 /// Returns whether a line of `member` about a question waits.
 pub fn has_line_of(workspace: &Workspace, review: &Review, member: MemberId) -> bool {
-    review.board.unclear_lines.iter().any(|it| it.member == member)
+    review.dossier.unclear_lines.iter().any(|it| it.member == member)
         && about_questions(workspace, review).iter().any(|it| it.respondent == Some(member))
 }
 

@@ -1,4 +1,4 @@
-//! The page for the board, which is also the first page of the report.
+//! The board summary, which is also the first page of the report.
 
 use muster_core::{
     result::sign_off::SignOffRowState,

@@ -6,7 +6,7 @@ mod plan;
 use muster_core::{
     result::{
         brief::{Brief, to_lines},
-        page::{BoardPage, OpenItem},
+        page::{BoardSummary, OpenItem},
     },
     text::{
         i18n::{self, tr},
@@ -112,7 +112,7 @@ fn explain_asterisk<'a>(mut texts: impl Iterator<Item = &'a String>) -> String {
 }
 
 /// States the result. The notes have the reasons for the tier.
-fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardPage) -> Slide {
+fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide {
     let sealed = facts.results_page.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
     let mut chart = page.scores.chart();
     let mut notes =
@@ -145,7 +145,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardPage) -> Slide {
 }
 
 /// Shows what was fixed, what got worse and what was measured. The notes have the causes of the change.
-fn change_slide(brief: &Brief, page: &BoardPage) -> Option<Slide> {
+fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     let lists =
         [&page.fixed, &page.worse, &page.measured].into_iter().filter(|it| !it.entries.is_empty());
     let mut lists: Vec<_> = lists.map(|it| PrintedList::new(it, MAX_LINES, MAX_LINE)).collect();
@@ -165,7 +165,7 @@ fn change_slide(brief: &Brief, page: &BoardPage) -> Option<Slide> {
 }
 
 /// Shows the first open findings, or else the steps towards the next tier.
-fn finding_slide(brief: &Brief, page: &BoardPage) -> Option<Slide> {
+fn finding_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     let open: Vec<OpenItem> = page.open_findings().cloned().collect();
     let (listed, rest) = open.split_at(open.len().min(MAX_FINDINGS));
     let cards: Vec<_> = listed.iter().filter_map(|it| finding_card(brief, it)).collect();
@@ -211,7 +211,7 @@ fn finding_card(brief: &Brief, item: &OpenItem) -> Option<FindingCard> {
     })
 }
 
-fn decision_slide(facts: &ReportFacts, brief: &Brief, page: &BoardPage) -> Option<Slide> {
+fn decision_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     if page.decision.is_empty() {
         return None;
     }

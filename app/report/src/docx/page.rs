@@ -1,4 +1,4 @@
-//! The page for the board in Word. Lines have fixed distances, so that its height hardly depends on the reader's fonts.
+//! The board summary in Word. Lines have fixed distances, so that its height hardly depends on the reader's fonts.
 
 use docx_rs::{
     AlignmentType, LineSpacing, LineSpacingType, Paragraph, Run, Shading, SpecialIndentType, Table,

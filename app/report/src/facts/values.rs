@@ -160,7 +160,7 @@ fn source_rating(review: &Review, node: &NodeId) -> Option<String> {
 
 /// Returns the reason that a facilitator wrote for the agreed answer to `question`.
 fn justification(review: &Review, question: &NodeId) -> Option<String> {
-    let (agreement, _, _) = review.board.agreed.get(question)?.first()?;
+    let (agreement, _, _) = review.dossier.agreed.get(question)?.first()?;
     let reasons = [agreement.reason.as_str(), reason_of(agreement.value.as_ref()?)];
     reasons.into_iter().find(|it| !it.is_empty()).map(str::to_owned)
 }

@@ -181,8 +181,8 @@ pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
         }
     }
     let lanes = review.lanes.values().flat_map(|it| it.answers.keys().chain(it.counted.keys()));
-    let board = review.board.agreed.keys().chain(review.board.comments.iter().map(|it| &it.0));
-    let dropped: BTreeSet<&NodeId> = lanes.chain(board).filter(|it| !known.contains(*it)).collect();
+    let dossier = review.dossier.agreed.keys().chain(review.dossier.comments.iter().map(|it| &it.0));
+    let dropped: BTreeSet<&NodeId> = lanes.chain(dossier).filter(|it| !known.contains(*it)).collect();
     let dropped = dropped.into_iter().map(|it| reader.question_facts(it, None));
     out.extend(dropped.filter(has_content));
     out
@@ -208,7 +208,7 @@ impl<'a> QuestionReader<'a> {
         let mut lanes: Vec<(MemberId, &LaneView)> = lanes.map(|it| (it.member, it)).collect();
         lanes.sort_by_key(|(member, _)| seniority(*member));
         let mut comments: BTreeMap<&NodeId, Vec<CommentFacts>> = BTreeMap::new();
-        for (question, by, at, text) in &source.review.board.comments {
+        for (question, by, at, text) in &source.review.dossier.comments {
             let by = by.map_or_else(String::new, |it| source.name_of(it));
             let (at, text) = (*at, text.clone());
             comments.entry(question).or_default().push(CommentFacts { by, at, text });
@@ -337,7 +337,7 @@ impl<'a> QuestionReader<'a> {
     /// Returns the agreed answer to the question `id`; several if members recorded different ones concurrently.
     fn agreed_answers(&self, id: &NodeId) -> Vec<AgreedAnswer> {
         let mut out = Vec::new();
-        for (agreement, by, at) in self.source.review.board.agreed.get(id).into_iter().flatten() {
+        for (agreement, by, at) in self.source.review.dossier.agreed.get(id).into_iter().flatten() {
             let counts = out.is_empty();
             let answer = self.agreed_answer(id, agreement);
             let by = by.map_or_else(String::new, |it| self.source.name_of(it));

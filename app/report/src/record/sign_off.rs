@@ -51,7 +51,7 @@ pub(crate) struct SignatureProof {
     pub inputs: String,
     /// Hash of the result.
     pub result: String,
-    /// Hash of the state of the documents (lanes and board) that was signed.
+    /// Hash of the state of the documents (lanes and dossier) that was signed.
     pub pinned: String,
     pub tier: Option<RungId>,
     pub note: String,

@@ -14,7 +14,7 @@ use crate::{
     theme::{self, icon},
     widgets::{
         field, layout,
-        level_board::{self, BoardLevel},
+        level_list::{self, ListedLevel},
         people::{self, PersonBadge},
         prose::prose,
         text,
@@ -36,7 +36,7 @@ pub(super) fn draw_levels(
     let levels = card.levels.iter().enumerate().map(|(position, it)| {
         let here = answers.iter().filter(|it| it.level == Some(position));
         let people = here.map(|it| (badge(it), it.words.as_str())).collect();
-        BoardLevel { key: &it.key, label: &it.label, sentence: &it.sentence, people }
+        ListedLevel { key: &it.key, label: &it.label, sentence: &it.sentence, people }
     });
     let without_level = answers.iter().filter(|it| it.level.is_none()).map(|it| {
         let name = if it.who.name.is_empty() { tr!("compare-somebody") } else { &it.who.name };
@@ -44,7 +44,7 @@ pub(super) fn draw_levels(
     });
     let without_level = without_level.collect::<Vec<_>>().join(" · ");
     let height = if without_level.is_empty() { height } else { height - theme::XL };
-    let pressed = level_board::show(ui, &levels.collect::<Vec<_>>(), chosen, height);
+    let pressed = level_list::show(ui, &levels.collect::<Vec<_>>(), chosen, height);
     text::optional(ui, text::small_line, &without_level);
     pressed
 }

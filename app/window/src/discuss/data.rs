@@ -122,7 +122,7 @@ impl Agenda {
                 is_undecided: state.is_pending() && is_on_agenda(id) && !is_closed,
             })
         };
-        let is_agreed = |id: &NodeId| review.board.agreed.contains_key(id);
+        let is_agreed = |id: &NodeId| review.dossier.agreed.contains_key(id);
         let requested = requested.filter(|it| answers_to(it).is_some() || is_agreed(it));
         // An outdated decision stays listed after it was made again.
         let decided = order.iter().filter(|it| is_agreed(it) && Some(*it) != requested);

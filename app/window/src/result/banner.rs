@@ -7,7 +7,7 @@ use egui::{
 use muster_core::{
     result::{
         brief::Statement,
-        page::{BoardPage, TierStep},
+        page::{BoardSummary, TierStep},
     },
     text::{i18n::tr, labels},
 };
@@ -133,7 +133,7 @@ fn describe_result(page: &ResultPage) -> String {
 }
 
 /// Draws the tiers as steps that fill `area`, with a mark above those of now and last time.
-fn draw_steps(painter: &Painter, area: Rect, view: &BoardPage) {
+fn draw_steps(painter: &Painter, area: Rect, view: &BoardSummary) {
     let tiers = &view.standing.tiers;
     let count = f32::from(u8::try_from(tiers.len()).unwrap_or(u8::MAX));
     let width = area.width() / count;

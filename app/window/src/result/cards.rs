@@ -3,7 +3,7 @@
 use egui::{Frame, Margin, Stroke, Ui};
 use muster_core::{
     charts::scores,
-    result::page::{BoardPage, PageEntry},
+    result::page::{BoardSummary, PageEntry},
     text::i18n::tr,
 };
 
@@ -16,7 +16,7 @@ use crate::{
 const MIN_TWO_COLUMN_WIDTH: f32 = 760.0;
 const SIDE_SHARE: f32 = 0.31;
 
-pub(super) fn ui(ui: &mut Ui, view: &BoardPage) {
+pub(super) fn ui(ui: &mut Ui, view: &BoardSummary) {
     let (has_chart, has_side) = (!view.scores.rows.is_empty(), !view.essentials.is_empty());
     if has_chart && has_side && ui.available_width() > MIN_TWO_COLUMN_WIDTH {
         ui.add_space(theme::XS);
@@ -45,7 +45,7 @@ pub(super) fn compact_card(ui: &mut Ui, content: impl FnOnce(&mut Ui)) {
 }
 
 /// Draws both cards with the same height.
-fn draw_side_by_side(ui: &mut Ui, view: &BoardPage) {
+fn draw_side_by_side(ui: &mut Ui, view: &BoardSummary) {
     let id = ui.make_persistent_id("cards");
     let last_height: f32 = ui.data(|it| it.get_temp(id)).unwrap_or_default();
     let side = ui.available_width() * SIDE_SHARE;
@@ -69,7 +69,7 @@ fn draw_side_by_side(ui: &mut Ui, view: &BoardPage) {
     }
 }
 
-fn draw_chart(ui: &mut Ui, view: &BoardPage) {
+fn draw_chart(ui: &mut Ui, view: &BoardSummary) {
     let content = view.scores.chart();
     ui.horizontal(|ui| {
         text::heading(ui, &content.title);
@@ -81,7 +81,7 @@ fn draw_chart(ui: &mut Ui, view: &BoardPage) {
     chart::show(ui, &scores::draw_rows(&content, ui.available_width(), 0.0).0);
 }
 
-fn draw_essentials(ui: &mut Ui, view: &BoardPage) {
+fn draw_essentials(ui: &mut Ui, view: &BoardSummary) {
     let met = view.essentials.iter().filter(|it| it.is_met == Some(true)).count();
     ui.horizontal(|ui| {
         text::heading(ui, tr!("board-essentials"));

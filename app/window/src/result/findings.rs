@@ -5,7 +5,7 @@ use muster_core::{
     plan::add_action::AddAction,
     result::{
         brief::BriefFinding,
-        page::{BoardPage, OpenItem},
+        page::{BoardSummary, OpenItem},
     },
     text::{advice::Advice, i18n::tr, labels},
 };
@@ -63,7 +63,7 @@ fn draw_head(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
-    view: &BoardPage,
+    view: &BoardSummary,
 ) {
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing.x = theme::M;
@@ -134,7 +134,7 @@ fn draw_list(
     }
 }
 
-fn describe_closed(view: &BoardPage, finding: &BriefFinding) -> &'static str {
+fn describe_closed(view: &BoardSummary, finding: &BriefFinding) -> &'static str {
     let is_accepted = view.accepted.entries.iter().any(|it| it.text == finding.title);
     if is_accepted { tr!("board-accepted") } else { tr!("results-findings-resolved") }
 }

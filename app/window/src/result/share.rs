@@ -1,4 +1,4 @@
-//! The dialog Share on Result and Plan: a preview of the page for the board, and the choice of page, slides or report.
+//! The dialog Share on Result and Plan: a preview of the board summary, and the choice of page, slides or report.
 //!
 //! Language, logo, further formats and the record, which names people, are behind “Options”.
 

@@ -244,7 +244,7 @@ fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
             // Discuss can show a question that has answers, so a user on that page stays there.
             // In all other cases the question opens on Answer.
             let is_answered = cx.review().is_some_and(|it| {
-                it.board.agreed.contains_key(&id)
+                it.dossier.agreed.contains_key(&id)
                     || it.disagreements.iter().any(|disagreement| disagreement.question == id)
             });
             cx.push_effect(Effect::ShowQuestion(Some(id)));

@@ -13,7 +13,7 @@ use muster_model::{
         words::{LineTopic, WordsEdit},
     },
     control::op::RenameTarget,
-    document::BoardView,
+    document::DossierView,
     snapshot::Workspace,
 };
 use muster_scoring::answer::{
@@ -192,7 +192,7 @@ impl UndoHistory {
                 )
             }
             Edit::Agree { review, agreed } => {
-                let old = current_agreements(&workspace.reviews.get(review)?.board, agreed);
+                let old = current_agreements(&workspace.reviews.get(review)?.dossier, agreed);
                 (Edit::Agree { review: *review, agreed: old }, UndoSubject::Agreed(agreed.len()))
             }
             Edit::Assign { .. } => (reverse_edit(edit)?, UndoSubject::Assignment),
@@ -479,11 +479,11 @@ fn settings_subject(settings: &[Setting]) -> UndoSubject {
 
 /// Returns the current agreed answers to the questions of `agreed`.
 fn current_agreements(
-    board: &BoardView,
+    dossier: &DossierView,
     agreed: &[(NodeId, Option<Agreement>)],
 ) -> Vec<(NodeId, Option<Agreement>)> {
     let before = agreed.iter().map(|(question, _)| {
-        let agreement = board.agreed.get(question).and_then(|it| it.first());
+        let agreement = dossier.agreed.get(question).and_then(|it| it.first());
         (question.clone(), agreement.map(|(it, _, _)| it.clone()))
     });
     before.collect()

@@ -87,7 +87,7 @@ fn invite(name: &str) -> InviteId {
     InviteId::from_bytes(bytes(name))
 }
 
-/// Returns the edits of a lane or board called `names`.
+/// Returns the edits of a lane or dossier called `names`.
 pub(crate) fn heads(names: &str) -> Vec<EditId> {
     names.split('+').filter(|it| *it != "-").map(|it| EditId::from_bytes(bytes(it))).collect()
 }

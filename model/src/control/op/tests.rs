@@ -111,7 +111,7 @@ fn sign_off_ops() -> Vec<ControlOp> {
         lanes: [(member, heads.iter().copied().collect())].into(),
         assignments: [(member, ["it".parse().unwrap()].into())].into(),
         day: Date::new(2026, 12, 1).unwrap(),
-        board: heads,
+        dossier: heads,
         inputs: [0x17; 32],
         result: [0x4f; 32],
         tier: Some("t".parse().unwrap()),

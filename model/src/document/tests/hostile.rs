@@ -167,15 +167,15 @@ fn corrupt_texts(random: &mut RandomNumbers, texts: &mut Vec<TextEdit>, known: &
     }
 }
 
-/// Returns a hostile edit of a finding. `applied` are the edits of `board`, sorted.
+/// Returns a hostile edit of a finding. `applied` are the edits of `dossier`, sorted.
 fn hostile_splice(
     random: &mut RandomNumbers,
-    board: &SharedDocument,
+    dossier: &SharedDocument,
     applied: &[EditId],
     bases: &mut Vec<TextBase>,
 ) -> Vec<u8> {
-    let honest = texts::patch(board, |it| it.observation = format!("Tür {} is open.", random.0));
-    let bytes = Board(board).prepare_patches(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
+    let honest = texts::patch(dossier, |it| it.observation = format!("Tür {} is open.", random.0));
+    let bytes = Dossier(dossier).prepare_patches(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
     let (mut edit, mut texts): (EditContent, Vec<TextEdit>) = postcard::from_bytes(&bytes).unwrap();
     bases.push(texts[0].base.clone());
     for _ in 0..=random.roll(2) {
@@ -189,7 +189,7 @@ fn hostile_splice(
         }
     }
     if random.roll(8) > 0 {
-        edit.start = board.next_start(&edit.parents).max(lowest_start(&texts));
+        edit.start = dossier.next_start(&edit.parents).max(lowest_start(&texts));
     }
     let mut bytes = postcard::to_stdvec(&(edit, texts)).unwrap();
     if random.roll(8) == 0 {
@@ -205,15 +205,15 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
     let mut random = RandomNumbers(0x9e37_79b9_7f4a_7c15);
     let changes = |it: &SharedDocument| automerge::Automerge::load(&it.save()).unwrap().get_heads();
     for _ in 0..edit_count.unwrap_or(8_000_usize).div_ceil(2_000) {
-        let (mut board, mut edits, mut applied, mut bases) =
-            (new_board(), Vec::new(), Vec::new(), Vec::new());
+        let (mut dossier, mut edits, mut applied, mut bases) =
+            (new_dossier(), Vec::new(), Vec::new(), Vec::new());
         for _ in 0..80 {
-            let bytes = hostile_splice(&mut random, &board, &applied, &mut bases);
+            let bytes = hostile_splice(&mut random, &dossier, &applied, &mut bases);
             let Ok(edit) = DocumentEdit::decode(STREAM, A, &bytes) else { continue };
-            let before = board.clone();
-            if let Some(why) = board.apply_edits([&edit]).remove(&edit.id) {
+            let before = dossier.clone();
+            if let Some(why) = dossier.apply_edits([&edit]).remove(&edit.id) {
                 assert_ne!(why, EditError::Inapplicable, "Automerge itself never fails");
-                assert!(board.save() == before.save(), "{why:?}, and yet it changes something");
+                assert!(dossier.save() == before.save(), "{why:?}, and yet it changes something");
             } else {
                 applied.push(edit.id);
                 applied.sort();
@@ -221,7 +221,7 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
             edits.push(edit);
         }
         assert!((1..edits.len()).contains(&applied.len()), "some are applied, and some refused");
-        let (mut at_once, mut backwards) = (new_board(), new_board());
+        let (mut at_once, mut backwards) = (new_dossier(), new_dossier());
         at_once.apply_edits(&edits);
         let mut waiting = Vec::new();
         for edit in edits.iter().rev() {
@@ -230,15 +230,15 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
             waiting.retain(|it| matches!(refused.get(&it.id), Some(EditError::Missing(_))));
         }
         for other in [at_once, backwards] {
-            assert_eq!(changes(&other), changes(&board));
-            assert_eq!(texts::finding(&other), texts::finding(&board));
+            assert_eq!(changes(&other), changes(&dossier));
+            assert_eq!(texts::finding(&other), texts::finding(&dossier));
         }
         texts::write(
-            texts::patch(&board, |it| it.observation = "Repaired.".into()),
-            &mut board,
+            texts::patch(&dossier, |it| it.observation = "Repaired.".into()),
+            &mut dossier,
             B,
         );
-        assert_eq!(texts::finding(&board).observation, "Repaired.");
+        assert_eq!(texts::finding(&dossier).observation, "Repaired.");
     }
 }
 
@@ -249,7 +249,7 @@ fn edit_with_text(key: &str, length: usize, at: Timestamp) -> DocumentEdit {
         [(key.to_owned(), "null".to_owned())].into(),
         [TextEdit { key: key.to_owned(), base, splices: Vec::new() }],
     );
-    decode(A, &new_board().prepare_text_edit(at, Vec::new(), entries, &texts).unwrap())
+    decode(A, &new_dossier().prepare_text_edit(at, Vec::new(), entries, &texts).unwrap())
 }
 
 #[test]
@@ -260,18 +260,18 @@ fn neither_an_answer_nor_a_status_report_can_carry_splices() {
         muster_base::ids::ActionId::from_bytes([1; 16]),
         crate::content::action::ActionState::Open,
     );
-    let edits = [BoardEdit::ReportStatus { action, status }];
-    let report = decode(A, &Board(&new_board()).prepare_edit(A, Timestamp(1), &edits).unwrap());
-    assert!(Board::only_reports_status(&report));
-    assert!(!Board::only_reports_status(&DocumentEdit { texts: answer.texts, ..report }));
+    let edits = [DossierEdit::ReportStatus { action, status }];
+    let report = decode(A, &Dossier(&new_dossier()).prepare_edit(A, Timestamp(1), &edits).unwrap());
+    assert!(Dossier::only_reports_status(&report));
+    assert!(!Dossier::only_reports_status(&DocumentEdit { texts: answer.texts, ..report }));
 }
 
 #[test]
 fn the_characters_of_a_device_are_limited_also_in_a_restored_document() {
     let edits: Vec<_> = (0..101).map(|it| edit_with_text("gov", 9_500, Timestamp(it))).collect();
-    let mut board = new_board();
-    assert_eq!(board.apply_edits(&edits[..99]), BTreeMap::new());
-    let mut restored = SharedDocument::load(DocumentKind::Board, &board.save()).unwrap();
+    let mut dossier = new_dossier();
+    assert_eq!(dossier.apply_edits(&edits[..99]), BTreeMap::new());
+    let mut restored = SharedDocument::load(DocumentKind::Dossier, &dossier.save()).unwrap();
     assert_eq!(
         restored.apply_edits(&edits).into_values().collect::<Vec<_>>(),
         [EditError::TooMany]

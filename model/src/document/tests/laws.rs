@@ -1,4 +1,4 @@
-//! Properties of lanes and boards: the same edits have the same result in whatever order they arrive.
+//! Properties of lanes and dossiers: the same edits have the same result in whatever order they arrive.
 
 use muster_scoring::answer::{AnswerState, PastAnswer};
 use proptest::prelude::*;
@@ -142,7 +142,7 @@ proptest! {
     }
 
     #[test]
-    fn a_board_with_arbitrary_entries_can_still_be_read_and_written(
+    fn a_dossier_with_arbitrary_entries_can_still_be_read_and_written(
         entries in prop::collection::btree_map(
             prop_oneof![
                 ".{1,40}",
@@ -153,15 +153,15 @@ proptest! {
             1..12,
         ),
     ) {
-        let mut board = new_board();
+        let mut dossier = new_dossier();
         let bytes = EditContent { parents: Vec::new(), start: 1, at: Timestamp(1), entries }.encode().unwrap();
-        board.apply_edits([&decode(A, &bytes)]);
+        dossier.apply_edits([&decode(A, &bytes)]);
         let review = muster_base::ids::ReviewId::from_bytes([0; 16]);
-        drop((Board(&board).plan(&|_| None), Board(&board).settings(Some(review), None), Board(&board).review_page(review, None, &|_| None)));
+        drop((Dossier(&dossier).plan(&|_| None), Dossier(&dossier).settings(Some(review), None), Dossier(&dossier).review_page(review, None, &|_| None)));
         // An honest author goes on from there.
-        let requests = BoardEdit::Requests { key: muster_base::ids::KeyId::from_bytes([0; 32]), sealed: "go on".into() };
-        let later = decode(B, &Board(&board).prepare_edit(B, Timestamp(2), &[requests]).unwrap());
-        prop_assert_eq!(board.apply_edits([&later]), BTreeMap::new());
-        prop_assert!(Board(&board).sealed_requests().iter().any(|it| it.1.value == "go on"));
+        let requests = DossierEdit::Requests { key: muster_base::ids::KeyId::from_bytes([0; 32]), sealed: "go on".into() };
+        let later = decode(B, &Dossier(&dossier).prepare_edit(B, Timestamp(2), &[requests]).unwrap());
+        prop_assert_eq!(dossier.apply_edits([&later]), BTreeMap::new());
+        prop_assert!(Dossier(&dossier).sealed_requests().iter().any(|it| it.1.value == "go on"));
     }
 }

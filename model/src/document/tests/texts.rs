@@ -21,8 +21,8 @@ fn key() -> JudgementKey {
 }
 
 /// Returns the distinct values of the finding, the one that counts first.
-fn versions(board: &SharedDocument, heads: Option<&[EditId]>) -> Vec<Option<JudgementValue>> {
-    let mut page = Board(board).settings(Some(REVIEW), heads);
+fn versions(dossier: &SharedDocument, heads: Option<&[EditId]>) -> Vec<Option<JudgementValue>> {
+    let mut page = Dossier(dossier).settings(Some(REVIEW), heads);
     let mut values = Vec::new();
     for it in page.remove(&(Some(REVIEW), SettingKey::Judgement(key()))).unwrap_or_default() {
         let Setting::Judgement { value, .. } = it.value else { panic!("{it:?}") };
@@ -32,13 +32,13 @@ fn versions(board: &SharedDocument, heads: Option<&[EditId]>) -> Vec<Option<Judg
     values
 }
 
-pub(super) fn finding(board: &SharedDocument) -> Finding {
-    versions(board, None)[0].as_ref().unwrap().to_finding().unwrap()
+pub(super) fn finding(dossier: &SharedDocument) -> Finding {
+    versions(dossier, None)[0].as_ref().unwrap().to_finding().unwrap()
 }
 
 /// Plans a change of the finding, whose suggested observation is [`WORDING`].
-pub(super) fn patch(board: &SharedDocument, change: impl FnOnce(&mut Finding)) -> Patch {
-    let before = versions(board, None).into_iter().next().flatten();
+pub(super) fn patch(dossier: &SharedDocument, change: impl FnOnce(&mut Finding)) -> Patch {
+    let before = versions(dossier, None).into_iter().next().flatten();
     let mut changed = before.as_ref().and_then(JudgementValue::to_finding).unwrap_or_default();
     change(&mut changed);
     Patch {
@@ -52,8 +52,8 @@ pub(super) fn patch(board: &SharedDocument, change: impl FnOnce(&mut Finding)) -
     }
 }
 
-fn adding(board: &SharedDocument, sentence: &str) -> Patch {
-    patch(board, |it| {
+fn adding(dossier: &SharedDocument, sentence: &str) -> Patch {
+    patch(dossier, |it| {
         let shown = if it.observation.is_empty() { WORDING } else { &it.observation };
         it.observation = format!("{shown} {sentence}");
     })
@@ -61,31 +61,31 @@ fn adding(board: &SharedDocument, sentence: &str) -> Patch {
 
 pub(super) fn write(
     patch: Patch,
-    board: &mut SharedDocument,
+    dossier: &mut SharedDocument,
     author: DeviceId,
 ) -> DocumentEdit {
-    let bytes = Board(board).prepare_patches(author, Timestamp(1), REVIEW, &[patch]);
+    let bytes = Dossier(dossier).prepare_patches(author, Timestamp(1), REVIEW, &[patch]);
     let edit = decode(author, &bytes.unwrap());
-    assert_eq!(board.apply_edits([&edit]), BTreeMap::new());
+    assert_eq!(dossier.apply_edits([&edit]), BTreeMap::new());
     edit
 }
 
 /// Writes the finding as one value.
-fn write_whole(board: &mut SharedDocument, observation: &str) -> DocumentEdit {
+fn write_whole(dossier: &mut SharedDocument, observation: &str) -> DocumentEdit {
     let value = serde_json::json!({ "finding": {
         "position": 0, "questions": [], "title": "", "observation": observation, "next_step": "", "severity": null,
         "consequence": "", "response": "", "status": null,
     } });
     let setting = Setting::Judgement { key: key(), value: serde_json::from_value(value).unwrap() };
-    let edits = [BoardEdit::Set { review: Some(REVIEW), setting }];
-    let edit = decode(B, &Board(board).prepare_edit(B, Timestamp(1), &edits).unwrap());
-    board.apply_edits([&edit]);
+    let edits = [DossierEdit::Set { review: Some(REVIEW), setting }];
+    let edit = decode(B, &Dossier(dossier).prepare_edit(B, Timestamp(1), &edits).unwrap());
+    dossier.apply_edits([&edit]);
     edit
 }
 
-/// Writes two patches concurrently, and returns the merged board.
-fn merge(board: &SharedDocument, of_a: Patch, of_b: Patch) -> SharedDocument {
-    let (mut a, mut b) = (board.clone(), board.clone());
+/// Writes two patches concurrently, and returns the merged dossier.
+fn merge(dossier: &SharedDocument, of_a: Patch, of_b: Patch) -> SharedDocument {
+    let (mut a, mut b) = (dossier.clone(), dossier.clone());
     let edits = [write(of_a, &mut a, A), write(of_b, &mut b, B)];
     assert!(a.apply_edits(&edits).is_empty() && b.apply_edits(&edits).is_empty());
     assert_eq!(versions(&a, None), versions(&b, None));
@@ -94,19 +94,19 @@ fn merge(board: &SharedDocument, of_a: Patch, of_b: Patch) -> SharedDocument {
 
 #[test]
 fn two_people_who_begin_with_the_same_wording_keep_their_sentences_and_fields() {
-    let (mut old, mut cleared) = (new_board(), new_board());
+    let (mut old, mut cleared) = (new_dossier(), new_dossier());
     write_whole(&mut old, WORDING);
     let first =
         patch(&cleared, |it| (it.observation, it.response) = ("No.".into(), "No.".into()));
     write(first.clone(), &mut cleared, A);
     write(first.inverse(), &mut cleared, A);
     assert_eq!(versions(&cleared, None), [None]);
-    for (board, carried) in [(new_board(), ""), (new_board(), WORDING), (old, ""), (cleared, "")] {
-        let of_a = patch(&board, |it| {
+    for (dossier, carried) in [(new_dossier(), ""), (new_dossier(), WORDING), (old, ""), (cleared, "")] {
+        let of_a = patch(&dossier, |it| {
             it.observation = WORDING.replace("offen.", "zu. Seit Mai.");
             it.severity = Some(Severity::High);
         });
-        let of_b = patch(&board, |it| {
+        let of_b = patch(&dossier, |it| {
             it.observation = format!("{WORDING}\nAsk Ben.");
             it.position = 7;
         });
@@ -120,7 +120,7 @@ fn two_people_who_begin_with_the_same_wording_keep_their_sentences_and_fields() 
             ..Finding::default()
         };
         assert_eq!(
-            versions(&merge(&board, of_a, of_b), None),
+            versions(&merge(&dossier, of_a, of_b), None),
             [Some(JudgementValue::Finding(expected))]
         );
     }
@@ -128,31 +128,31 @@ fn two_people_who_begin_with_the_same_wording_keep_their_sentences_and_fields() 
 
 #[test]
 fn a_stale_patch_and_its_undo_keep_what_arrived_meanwhile() {
-    let mut board = new_board();
-    let stale = adding(&board, "Mine.");
-    write(adding(&board, "Theirs."), &mut board, B);
-    write(patch(&board, |it| it.severity = Some(Severity::Low)), &mut board, B);
-    let theirs = finding(&board);
-    write(stale.clone(), &mut board, A);
-    assert_eq!(finding(&board).observation, format!("{WORDING} Theirs. Mine."));
-    write(stale.inverse(), &mut board, A);
-    assert_eq!(finding(&board), theirs);
+    let mut dossier = new_dossier();
+    let stale = adding(&dossier, "Mine.");
+    write(adding(&dossier, "Theirs."), &mut dossier, B);
+    write(patch(&dossier, |it| it.severity = Some(Severity::Low)), &mut dossier, B);
+    let theirs = finding(&dossier);
+    write(stale.clone(), &mut dossier, A);
+    assert_eq!(finding(&dossier).observation, format!("{WORDING} Theirs. Mine."));
+    write(stale.inverse(), &mut dossier, A);
+    assert_eq!(finding(&dossier), theirs);
 }
 
 #[test]
 fn values_that_can_not_merge_are_a_conflict_until_it_is_settled() {
-    let board = new_board();
-    let mine = || adding(&board, "Mine.");
-    let rated = |severity| patch(&board, |it| it.severity = Some(severity));
+    let dossier = new_dossier();
+    let mine = || adding(&dossier, "Mine.");
+    let rated = |severity| patch(&dossier, |it| it.severity = Some(severity));
     let removal = Patch { after: Some(JudgementValue::Removed), ..mine() };
-    let other_wording = Patch { shown: BTreeMap::new(), ..adding(&board, "Theirs.") };
-    let mut with_whole_value = new_board();
+    let other_wording = Patch { shown: BTreeMap::new(), ..adding(&dossier, "Theirs.") };
+    let mut with_whole_value = new_dossier();
     write(mine(), &mut with_whole_value, A);
-    with_whole_value.apply_edits([&write_whole(&mut new_board(), "Theirs.")]);
+    with_whole_value.apply_edits([&write_whole(&mut new_dossier(), "Theirs.")]);
     for mut merged in [
-        merge(&board, rated(Severity::Low), rated(Severity::High)),
-        merge(&board, mine(), removal.clone()),
-        merge(&board, mine(), other_wording),
+        merge(&dossier, rated(Severity::Low), rated(Severity::High)),
+        merge(&dossier, mine(), removal.clone()),
+        merge(&dossier, mine(), other_wording),
         with_whole_value,
     ] {
         write(
@@ -165,19 +165,19 @@ fn values_that_can_not_merge_are_a_conflict_until_it_is_settled() {
         write(Patch { settles_conflict: true, ..patch(&merged, |_| ()) }, &mut merged, A);
         assert_eq!(versions(&merged, None), [Some(JudgementValue::Finding(counted))]);
     }
-    let kept = Patch { is_incidental: true, ..patch(&board, |_| ()) };
-    assert_eq!(versions(&merge(&board, kept, removal), None), [Some(JudgementValue::Removed)]);
+    let kept = Patch { is_incidental: true, ..patch(&dossier, |_| ()) };
+    assert_eq!(versions(&merge(&dossier, kept, removal), None), [Some(JudgementValue::Removed)]);
 }
 
 #[test]
 fn a_splice_after_the_closing_is_late_and_changes_nothing() {
-    let mut board = new_board();
-    write(adding(&board, "In time."), &mut board, A);
-    let (heads, closed) = (board.heads(), versions(&board, None));
-    let late = adding(&board, "Late.");
-    write(late.clone(), &mut board, B);
-    assert_eq!(versions(&board, Some(&heads)), closed);
-    let page = Board(&board).review_page(REVIEW, Some(&heads), &|_| None);
+    let mut dossier = new_dossier();
+    write(adding(&dossier, "In time."), &mut dossier, A);
+    let (heads, closed) = (dossier.heads(), versions(&dossier, None));
+    let late = adding(&dossier, "Late.");
+    write(late.clone(), &mut dossier, B);
+    assert_eq!(versions(&dossier, Some(&heads)), closed);
+    let page = Dossier(&dossier).review_page(REVIEW, Some(&heads), &|_| None);
     let decisions: Vec<_> = page.late.into_iter().map(|it| it.decision).collect();
     assert_eq!(decisions, [SharedDecision::Set(late.to_setting())]);
 }
@@ -190,15 +190,15 @@ proptest! {
         steps in prop::collection::vec((0..3_u8, 0..4_u8, 0..9_usize), 1..20),
     ) {
         let split = |text: &str| text.split_inclusive('.').map(|it| it.trim().to_owned()).collect::<Vec<_>>();
-        let (mut boards, mut edits) = ([new_board(), new_board(), new_board()], Vec::new());
+        let (mut dossiers, mut edits) = ([new_dossier(), new_dossier(), new_dossier()], Vec::new());
         let mut expected = split(WORDING);
         for (number, (who, action, place)) in steps.into_iter().enumerate() {
-            let board = &mut boards[usize::from(who)];
+            let dossier = &mut dossiers[usize::from(who)];
             if action == 0 {
-                prop_assert!(board.apply_edits(&edits).is_empty());
-                *board = SharedDocument::load(DocumentKind::Board, &board.save()).unwrap();
+                prop_assert!(dossier.apply_edits(&edits).is_empty());
+                *dossier = SharedDocument::load(DocumentKind::Dossier, &dossier.save()).unwrap();
             }
-            let change = patch(board, |it| {
+            let change = patch(dossier, |it| {
                 let mut sentences = split(if it.observation.is_empty() { WORDING } else { &it.observation });
                 // One sentence always stays, because an empty text brings the suggestion back.
                 let at = place % sentences.len();
@@ -211,13 +211,13 @@ proptest! {
                 }
                 it.observation = sentences.join(" ");
             });
-            edits.push(write(change, board, DeviceId::from_bytes([who; 32])));
+            edits.push(write(change, dossier, DeviceId::from_bytes([who; 32])));
         }
-        let mut rebuilt = new_board();
+        let mut rebuilt = new_dossier();
         prop_assert!(rebuilt.apply_edits(&edits).is_empty());
-        for mut board in boards {
-            board.apply_edits(&edits);
-            prop_assert_eq!(versions(&board, None), [Some(JudgementValue::Finding(finding(&rebuilt)))]);
+        for mut dossier in dossiers {
+            dossier.apply_edits(&edits);
+            prop_assert_eq!(versions(&dossier, None), [Some(JudgementValue::Finding(finding(&rebuilt)))]);
         }
         let mut found = split(&finding(&rebuilt).observation);
         found.sort();

@@ -6,7 +6,7 @@ use super::WorkspaceViews;
 use crate::{
     content::agreement::Agreement,
     control::fold::FoldedReview,
-    document::{Board, PastValue},
+    document::{Dossier, PastValue},
     snapshot::decisions::{AgreementStatus, PastAgreement},
 };
 
@@ -19,9 +19,9 @@ impl WorkspaceViews {
     ) -> Vec<PastAgreement> {
         let folded = self.control().reviews.get(&review).filter(|it| it.removed.is_none());
         let Some(folded) = folded else { return Vec::new() };
-        let Some(board) = self.documents.board(folded.assessment) else { return Vec::new() };
-        let all = board.agreement_history(review, question, None);
-        let counted = counted_history(board, folded, question).unwrap_or_else(|| all.clone());
+        let Some(dossier) = self.documents.dossier(folded.assessment) else { return Vec::new() };
+        let all = dossier.agreement_history(review, question, None);
+        let counted = counted_history(dossier, folded, question).unwrap_or_else(|| all.clone());
         let with_words = |mut agreed: Option<Agreement>, at| {
             if let Some(agreed) = &mut agreed {
                 self.words.shown.join_dissent(review, question, agreed, at);
@@ -44,12 +44,12 @@ impl WorkspaceViews {
 /// Returns the history of the agreed answer to `question` up to the closing. `None` if the review isn't closed, or
 /// edits that the closing names haven't arrived.
 fn counted_history(
-    board: Board<'_>,
+    dossier: Dossier<'_>,
     folded: &FoldedReview,
     question: &NodeId,
 ) -> Option<Vec<PastValue<Option<Agreement>>>> {
-    let heads = &folded.finish()?.state.board;
-    board.0.has_edits(heads).then(|| board.agreement_history(folded.id, question, Some(heads)))
+    let heads = &folded.finish()?.state.dossier;
+    dossier.0.has_edits(heads).then(|| dossier.agreement_history(folded.id, question, Some(heads)))
 }
 
 /// Returns the status of the agreed answer that `edit` wrote. `counted` is the history up to the closing, or all of it

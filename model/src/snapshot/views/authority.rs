@@ -1,4 +1,4 @@
-//! Decides whether a device had the right to write a change of a lane or board.
+//! Decides whether a device had the right to write a change of a lane or dossier.
 //!
 //! The *log* of a device is the chain of envelopes that it wrote. Clocks can't be trusted, so an operation that removes
 //! a device or changes a role names a *cutoff*: the last envelope of that log that the author of the operation had
@@ -38,14 +38,14 @@ pub(super) struct WriteAuthority {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum StreamTarget {
     Lane(ReviewId, MemberId),
-    Board(AssessmentId),
+    Dossier(AssessmentId),
 }
 
 impl StreamTarget {
     pub(super) fn kind(self) -> DocumentKind {
         match self {
             Self::Lane(..) => DocumentKind::Lane,
-            Self::Board(_) => DocumentKind::Board,
+            Self::Dossier(_) => DocumentKind::Dossier,
         }
     }
 }
@@ -139,9 +139,9 @@ impl WriteAuthority {
         devices.extend(current.chain(former).filter_map(|(device, member)| {
             Some((device, WriteRight::new(device, member, control, logs)?))
         }));
-        let boards = control.assessments.keys();
-        let boards = boards.map(|it| (StreamId::board(*it), StreamTarget::Board(*it)));
-        let mut targets: BTreeMap<StreamId, StreamTarget> = boards.collect();
+        let dossiers = control.assessments.keys();
+        let dossiers = dossiers.map(|it| (StreamId::dossier(*it), StreamTarget::Dossier(*it)));
+        let mut targets: BTreeMap<StreamId, StreamTarget> = dossiers.collect();
         let mut keys = BTreeMap::new();
         for review in control.reviews.values() {
             let others = review.lanes.keys().filter(|it| !control.members.contains_key(it));
@@ -179,9 +179,9 @@ impl WriteAuthority {
         blake3::hash(&postcard::to_stdvec(&rights).unwrap_or_default()).into()
     }
 
-    /// Returns whether `stream` is a board, or a lane for which all of `keys` are announced.
+    /// Returns whether `stream` is a dossier, or a lane for which all of `keys` are announced.
     pub(super) fn accepts_keys(&self, stream: StreamId, keys: &BTreeSet<KeyId>) -> bool {
-        matches!(self.target(stream), Some(StreamTarget::Board(_)))
+        matches!(self.target(stream), Some(StreamTarget::Dossier(_)))
             || self.keys.get(&stream).is_some_and(|it| it.is_superset(keys))
     }
 
@@ -237,11 +237,11 @@ impl WriteAuthority {
         if let Err(why) = check(write_right.highest_role()) {
             return WriteVerdict::Refused(why);
         }
-        // A lane's key has to be announced: otherwise only the author could read the change. Boards have the control
+        // A lane's key has to be announced: otherwise only the author could read the change. Dossiers have the control
         // key.
         let is_announced =
             |key: &KeyId| self.keys.get(&change.stream).is_some_and(|it| it.contains(key));
-        let is_readable_by_others = matches!(target, StreamTarget::Board(_))
+        let is_readable_by_others = matches!(target, StreamTarget::Dossier(_))
             || change.sealing_key.as_ref().is_none_or(is_announced);
         let counts = is_readable_by_others
             && !write_right.is_expired(change.envelope)
@@ -250,7 +250,7 @@ impl WriteAuthority {
     }
 }
 
-/// Returns the heads that reveals and finishes name, of lanes and boards.
+/// Returns the heads that reveals and finishes name, of lanes and dossiers.
 fn find_pinned_heads(control: &ControlState) -> BTreeMap<StreamId, BTreeSet<EditId>> {
     let mut out: BTreeMap<StreamId, BTreeSet<EditId>> = BTreeMap::new();
     for review in control.reviews.values() {
@@ -261,8 +261,8 @@ fn find_pinned_heads(control: &ControlState) -> BTreeMap<StreamId, BTreeSet<Edit
         for (member, heads) in review.finishes.iter().flat_map(|it| &it.state.lanes) {
             out.entry(StreamId::lane(review.id, *member)).or_default().extend(heads);
         }
-        let board = review.finishes.iter().flat_map(|it| it.state.board.iter().copied());
-        out.entry(StreamId::board(review.assessment)).or_default().extend(board);
+        let dossier = review.finishes.iter().flat_map(|it| it.state.dossier.iter().copied());
+        out.entry(StreamId::dossier(review.assessment)).or_default().extend(dossier);
     }
     out
 }
@@ -279,9 +279,9 @@ fn check_role(
             Err(ChangeRefusal::ForeignLane)
         }
         StreamTarget::Lane(..) if role < Role::Respondent => Err(ChangeRefusal::Observer),
-        StreamTarget::Board(_) if role < Role::Facilitator && !change.only_reports_status() => {
+        StreamTarget::Dossier(_) if role < Role::Facilitator && !change.only_reports_status() => {
             Err(ChangeRefusal::OnlyComments)
         }
-        StreamTarget::Lane(..) | StreamTarget::Board(_) => Ok(()),
+        StreamTarget::Lane(..) | StreamTarget::Dossier(_) => Ok(()),
     }
 }

@@ -1,4 +1,4 @@
-//! The lanes and boards of a workspace, built from every change that arrived for them and may be written.
+//! The lanes and dossiers of a workspace, built from every change that arrived for them and may be written.
 //!
 //! A *change* is an edit with the data of its envelope. It is *expired* if its author had lost the right to write it.
 //! An expired change is still applied (*adopted*) if a reveal or closing pinned it, or if a valid change builds on it.
@@ -26,7 +26,7 @@ use super::{
 use crate::{
     content::action::ActionPlan,
     control::fold::{ControlState, FoldedReview},
-    document::{Board, BoardPart, DocumentKind, EditError, Lane, SharedDocument},
+    document::{Dossier, DossierPart, DocumentKind, EditError, Lane, SharedDocument},
     snapshot::warning::ChangeRefusal,
 };
 
@@ -37,12 +37,12 @@ pub(super) struct DocumentStore {
     streams: BTreeMap<StreamId, DocumentStream>,
     /// Documents that are loaded on demand. They aren't in `streams`.
     stored: BTreeMap<StreamId, StoredDocument>,
-    /// For each part of a board, a number that increases whenever the part may have changed.
-    part_revisions: BTreeMap<(StreamId, BoardPart), u64>,
+    /// For each part of a dossier, a number that increases whenever the part may have changed.
+    part_revisions: BTreeMap<(StreamId, DossierPart), u64>,
     pub(super) runner: TaskRunner,
 }
 
-/// All changes of one lane or board, and the document that they build.
+/// All changes of one lane or dossier, and the document that they build.
 #[derive(Debug, Default)]
 struct DocumentStream {
     changes: BTreeMap<ChangeId, DocumentChange>,
@@ -53,7 +53,7 @@ struct DocumentStream {
     /// Applied edits with entries that this version doesn't know: their author, and the number of these entries.
     unknown_entries: BTreeMap<EditId, (DeviceId, usize)>,
     document: Option<SharedDocument>,
-    /// The action plan of a board, read from the document on first use.
+    /// The action plan of a dossier, read from the document on first use.
     action_plan: OnceLock<Arc<ActionPlan>>,
     /// Increases whenever pending changes are processed. Caches use it to detect that the document may have changed.
     revision: u64,
@@ -269,23 +269,23 @@ impl DocumentStore {
         self.document(StreamId::lane(review, member)).map(Lane)
     }
 
-    /// Returns a board, if something was written there.
-    pub(super) fn board(&self, assessment: AssessmentId) -> Option<Board<'_>> {
-        self.document(StreamId::board(assessment)).map(Board)
+    /// Returns a dossier, if something was written there.
+    pub(super) fn dossier(&self, assessment: AssessmentId) -> Option<Dossier<'_>> {
+        self.document(StreamId::dossier(assessment)).map(Dossier)
     }
 
-    /// Returns the action plan on a board, if something was written there.
+    /// Returns the action plan in a dossier, if something was written there.
     pub(super) fn action_plan(
         &self,
         assessment: AssessmentId,
         member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
     ) -> Option<Arc<ActionPlan>> {
-        let stream = self.stream(StreamId::board(assessment))?;
-        let board = Board(stream.written_document()?);
-        Some(Arc::clone(stream.action_plan.get_or_init(|| Arc::new(board.plan(member_id_of)))))
+        let stream = self.stream(StreamId::dossier(assessment))?;
+        let dossier = Dossier(stream.written_document()?);
+        Some(Arc::clone(stream.action_plan.get_or_init(|| Arc::new(dossier.plan(member_id_of)))))
     }
 
-    /// Returns the latest edits of a lane or board, sorted; none where nothing was written.
+    /// Returns the latest edits of a lane or dossier, sorted; none where nothing was written.
     pub(super) fn heads(&self, stream: StreamId) -> Vec<EditId> {
         match self.stored.get(&stream) {
             Some(stored) => stored.summary.heads.clone(),
@@ -335,14 +335,14 @@ impl DocumentStore {
         self.streams.get(&stream).map(|it| it.generation).or_else(stored).unwrap_or(0)
     }
 
-    /// Returns numbers that change whenever the board changes in a way that can affect `folded`.
-    pub(super) fn board_revision(&self, folded: &FoldedReview) -> [u64; 3] {
-        let board = StreamId::board(folded.assessment);
-        let revision = |part| self.part_revisions.get(&(board, part)).copied().unwrap_or(0);
+    /// Returns numbers that change whenever the dossier changes in a way that can affect `folded`.
+    pub(super) fn dossier_revision(&self, folded: &FoldedReview) -> [u64; 3] {
+        let dossier = StreamId::dossier(folded.assessment);
+        let revision = |part| self.part_revisions.get(&(dossier, part)).copied().unwrap_or(0);
         [
-            self.generation(board),
-            revision(BoardPart::Inherited),
-            revision(BoardPart::Review(folded.id)),
+            self.generation(dossier),
+            revision(DossierPart::Inherited),
+            revision(DossierPart::Review(folded.id)),
         ]
     }
 
@@ -454,14 +454,14 @@ impl DocumentStore {
         }
     }
 
-    /// Marks the parts of the board `id` that its pending changes write.
+    /// Marks the parts of the dossier `id` that its pending changes write.
     fn mark_changed_parts(&mut self, id: StreamId) {
         let Some(stream) = self.streams.get_mut(&id) else { return };
         let pending =
             stream.left_out.keys().filter_map(|it| stream.changes.get(it)?.edit.as_deref().ok());
-        for part in pending.flat_map(BoardPart::written_by) {
+        for part in pending.flat_map(DossierPart::written_by) {
             *self.part_revisions.entry((id, part)).or_default() += 1;
-            if part == BoardPart::Plan {
+            if part == DossierPart::Plan {
                 stream.action_plan.take();
             }
         }
@@ -469,7 +469,7 @@ impl DocumentStore {
 
     fn apply_pending(&mut self, streams: &BTreeSet<StreamId>) {
         for id in streams {
-            if let Some(StreamTarget::Board(_)) = self.authority.target(*id) {
+            if let Some(StreamTarget::Dossier(_)) = self.authority.target(*id) {
                 self.mark_changed_parts(*id);
             }
         }

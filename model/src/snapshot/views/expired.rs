@@ -10,7 +10,7 @@ use muster_base::ids::{DeviceId, MemberId, StreamId};
 use super::{DocumentChange, authority::StreamTarget, documents::DocumentStore};
 use crate::{
     control::fold::ControlState,
-    document::{Board, Lane},
+    document::{Dossier, Lane},
     snapshot::{
         ExpiredChanges,
         warning::{DeviceExit, Warning},
@@ -44,7 +44,7 @@ fn member_name(control: &ControlState, member: MemberId) -> Option<String> {
     control.members.get(&member).map(|it| it.name.clone())
 }
 
-/// Returns the changes of this device's own member that do not count any more, grouped by lane or board.
+/// Returns the changes of this device's own member that do not count any more, grouped by lane or dossier.
 pub(super) fn own_expired_changes(
     control: &ControlState,
     documents: &DocumentStore,
@@ -60,7 +60,7 @@ pub(super) fn own_expired_changes(
         let edit = change.edit.as_deref().ok();
         let (review, questions) = match target {
             StreamTarget::Lane(review, _) => (Some(review), edit.map(Lane::questions_in)),
-            StreamTarget::Board(_) => (None, edit.map(Board::questions_in)),
+            StreamTarget::Dossier(_) => (None, edit.map(Dossier::questions_in)),
         };
         let entry = out.entry(change.stream).or_insert_with(|| ExpiredChanges {
             review,
@@ -77,7 +77,7 @@ pub(super) fn own_expired_changes(
 fn target_title(control: &ControlState, target: StreamTarget) -> Option<String> {
     match target {
         StreamTarget::Lane(review, _) => control.reviews.get(&review).map(|it| it.title.clone()),
-        StreamTarget::Board(assessment) => {
+        StreamTarget::Dossier(assessment) => {
             control.assessments.get(&assessment).map(|it| it.title.clone())
         }
     }

@@ -12,7 +12,7 @@ use muster_scoring::answer::{
 };
 use serde::Serialize;
 
-use crate::{content::agreement::Agreement, document::BoardView};
+use crate::{content::agreement::Agreement, document::DossierView};
 
 /// Letters that neither look nor sound alike.
 const LETTERS: [char; 16] =
@@ -23,7 +23,7 @@ pub(super) struct FingerprintInputs<'a> {
     pub(super) framework: FrameworkHash,
     /// The heads that count in each lane in which anything counts.
     pub(super) lanes: BTreeMap<MemberId, Vec<EditId>>,
-    pub(super) board: &'a BoardView,
+    pub(super) dossier: &'a DossierView,
     pub(super) settings: &'a ReviewSettings,
     pub(super) as_of: Date,
 }
@@ -31,7 +31,7 @@ pub(super) struct FingerprintInputs<'a> {
 impl FingerprintInputs<'_> {
     /// Returns the hash of all of it, without authors and times.
     pub(super) fn hash(&self) -> blake3::Hash {
-        let agreed = self.board.agreed.iter().map(|(question, values)| {
+        let agreed = self.dossier.agreed.iter().map(|(question, values)| {
             (question, values.iter().map(|(agreement, _, _)| agreement).collect())
         });
         let agreed: BTreeMap<&NodeId, Vec<&Agreement>> = agreed.collect();

@@ -116,7 +116,7 @@ impl WorkspaceViews {
     fn open_streams(&self, final_reviews: &BTreeSet<ReviewId>) -> BTreeSet<StreamId> {
         let control = self.control();
         let mut streams: BTreeSet<StreamId> =
-            control.assessments.keys().map(|it| StreamId::board(*it)).collect();
+            control.assessments.keys().map(|it| StreamId::dossier(*it)).collect();
         for member in control.members.keys().copied() {
             streams
                 .extend(control.assessments.keys().map(|it| WordsScope::Plan(*it).of(member).id()));

@@ -1,6 +1,6 @@
 //! Reviews as they are shown: lanes, shared decisions and result. They are only computed again after a change.
 //!
-//! The result of a closed review must not change. So it uses the board and roles as of its closing. Targets are
+//! The result of a closed review must not change. So it uses the dossier and roles as of its closing. Targets are
 //! the exception, if no score depends on them: they are plans for the future, and can still be set.
 
 use std::{
@@ -39,7 +39,7 @@ use crate::{
         fold::{ControlState, FoldedReview},
         op::Role,
     },
-    document::BoardView,
+    document::DossierView,
     snapshot::{LaneAccess, LaneView, Review, ReviewContent, agreement_basis, collect_answers},
 };
 
@@ -82,7 +82,7 @@ impl ReviewSource<'_> {
 
     /// Returns the settings that count for a review: in a closed one, those at its closing.
     pub(super) fn review_settings(&self, folded: &FoldedReview) -> ReviewSettings {
-        self.review_settings_at(folded.assessment, Some(folded.id), board_heads(folded))
+        self.review_settings_at(folded.assessment, Some(folded.id), dossier_heads(folded))
     }
 
     /// Returns the settings to show, given the `counted` ones that the result is computed with.
@@ -94,13 +94,13 @@ impl ReviewSource<'_> {
         framework: Option<&Arc<Framework>>,
         counted: &ReviewSettings,
     ) -> ReviewSettings {
-        let is_closed = board_heads(folded).is_some();
+        let is_closed = dossier_heads(folded).is_some();
         if !is_closed || framework.is_none_or(|it| it.counts_targets()) {
             return counted.clone();
         }
         // Targets are inherited, so the review's other settings needn't be read again.
-        let board = self.documents.board(folded.assessment);
-        let page = board.map(|it| it.settings(None, None)).unwrap_or_default();
+        let dossier = self.documents.dossier(folded.assessment);
+        let page = dossier.map(|it| it.settings(None, None)).unwrap_or_default();
         let scopes = settings::setting_scopes(self.control, folded.assessment, Some(folded.id));
         let latest = settings::effective_settings(self.control, &page, &scopes, Some(folded.id));
         let at_closing = counted.targets();
@@ -113,7 +113,7 @@ impl ReviewSource<'_> {
         self.review_settings_at(assessment, None, None)
     }
 
-    /// Returns the settings of `review`, or of the next review if it is `None`, as the board had them at `heads`;
+    /// Returns the settings of `review`, or of the next review if it is `None`, as the dossier had them at `heads`;
     /// `None` stands for the latest state.
     fn review_settings_at(
         &self,
@@ -121,10 +121,10 @@ impl ReviewSource<'_> {
         review: Option<ReviewId>,
         heads: Option<&[EditId]>,
     ) -> ReviewSettings {
-        let Some(board) = self.documents.board(assessment) else {
+        let Some(dossier) = self.documents.dossier(assessment) else {
             return ReviewSettings::default();
         };
-        let page = board.settings(review, heads);
+        let page = dossier.settings(review, heads);
         if page.is_empty() {
             return ReviewSettings::default();
         }
@@ -155,10 +155,10 @@ impl CachedReview {
         source: &ReviewSource<'_>,
         folded: &FoldedReview,
     ) -> Option<&ReviewSettings> {
-        let ReviewCacheKey { folded: before, board, scopes, .. } = &self.cache_key;
+        let ReviewCacheKey { folded: before, dossier, scopes, .. } = &self.cache_key;
         let is_unchanged = before.finish().is_none()
             && folded.finish().is_none()
-            && *board == source.documents.board_revision(folded)
+            && *dossier == source.documents.dossier_revision(folded)
             && *scopes
                 == settings::setting_scopes(source.control, folded.assessment, Some(folded.id));
         is_unchanged.then_some(&self.review.settings)
@@ -177,9 +177,9 @@ struct ReviewCacheKey {
     is_only_reader: bool,
     /// Revision of each lane, and whether it can be read here.
     lanes: BTreeMap<MemberId, (u64, bool)>,
-    board: [u64; 3],
-    /// Whether each head of the board that counts in a closed review has arrived.
-    has_board_heads: Vec<bool>,
+    dossier: [u64; 3],
+    /// Whether each head of the dossier that counts in a closed review has arrived.
+    has_dossier_heads: Vec<bool>,
     words: ShownWords,
     /// Whether the framework is on this device.
     has_pack: bool,
@@ -197,7 +197,7 @@ impl ReviewCacheKey {
             (it, (revision, (source.readable)(folded.id, it)))
         };
         let has_arrived = |heads: &[EditId]| {
-            source.documents.board(folded.assessment).is_some_and(|it| it.0.has_edits(heads))
+            source.documents.dossier(folded.assessment).is_some_and(|it| it.0.has_edits(heads))
         };
         Self {
             folded: Arc::clone(folded),
@@ -207,8 +207,8 @@ impl ReviewCacheKey {
             is_only_reader: source.is_only_reader(),
             lanes: people.iter().copied().map(lane).collect(),
             words: source.words.of_review(folded.id),
-            board: source.documents.board_revision(folded),
-            has_board_heads: board_heads(folded)
+            dossier: source.documents.dossier_revision(folded),
+            has_dossier_heads: dossier_heads(folded)
                 .unwrap_or_default()
                 .chunks(1)
                 .map(has_arrived)
@@ -299,9 +299,9 @@ fn as_of(folded: &FoldedReview, lanes: &BTreeMap<MemberId, CachedLane>) -> Date 
     last_answered.map_or(folded.as_of, |it| folded.as_of.max(it.date()))
 }
 
-/// Returns the heads of the board that count in a closed review.
-pub(super) fn board_heads(folded: &FoldedReview) -> Option<&[EditId]> {
-    folded.finish().map(|it| it.state.board.as_slice())
+/// Returns the heads of the dossier that count in a closed review.
+pub(super) fn dossier_heads(folded: &FoldedReview) -> Option<&[EditId]> {
+    folded.finish().map(|it| it.state.dossier.as_slice())
 }
 
 /// Returns the role of `member`: as of the first closing that knew them, if there was one.
@@ -365,7 +365,7 @@ fn build_review(
         is_private: source.is_private(&lanes),
         settings: source.shown_settings(folded, framework, &counted),
         sealed: cached.values().any(|it| it.is_incomplete),
-        board: build_board(source, folded, framework, &lanes),
+        dossier: build_dossier(source, folded, framework, &lanes),
         lanes,
         withdrawn_on: cached.values().flat_map(|it| &it.summary.withdrawn_on).copied().collect(),
         ..ReviewContent::default()
@@ -373,7 +373,7 @@ fn build_review(
     let mut review =
         Review { as_of: as_of(folded, cached), ..new_review(source, folded, content.into()) };
     review.restore_deciders();
-    review.board.add_carried_decisions(&counted);
+    review.dossier.add_carried_decisions(&counted);
     let scored = framework.map(|framework| {
         let old_review = previous.as_ref().map(|it| it.review.as_ref());
         let mut inputs = scoring_inputs(source, framework, folded, &review, old_review);
@@ -404,7 +404,7 @@ fn set_fingerprint(
     let inputs_hash = FingerprintInputs {
         framework: assessment.map_or(FrameworkHash::from_bytes([0; 32]), |it| it.framework),
         lanes: counting.map(|(member, it)| (*member, it.heads.clone())).collect(),
-        board: &review.board,
+        dossier: &review.dossier,
         settings: counted,
         as_of: review.as_of,
     }
@@ -449,7 +449,7 @@ fn scoring_inputs(
         let questions = framework.assigned_questions(&nodes).into_iter();
         Arc::new(questions.map(|it| it.id.clone()).collect())
     };
-    let agreed = review.board.agreed.iter().filter_map(|(question, values)| {
+    let agreed = review.dossier.agreed.iter().filter_map(|(question, values)| {
         Some((question.clone(), values.first()?.0.value.clone()?))
     });
     // A note without a level must not make its author a respondent, because not every device reads it.
@@ -468,7 +468,7 @@ fn scoring_inputs(
         answers,
         agreed: agreed.collect(),
         roles: readable().filter_map(role).collect(),
-        conflicts: review.board.conflicts.keys().cloned().collect(),
+        conflicts: review.dossier.conflicts.keys().cloned().collect(),
         assigned: assigned.unwrap_or_else(find_assigned),
         facts: settings.facts().into_iter().map(|(id, it)| (id.into(), it)).collect(),
         targets: framework.question_targets(&settings.targets()),
@@ -511,18 +511,18 @@ fn update_answers(
     Some(answers)
 }
 
-/// Returns the decisions on the board that count in a review.
-fn build_board(
+/// Returns the decisions in the dossier that count in a review.
+fn build_dossier(
     source: &ReviewSource<'_>,
     folded: &FoldedReview,
     framework: Option<&Arc<Framework>>,
     lanes: &BTreeMap<MemberId, LaneView>,
-) -> BoardView {
-    let Some(board) = source.documents.board(folded.assessment) else {
-        return BoardView::default();
+) -> DossierView {
+    let Some(dossier) = source.documents.dossier(folded.assessment) else {
+        return DossierView::default();
     };
     let member_id_of = |it: &DeviceId| source.control.member_id_of(it);
-    let mut page = board.review_page(folded.id, board_heads(folded), &member_id_of);
+    let mut page = dossier.review_page(folded.id, dossier_heads(folded), &member_id_of);
     // Targets that no score depends on may still be set after the closing, so they aren't reported as late.
     if framework.is_none_or(|it| !it.counts_targets()) {
         let is_target =

@@ -23,16 +23,16 @@ pub(super) type SettingScopes = Vec<Option<ReviewId>>;
 
 impl WorkspaceViews {
     /// Returns the settings that take back what the correction of the review `id` would pass on to the next review.
-    /// `None` if it isn't being corrected, or its board is incomplete.
+    /// `None` if it isn't being corrected, or its dossier is incomplete.
     pub fn settings_before_correction(&self, id: ReviewId) -> Option<Vec<Setting>> {
         let control = self.control();
         let folded = control.review(id)?;
         let (finish, correction) = (folded.last_finish()?, folded.open_correction()?);
-        let board =
-            self.board(folded.assessment).filter(|it| it.0.has_edits(&finish.state.board))?;
-        let heads = board.heads_until(id, &finish.state.board, correction.at);
-        let before = board.settings(Some(id), Some(heads.as_slice()));
-        let current = board.settings(Some(id), None);
+        let dossier =
+            self.dossier(folded.assessment).filter(|it| it.0.has_edits(&finish.state.dossier))?;
+        let heads = dossier.heads_until(id, &finish.state.dossier, correction.at);
+        let before = dossier.settings(Some(id), Some(heads.as_slice()));
+        let current = dossier.settings(Some(id), None);
         let scopes = setting_scopes(control, folded.assessment, Some(id));
         let mut settings = Vec::new();
         for ((scope, key), values) in &current {

@@ -1,6 +1,6 @@
 //! Checks sign-offs: computes each finished review again, and compares it with the state that the finish claims.
 //!
-//! A finish names the heads of all lanes and of the board, and hashes of the inputs and the result. A signature *holds* if
+//! A finish names the heads of all lanes and of the dossier, and hashes of the inputs and the result. A signature *holds* if
 //! those heads lead to the same hashes on this device. If another result is shown, it still holds, but is
 //! *outdated*. It is *broken* if the heads lead to other hashes, and *unchecked* while edits, keys or the framework are
 //! missing here.
@@ -63,17 +63,17 @@ impl WorkspaceViews {
     pub fn state_to_sign(&self, review: &Review) -> Option<SignedState> {
         let outcome = review.result.as_ref().filter(|_| !review.sealed)?;
         let (folded, stream) =
-            (self.control().review(review.id)?, StreamId::board(review.assessment));
-        let mut board = self.documents.heads(stream);
-        if let Some(listed) = folded.finish().map(|it| &it.state.board).filter(|it| **it != board) {
+            (self.control().review(review.id)?, StreamId::dossier(review.assessment));
+        let mut dossier = self.documents.heads(stream);
+        if let Some(listed) = folded.finish().map(|it| &it.state.dossier).filter(|it| **it != dossier) {
             self.document(stream).filter(|it| it.has_edits(listed))?;
-            board.clone_from(listed);
+            dossier.clone_from(listed);
         }
         Some(SignedState {
             lanes: folded.pinned_lanes(),
             assignments: review.assignments.clone(),
             day: review.as_of,
-            board,
+            dossier,
             inputs: *blake3::Hash::from_hex(&review.inputs_hash).ok()?.as_bytes(),
             result: signing::outcome_digest(outcome),
             tier: outcome.tier.as_ref().map(|it| it.id.clone()),
@@ -161,7 +161,7 @@ impl WorkspaceViews {
     ) -> SignatureCacheKey {
         let lanes = finish.state.lanes.keys();
         let lanes = lanes.map(|it| StreamId::lane(folded.id, *it));
-        let streams: Vec<StreamId> = lanes.chain([StreamId::board(folded.assessment)]).collect();
+        let streams: Vec<StreamId> = lanes.chain([StreamId::dossier(folded.assessment)]).collect();
         let participants = folded.participants().into_iter();
         let assessment = self.control().assessments.get(&folded.assessment);
         SignatureCacheKey {
@@ -183,9 +183,9 @@ impl WorkspaceViews {
         readable: HasLaneKey<'_>,
     ) -> CheckedSignature {
         let signed = &finish.state;
-        let board = StreamId::board(folded.assessment);
+        let dossier = StreamId::dossier(folded.assessment);
         let mut heads: BTreeMap<StreamId, BTreeSet<EditId>> = BTreeMap::new();
-        heads.entry(board).or_default().extend(&signed.board);
+        heads.entry(dossier).or_default().extend(&signed.dossier);
         for (member, listed) in &signed.lanes {
             heads.insert(StreamId::lane(folded.id, *member), listed.clone());
         }

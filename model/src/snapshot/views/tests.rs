@@ -27,7 +27,7 @@ use crate::{
         fold::tests::{Story, device, is_proof_valid, member, op, workspace},
         op::ControlOp,
     },
-    document::{BoardEdit, DocumentKind},
+    document::{DossierEdit, DocumentKind},
     snapshot::{
         LaneView, Review, Workspace,
         warning::{ChangeRefusal, Warning},
@@ -126,7 +126,7 @@ struct World {
     texts: Vec<(EnvelopeId, Text)>,
     frameworks: Vec<Framework>,
     lanes: BTreeMap<(ReviewId, MemberId), SharedDocument>,
-    board: SharedDocument,
+    dossier: SharedDocument,
 }
 
 impl World {
@@ -144,7 +144,7 @@ impl World {
             texts: Vec::new(),
             frameworks: vec![pack()],
             lanes: BTreeMap::new(),
-            board: SharedDocument::new(DocumentKind::Board),
+            dossier: SharedDocument::new(DocumentKind::Dossier),
         }
     }
 
@@ -179,10 +179,10 @@ impl World {
         self
     }
 
-    /// Writes `edit` on the board.
-    fn write_on_board(&mut self, who: &str, edit: BoardEdit) -> &mut Self {
-        let payload = Board(&self.board).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap();
-        self.add_envelope(device(who), StreamId::board(assessment_id()), &payload)
+    /// Writes `edit` in the dossier.
+    fn write_in_dossier(&mut self, who: &str, edit: DossierEdit) -> &mut Self {
+        let payload = Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap();
+        self.add_envelope(device(who), StreamId::dossier(assessment_id()), &payload)
     }
 
     /// Comments on the question about backups in `r`.
@@ -221,17 +221,17 @@ impl World {
             based_on: Vec::new(),
         };
         let (review, question) = (review_id("r"), node("restore"));
-        self.write_on_board(who, BoardEdit::Agree { review, question, agreed: Some(agreement) })
+        self.write_in_dossier(who, DossierEdit::Agree { review, question, agreed: Some(agreement) })
     }
 
-    /// Records an envelope with `payload`, and applies its edit to the lane or board.
+    /// Records an envelope with `payload`, and applies its edit to the lane or dossier.
     fn add_envelope(&mut self, author: DeviceId, stream: StreamId, payload: &[u8]) -> &mut Self {
         let envelope = op(&format!("change {}", self.changes.len()));
         let change = DocumentChange::decode(envelope, author, stream, None, payload);
         let edit = change.edit.as_deref().unwrap();
         let mut lanes = self.lanes.iter_mut();
         let lane = lanes.find(|((review, member), _)| StreamId::lane(*review, *member) == stream);
-        let document = lane.map_or(&mut self.board, |(_, lane)| lane);
+        let document = lane.map_or(&mut self.dossier, |(_, lane)| lane);
         let refused = document.apply_edits([edit]);
         assert!(refused.is_empty(), "{refused:?}");
         self.changes.push(change);
@@ -325,7 +325,7 @@ fn lane_text(workspace: &Workspace, lane: &LaneView) -> String {
     out
 }
 
-/// Describes the review called `label`: lanes by seniority, board and result, and the warnings of the workspace.
+/// Describes the review called `label`: lanes by seniority, dossier and result, and the warnings of the workspace.
 fn review_text(workspace: &Workspace, label: &str) -> String {
     let review: &Review = &workspace.reviews[&review_id(label)];
     let mut lanes: Vec<&LaneView> = review.lanes.values().collect();
@@ -334,14 +334,14 @@ fn review_text(workspace: &Workspace, label: &str) -> String {
     for lane in lanes {
         writeln!(out, "{}", lane_text(workspace, lane)).unwrap();
     }
-    for (question, values) in &review.board.agreed {
+    for (question, values) in &review.dossier.agreed {
         for (agreed, by, _) in values {
             let by = by.map_or("?", |it| workspace.members[&it].name.as_str());
             let said = agreed.value.clone().map(Answer::new);
             writeln!(out, "agreed {question} by {by}: {}", option_text(said.as_ref())).unwrap();
         }
     }
-    for (question, by, _, text) in &review.board.comments {
+    for (question, by, _, text) in &review.dossier.comments {
         let by = by.map_or("?", |it| workspace.members[&it].name.as_str());
         writeln!(out, "{by} on {question}: {text}").unwrap();
     }

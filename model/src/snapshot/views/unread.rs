@@ -1,7 +1,7 @@
 //! Old, finished reviews whose answers stay on disk until they are needed.
 //!
 //! A snapshot lists an *unread* review like any other, with its [summary](crate::snapshot::summary). On first use, its
-//! content and its signatures are computed in views of their own, from the history and the board as the snapshot had them.
+//! content and its signatures are computed in views of their own, from the history and the dossier as the snapshot had them.
 //!
 //! **Invariant:** an unread review equals the one that these views would compute from all its answers. Only the warnings about
 //! its answers are missing from the snapshot.
@@ -18,7 +18,7 @@ use muster_base::{
 
 use super::{
     HasLaneKey, WorkspaceViews,
-    review::{ReviewSource, board_heads, new_review},
+    review::{ReviewSource, dossier_heads, new_review},
 };
 use crate::{
     content::summary::{FileOrigin, SignedSummary},
@@ -61,8 +61,8 @@ struct UnreadReview {
 /// The inputs of an unread review, apart from the control history and the loader.
 #[derive(PartialEq, Eq)]
 struct UnreadCacheKey {
-    board: [u64; 3],
-    has_signed_board: bool,
+    dossier: [u64; 3],
+    has_signed_dossier: bool,
     packs: usize,
 }
 
@@ -107,8 +107,8 @@ impl WorkspaceViews {
         let (source, mut history) = (self.review_source(readable), None);
         for folded in self.unread.ids.iter().filter_map(|it| source.control.review(*it)) {
             let cache_key = UnreadCacheKey {
-                board: self.documents.board_revision(folded),
-                has_signed_board: self.has_signed_board(folded),
+                dossier: self.documents.dossier_revision(folded),
+                has_signed_dossier: self.has_signed_dossier(folded),
                 packs: self.frameworks.len().saturating_add(self.newer_packs.len()),
             };
             let cached = cache.remove(&folded.id).filter(|it| it.cache_key == cache_key);
@@ -132,7 +132,7 @@ impl WorkspaceViews {
             Some(summary) => {
                 summary.files.is_empty() || !self.entries.values().any(|it| withdraws(&it.body.op))
             }
-            None => self.control().review(review.id).is_some_and(|it| !self.has_signed_board(it)),
+            None => self.control().review(review.id).is_some_and(|it| !self.has_signed_dossier(it)),
         }
     }
 
@@ -144,9 +144,9 @@ impl WorkspaceViews {
         !review.sealed && both.is_some_and(|(summary, it)| !summary.describes(it, review))
     }
 
-    fn has_signed_board(&self, folded: &FoldedReview) -> bool {
-        let heads = board_heads(folded).unwrap_or_default();
-        self.board(folded.assessment).map_or(heads.is_empty(), |it| it.0.has_edits(heads))
+    fn has_signed_dossier(&self, folded: &FoldedReview) -> bool {
+        let heads = dossier_heads(folded).unwrap_or_default();
+        self.dossier(folded.assessment).map_or(heads.is_empty(), |it| it.0.has_edits(heads))
     }
 
     /// Returns views with the same control history and frameworks, and no documents.
@@ -206,7 +206,7 @@ impl UnreadReview {
     }
 }
 
-/// The control history and the boards at the time of a snapshot.
+/// The control history and the dossiers at the time of a snapshot.
 struct FrozenHistory {
     views: WorkspaceViews,
     loader: ReviewLoader,
@@ -221,7 +221,7 @@ impl FrozenHistory {
     fn new(views: &WorkspaceViews, loader: &ReviewLoader) -> Self {
         let mut frozen = views.without_documents();
         for assessment in views.control().assessments.keys() {
-            frozen.documents.copy_from(&views.documents, StreamId::board(*assessment));
+            frozen.documents.copy_from(&views.documents, StreamId::dossier(*assessment));
         }
         Self { views: frozen, loader: Arc::clone(loader) }
     }
@@ -229,11 +229,11 @@ impl FrozenHistory {
     /// Computes the review `id`. This device has the keys of the lanes of `readable`.
     fn load_review(&self, id: ReviewId, readable: &BTreeSet<MemberId>) -> LoadedReview {
         let mut views = self.views.without_documents();
-        if let Some(board) = views.control().review(id).map(|it| StreamId::board(it.assessment)) {
-            views.documents.copy_from(&self.views.documents, board);
+        if let Some(dossier) = views.control().review(id).map(|it| StreamId::dossier(it.assessment)) {
+            views.documents.copy_from(&self.views.documents, dossier);
             views.process_pending();
-            // The board is read first, so that the loader can report a failure.
-            views.documents.load_stream(board);
+            // The dossier is read first, so that the loader can report a failure.
+            views.documents.load_stream(dossier);
         }
         (self.loader)(&mut views, id);
         views.unread.ids = views.control().reviews.keys().copied().filter(|it| *it != id).collect();
@@ -252,8 +252,8 @@ impl FrozenHistory {
 impl ReviewSource<'_> {
     /// Returns the summary of a finished review, without the files that are erased or that the user may not read.
     pub(super) fn summary(&self, folded: &FoldedReview) -> Option<SignedSummary> {
-        let (control, board) = (self.control, self.documents.board(folded.assessment)?);
-        let mut summary = board.signed_summary(folded.id, board_heads(folded)?)?;
+        let (control, dossier) = (self.control, self.documents.dossier(folded.assessment)?);
+        let mut summary = dossier.signed_summary(folded.id, dossier_heads(folded)?)?;
         let me = self.me.and_then(|it| control.members.get(&it));
         summary.files.retain(|file| {
             let scope = match file.origin {

@@ -61,7 +61,7 @@ impl WorkspaceViews {
         for (stream, device, count) in self.documents.unknown_entries() {
             let scope = match self.documents.authority.target(stream) {
                 Some(StreamTarget::Lane(review, _)) => UnreadableScope::Review(review),
-                Some(StreamTarget::Board(assessment)) => UnreadableScope::Assessment(assessment),
+                Some(StreamTarget::Dossier(assessment)) => UnreadableScope::Assessment(assessment),
                 None => continue,
             };
             add(scope, control.member_id_of(&device), count);

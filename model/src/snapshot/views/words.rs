@@ -160,11 +160,11 @@ impl ShownWords {
     /// Adds comments and dissent to `review`. Its fingerprint must have been computed before.
     pub(super) fn join_review(&self, review: &mut Review) {
         let unclear_lines = self.unclear_lines(review.id);
-        let board = &mut review.content.board;
-        board.unclear_lines = unclear_lines;
+        let dossier = &mut review.content.dossier;
+        dossier.unclear_lines = unclear_lines;
         for it in self.conversation(WordsScope::Discussion(review.id)) {
             if let Subject::Comment(question) = &it.subject {
-                board.comments.push((
+                dossier.comments.push((
                     question.clone(),
                     Some(it.stream.member),
                     it.at,
@@ -172,19 +172,19 @@ impl ShownWords {
                 ));
             }
         }
-        for (question, agreements) in &mut board.agreed {
+        for (question, agreements) in &mut dossier.agreed {
             for (agreed, _, at) in agreements {
                 self.join_dissent(review.id, question, agreed, *at);
             }
         }
-        for (question, values) in &mut board.conflicts {
+        for (question, values) in &mut dossier.conflicts {
             for value in values {
                 if let ConflictContent::Agreed(Some(agreed)) = &mut value.content {
                     self.join_dissent(review.id, question, agreed, value.at);
                 }
             }
         }
-        for late in &mut board.late {
+        for late in &mut dossier.late {
             if let SharedDecision::Agreed { question, agreed: Some(agreed) } = &mut late.decision {
                 self.join_dissent(review.id, question, agreed, late.at);
             }

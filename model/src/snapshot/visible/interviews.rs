@@ -123,7 +123,7 @@ impl Workspace {
             }
         }
         for review in self.reviews.values_mut() {
-            Arc::make_mut(review).board.unclear_lines.clear();
+            Arc::make_mut(review).dossier.unclear_lines.clear();
         }
         self
     }

@@ -1,4 +1,4 @@
-//! Compression of the payloads of lanes, boards and packs, with raw DEFLATE.
+//! Compression of the payloads of lanes, dossiers and packs, with raw DEFLATE.
 //!
 //! **Invariant:** a payload never unpacks to more than [`MAX_RATIO`] times its length, nor to more than an envelope can
 //! hold. So the storage quota also bounds the memory that one author can take. The writer appends zeros to a payload

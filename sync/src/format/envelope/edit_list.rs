@@ -1,4 +1,4 @@
-//! The payload of a lane's or board's envelope: one or more edits of one author, compressed.
+//! The payload of a lane's or dossier's envelope: one or more edits of one author, compressed.
 //!
 //! ```text
 //! payload = DEFLATE(postcard([ follows_previous: bool, bytes ]))

@@ -29,7 +29,7 @@ const NO_WORKSPACE: WorkspaceId = WorkspaceId::from_bytes([0xff; 32]);
 /// An edit with all that is needed to put it into an envelope, whatever happens to the control history meanwhile.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct EditToSend {
-    /// The review whose lane it changes; `None` for a board.
+    /// The review whose lane it changes; `None` for a dossier.
     pub(crate) review: Option<ReviewId>,
     /// The invitation from which the author's keys derive, if the author is a stand-in device.
     pub(crate) guest_invite: Option<InviteId>,
@@ -65,7 +65,7 @@ impl EditToSend {
         } else if self.review.is_some() {
             EnvelopeKind::Lane
         } else {
-            EnvelopeKind::Board
+            EnvelopeKind::Dossier
         }
     }
 
@@ -95,7 +95,7 @@ impl UnsentEdit {
         Ok(Self { id: record_id(record), author, stream, edit })
     }
 
-    /// Returns the text, unless it is an edit of a lane or board.
+    /// Returns the text, unless it is an edit of a lane or dossier.
     pub(crate) fn to_text(&self) -> Option<Text> {
         if self.edit.is_text {
             Text::decode(self.stream, self.author, &self.edit.bytes)

@@ -2,7 +2,7 @@
 //!
 //! | Key | Seals | Holders |
 //! |---|---|---|
-//! | control key | operations, boards, comments | all members |
+//! | control key | operations, dossiers, comments | all members |
 //! | group key | requests, replies, interviews, addresses, personal keys | facilitators and owners |
 //! | personal key | one member's notes, or their levels in one review | that member, and the holders of the group key |
 //!

@@ -1,7 +1,7 @@
 //! The log of each device: the chain of envelopes that it wrote, each naming the previous one.
 //!
 //! **Invariant:** an envelope is accepted once, and only after its author's previous one. If a log forks (an old backup
-//! was restored, a machine was cloned), both branches are accepted and the fork is reported. Lanes, boards and packs are
+//! was restored, a machine was cloned), both branches are accepted and the fork is reported. Lanes, dossiers and packs are
 //! read from accepted envelopes only; the control history is read as soon as it arrives.
 
 use std::collections::{BTreeMap, BTreeSet};

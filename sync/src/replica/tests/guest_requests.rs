@@ -1,6 +1,6 @@
 //! Tests of requests to guests: the members who can read their secrets and addresses.
 
-use muster_model::{content::edit::GuestEdit, control::op::WrappedKey, document::BoardEdit};
+use muster_model::{content::edit::GuestEdit, control::op::WrappedKey, document::DossierEdit};
 
 use super::*;
 use crate::format::{
@@ -104,7 +104,7 @@ fn forged_copies_by_a_respondent_neither_expose_nor_withhold_a_key() {
     let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
     let mut cleo = join(&mut it.ana, "Cleo", 3, JoinAs::NewMember);
     let book = it.ask(None);
-    let key = it.ana.state.views.board(it.assessment).unwrap().sealed_requests()[0].0;
+    let key = it.ana.state.views.dossier(it.assessment).unwrap().sealed_requests()[0].0;
     let forge =
         |to: &Replica| (key, WrappedKey { device: to.identity.device_id(), sealed: vec![1] });
     let forged = KeysPayload { wraps: vec![forge(&ben), forge(&cleo)], links: Vec::new() };
@@ -120,8 +120,8 @@ fn a_key_that_an_entry_merely_names_is_not_passed_on() {
     let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
     it.ask(None);
     let key = it.ana.state.keys.keyring.insert(ContentKey::from_bytes([7; 32]));
-    let edit = BoardEdit::Requests { key, sealed: "AAAA".to_owned() };
-    it.ana.in_transaction(|ana| ana.write_board(it.assessment, &[edit], NOW)).unwrap();
+    let edit = DossierEdit::Requests { key, sealed: "AAAA".to_owned() };
+    it.ana.in_transaction(|ana| ana.write_dossier(it.assessment, &[edit], NOW)).unwrap();
     it.set_role(&mut ben, Role::Facilitator);
     assert!(!ben.request_book().requests().is_empty() && !ben.state.keys.keyring.contains(&key));
 }
@@ -166,13 +166,13 @@ fn the_latest_opening_is_kept_and_an_empty_one_restores_the_default() {
 fn requests_in_another_format_are_reported_until_a_member_is_asked_again() {
     let mut it = Asking::new();
     assert!(!it.ask(None).has_unreadable);
-    let board = it.ana.state.views.board(it.assessment).unwrap();
-    let (id, _) = board.sealed_requests().remove(0);
+    let dossier = it.ana.state.views.dossier(it.assessment).unwrap();
+    let (id, _) = dossier.sealed_requests().remove(0);
     let context = [b"muster requests v1".as_slice(), it.assessment.as_bytes()].concat();
     let sealed = it.ana.state.keys.keyring.get(&id).unwrap().seal([7; 24], &context, &[1, 0]);
     let sealed = data_encoding::BASE64.encode(&sealed);
-    let edit = BoardEdit::Requests { key: id, sealed };
-    it.ana.in_transaction(|ana| ana.write_board(it.assessment, &[edit], NOW)).unwrap();
+    let edit = DossierEdit::Requests { key: id, sealed };
+    it.ana.in_transaction(|ana| ana.write_dossier(it.assessment, &[edit], NOW)).unwrap();
     assert!(it.ana.request_book().has_unreadable);
     let asked = AskedMember { member: it.dora, address: None, route: None, entry: Some(sent()) };
     assert!(!it.ana.record_requests(it.review, &[asked], NOW).unwrap().has_unreadable);

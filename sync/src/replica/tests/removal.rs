@@ -67,7 +67,7 @@ fn agree(replica: &mut Replica, review: ReviewId, reason: &str) {
 
 fn agreed_reasons(replica: &mut Replica) -> Vec<String> {
     let shown = replica.snapshot();
-    only_review(&shown).board.agreed.values().flatten().map(|it| it.0.reason.clone()).collect()
+    only_review(&shown).dossier.agreed.values().flatten().map(|it| it.0.reason.clone()).collect()
 }
 
 fn answers(replica: &mut Replica, member: MemberId) -> usize {

@@ -54,7 +54,7 @@ fn reopen_counting(replica: Replica, limit: usize) -> (Replica, impl Fn() -> usi
     })
 }
 
-/// Opens `replica` again, with its documents in `folder`. Also returns the number of lanes and boards that it has read from
+/// Opens `replica` again, with its documents in `folder`. Also returns the number of lanes and dossiers that it has read from
 /// the log; reads after the first `limit` find nothing.
 pub(super) fn reopen_in(
     folder: &Path,

@@ -4,7 +4,7 @@ use muster_base::ids::{AssessmentId, ReviewId};
 use muster_model::{
     content::{edit::Edit, summary::SignedSummary},
     control::op::{ControlOp, Secrecy},
-    document::BoardEdit,
+    document::DossierEdit,
     snapshot::{
         signing::{SignatureStatus, SignedPart},
         warning::Warning,
@@ -31,8 +31,8 @@ fn old_review(alter: fn(&mut SignedSummary)) -> (Replica, ReviewId) {
     let (shown, assessment) = (&workspace.reviews[&review], workspace.reviews[&review].assessment);
     let mut summary = SignedSummary::new(workspace.framework_of(shown).unwrap(), shown).unwrap();
     alter(&mut summary);
-    let edit = BoardEdit::Result { review, summary: Some(Box::new(summary)) };
-    ana.in_transaction(|it| it.write_board(assessment, &[edit], NOW)).unwrap();
+    let edit = DossierEdit::Result { review, summary: Some(Box::new(summary)) };
+    ana.in_transaction(|it| it.write_dossier(assessment, &[edit], NOW)).unwrap();
     let state = ana.state.views.state_to_sign(shown).unwrap();
     let signature = Some(ana.endorse(review, &state, "").unwrap());
     ana.commit_op(ControlOp::Finish { review, state, replaces: [].into(), signature }, NOW)

@@ -59,7 +59,7 @@ impl Team {
         let stream = if kind == EnvelopeKind::Lane {
             StreamId::lane(self.review, member_id(&mut self.ben))
         } else {
-            StreamId::board(self.ben.control().reviews[&self.review].assessment)
+            StreamId::dossier(self.ben.control().reviews[&self.review].assessment)
         };
         self.write(
             kind,
@@ -213,9 +213,9 @@ fn unknown_variants_and_fields_of_answers_are_named() {
 }
 
 #[test]
-fn unknown_keys_variants_and_fields_of_boards_are_named() {
+fn unknown_keys_variants_and_fields_of_dossiers_are_named() {
     assert_rule_for_entries(
-        EnvelopeKind::Board,
+        EnvelopeKind::Dossier,
         r#"
         {"^agreed":[REVIEW,"a"]} {+"value":{"^option":"level1"},"decision":"^agreed","reason":"","dissent":[],"based_on":[]}
         {"setting":[REVIEW,{"^target":"a"}]} {"^target":{+"node":"a","target_level":{"^option":"level1"}}}

@@ -87,7 +87,7 @@ impl Team {
         self.ana
             .commit_edit(Edit::Finish { review, fingerprint, note: String::new() }, NOW)
             .unwrap();
-        // The board moves on after the signature, so each device keeps a copy of the signed review.
+        // The dossier moves on after the signature, so each device keeps a copy of the signed review.
         let asked = AskedMember {
             member: member_id(&mut self.ben),
             address: Some("said:address".to_owned()),

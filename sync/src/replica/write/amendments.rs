@@ -12,7 +12,7 @@ use muster_model::{
         fold::RejectReason,
         op::{ControlOp, RevealedLane, Role},
     },
-    document::BoardEdit,
+    document::DossierEdit,
     rights::refusal::Refusal,
     snapshot::Workspace,
 };
@@ -46,12 +46,12 @@ impl Replica {
     pub(super) fn discard_correction(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let assessment = self.snapshot().reviews.get(&review).ok_or(Refusal::NoReview)?.assessment;
         let settings = self.state.views.settings_before_correction(review).unwrap_or_default();
-        let edits: Vec<BoardEdit> = settings
+        let edits: Vec<DossierEdit> = settings
             .into_iter()
-            .map(|setting| BoardEdit::Set { review: Some(review), setting })
+            .map(|setting| DossierEdit::Set { review: Some(review), setting })
             .collect();
         for part in edits.chunks(MAX_SETTINGS) {
-            self.write_board(assessment, part, now)?;
+            self.write_dossier(assessment, part, now)?;
         }
         self.write_one(ControlOp::DiscardCorrection { review }, now)
     }

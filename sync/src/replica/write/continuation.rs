@@ -3,7 +3,7 @@
 //! The other people become guests, so a later review can still tell changed answers from changed respondents.
 //! Other owners become former guests: a workspace is continued because they are gone, or no longer trusted.
 //!
-//! **Invariant:** only levels and boards are copied, which every member may read. Words and files never are.
+//! **Invariant:** only levels and dossiers are copied, which every member may read. Words and files never are.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +22,7 @@ use muster_model::{
         Member,
         op::{ControlOp, RenameTarget, ReviewDate, Role},
     },
-    document::{BoardEdit, DocumentKind, Lane, SharedDocument},
+    document::{DossierEdit, DocumentKind, Lane, SharedDocument},
     rights::refusal::Refusal,
     snapshot::{Review, Workspace},
 };
@@ -172,12 +172,12 @@ impl Copier<'_> {
         self.reviews.insert(original.id, review);
         self.copy_levels(original, review)?;
         self.replica.write_edit(Edit::Reveal(review), self.now)?;
-        self.copy_board(original, assessment, review)?;
+        self.copy_dossier(original, assessment, review)?;
         self.replica.write_edit(Edit::CloseReview(review), self.now)?;
         let targets = later_targets(&original.settings).into_iter().map(|[_, after]| after);
         self.write_settings(assessment, Some(review), targets.collect())?;
         // Checks and findings that came after the closing count in the next review.
-        for late in &original.board.late {
+        for late in &original.dossier.late {
             if let SharedDecision::Set(it @ Setting::Judgement { .. }) = &late.decision {
                 self.write_settings(
                     assessment,
@@ -222,7 +222,7 @@ impl Copier<'_> {
         Ok(())
     }
 
-    fn copy_board(
+    fn copy_dossier(
         &mut self,
         original: &Review,
         assessment: AssessmentId,
@@ -253,12 +253,12 @@ impl Copier<'_> {
         settings.retain(|key, it| present.restoring_setting(key) != *it);
         self.write_settings(assessment, Some(review), settings.into_values().collect())?;
 
-        let agreements = original.board.decided.iter().map(|question| {
-            let agreed = original.board.agreed.get(question).and_then(|it| it.first());
+        let agreements = original.dossier.decided.iter().map(|question| {
+            let agreed = original.dossier.agreed.get(question).and_then(|it| it.first());
             let agreed = agreed.map(|(it, ..)| self.people.agreement(it));
-            BoardEdit::Agree { review, question: question.clone(), agreed }
+            DossierEdit::Agree { review, question: question.clone(), agreed }
         });
-        self.write_board(assessment, &agreements.collect::<Vec<_>>())
+        self.write_dossier(assessment, &agreements.collect::<Vec<_>>())
     }
 
     fn copy_plan(&mut self, plan: &ActionPlan, assessment: AssessmentId) -> Result<(), WriteError> {
@@ -274,10 +274,10 @@ impl Copier<'_> {
                 let Some(copy) = self.reviews.get(review) else { continue };
                 *review = *copy;
             }
-            edits.push(BoardEdit::FollowUp((key, Some(value))));
+            edits.push(DossierEdit::FollowUp((key, Some(value))));
         }
-        edits.extend(plan.estimate_entries().map(BoardEdit::FollowUp));
-        self.write_board(assessment, &edits)
+        edits.extend(plan.estimate_entries().map(DossierEdit::FollowUp));
+        self.write_dossier(assessment, &edits)
     }
 
     fn copy_action(&mut self, mut action: Action, assessment: AssessmentId) -> WriteResult {
@@ -286,11 +286,11 @@ impl Copier<'_> {
             *id = self.people.id(*id);
         }
         let entries = ActionField::ALL.into_iter().map(|it| action.current_entry(it));
-        let edits: Vec<BoardEdit> = entries
+        let edits: Vec<DossierEdit> = entries
             .filter(|it| Action::cleared_entry(it.field()).as_ref() != Some(it))
-            .map(|entry| BoardEdit::Plan { action: action.id, entry })
+            .map(|entry| DossierEdit::Plan { action: action.id, entry })
             .collect();
-        self.replica.write_board(assessment, &edits, self.now)
+        self.replica.write_dossier(assessment, &edits, self.now)
     }
 
     fn write_settings(
@@ -299,17 +299,17 @@ impl Copier<'_> {
         review: Option<ReviewId>,
         settings: Vec<Setting>,
     ) -> Result<(), WriteError> {
-        let edits = settings.into_iter().map(|setting| BoardEdit::Set { review, setting });
-        self.write_board(assessment, &edits.collect::<Vec<_>>())
+        let edits = settings.into_iter().map(|setting| DossierEdit::Set { review, setting });
+        self.write_dossier(assessment, &edits.collect::<Vec<_>>())
     }
 
-    fn write_board(
+    fn write_dossier(
         &mut self,
         assessment: AssessmentId,
-        edits: &[BoardEdit],
+        edits: &[DossierEdit],
     ) -> Result<(), WriteError> {
         for part in edits.chunks(MAX_SETTINGS) {
-            self.replica.write_board(assessment, part, self.now)?;
+            self.replica.write_dossier(assessment, part, self.now)?;
         }
         Ok(())
     }

@@ -22,7 +22,7 @@ use muster_model::{
 use super::{WriteResult, refuse_edit};
 use crate::replica::Replica;
 
-/// Most guests whose routes are written in one edit of the board, which has a size limit.
+/// Most guests whose routes are written in one edit of the dossier, which has a size limit.
 const MAX_ROUTES: usize = 500;
 
 impl Replica {

@@ -1,7 +1,7 @@
 //! Storage of the [requests](crate::format::request_book) that facilitators sent.
 //!
-//! Requests are entries of their assessment's board. So only facilitators can write them.
-//! All members can read a board, so each entry is sealed with the facilitators' group key.
+//! Requests are entries of their assessment's dossier. So only facilitators can write them.
+//! All members can read a dossier, so each entry is sealed with the facilitators' group key.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ use muster_model::{
         fold::{ControlState, RejectReason},
         op::Role,
     },
-    document::BoardEdit,
+    document::DossierEdit,
     rights::refusal::Refusal,
 };
 use muster_scoring::answer::AnswerRoute;
@@ -278,8 +278,8 @@ impl Replica {
         let key = self.sealing_key(Audience::Facilitators, now)?;
         let content = postcard::to_stdvec(&RequestBatch { sort_key, ..batch }).unwrap_or_default();
         let sealed = key.seal(self.crypto.random_bytes()?, &batch_context(assessment), &content);
-        let edit = BoardEdit::Requests { key: key.id(), sealed: BASE64.encode(&sealed) };
-        self.write_board(assessment, &[edit], now).map(drop)
+        let edit = DossierEdit::Requests { key: key.id(), sealed: BASE64.encode(&sealed) };
+        self.write_dossier(assessment, &[edit], now).map(drop)
     }
 
     /// Returns the devices that the group key `key` has reached. Copies by members who never were facilitators can only be
@@ -291,15 +291,15 @@ impl Replica {
             .filter_map(|it| if let Holder::Device(device) = it { Some(device) } else { None })
     }
 
-    /// Returns the entries of all boards that this device can open, the oldest first.
+    /// Returns the entries of all dossiers that this device can open, the oldest first.
     fn opened_batches(&self) -> Vec<OpenedBatch> {
         let control = self.control();
         let mut opened = Vec::new();
         // Finding an exposure reads all members and keys, and most entries share their key and author.
         let mut exposures: BTreeMap<(KeyId, DeviceId), RequestExposure> = BTreeMap::new();
         for assessment in control.assessments.keys() {
-            let Some(board) = self.state.views.board(*assessment) else { continue };
-            for (id, entry) in board.sealed_requests() {
+            let Some(dossier) = self.state.views.dossier(*assessment) else { continue };
+            for (id, entry) in dossier.sealed_requests() {
                 let Some(key) = self.state.keys.keyring.get(&id) else { continue };
                 let Some(content) = open_entry(key, *assessment, &entry.value) else { continue };
                 let exposure = *exposures.entry((id, entry.device)).or_insert_with(|| {

@@ -5,7 +5,7 @@ use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
     content::{action::FollowUpKey, edit::Edit, summary::SignedSummary},
     control::{ReviewState, fold::FoldedReview, op::Role},
-    document::BoardEdit,
+    document::DossierEdit,
     rights::refusal::Refusal,
     snapshot::Review,
 };
@@ -146,8 +146,8 @@ impl Replica {
         if self.my_role() >= Some(Role::Facilitator) {
             let summary =
                 workspace.framework_of(review).and_then(|it| SignedSummary::new(it, review));
-            let edit = BoardEdit::Result { review: id, summary: summary.map(Box::new) };
-            self.write_board(review.assessment, &[edit], now)?;
+            let edit = DossierEdit::Result { review: id, summary: summary.map(Box::new) };
+            self.write_dossier(review.assessment, &[edit], now)?;
         }
         Ok(())
     }
@@ -162,10 +162,10 @@ impl Replica {
         let review = workspace.reviews.get(&id).ok_or(Refusal::NoReview)?;
         if self.my_role() >= Some(Role::Facilitator)
             && let Some(retrospect) = workspace.current_retrospect(review)
-            && review.board.retrospect.as_deref() != Some(&retrospect)
+            && review.dossier.retrospect.as_deref() != Some(&retrospect)
         {
-            let edit = BoardEdit::Retrospect { review: id, retrospect: Box::new(retrospect) };
-            self.write_board(review.assessment, &[edit], now)?;
+            let edit = DossierEdit::Retrospect { review: id, retrospect: Box::new(retrospect) };
+            self.write_dossier(review.assessment, &[edit], now)?;
             self.write_unsent_edits()?;
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! *Unsent edits*: edits of lanes and boards, and words, that are saved and shown, but in no envelope yet.
+//! *Unsent edits*: edits of lanes and dossiers, and words, that are saved and shown, but in no envelope yet.
 //!
 //! An envelope costs 490 bytes, and an answer about 60. So while no peer is connected, edits wait in the log's database
 //! under the local key. They are *sealed*, as one envelope for each author and document, before they first leave the
@@ -46,7 +46,7 @@ use crate::{
 /// Longest edit that waits, in bytes. A longer one gains little by it. [`MAX_EDITS`] of these fit into an envelope.
 const MAX_UNSENT_BYTES: usize = 4096;
 
-/// Moment at which a new edit of a lane or board is put into an envelope.
+/// Moment at which a new edit of a lane or dossier is put into an envelope.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Sealing {
     /// In the transaction that writes it. This is for a device with a connected peer.
@@ -56,10 +56,10 @@ pub enum Sealing {
     Later,
 }
 
-/// The lane or board that a new edit belongs to.
+/// The lane or dossier that a new edit belongs to.
 #[derive(Clone, Copy)]
 pub(in crate::replica) struct EditTarget<'a> {
-    /// The review of a lane; `None` for a board.
+    /// The review of a lane; `None` for a dossier.
     pub(in crate::replica) review: Option<ReviewId>,
     pub(in crate::replica) stream: StreamId,
     /// The key that is current for it.
@@ -228,7 +228,7 @@ impl Replica {
         }
     }
 
-    /// Stores and applies an edit of a lane or board. Returns its envelope, or the id that it has while it is unsent.
+    /// Stores and applies an edit of a lane or dossier. Returns its envelope, or the id that it has while it is unsent.
     pub(super) fn write_document_edit(
         &mut self,
         target: EditTarget<'_>,
@@ -345,7 +345,7 @@ impl Replica {
         self.write_envelope(EnvelopeKind::Words, stream.id(), &key, &text.bytes)
     }
 
-    /// Returns the key for an edit of a lane or board.
+    /// Returns the key for an edit of a lane or dossier.
     fn key_for(&mut self, edit: &EditToSend) -> Result<SealingKey, WriteError> {
         let current = match (edit.review, self.me()) {
             (Some(review), Some(me)) => self.lane_key(review, me, edit.at, &mut Vec::new()),

@@ -35,7 +35,7 @@ pub(crate) fn export(device: &Device, extension: &str, options: &[&str]) -> Stri
 }
 
 impl Device {
-    /// Returns the page for the board as Markdown, without its escapes.
+    /// Returns the board summary as Markdown, without its escapes.
     pub(crate) fn page(&self) -> String {
         self.ok(&["--offline", "report", "-"]).replace('\\', "")
     }

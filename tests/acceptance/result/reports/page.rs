@@ -1,4 +1,4 @@
-//! The page for the board over time. `tests/laws` recomputes its figures and measures its size.
+//! The board summary over time. `tests/laws` recomputes its figures and measures its size.
 
 use muster_base::{ids::ActionId, time::Date};
 use muster_model::{

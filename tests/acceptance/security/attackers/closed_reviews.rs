@@ -4,7 +4,7 @@ use muster_base::ids::{EditId, NodeId, OptionId, ReviewId};
 use muster_model::{
     content::{agreement::Agreement, edit::Edit},
     control::op::{ControlOp, Role, Secrecy},
-    document::BoardEdit,
+    document::DossierEdit,
     snapshot::{Workspace, signing::SignOffProgress},
 };
 use muster_scoring::{
@@ -51,19 +51,19 @@ fn agreement(option: OptionId) -> Agreement {
 }
 
 /// Returns one edit of each kind that changes the result of an open review.
-fn board_edits(review: ReviewId, question: &NodeId, option: OptionId) -> [BoardEdit; 5] {
+fn dossier_edits(review: ReviewId, question: &NodeId, option: OptionId) -> [DossierEdit; 5] {
     let baselines = || Setting::Baselines(["x".parse().unwrap()].into());
     let target = Setting::Target {
         node: question.clone(),
         target_level: Some(TargetLevel::Option(option.clone())),
     };
-    let agree = |agreed| BoardEdit::Agree { review, question: question.clone(), agreed };
+    let agree = |agreed| DossierEdit::Agree { review, question: question.clone(), agreed };
     [
         agree(Some(agreement(option))),
         agree(None),
-        BoardEdit::Set { review: Some(review), setting: baselines() },
-        BoardEdit::Set { review: None, setting: baselines() },
-        BoardEdit::Set { review: Some(review), setting: target },
+        DossierEdit::Set { review: Some(review), setting: baselines() },
+        DossierEdit::Set { review: None, setting: baselines() },
+        DossierEdit::Set { review: Some(review), setting: target },
     ]
 }
 
@@ -109,7 +109,7 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
         },
         ControlOp::Submit { review, heads, keeps_earlier: false },
     ];
-    let edits = board_edits(review, &question, high);
+    let edits = dossier_edits(review, &question, high);
     // Mallory writes all of this twice: first as if the closing weren't known, then with knowledge of it.
     for knows_closing in [false, true] {
         let known = if knows_closing { mallory.records() } else { records_before_closing.clone() };
@@ -117,7 +117,7 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
         let ops = ops.iter().cloned().flat_map(|it| insider.forge_op(it)).collect::<Vec<_>>();
         let edits = edits
             .iter()
-            .flat_map(|it| insider.forge_board_edit(assessment, it))
+            .flat_map(|it| insider.forge_dossier_edit(assessment, it))
             .collect::<Vec<_>>();
         assert_eq!((ops.len(), edits.len()), (5, 5));
         for written in ops.iter().chain(&edits) {

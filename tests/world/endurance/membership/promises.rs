@@ -253,7 +253,7 @@ fn check_agreement(end: &View, views: &[(Name, View)]) -> Result<(), String> {
             |it| [shown.device, reference.shown.device].iter().all(|id| end.may_read(*id, it));
         for (id, expected) in &reference.shown.reviews {
             let review = &shown.reviews[id];
-            if review.board.comments != expected.board.comments {
+            if review.dossier.comments != expected.dossier.comments {
                 return differs("comments");
             }
             if expected.lanes.keys().all(|it| both_read(Readers::Levels(*id, *it)))

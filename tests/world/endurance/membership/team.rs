@@ -278,7 +278,7 @@ impl Team {
                     secrets.push((id, Readers::Levels(review.id, me.id)));
                 } else if kind == EnvelopeKind::Words {
                     secrets.push((id, of_words));
-                } else if kind == EnvelopeKind::Board || kind == EnvelopeKind::Control {
+                } else if kind == EnvelopeKind::Dossier || kind == EnvelopeKind::Control {
                     secrets.push((id, Readers::Members));
                 }
             }

@@ -289,7 +289,7 @@ impl Simulation {
             let snapshot = self.world.snapshot(&name);
             let review = snapshot.reviews.get(&self.review);
             let reads_comment =
-                review.is_some_and(|it| it.board.comments.iter().any(|it| it.3 == TEXT));
+                review.is_some_and(|it| it.dossier.comments.iter().any(|it| it.3 == TEXT));
             let is_reader = snapshot.reads_notes();
             if reads_comment == removed.contains(&name) {
                 return Err(format!(
@@ -400,7 +400,7 @@ impl Simulation {
     }
 }
 
-/// Checks that every shown answer was written by the owner of its lane, and that the board contains no forgery.
+/// Checks that every shown answer was written by the owner of its lane, and that the dossier contains no forgery.
 fn check_lanes(name: &str, snapshot: &Workspace, review: &Review) -> Result<(), String> {
     for lane in review.lanes.values() {
         let author = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());
@@ -416,12 +416,12 @@ fn check_lanes(name: &str, snapshot: &Workspace, review: &Review) -> Result<(), 
             }
         }
     }
-    let board = &review.board;
+    let dossier = &review.dossier;
     let forged = |it: &Agreement| it.reason.contains(FORGED);
-    if board.agreed.values().flatten().any(|it| forged(&it.0))
-        || board.comments.iter().any(|it| it.3.contains(FORGED))
+    if dossier.agreed.values().flatten().any(|it| forged(&it.0))
+        || dossier.comments.iter().any(|it| it.3.contains(FORGED))
     {
-        return Err(format!("{name} is shown a forged board"));
+        return Err(format!("{name} is shown a forged dossier"));
     }
     Ok(())
 }

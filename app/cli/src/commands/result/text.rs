@@ -7,7 +7,7 @@ use muster_core::{
         brief::{Brief, GapAdvice, to_lines},
         details::{FigureTrace, ResultsPage, ReviewResult, RungResult, TierBadge},
         figures::ResultView,
-        page::{BoardPage, OpenItem},
+        page::{BoardSummary, OpenItem},
         remarks, sign_off,
     },
     text::{
@@ -77,7 +77,7 @@ fn dimension_row(row: &ScoreChartRow) -> Vec<String> {
     vec![format!("  {}", shorten(&row.title, 36)), bar.collect(), shorten(&row.value_label, 18)]
 }
 
-fn print_findings(page: &BoardPage, lines: usize, out: &mut CliOutput) -> Result<(), Failure> {
+fn print_findings(page: &BoardSummary, lines: usize, out: &mut CliOutput) -> Result<(), Failure> {
     if page.status.is_empty() {
         return Ok(());
     }

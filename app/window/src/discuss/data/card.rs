@@ -95,7 +95,7 @@ impl AgreeCard {
         let node = framework.node(question)?;
         let scale = framework.scale_of(node)?;
         let comparison = GridCard::new(workspace, review, question, names)?;
-        let agreed = review.board.agreed.get(question).and_then(|it| it.first());
+        let agreed = review.dossier.agreed.get(question).and_then(|it| it.first());
         let chosen_levels = level_choices(workspace, review, question);
         let denied = scale.na == Permission::Deny;
         Some(Self {
@@ -195,7 +195,7 @@ fn recorded_agreements(
     node: &Node,
 ) -> Vec<RecordedAgreement> {
     let name = |member: MemberId| labels::member_label(workspace, member).name;
-    let all = review.board.agreed.get(&node.id).map_or(&[][..], Vec::as_slice);
+    let all = review.dossier.agreed.get(&node.id).map_or(&[][..], Vec::as_slice);
     let agreements = all.iter().map(|(agreed, by, at)| {
         let changed_since: Vec<String> =
             review.changed_since_agreement(&node.id, agreed).into_iter().map(name).collect();
@@ -246,7 +246,7 @@ fn last_agreement(
     node: &Node,
 ) -> Option<String> {
     let previous_review = workspace.review_before(review)?;
-    let (agreed, _, _) = previous_review.board.agreed.get(&node.id)?.first()?;
+    let (agreed, _, _) = previous_review.dossier.agreed.get(&node.id)?.first()?;
     let agreement = describe_agreement(framework, node, agreed.value.as_ref(), agreed.decision);
     Some(format!("{}: {agreement}", previous_review.title))
 }
@@ -256,7 +256,7 @@ fn question_comments(
     review: &Review,
     question: &NodeId,
 ) -> Vec<QuestionComment> {
-    let comments = review.board.comments.iter().filter(|(of, ..)| of == question);
+    let comments = review.dossier.comments.iter().filter(|(of, ..)| of == question);
     comments
         .map(|(_, by, at, text)| QuestionComment {
             by: author_and_date(workspace, *by, *at),

@@ -1,4 +1,4 @@
-//! The page for the board as a picture, made by the typesetter of its PDF file.
+//! The board summary as a picture, made by the typesetter of its PDF file.
 
 use std::fmt;
 

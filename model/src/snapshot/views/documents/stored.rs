@@ -72,7 +72,7 @@ impl StoredDocument {
 }
 
 impl DocumentStore {
-    /// Returns a lane or board. Only [`Self::changes_of`] has all its changes.
+    /// Returns a lane or dossier. Only [`Self::changes_of`] has all its changes.
     pub(super) fn stream(&self, id: StreamId) -> Option<&DocumentStream> {
         let Some(stored) = self.stored.get(&id) else { return self.streams.get(&id) };
         Some(stored.stream.get_or_init(|| {

@@ -19,7 +19,7 @@ fn closed_review_text(world: &World, who: &str) -> String {
     assert_eq!(sign_off.progress(), SignOffProgress::Signed, "{who}");
     let result = review.result.as_ref().unwrap();
     let tier = result.tier.as_ref().unwrap().name.clone();
-    let agreed = review.board.agreed.len();
+    let agreed = review.dossier.agreed.len();
     format!("{tier} {} {} {agreed} {:?}", review.fingerprint, review.as_of, result.coverage)
 }
 
@@ -41,7 +41,7 @@ fn nothing_written_after_the_closing_counts() {
         }),
         ("an agreed answer taken back", |it| {
             let (review, question) = (review_id("r"), node("restore"));
-            it.write_on_board("ana", BoardEdit::Agree { review, question, agreed: None });
+            it.write_in_dossier("ana", DossierEdit::Agree { review, question, agreed: None });
         }),
         ("a target", |it| {
             it.sets("fay", Some("r"), target("restore", "4"));
@@ -89,7 +89,7 @@ fn decisions_after_the_closing_are_listed_as_late_and_stay_in_the_history() {
     world.sets("ana", Some("r"), target("restore", "4"));
     let mut views = world.views("ana");
     let shown = views.snapshot(&has_every_key);
-    let late = &shown.reviews[&review_id("r")].board.late;
+    let late = &shown.reviews[&review_id("r")].dossier.late;
     assert!(late.iter().all(|it| it.by == Some(member("ana"))), "{late:?}");
     let decisions: Vec<&SharedDecision> = late.iter().map(|it| &it.decision).collect();
     let [SharedDecision::Agreed { question, agreed: Some(agreed) }, set] = decisions[..] else {

@@ -6,7 +6,7 @@ use muster_scoring::answer::setting::{
 };
 
 use super::{super::fingerprint::FingerprintInputs, *};
-use crate::document::BoardView;
+use crate::document::DossierView;
 
 fn setting<T>(values: Vec<Option<T>>) -> EffectiveSetting<T> {
     let by = Some(MemberId::from_bytes([9; 16]));
@@ -35,7 +35,7 @@ fn equal_inputs_always_have_the_same_fingerprint() {
     let inputs = FingerprintInputs {
         framework: FrameworkHash::from_bytes([1; 32]),
         lanes: [(member, vec![EditId::from_bytes([3; 32])])].into(),
-        board: &BoardView { agreed, ..BoardView::default() },
+        dossier: &DossierView { agreed, ..DossierView::default() },
         settings: &settings,
         as_of: "2026-12-31".parse().unwrap(),
     };

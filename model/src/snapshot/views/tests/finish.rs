@@ -23,7 +23,7 @@ fn agrees_on(world: &mut World, label: &str, question: &str, option: &str) {
         based_on: shown.reviews[&review_id(label)].current_answers(&node(question)),
     };
     let (review, question) = (review_id(label), node(question));
-    world.write_on_board("fay", BoardEdit::Agree { review, question, agreed: Some(agreement) });
+    world.write_in_dossier("fay", DossierEdit::Agree { review, question, agreed: Some(agreement) });
 }
 
 #[test]

@@ -27,12 +27,12 @@ fn due(text: &str) -> ActionEntry {
 
 impl World {
     pub(super) fn plans(&mut self, who: &str, label: u8, entry: ActionEntry) -> &mut Self {
-        self.write_on_board(who, BoardEdit::Plan { action: action_id(label), entry })
+        self.write_in_dossier(who, DossierEdit::Plan { action: action_id(label), entry })
     }
 
     /// Reports the status of an action, as members do who aren't facilitators and so have no right to plan.
     pub(super) fn reports(&mut self, who: &str, label: u8, status: ActionState) -> &mut Self {
-        self.write_on_board(who, BoardEdit::ReportStatus { action: action_id(label), status })
+        self.write_in_dossier(who, DossierEdit::ReportStatus { action: action_id(label), status })
     }
 
     /// Lets two people edit the plan concurrently.
@@ -41,12 +41,12 @@ impl World {
         one: (&str, u8, ActionEntry),
         two: (&str, u8, ActionEntry),
     ) -> &mut Self {
-        let stream = StreamId::board(assessment_id());
+        let stream = StreamId::dossier(assessment_id());
         let prepared = [one, two].map(|(who, label, entry)| {
-            let edit = BoardEdit::Plan { action: action_id(label), entry };
+            let edit = DossierEdit::Plan { action: action_id(label), entry };
             (
                 device(who),
-                Board(&self.board).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap(),
+                Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap(),
             )
         });
         for (who, payload) in prepared {
@@ -109,7 +109,7 @@ fn comments_on_actions_need_no_right_to_plan_and_keep_their_order() {
         .collect();
     assert_eq!(comments, [("ben".to_owned(), "who pays?"), ("fay".to_owned(), "the port does")]);
     // A question shows only comments on the question itself.
-    let comments = &shown.reviews[&review_id("r")].board.comments;
+    let comments = &shown.reviews[&review_id("r")].dossier.comments;
     assert_eq!(comments.len(), 1);
     assert_eq!(shown.warnings, []);
     // The comment appears among the events, like every change of the plan.

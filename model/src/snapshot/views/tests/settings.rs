@@ -52,7 +52,7 @@ fn baselines(names: &[&str]) -> Setting {
 
 impl World {
     pub(super) fn sets(&mut self, who: &str, review: Option<&str>, setting: Setting) -> &mut Self {
-        self.write_on_board(who, BoardEdit::Set { review: review.map(review_id), setting })
+        self.write_in_dossier(who, DossierEdit::Set { review: review.map(review_id), setting })
     }
 
     /// Lets two people change a setting concurrently.
@@ -61,12 +61,12 @@ impl World {
         one: (&str, Setting),
         two: (&str, Setting),
     ) -> &mut Self {
-        let stream = StreamId::board(assessment_id());
+        let stream = StreamId::dossier(assessment_id());
         let prepared = [one, two].map(|(who, setting)| {
-            let edit = BoardEdit::Set { review: Some(review_id("r")), setting };
+            let edit = DossierEdit::Set { review: Some(review_id("r")), setting };
             (
                 device(who),
-                Board(&self.board).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap(),
+                Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap(),
             )
         });
         for (who, payload) in prepared {

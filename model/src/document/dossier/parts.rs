@@ -1,12 +1,12 @@
-//! Parts of a board that are read separately, so that the cost of a review doesn't grow with the others.
+//! Parts of a dossier that are read separately, so that the cost of a review doesn't grow with the others.
 //!
 //! Keys are sorted, and begin with their kind and review. A part is therefore a few ranges of keys.
 
 use muster_base::ids::{EditId, ReviewId};
 
 use super::{
-    Board, BoardEntries,
-    entry::{BoardKey, to_json},
+    Dossier, DossierEntries,
+    entry::{DossierKey, to_json},
 };
 use crate::document::DocumentEdit;
 
@@ -18,9 +18,9 @@ const NOT_INHERITED: [&str; 4] = [
     r#"{"judgement":{"finding":"#,
 ];
 
-/// A part of a board. Only the views that read it have to be computed again when it changes.
+/// A part of a dossier. Only the views that read it have to be computed again when it changes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum BoardPart {
+pub(crate) enum DossierPart {
     /// The entries that concern only this review.
     Review(ReviewId),
     /// The settings that later reviews inherit.
@@ -29,31 +29,31 @@ pub(crate) enum BoardPart {
     Requests,
 }
 
-impl BoardKey {
-    fn part(&self) -> BoardPart {
+impl DossierKey {
+    fn part(&self) -> DossierPart {
         match self {
             Self::Agreed(review, _)
             | Self::Retrospect(review)
             | Self::Result(review)
-            | Self::Field(review, ..) => BoardPart::Review(*review),
-            Self::Setting(Some(review), key) if !key.is_inherited() => BoardPart::Review(*review),
-            Self::Setting(..) => BoardPart::Inherited,
-            Self::Action(..) | Self::FollowUp(_) => BoardPart::Plan,
-            Self::Requests(..) => BoardPart::Requests,
+            | Self::Field(review, ..) => DossierPart::Review(*review),
+            Self::Setting(Some(review), key) if !key.is_inherited() => DossierPart::Review(*review),
+            Self::Setting(..) => DossierPart::Inherited,
+            Self::Action(..) | Self::FollowUp(_) => DossierPart::Plan,
+            Self::Requests(..) => DossierPart::Requests,
         }
     }
 }
 
-impl BoardPart {
+impl DossierPart {
     /// Returns the parts that `edit` writes.
     pub(crate) fn written_by(edit: &DocumentEdit) -> impl Iterator<Item = Self> {
-        edit.written_keys().filter_map(|it| Some(BoardKey::parse(it)?.part()))
+        edit.written_keys().filter_map(|it| Some(DossierKey::parse(it)?.part()))
     }
 }
 
-impl Board<'_> {
-    /// Returns the current entries of one `kind`, which is the stored name of a variant of [`BoardKey`].
-    pub(super) fn entries(self, kind: &str) -> BoardEntries {
+impl Dossier<'_> {
+    /// Returns the current entries of one `kind`, which is the stored name of a variant of [`DossierKey`].
+    pub(super) fn entries(self, kind: &str) -> DossierEntries {
         self.read_range(&format!(r#"{{"{kind}":"#), None, |_| true)
     }
 
@@ -63,7 +63,7 @@ impl Board<'_> {
         kind: &str,
         review: ReviewId,
         heads: Option<&[EditId]>,
-    ) -> BoardEntries {
+    ) -> DossierEntries {
         self.read_range(&format!(r#"{{"{kind}":[{},"#, to_json(&review)), heads, |_| true)
     }
 
@@ -72,7 +72,7 @@ impl Board<'_> {
         self,
         review: ReviewId,
         heads: Option<&[EditId]>,
-    ) -> BoardEntries {
+    ) -> DossierEntries {
         ["setting", "field"]
             .into_iter()
             .flat_map(|it| self.review_entries(it, review, heads))
@@ -84,7 +84,7 @@ impl Board<'_> {
         self,
         review: Option<ReviewId>,
         heads: Option<&[EditId]>,
-    ) -> BoardEntries {
+    ) -> DossierEntries {
         let own_scope = review.map(|it| to_json(&it));
         let mut entries = self.read_range(r#"{"setting":["#, heads, |rest| {
             rest.split_once(',').is_some_and(|(scope, key)| {
@@ -93,7 +93,7 @@ impl Board<'_> {
             })
         });
         entries.retain(
-            |it| matches!(&it.0, BoardKey::Setting(of, key) if *of == review || key.is_inherited()),
+            |it| matches!(&it.0, DossierKey::Setting(of, key) if *of == review || key.is_inherited()),
         );
         entries
     }
@@ -103,8 +103,8 @@ impl Board<'_> {
         prefix: &str,
         heads: Option<&[EditId]>,
         is_wanted: impl Fn(&str) -> bool,
-    ) -> BoardEntries {
-        let read = |(key, values): (String, _)| Some((BoardKey::parse(&key)?, values));
+    ) -> DossierEntries {
+        let read = |(key, values): (String, _)| Some((DossierKey::parse(&key)?, values));
         self.0.entries(prefix, heads, is_wanted).into_iter().filter_map(read).collect()
     }
 }

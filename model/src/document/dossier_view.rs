@@ -1,4 +1,4 @@
-//! The decisions and comments of one review, as they are read from a board.
+//! The decisions and comments of one review, as they are read from a dossier.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -18,7 +18,7 @@ use crate::content::{
 
 /// Shared decisions of an assessment, for one review.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct BoardView {
+pub struct DossierView {
     /// Agreed answers by question, each with author and time. Several were written concurrently; the first one counts.
     pub agreed: BTreeMap<NodeId, Vec<(Agreement, Option<MemberId>, Timestamp)>>,
     /// Agreed answers that were written concurrently. A value can also be the removal of an agreed answer.

@@ -1,4 +1,4 @@
-//! Edits of an assessment's board: agreed answers, comments, settings and plans.
+//! Edits of an assessment's dossier: agreed answers, comments, settings and plans.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use muster_model::{
         words::Subject,
     },
     control::{ReviewState, WordsScope, op::Role},
-    document::{Board, BoardEdit, DocumentKind, InvalidEdit, SharedDocument},
+    document::{Dossier, DossierEdit, DocumentKind, InvalidEdit, SharedDocument},
     rights::{Permission, refusal::Refusal},
 };
 use muster_scoring::answer::{Answer, setting::Setting};
@@ -44,7 +44,7 @@ impl Replica {
                     dissent.push((*member, question.clone(), std::mem::take(text)));
                 }
             }
-            edits.push(BoardEdit::Agree { review, question, agreed });
+            edits.push(DossierEdit::Agree { review, question, agreed });
         }
         let mut ids = self.write_review_edits(review, &edits, now)?;
         for (member, question, text) in dissent {
@@ -58,12 +58,12 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Writes agreed answers of `review` to its assessment's board. They need a facilitator, and
-    /// a review that is neither closed nor secret: every member can read the board.
+    /// Writes agreed answers of `review` to its assessment's dossier. They need a facilitator, and
+    /// a review that is neither closed nor secret: every member can read the dossier.
     fn write_review_edits(
         &mut self,
         review: ReviewId,
-        edits: &[BoardEdit],
+        edits: &[DossierEdit],
         now: Timestamp,
     ) -> WriteResult {
         let control = self.control();
@@ -77,11 +77,11 @@ impl Replica {
             return refuse_edit(Refusal::ReviewClosed);
         }
         let sets_agreement =
-            |it: &BoardEdit| matches!(it, BoardEdit::Agree { agreed: Some(_), .. });
+            |it: &DossierEdit| matches!(it, DossierEdit::Agree { agreed: Some(_), .. });
         if folded_review.is_secret() && edits.iter().any(sets_agreement) {
             return refuse_edit(Refusal::AgreedBeforeReveal);
         }
-        self.write_board(assessment, edits, now)
+        self.write_dossier(assessment, edits, now)
     }
 
     /// Writes settings in one edit: of a review, or of the whole assessment.
@@ -93,12 +93,12 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.check_settings(assessment, review, settings)?;
-        let edits: Vec<BoardEdit> =
-            settings.iter().map(|it| BoardEdit::Set { review, setting: it.clone() }).collect();
-        self.write_board(assessment, &edits, now)
+        let edits: Vec<DossierEdit> =
+            settings.iter().map(|it| DossierEdit::Set { review, setting: it.clone() }).collect();
+        self.write_dossier(assessment, &edits, now)
     }
 
-    /// Writes changes of the summary and of findings in one edit; none if they are on the board already.
+    /// Writes changes of the summary and of findings in one edit; none if they are in the dossier already.
     pub(super) fn write_patches(
         &mut self,
         review: ReviewId,
@@ -108,16 +108,16 @@ impl Replica {
         let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
         let settings: Vec<Setting> = patches.iter().map(Patch::to_setting).collect();
         self.check_settings(assessment, Some(review), &settings)?;
-        let empty = SharedDocument::new(DocumentKind::Board);
-        let board = self.state.views.board(assessment).unwrap_or(Board(&empty));
+        let empty = SharedDocument::new(DocumentKind::Dossier);
+        let dossier = self.state.views.dossier(assessment).unwrap_or(Dossier(&empty));
         let payload =
-            match board.prepare_patches(self.identity.device_id(), now, review, patches) {
+            match dossier.prepare_patches(self.identity.device_id(), now, review, patches) {
                 Err(InvalidEdit::Empty) => return Ok(Vec::new()),
                 prepared => prepared.map_err(Refusal::from)?,
             };
         let target = EditTarget {
             review: None,
-            stream: StreamId::board(assessment),
+            stream: StreamId::dossier(assessment),
             key: &self.sealing_key(Audience::Members, now)?,
         };
         Ok(vec![self.write_document_edit(target, payload, now)?])
@@ -166,14 +166,14 @@ impl Replica {
         if self.my_role() < Some(Role::Facilitator) {
             let edits = self.as_status_updates(assessment, entries);
             return match edits {
-                Some(edits) => self.write_board(assessment, &edits, now),
+                Some(edits) => self.write_dossier(assessment, &edits, now),
                 None => refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan)),
             };
         }
-        let board = self.state.views.board(assessment);
+        let dossier = self.state.views.dossier(assessment);
         let framework = self.assessment_framework(assessment)?;
         // An entry must belong to an existing action, or to a new one that gets its title in this edit.
-        let mut titled_actions: BTreeSet<ActionId> = board.map(Board::actions).unwrap_or_default();
+        let mut titled_actions: BTreeSet<ActionId> = dossier.map(Dossier::actions).unwrap_or_default();
         titled_actions.extend(entries.iter().filter(|(_, entry)| entry.is_title()).map(|it| it.0));
         for (action, entry) in entries {
             if !titled_actions.contains(action) {
@@ -191,12 +191,12 @@ impl Replica {
                 return refuse_edit(Refusal::NoReview);
             }
         }
-        let edit = |(action, entry): &(ActionId, ActionEntry)| BoardEdit::Plan {
+        let edit = |(action, entry): &(ActionId, ActionEntry)| DossierEdit::Plan {
             action: *action,
             entry: entry.clone(),
         };
-        let edits: Vec<BoardEdit> = entries.iter().map(edit).collect();
-        self.write_board(assessment, &edits, now)
+        let edits: Vec<DossierEdit> = entries.iter().map(edit).collect();
+        self.write_dossier(assessment, &edits, now)
     }
 
     pub(super) fn write_follow_ups(
@@ -209,8 +209,8 @@ impl Replica {
             return refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan));
         }
         self.assessment_framework(assessment)?;
-        let edits: Vec<BoardEdit> = entries.into_iter().map(BoardEdit::FollowUp).collect();
-        self.write_board(assessment, &edits, now)
+        let edits: Vec<DossierEdit> = entries.into_iter().map(DossierEdit::FollowUp).collect();
+        self.write_dossier(assessment, &edits, now)
     }
 
     /// Converts `entries` to the only plan edits that members below facilitator may write. `None` unless every entry
@@ -219,16 +219,16 @@ impl Replica {
         &self,
         assessment: AssessmentId,
         entries: &[(ActionId, ActionEntry)],
-    ) -> Option<Vec<BoardEdit>> {
+    ) -> Option<Vec<DossierEdit>> {
         let control = self.control();
         let me = self.me();
-        let board = self.state.views.board(assessment)?;
-        let plan = board.plan(&|device| control.member_id_of(device));
+        let dossier = self.state.views.dossier(assessment)?;
+        let plan = dossier.plan(&|device| control.member_id_of(device));
         let to_status_update = |(action, entry): &(ActionId, ActionEntry)| {
             let (action, is_mine) = (*action, plan.actions.get(action)?.is_assigned_to(me));
             let ActionEntry::Status(status) = *entry else { return None };
             let is_allowed = is_mine && !matches!(status, ActionState::Dropped(_));
-            is_allowed.then_some(BoardEdit::ReportStatus { action, status })
+            is_allowed.then_some(DossierEdit::ReportStatus { action, status })
         };
         entries.iter().map(to_status_update).collect()
     }
@@ -241,8 +241,8 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         action::check_comment(&text).map_err(Refusal::from)?;
-        let board = self.state.views.board(assessment);
-        if !board.is_some_and(|it| it.actions().contains(&action)) {
+        let dossier = self.state.views.dossier(assessment);
+        if !dossier.is_some_and(|it| it.actions().contains(&action)) {
             return refuse_edit(PlanError::NoAction);
         }
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
@@ -254,17 +254,17 @@ impl Replica {
         )
     }
 
-    pub(in crate::replica) fn write_board(
+    pub(in crate::replica) fn write_dossier(
         &mut self,
         assessment: AssessmentId,
-        edits: &[BoardEdit],
+        edits: &[DossierEdit],
         now: Timestamp,
     ) -> WriteResult {
         let key = &self.sealing_key(Audience::Members, now)?;
-        let (stream, author) = (StreamId::board(assessment), self.identity.device_id());
-        let empty = SharedDocument::new(DocumentKind::Board);
-        let board = self.state.views.board(assessment).unwrap_or(Board(&empty));
-        let payload = board.prepare_edit(author, now, edits).map_err(Refusal::from)?;
+        let (stream, author) = (StreamId::dossier(assessment), self.identity.device_id());
+        let empty = SharedDocument::new(DocumentKind::Dossier);
+        let dossier = self.state.views.dossier(assessment).unwrap_or(Dossier(&empty));
+        let payload = dossier.prepare_edit(author, now, edits).map_err(Refusal::from)?;
         let target = EditTarget { review: None, stream, key };
         Ok(vec![self.write_document_edit(target, payload, now)?])
     }

@@ -1,4 +1,4 @@
-//! Entries of a board: their keys and texts, both JSON.
+//! Entries of a dossier: their keys and texts, both JSON.
 
 use muster_base::{
     ids::{ActionId, KeyId, NodeId, ReviewId},
@@ -10,13 +10,13 @@ use muster_scoring::answer::{
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-use super::BoardEdit;
+use super::DossierEdit;
 use crate::content::action::{ActionEntry, ActionField, ActionState, FollowUpKey};
 
-/// Key of an entry on a board. The document stores it as text.
+/// Key of an entry in a dossier. The document stores it as text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum BoardKey {
+pub(super) enum DossierKey {
     Agreed(ReviewId, NodeId),
     /// A setting, with the review in which it was made; `None` if it was made before the first review.
     Setting(Option<ReviewId>, SettingKey),
@@ -36,7 +36,7 @@ pub(super) enum BoardKey {
 pub(super) struct RequestsId {
     /// The `start` of the edit: a logical clock, higher than that of all its ancestors.
     pub(super) start: u32,
-    /// Tells apart several entries of one edit: the index in the list passed to `Board::prepare_edit`.
+    /// Tells apart several entries of one edit: the index in the list passed to `Dossier::prepare_edit`.
     pub(super) number: u32,
 }
 
@@ -47,20 +47,20 @@ enum StatusReport {
     Reported(ActionState),
 }
 
-impl BoardKey {
+impl DossierKey {
     /// Returns the key that `edit` writes; only requests use `id`.
-    pub(super) fn for_edit(edit: &BoardEdit, id: RequestsId) -> Self {
+    pub(super) fn for_edit(edit: &DossierEdit, id: RequestsId) -> Self {
         match edit {
-            BoardEdit::Agree { review, question, .. } => Self::Agreed(*review, question.clone()),
-            BoardEdit::Requests { key, .. } => Self::Requests(*key, id),
-            BoardEdit::Retrospect { review, .. } => Self::Retrospect(*review),
-            BoardEdit::Result { review, .. } => Self::Result(*review),
-            BoardEdit::FollowUp((key, _)) => Self::FollowUp(key.clone()),
-            BoardEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
-            BoardEdit::Plan { action, entry } => {
+            DossierEdit::Agree { review, question, .. } => Self::Agreed(*review, question.clone()),
+            DossierEdit::Requests { key, .. } => Self::Requests(*key, id),
+            DossierEdit::Retrospect { review, .. } => Self::Retrospect(*review),
+            DossierEdit::Result { review, .. } => Self::Result(*review),
+            DossierEdit::FollowUp((key, _)) => Self::FollowUp(key.clone()),
+            DossierEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
+            DossierEdit::Plan { action, entry } => {
                 Self::Action(*action, entry.field().name().to_owned())
             }
-            BoardEdit::ReportStatus { action, .. } => {
+            DossierEdit::ReportStatus { action, .. } => {
                 Self::Action(*action, ActionField::Status.name().to_owned())
             }
         }
@@ -68,7 +68,7 @@ impl BoardKey {
 
     /// Reads a key; `None` if this version doesn't know such a key.
     pub(super) fn parse(key: &str) -> Option<Self> {
-        work::count(|it| &it.board_keys_parsed);
+        work::count(|it| &it.dossier_keys_parsed);
         let parsed: Self = from_json(key)?;
         // Only the canonical spelling is accepted, so that two different texts never stand for the same key.
         (parsed.to_text() == key).then_some(parsed)
@@ -85,16 +85,16 @@ impl BoardKey {
 }
 
 /// Returns the text that `edit` puts under its key.
-pub(super) fn entry_text(edit: &BoardEdit) -> String {
+pub(super) fn entry_text(edit: &DossierEdit) -> String {
     match edit {
-        BoardEdit::Agree { agreed, .. } => to_json(agreed),
-        BoardEdit::Retrospect { retrospect, .. } => to_json(retrospect),
-        BoardEdit::Result { summary, .. } => to_json(summary),
-        BoardEdit::FollowUp((_, value)) => to_json(value),
-        BoardEdit::Set { setting, .. } => to_json(setting),
-        BoardEdit::Plan { entry, .. } => to_json(entry),
-        BoardEdit::Requests { sealed, .. } => to_json(sealed),
-        BoardEdit::ReportStatus { status, .. } => to_json(&StatusReport::Reported(*status)),
+        DossierEdit::Agree { agreed, .. } => to_json(agreed),
+        DossierEdit::Retrospect { retrospect, .. } => to_json(retrospect),
+        DossierEdit::Result { summary, .. } => to_json(summary),
+        DossierEdit::FollowUp((_, value)) => to_json(value),
+        DossierEdit::Set { setting, .. } => to_json(setting),
+        DossierEdit::Plan { entry, .. } => to_json(entry),
+        DossierEdit::Requests { sealed, .. } => to_json(sealed),
+        DossierEdit::ReportStatus { status, .. } => to_json(&StatusReport::Reported(*status)),
     }
 }
 

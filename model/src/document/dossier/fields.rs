@@ -1,4 +1,4 @@
-//! The summary and the findings on a board, stored field by field.
+//! The summary and the findings in a dossier, stored field by field.
 //!
 //! The key of such a *part* holds either a whole setting (such as a removal) or a [`FieldBase`]. Each
 //! field that was changed has a key of its own, which overrides the base. So two people who begin with the same
@@ -20,8 +20,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::{
-    Board, BoardEntries,
-    entry::{BoardKey, from_json, read_setting, to_json},
+    Dossier, DossierEntries,
+    entry::{DossierKey, from_json, read_setting, to_json},
 };
 use crate::{
     content::{
@@ -73,12 +73,12 @@ struct PartVersion {
 
 /// The summary or a finding of a review, as of `heads` or now.
 struct Part<'a> {
-    board: Board<'a>,
+    dossier: Dossier<'a>,
     review: ReviewId,
     key: &'a JudgementKey,
     heads: Option<&'a [EditId]>,
-    /// Entries of the board, including all of this part.
-    entries: &'a BoardEntries,
+    /// Entries of the dossier, including all of this part.
+    entries: &'a DossierEntries,
 }
 
 /// The content of an edit that is being prepared.
@@ -88,7 +88,7 @@ struct Draft {
     texts: Vec<TextEdit>,
 }
 
-impl Board<'_> {
+impl Dossier<'_> {
     /// Encodes `patches` as one edit, like [`Self::prepare_edit`].
     ///
     /// # Errors
@@ -103,7 +103,7 @@ impl Board<'_> {
     ) -> Result<Vec<u8>, InvalidEdit> {
         let (entries, mut draft) = (&self.settings_and_fields(review, None), Draft::default());
         for it in patches {
-            Part { board: self, review, key: &it.key, heads: None, entries }.apply_patch(it, &mut draft);
+            Part { dossier: self, review, key: &it.key, heads: None, entries }.apply_patch(it, &mut draft);
         }
         let last = self.0.last_edit_of(author);
         let replaced = draft.entries.keys().flat_map(|key| self.0.unseen_by(last, key));
@@ -116,15 +116,15 @@ impl Board<'_> {
         self,
         review: ReviewId,
         heads: Option<&[EditId]>,
-    ) -> BoardEntries {
+    ) -> DossierEntries {
         let fields = self.review_entries("field", review, heads);
         let mut entries = self.review_entries("setting", review, heads);
         for (key, values) in &mut entries {
-            if let BoardKey::Setting(_, SettingKey::Judgement(key)) = key
+            if let DossierKey::Setting(_, SettingKey::Judgement(key)) = key
                 && matches!(key, JudgementKey::Summary | JudgementKey::Finding(_))
                 && values.iter().any(|it| from_json::<FieldBase>(&it.value).is_some())
             {
-                let part = Part { board: self, review, key, heads, entries: &fields };
+                let part = Part { dossier: self, review, key, heads, entries: &fields };
                 let versions = part.versions(values).into_iter();
                 *values = versions
                     .map(|it| it.with_value(part.whole(it.value.content.clone())))
@@ -136,15 +136,15 @@ impl Board<'_> {
 }
 
 impl Part<'_> {
-    fn own_key(&self) -> BoardKey {
-        BoardKey::Setting(Some(self.review), SettingKey::Judgement(self.key.clone()))
+    fn own_key(&self) -> DossierKey {
+        DossierKey::Setting(Some(self.review), SettingKey::Judgement(self.key.clone()))
     }
 
-    fn field_key(&self, name: &str) -> BoardKey {
-        BoardKey::Field(self.review, self.key.clone(), name.to_owned())
+    fn field_key(&self, name: &str) -> DossierKey {
+        DossierKey::Field(self.review, self.key.clone(), name.to_owned())
     }
 
-    fn stored(&self, key: &BoardKey) -> &[AuthoredValue<String>] {
+    fn stored(&self, key: &DossierKey) -> &[AuthoredValue<String>] {
         self.entries.iter().find(|it| it.0 == *key).map_or(&[], |it| &it.1)
     }
 
@@ -165,7 +165,7 @@ impl Part<'_> {
             let value = match from_json(&it.value) {
                 Some(StoredField::Value(content)) => FieldValue { content, text: None },
                 Some(StoredField::Text(id)) => {
-                    let Some(text) = self.board.0.text(&key.to_text(), &id, self.heads) else {
+                    let Some(text) = self.dossier.0.text(&key.to_text(), &id, self.heads) else {
                         continue;
                     };
                     FieldValue { content: text.trim().into(), text: Some(id) }
@@ -315,7 +315,7 @@ impl Part<'_> {
     fn edit_text(&self, name: &str, text: Option<TextId>, old: &str, new: &str) -> TextEdit {
         let key = self.field_key(name);
         if let Some(id) = text
-            && let Some(stored) = self.board.0.text(&key.to_text(), &id, None)
+            && let Some(stored) = self.dossier.0.text(&key.to_text(), &id, None)
         {
             let splices = find_splices(&stored, &padded(new));
             return TextEdit { key: key.to_text(), base: TextBase::Existing(id), splices };

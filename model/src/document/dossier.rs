@@ -1,8 +1,8 @@
-//! Boards: the shared decisions of one assessment.
+//! Dossiers: the shared decisions of one assessment.
 //!
-//! A board maps keys to texts, both JSON (see `entry`). It holds agreed answers, settings and the fields of
+//! A dossier maps keys to texts, both JSON (see `entry`). It holds agreed answers, settings and the fields of
 //! actions. A key has several current values if devices wrote it concurrently; the first one counts. A closed review
-//! reads the board as of the *heads* (latest edits) that its closing names.
+//! reads the dossier as of the *heads* (latest edits) that its closing names.
 
 mod entry;
 mod fields;
@@ -24,10 +24,10 @@ use muster_scoring::answer::{
     setting::{Setting, SettingKey},
 };
 
-use self::entry::{BoardKey, RequestsId, entry_text, from_json, read_setting, read_status_report};
-pub(crate) use self::parts::BoardPart;
+use self::entry::{DossierKey, RequestsId, entry_text, from_json, read_setting, read_status_report};
+pub(crate) use self::parts::DossierPart;
 use super::{
-    AuthoredValue, BoardView, ConflictContent, ConflictingValue, DocumentEdit, InvalidEdit,
+    AuthoredValue, DossierView, ConflictContent, ConflictingValue, DocumentEdit, InvalidEdit,
     LateDecision, PastValue, shared_document::SharedDocument,
 };
 use crate::content::{
@@ -39,11 +39,11 @@ use crate::content::{
 
 /// The shared decisions of one assessment: a document that several people write.
 #[derive(Debug, Clone, Copy)]
-pub struct Board<'a>(pub &'a SharedDocument);
+pub struct Dossier<'a>(pub &'a SharedDocument);
 
-/// An entry to write on a board. Several can travel in one edit of the document.
+/// An entry to write in a dossier. Several can travel in one edit of the document.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum BoardEdit {
+pub enum DossierEdit {
     /// Records what the group agreed on.
     Agree {
         review: ReviewId,
@@ -75,16 +75,16 @@ pub enum BoardEdit {
 /// concurrent values; the first one counts.
 pub type SettingsPage = BTreeMap<(Option<ReviewId>, SettingKey), Vec<AuthoredValue<Setting>>>;
 
-/// Entries of a board with their current values, the value that counts first.
-type BoardEntries = Vec<(BoardKey, Vec<AuthoredValue<String>>)>;
+/// Entries of a dossier with their current values, the value that counts first.
+type DossierEntries = Vec<(DossierKey, Vec<AuthoredValue<String>>)>;
 
-impl Board<'_> {
+impl Dossier<'_> {
     /// Returns whether an edit with the logical clock `start` may write an entry under `key`.
     ///
     /// The key of requests contains the `start` of the edit that wrote it. All descendants of that edit have a higher
     /// one, so none of them can overwrite them.
     pub(super) fn allows_key(key: &str, start: u32) -> bool {
-        BoardKey::requests_id(key).is_none_or(|it| it.start == start)
+        DossierKey::requests_id(key).is_none_or(|it| it.start == start)
     }
 
     /// Encodes `edits` as one [`DocumentEdit`]. The document only changes when that is applied.
@@ -95,21 +95,21 @@ impl Board<'_> {
         self,
         author: DeviceId,
         at: Timestamp,
-        edits: &[BoardEdit],
+        edits: &[DossierEdit],
     ) -> Result<Vec<u8>, InvalidEdit> {
         let last = self.0.last_edit_of(author);
         let mut parents: Vec<EditId> = last.into_iter().collect();
         for edit in edits {
             // The key of new requests holds no value yet, whatever its number.
-            let key = BoardKey::for_edit(edit, RequestsId::default()).to_text();
+            let key = DossierKey::for_edit(edit, RequestsId::default()).to_text();
             parents.extend(self.0.unseen_by(last, &key));
         }
         let start = self.0.next_start(&parents);
         let mut entries = BTreeMap::new();
         for (edit, number) in edits.iter().zip(0_u32..) {
-            let key = BoardKey::for_edit(edit, RequestsId { start, number });
+            let key = DossierKey::for_edit(edit, RequestsId { start, number });
             if entries.insert(key.to_text(), entry_text(edit)).is_some() {
-                return Err(if let BoardEdit::Agree { question, .. } = edit {
+                return Err(if let DossierEdit::Agree { question, .. } = edit {
                     InvalidEdit::Twice(question.clone())
                 } else {
                     InvalidEdit::SetTwice
@@ -126,20 +126,20 @@ impl Board<'_> {
         if !edit.texts.is_empty() {
             return false;
         }
-        edit.entries.iter().all(|(key, text)| match BoardKey::parse(key) {
-            Some(BoardKey::Action(_, field)) => {
+        edit.entries.iter().all(|(key, text)| match DossierKey::parse(key) {
+            Some(DossierKey::Action(_, field)) => {
                 let status =
                     read_status_report(text).filter(|_| field == ActionField::Status.name());
                 status.is_some_and(|it| !matches!(it, ActionState::Dropped(_)))
             }
             Some(
-                BoardKey::Agreed(..)
-                | BoardKey::Setting(..)
-                | BoardKey::Requests(..)
-                | BoardKey::Field(..)
-                | BoardKey::FollowUp(_)
-                | BoardKey::Result(_)
-                | BoardKey::Retrospect(_),
+                DossierKey::Agreed(..)
+                | DossierKey::Setting(..)
+                | DossierKey::Requests(..)
+                | DossierKey::Field(..)
+                | DossierKey::FollowUp(_)
+                | DossierKey::Result(_)
+                | DossierKey::Retrospect(_),
             )
             | None => false,
         })
@@ -147,15 +147,15 @@ impl Board<'_> {
 
     /// Returns the questions that `edit` decides.
     pub fn questions_in(edit: &DocumentEdit) -> BTreeSet<NodeId> {
-        let question = |key: &str| match BoardKey::parse(key)? {
-            BoardKey::Agreed(_, question) => Some(question),
-            BoardKey::Setting(..)
-            | BoardKey::Action(..)
-            | BoardKey::Requests(..)
-            | BoardKey::Field(..)
-            | BoardKey::FollowUp(_)
-            | BoardKey::Result(_)
-            | BoardKey::Retrospect(_) => None,
+        let question = |key: &str| match DossierKey::parse(key)? {
+            DossierKey::Agreed(_, question) => Some(question),
+            DossierKey::Setting(..)
+            | DossierKey::Action(..)
+            | DossierKey::Requests(..)
+            | DossierKey::Field(..)
+            | DossierKey::FollowUp(_)
+            | DossierKey::Result(_)
+            | DossierKey::Retrospect(_) => None,
         };
         edit.written_keys().filter_map(question).collect()
     }
@@ -169,17 +169,17 @@ impl Board<'_> {
         review: ReviewId,
         heads: Option<&[EditId]>,
         member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
-    ) -> BoardView {
-        let mut page = BoardView::default();
+    ) -> DossierView {
+        let mut page = DossierView::default();
         let mut counted = self.review_entries("agreed", review, heads);
         for (key, values) in &counted {
-            if let BoardKey::Agreed(_, question) = key {
+            if let DossierKey::Agreed(_, question) = key {
                 page.decided.insert(question.clone());
                 add_agreements(&mut page, question, values, member_id_of);
             }
         }
         // A closed review can still be signed, so this is read from the current entries.
-        let stored = self.0.values(&BoardKey::Retrospect(review).to_text(), None);
+        let stored = self.0.values(&DossierKey::Retrospect(review).to_text(), None);
         page.retrospect = stored.first().and_then(|it| from_json(&it.value)).map(Arc::new);
         // While one of `heads` is missing here, decisions from before the closing could be mistaken for late ones.
         if heads.is_some_and(|it| self.0.has_edits(it)) {
@@ -206,7 +206,7 @@ impl Board<'_> {
         if !self.0.has_edits(heads) {
             return None;
         }
-        from_json(&self.0.values(&BoardKey::Result(review).to_text(), Some(heads)).first()?.value)
+        from_json(&self.0.values(&DossierKey::Result(review).to_text(), Some(heads)).first()?.value)
     }
 
     /// Returns `heads` and the edits that changed a setting of `review` after them, but before the claimed time `until`.
@@ -237,7 +237,7 @@ impl Board<'_> {
         question: &NodeId,
         heads: Option<&[EditId]>,
     ) -> Vec<PastValue<Option<Agreement>>> {
-        let key = BoardKey::Agreed(review, question.clone()).to_text();
+        let key = DossierKey::Agreed(review, question.clone()).to_text();
         let read = |it: &AuthoredValue<String>| it.with_value(from_json(&it.value));
         let read_past = |it: PastValue<String>| PastValue {
             written: read(&it.written),
@@ -250,7 +250,7 @@ impl Board<'_> {
     pub fn sealed_requests(self) -> Vec<(KeyId, AuthoredValue<String>)> {
         let mut requests = Vec::new();
         for (key, values) in self.entries("requests") {
-            let BoardKey::Requests(key, _) = key else { continue };
+            let DossierKey::Requests(key, _) = key else { continue };
             let read =
                 |it: &AuthoredValue<String>| Some((key, it.with_value(from_json(&it.value)?)));
             requests.extend(values.iter().filter_map(read));
@@ -264,7 +264,7 @@ impl Board<'_> {
         let mut page = SettingsPage::new();
         let own = review.into_iter().flat_map(|it| self.assembled_settings(it, heads));
         for (key, values) in own.chain(self.inherited_entries(review, heads)) {
-            let BoardKey::Setting(of, about) = key else { continue };
+            let DossierKey::Setting(of, about) = key else { continue };
             let read =
                 |it: AuthoredValue<String>| Some(it.with_value(read_setting(&about, &it.value)?));
             let values: Vec<AuthoredValue<Setting>> = values.into_iter().filter_map(read).collect();
@@ -278,7 +278,7 @@ impl Board<'_> {
 
 /// Adds the agreed answers of a question to `page`, and lists them as a conflict if they differ.
 fn add_agreements(
-    page: &mut BoardView,
+    page: &mut DossierView,
     question: &NodeId,
     values: &[AuthoredValue<String>],
     member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
@@ -334,8 +334,8 @@ fn decides_nothing(late: &SharedDecision, review: ReviewId, at_closing: &Setting
 /// Returns the decisions about `review` that are in the `current` entries and were written after the `earlier` ones.
 fn later_decisions(
     review: ReviewId,
-    earlier: &BoardEntries,
-    current: &BoardEntries,
+    earlier: &DossierEntries,
+    current: &DossierEntries,
 ) -> Vec<AuthoredValue<SharedDecision>> {
     // A current value is late unless the edit that wrote it also appears among the `earlier` entries.
     let known: BTreeSet<EditId> =
@@ -343,20 +343,20 @@ fn later_decisions(
     let mut later = Vec::new();
     for (key, values) in current {
         let read = |text: &String| match key {
-            BoardKey::Agreed(of, question) if *of == review => {
+            DossierKey::Agreed(of, question) if *of == review => {
                 Some(SharedDecision::Agreed { question: question.clone(), agreed: from_json(text) })
             }
-            BoardKey::Setting(Some(of), about) if *of == review => {
+            DossierKey::Setting(Some(of), about) if *of == review => {
                 read_setting(about, text).map(SharedDecision::Set)
             }
-            BoardKey::Agreed(..)
-            | BoardKey::Setting(..)
-            | BoardKey::Action(..)
-            | BoardKey::Requests(..)
-            | BoardKey::Field(..)
-            | BoardKey::FollowUp(_)
-            | BoardKey::Result(_)
-            | BoardKey::Retrospect(_) => None,
+            DossierKey::Agreed(..)
+            | DossierKey::Setting(..)
+            | DossierKey::Action(..)
+            | DossierKey::Requests(..)
+            | DossierKey::Field(..)
+            | DossierKey::FollowUp(_)
+            | DossierKey::Result(_)
+            | DossierKey::Retrospect(_) => None,
         };
         let new = values.iter().filter(|it| !known.contains(&it.edit));
         later.extend(new.filter_map(|it| Some(it.with_value(read(&it.value)?))));

@@ -1,4 +1,4 @@
-//! Actions on a board: the content of their fields, and everything that was ever written there.
+//! Actions in a dossier: the content of their fields, and everything that was ever written there.
 //!
 //! Facilitators write any field. Other members can only write a *status report*, which counts if the action was ever
 //! assigned to them. That can't be checked when an edit arrives, so unauthorised reports are dropped here, when the
@@ -10,8 +10,8 @@ use muster_base::ids::{ActionId, DeviceId, EditId, MemberId};
 use muster_scoring::answer::judgement::FindingStatus;
 
 use super::{
-    Board,
-    entry::{BoardKey, from_json, read_action_entry, read_status_report},
+    Dossier,
+    entry::{DossierKey, from_json, read_action_entry, read_status_report},
 };
 use crate::{
     content::action::{
@@ -21,7 +21,7 @@ use crate::{
     document::{AuthoredValue, PastValue},
 };
 
-/// Everything on a board about the fields of one action.
+/// Everything in a dossier about the fields of one action.
 #[derive(Default)]
 struct ActionFields {
     /// Every current content of each field, the one that counts first.
@@ -74,7 +74,7 @@ impl ActionFields {
     }
 }
 
-impl Board<'_> {
+impl Dossier<'_> {
     /// Returns the actions, without unauthorised status reports. `member_id_of` returns the member to whom a device
     /// belongs.
     pub fn plan(self, member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
@@ -82,7 +82,7 @@ impl Board<'_> {
         let (mut follow_ups, mut conflicting_verdicts) = (BTreeMap::new(), BTreeMap::new());
         for (key, mut values) in ["action", "follow-up"].into_iter().flat_map(|it| self.entries(it))
         {
-            if let BoardKey::FollowUp(key) = &key
+            if let DossierKey::FollowUp(key) = &key
                 && let Some(value) =
                     values.iter().find_map(|it| from_json::<FollowUpValue>(&it.value))
             {
@@ -92,7 +92,7 @@ impl Board<'_> {
                 }
                 follow_ups.insert(key.clone(), value);
             }
-            let BoardKey::Action(action, field) = &key else { continue };
+            let DossierKey::Action(action, field) = &key else { continue };
             let mut history = self.0.history_until(&key.to_text(), values.clone());
             let is_unauthorised_report = |it: &AuthoredValue<String>| {
                 read_status_report(&it.value).is_some()
@@ -112,7 +112,7 @@ impl Board<'_> {
     fn was_assigned(self, action: ActionId, member: Option<MemberId>) -> bool {
         let field = ActionField::Owner.name();
         let assigned = member.map(|it| ActionEntry::Owner(Some(ActionAssignee::Member(it))));
-        let assignees = self.0.history(&BoardKey::Action(action, field.to_owned()).to_text(), None);
+        let assignees = self.0.history(&DossierKey::Action(action, field.to_owned()).to_text(), None);
         let mut assignees = assignees.iter().map(|it| read_action_entry(field, &it.written.value));
         assigned.is_some() && assignees.any(|it| it == assigned)
     }
@@ -121,7 +121,7 @@ impl Board<'_> {
     pub fn actions(self) -> BTreeSet<ActionId> {
         let mut actions = BTreeSet::new();
         for (key, _) in self.entries("action") {
-            if let BoardKey::Action(action, _) = key {
+            if let DossierKey::Action(action, _) = key {
                 actions.insert(action);
             }
         }

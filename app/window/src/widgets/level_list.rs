@@ -1,6 +1,6 @@
 //! The levels of a question with the people who chose each, and their words.
 //!
-//! All levels should be visible at once, so the board shows as many of the words as its height allows.
+//! All levels should be visible at once, so the list shows as many of the words as its height allows.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use crate::theme;
 
 /// A level with its people.
 #[derive(Debug, Clone)]
-pub struct BoardLevel<'a> {
+pub struct ListedLevel<'a> {
     /// Its number.
     pub key: &'a str,
     /// Its short label; may be empty.
@@ -28,7 +28,7 @@ pub struct BoardLevel<'a> {
     pub people: Vec<(PersonBadge<'a>, &'a str)>,
 }
 
-/// Amount of text on the board.
+/// Amount of text in the list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Density {
     /// All words in full.
@@ -56,7 +56,7 @@ struct LevelLayout<'a> {
 }
 
 impl<'a> LevelLayout<'a> {
-    fn new(ui: &Ui, level: &BoardLevel<'a>, density: Density) -> Self {
+    fn new(ui: &Ui, level: &ListedLevel<'a>, density: Density) -> Self {
         let width = (ui.available_width() - INDENT - theme::M).max(120.0);
         let quote_width = width - AVATAR - theme::S;
         let (mut quotes, mut others) = (Vec::new(), Vec::new());
@@ -114,7 +114,7 @@ fn stack_width(people: usize) -> f32 {
 /// Draws the levels, lowest first, within `max_height` if they can fit. Returns the one that was pressed.
 pub fn show(
     ui: &mut Ui,
-    levels: &[BoardLevel<'_>],
+    levels: &[ListedLevel<'_>],
     chosen: Option<usize>,
     max_height: f32,
 ) -> Option<usize> {
@@ -141,7 +141,7 @@ pub fn show(
 
 fn draw_level(
     ui: &mut Ui,
-    level: &BoardLevel<'_>,
+    level: &ListedLevel<'_>,
     layout: &LevelLayout<'_>,
     on: ToggleState,
 ) -> Response {
