@@ -1,14 +1,14 @@
 //! Intents: the use cases that change a workspace. Each stands in the module of its subject, such as
 //! [`review`](crate::review) or [`people`](crate::people).
 //!
-//! An intent holds what the user asked for. [`Intent::plan`] turns it into the edits to write, with cautions that the
+//! An intent holds what the user asked for. [`Intent::prepare`] turns it into the edits to write, with cautions that the
 //! user has to accept, or into a [`Refusal`]. Defaults are here too, as `suggested` constructors. The window and the
 //! command line only build intents and show the outcome, so they can't behave differently.
 //!
 //! Each intent checks the user's rights first, then the input, and then collects cautions.
 //!
-//! **Invariant:** planning is pure and cheap, so the window can plan in every frame. The snapshot may be out of date by
-//! the time that a plan is written; the replica and the fold check each edit again.
+//! **Invariant:** preparing is pure and cheap, so the window can do it in every frame. The snapshot may be out of date by
+//! the time that a changeset is written; the replica and the fold check each edit again.
 
 mod caution;
 pub mod clock_check;
@@ -54,32 +54,32 @@ pub trait Intent {
     /// - [`Refusal::RoleTooLow`] with the permission that the user lacks
     /// - [`Refusal::NoReview`], [`Refusal::NoAssessment`] or [`Refusal::Void`] for an id that the snapshot doesn't have
     /// - [`Refusal::PackNotHere`] if the intent needs a framework that hasn't reached this device
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal>;
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal>;
 }
 
 /// Several intents of one kind are carried out together or not at all.
 impl<I: Intent> Intent for Vec<I> {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
-        self.iter().try_fold(EditPlan::default(), |all, it| Ok(all.then(it.plan(context)?)))
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        self.iter().try_fold(Changeset::default(), |all, it| Ok(all.then(it.prepare(context)?)))
     }
 }
 
 /// Lets a list hold intents of different kinds.
 impl Intent for Box<dyn Intent> {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
-        self.as_ref().plan(context)
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        self.as_ref().prepare(context)
     }
 }
 
 /// Edits that are written in one transaction, and the cautions that the user has to accept first.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct EditPlan {
+pub struct Changeset {
     edits: Vec<Edit>,
     cautions: Vec<Caution>,
 }
 
-impl EditPlan {
-    /// Creates a plan. It has a caution if an edit can't be undone and the clock is far from the history, or if it
+impl Changeset {
+    /// Creates a changeset. It has a caution if an edit can't be undone and the clock is far from the history, or if it
     /// concludes a review with unreadable entries.
     pub(crate) fn new(context: &IntentContext<'_>, edits: Vec<Edit>) -> Self {
         let doubt =
@@ -88,7 +88,7 @@ impl EditPlan {
         Self { edits, cautions: doubt.map(Caution::Clock).into_iter().chain(unreadable).collect() }
     }
 
-    /// Creates a plan that no intent has checked. It is for undo, which restores earlier values, and for tests.
+    /// Creates a changeset that no intent has checked. It is for undo, which restores earlier values, and for tests.
     pub fn unchecked(edits: Vec<Edit>) -> Self {
         Self { edits, cautions: Vec::new() }
     }
@@ -99,7 +99,7 @@ impl EditPlan {
         self
     }
 
-    /// Appends `next`, so that both are written in one transaction. Both have to be planned from the same snapshot.
+    /// Appends `next`, so that both are written in one transaction. Both have to be prepared from the same snapshot.
     #[must_use]
     pub fn then(mut self, next: Self) -> Self {
         self.edits.extend(next.edits);
@@ -116,7 +116,7 @@ impl EditPlan {
         self.edits
     }
 
-    /// Returns the consequences that the user has to accept before the plan is written.
+    /// Returns the consequences that the user has to accept before the changeset is written.
     pub fn cautions(&self) -> &[Caution] {
         &self.cautions
     }

@@ -12,7 +12,7 @@
 //! A [`Workspace`](self::snapshot::Workspace) is a snapshot of both, with the result of each review. Front ends read nothing
 //! else. [`series`] compares its reviews.
 //!
-//! A change begins as an [`Intent`](intent::Intent), which holds what the user asked for. Planning it against a snapshot
+//! A change begins as an [`Intent`](intent::Intent), which holds what the user asked for. Preparing it against a snapshot
 //! gives a [`Refusal`](rights::refusal::Refusal), or [edits](content::edit::Edit) with cautions for the user to accept. `muster_sync`
 //! stores the edits and publishes a new snapshot; its front page shows this round trip.
 //!

@@ -12,7 +12,7 @@
 //!
 //! A front end starts one node for its data directory, and uses it through a [`NodeHandle`](node::NodeHandle).
 //!
-//! 1. It plans an intent against the latest snapshot, and [commits](node::NodeHandle::commit) the plan.
+//! 1. It prepares an intent against the latest snapshot, and [commits](node::NodeHandle::commit) the changeset.
 //! 2. The replica stores the edits in one transaction. They are on disk when the call returns.
 //! 3. They travel in signed envelopes: over iroh, through a folder, or in a bundle file. A device can pass on an
 //!    envelope that it has no key for.
@@ -53,8 +53,8 @@
 //!     scope: String::new(),
 //! };
 //! let now = clock::now();
-//! let plan = intent.plan(&IntentContext { workspace: &snapshot(&node), now, today: now.date() });
-//! node.commit(id, plan.map_err(|it| format!("{it:?}"))?).await?;
+//! let changeset = intent.prepare(&IntentContext { workspace: &snapshot(&node), now, today: now.date() });
+//! node.commit(id, changeset.map_err(|it| format!("{it:?}"))?).await?;
 //! node.stop().await;
 //!
 //! let node = start_node(options).await?;

@@ -443,7 +443,7 @@ fn front_ends_build_no_edit_except_to_undo() {
     let undo = ["app/window/src/state/undo", "app/window/src/app/undo"];
     let mut problems = Vec::new();
     for (path, code) in product_code("app/").iter().filter(|it| !is_in(&it.0, &undo)) {
-        let names = ["Edit::", "GuestEdit::", "EditPlan::unchecked"];
+        let names = ["Edit::", "GuestEdit::", "Changeset::unchecked"];
         problems.extend(
             names.iter().filter(|it| mentions(code, it)).map(|it| format!("{path} names {it}")),
         );

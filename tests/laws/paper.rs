@@ -65,8 +65,8 @@ pub(crate) fn check_fit(workspace: &Workspace, review: ReviewId, today: Date) ->
 
 fn commit(world: &mut World, intent: &impl Intent) {
     let workspace = &world.snapshot(FACILITATOR);
-    let plan = intent.plan(&IntentContext { workspace, now: NOW, today: NOW.date() }).unwrap();
-    world.device(FACILITATOR).replica.commit_edits(plan.into_edits(), NOW).unwrap();
+    let changeset = intent.prepare(&IntentContext { workspace, now: NOW, today: NOW.date() }).unwrap();
+    world.device(FACILITATOR).replica.commit_edits(changeset.into_edits(), NOW).unwrap();
 }
 
 /// Returns a review with 40 findings of its own, each with an action. All texts repeat `words` to a great length.

@@ -169,7 +169,7 @@ impl Series {
 
     fn commit(&mut self, workspace: &Workspace, intent: &impl Intent) {
         let context = IntentContext { workspace, now: self.now, today: self.ledger.day };
-        self.write(intent.plan(&context).unwrap().into_edits());
+        self.write(intent.prepare(&context).unwrap().into_edits());
     }
 
     fn opening(&self, secrecy: Secrecy) -> Edit {
@@ -308,9 +308,9 @@ impl Series {
             let reason = (!self.ledger.left_out.remove(&id)).then(|| "Outsourced".to_owned());
             let intent = LeaveOut { review, questions: [id.clone()].into(), reason };
             let workspace = &self.snapshot();
-            match intent.plan(&IntentContext { workspace, now: self.now, today: self.ledger.day }) {
+            match intent.prepare(&IntentContext { workspace, now: self.now, today: self.ledger.day }) {
                 Err(Refusal::Setting(_)) => continue,
-                plan => self.write(plan.unwrap().into_edits()),
+                changeset => self.write(changeset.unwrap().into_edits()),
             };
             if intent.reason.is_some() {
                 self.ledger.left_out.insert(id);
@@ -467,7 +467,7 @@ impl Series {
         let intent = ChangeFindings { review, id: id.clone(), change };
         let context =
             IntentContext { workspace: &workspace, now: self.now, today: self.ledger.day };
-        if intent.plan(&context) != Err(Refusal::StillFallsShort) {
+        if intent.prepare(&context) != Err(Refusal::StillFallsShort) {
             match intent.change.as_ref().and_then(|it| it.status) {
                 Some(FindingStatus::Resolved) => drop(self.ledger.resolved.insert(id.clone())),
                 Some(_) => drop(self.ledger.resolved.remove(&id)),

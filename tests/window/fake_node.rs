@@ -23,7 +23,7 @@ use muster_model::{
         history_event::{EventKind, HistoryLine},
         op::{DeviceCard, Role, Secrecy},
     },
-    intent::EditPlan,
+    intent::Changeset,
     snapshot::{LaneAccess, LaneView, Review, ReviewContent, Workspace, visible::Visible},
 };
 use muster_report::{make_report, share::ShareReport};
@@ -72,11 +72,11 @@ pub(super) struct FakeNodeState {
     openings: Vec<String>,
     /// Whether the node has crashed, so that `is_alive` returns `false`.
     pub(super) broken: bool,
-    /// Plans that were committed, in order.
-    pub(super) plans: Vec<EditPlan>,
-    /// Number of `plans`, from the first, that were applied to the node's state.
+    /// Changesets that were committed, in order.
+    pub(super) changesets: Vec<Changeset>,
+    /// Number of `changesets`, from the first, that were applied to the node's state.
     saved: usize,
-    /// Number of `plans`, from the first, that were reported to the window as saved.
+    /// Number of `changesets`, from the first, that were reported to the window as saved.
     reported: usize,
     /// Whether every change is applied and reported immediately.
     pub(super) saves_immediately: bool,
@@ -85,9 +85,9 @@ pub(super) struct FakeNodeState {
 impl FakeNodeState {
     /// Applies the next requested change to the node's state. It must consist of answers, or submit them.
     pub(super) fn save_next(&mut self) {
-        let Some(plan) = self.plans.get(self.saved).cloned() else { return };
+        let Some(changeset) = self.changesets.get(self.saved).cloned() else { return };
         self.saved += 1;
-        let edits = plan.edits().iter().filter(|it| !matches!(it, Edit::Submit(_)));
+        let edits = changeset.edits().iter().filter(|it| !matches!(it, Edit::Submit(_)));
         edits.for_each(|it| self.save_answers(it));
     }
 
@@ -125,7 +125,7 @@ impl FakeNodeState {
 
     /// Applies and reports all requested changes.
     pub(super) fn save_all(&mut self) {
-        while self.reported < self.plans.len() {
+        while self.reported < self.changesets.len() {
             self.save_next();
             self.report_next();
         }
@@ -261,12 +261,12 @@ impl NodeBridge for FakeNode {
         let mut node = self.0.borrow_mut();
         let text = format!("{call:?}");
         let call: Box<dyn Any> = call;
-        if let Some(Call { request: Commit { workspace, plan }, .. }) =
+        if let Some(Call { request: Commit { workspace, changeset }, .. }) =
             call.downcast_ref::<Call<Commit>>()
         {
             let describe = |edit| format!("Edit {{ workspace: {workspace:?}, edit: {edit:?} }}");
-            node.requested.extend(plan.edits().iter().map(describe));
-            node.plans.push(plan.clone());
+            node.requested.extend(changeset.edits().iter().map(describe));
+            node.changesets.push(changeset.clone());
             node.unanswered.push(call);
             if node.saves_immediately {
                 node.save_all();

@@ -176,7 +176,7 @@ fn title_of(id: &str) -> String {
 }
 
 #[test]
-fn several_replies_and_their_submission_are_one_plan_even_without_the_open_questions() {
+fn several_replies_and_their_submission_are_one_changeset_even_without_the_open_questions() {
     let test_review = with_guest(Secrecy::Blind);
     let (framework, jonas) = (framework(), person(&test_review.workspace, JONAS));
     let mut scored = test_review.review.questions_of(&framework, jonas);
@@ -197,10 +197,10 @@ fn several_replies_and_their_submission_are_one_plan_even_without_the_open_quest
         give_to_jonas(&mut window, name);
     }
     press(&mut window, &format!("Record {} answers", scored.len()));
-    let plans = fake_node.state().plans.clone();
-    let [plan] = plans.as_slice() else { panic!("{plans:#?}") };
+    let changesets = fake_node.state().changesets.clone();
+    let [changeset] = changesets.as_slice() else { panic!("{changesets:#?}") };
     let submit = Edit::Guest(GuestEdit::Submit { guest: jonas, review });
-    assert_eq!((plan.edits().len(), plan.edits().last()), (3, Some(&submit)));
+    assert_eq!((changeset.edits().len(), changeset.edits().last()), (3, Some(&submit)));
 }
 
 #[test]

@@ -160,7 +160,7 @@ fn guests_are_added_with_their_addresses_in_one_transaction() {
     enter_people(&mut window, "Ida <ida@example.com>; Omar");
     press(&mut window, "Excel");
     press(&mut window, "Add 2 people");
-    assert_eq!(fake_node.state().plans.len(), 1);
+    assert_eq!(fake_node.state().changesets.len(), 1);
     let [ida, omar, route] = fake_node.requested().try_into().unwrap();
     assert!(ida.contains("Ida") && omar.contains("Omar"), "{ida} {omar}");
     assert!(route.contains("route: Sheet") && route.contains("ida@example.com"), "{route}");
@@ -290,7 +290,7 @@ fn an_invited_person_can_be_asked_by_mail_instead() {
             && requested.last().unwrap().contains("RevokeInvite("),
         "{requested:?}"
     );
-    assert_eq!(fake_node.state_mut().plans.len(), 1, "both are one transaction");
+    assert_eq!(fake_node.state_mut().changesets.len(), 1, "both are one transaction");
 }
 
 #[test]

@@ -76,7 +76,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::advice::{Advice, english_refusal},
 };
-use muster_model::{content::edit::Edit, intent::EditPlan};
+use muster_model::{content::edit::Edit, intent::Changeset};
 use muster_sync::node::{self, command::NodeOptions, state::NodeState};
 use muster_window::{
     app::App,
@@ -187,7 +187,7 @@ fn choose_for(window: &mut Harness<'_, App>, name: &str, command: &str) {
 
 /// Returns the effect that writes `edit` without an intent, to set the scene of a test.
 fn commit_unchecked(edit: Edit) -> Effect {
-    Effect::Commit(EditPlan::unchecked(vec![edit]))
+    Effect::Commit(Changeset::unchecked(vec![edit]))
 }
 
 /// Answers a request of the window, and runs the window until it settles.

@@ -13,7 +13,7 @@ use muster_core::{
 use muster_model::{
     content::edit::Edit,
     control::{ReviewState, op::Secrecy},
-    intent::EditPlan,
+    intent::Changeset,
     rights::refusal::Refusal,
 };
 use muster_sync::{
@@ -133,8 +133,8 @@ fn identical_refusals_show_one_message_which_stays_until_closed() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     for _ in 0..2 {
         let refused = Err(window_advice(&CommandError::Refused(Refusal::ReviewClosed)));
-        let plan = EditPlan::unchecked(vec![Edit::Submit(ReviewId::from_bytes([3; 16]))]);
-        window.state_mut().push_effect(Effect::CommitIn(fake_node::workspace_id(1), plan));
+        let changeset = Changeset::unchecked(vec![Edit::Submit(ReviewId::from_bytes([3; 16]))]);
+        window.state_mut().push_effect(Effect::CommitIn(fake_node::workspace_id(1), changeset));
         window.run();
         fake_node.reply::<Commit>(refused);
     }

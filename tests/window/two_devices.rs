@@ -8,8 +8,8 @@ use muster_core::text::advice::english_refusal;
 use muster_model::{
     content::edit::Edit,
     control::op::{Role, Secrecy},
-    intent::EditPlan,
-    people::PlannedInvitation,
+    intent::Changeset,
+    people::InvitationTerms,
     snapshot::Workspace,
 };
 use muster_scoring::{
@@ -77,7 +77,7 @@ async fn start_both(folder: &Path) -> (NodeHandle, NodeHandle) {
 }
 
 pub(super) async fn edit(node: &NodeHandle, workspace: WorkspaceId, edit: Edit) {
-    node.commit(workspace, EditPlan::unchecked(vec![edit])).await.unwrap();
+    node.commit(workspace, Changeset::unchecked(vec![edit])).await.unwrap();
 }
 
 pub(super) fn synced_workspace(node: &NodeHandle) -> Workspace {
@@ -180,7 +180,7 @@ pub(super) async fn make_ticket(
     name: &str,
 ) -> Ticket {
     let me = host.watch_state().borrow().workspaces[&workspace].workspace.me;
-    let ticket = PlannedInvitation {
+    let ticket = InvitationTerms {
         role: Role::Respondent,
         member: me.filter(|_| joining == JoiningPerson::Inviter),
         dimensions: Vec::new(),

@@ -27,7 +27,7 @@ use muster_core::{
 use muster_model::{
     content::edit::Edit,
     control::ReviewState,
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     review::RecordAnswers,
     rights::Permission,
     snapshot::{LaneAccess, Review, Workspace, visible::Seal},
@@ -439,7 +439,7 @@ impl CliSession {
         self.workspace_name.as_deref()
     }
 
-    /// Returns the node, for everything except writing a plan.
+    /// Returns the node, for everything except writing a changeset.
     pub(super) fn node(&self) -> &NodeHandle {
         &self.node
     }
@@ -452,20 +452,20 @@ impl CliSession {
         intent: &(impl Intent + ?Sized),
         consent: UserConsent,
     ) -> Result<Committed, Failure> {
-        let plan = plan(workspace, intent)?;
-        confirm_cautions(workspace, plan.cautions(), consent)?;
-        self.commit_confirmed(workspace.id, plan).await
+        let changeset = prepare(workspace, intent)?;
+        confirm_cautions(workspace, changeset.cautions(), consent)?;
+        self.commit_confirmed(workspace.id, changeset).await
     }
 
-    /// Writes a plan whose cautions were accepted. Returns once its edits are on disk.
+    /// Writes a changeset whose cautions were accepted. Returns once its edits are on disk.
     pub(super) async fn commit_confirmed(
         &self,
         workspace: WorkspaceId,
-        plan: EditPlan,
+        changeset: Changeset,
     ) -> Result<Committed, Failure> {
         let changed_object =
-            plan.edits().iter().find_map(|it| self.describe_ambiguous_object(workspace, it));
-        let committed = self.node.commit(workspace, plan).await?;
+            changeset.edits().iter().find_map(|it| self.describe_ambiguous_object(workspace, it));
+        let committed = self.node.commit(workspace, changeset).await?;
         if let Some(changed_object) = changed_object {
             CliOutput::standard(OutputFormat::Text).note(format!("In {changed_object}:"))?;
         }
@@ -529,13 +529,13 @@ impl CliSession {
     }
 }
 
-/// Plans an intent at the current time.
-pub(super) fn plan(
+/// Prepares an intent at the current time.
+pub(super) fn prepare(
     workspace: &Workspace,
     intent: &(impl Intent + ?Sized),
-) -> Result<EditPlan, Failure> {
+) -> Result<Changeset, Failure> {
     let now = clock::now();
-    Ok(intent.plan(&IntentContext { workspace, now, today: local_time::local_day(now) })?)
+    Ok(intent.prepare(&IntentContext { workspace, now, today: local_time::local_day(now) })?)
 }
 
 /// Asks for a decision about all `cautions` at once. With `consent` it prints them as notes instead.

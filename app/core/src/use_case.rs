@@ -21,7 +21,7 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::refusal::Refusal,
     snapshot::{Workspace, visible::Visible},
 };
@@ -78,7 +78,7 @@ pub trait EditCase: Debug + Send + Sync + 'static {
     type Facts: Debug + Serialize + Send + 'static;
 
     /// See [`UseCase::preview`].
-    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError>;
+    fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError>;
 
     /// See [`UseCase::outcome`].
     fn conclude(&self, workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<Self::Facts>;
@@ -89,7 +89,7 @@ impl<C: EditCase> UseCase for C {
     type Facts = <C as EditCase>::Facts;
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        self.plan(context)
+        self.prepare(context)
     }
 
     fn run(&self, _node: &NodeHandle) -> impl Future<Output = Result<(), CaseError>> {
@@ -142,10 +142,10 @@ impl<'a> CaseContext<'a> {
         local_time::local_day(self.now)
     }
 
-    /// Plans an intent in the chosen workspace.
-    pub fn plan(self, intent: &dyn Intent) -> Result<EditPlan, CaseError> {
+    /// Prepares an intent in the chosen workspace.
+    pub fn prepare(self, intent: &dyn Intent) -> Result<Changeset, CaseError> {
         let workspace = self.seen()?;
-        Ok(intent.plan(&IntentContext { workspace, now: self.now, today: self.today() })?)
+        Ok(intent.prepare(&IntentContext { workspace, now: self.now, today: self.today() })?)
     }
 }
 
@@ -153,7 +153,7 @@ impl<'a> CaseContext<'a> {
 #[derive(Debug, Clone, Default)]
 pub struct Preview {
     /// The edits, with their cautions.
-    pub plan: EditPlan,
+    pub changeset: Changeset,
     pub doubts: Vec<Doubt>,
 }
 

@@ -85,9 +85,9 @@ impl DemoDevice {
     ) -> Result<(), DemoError> {
         let (workspace, now) = (self.workspace(id)?, clock::now());
         let failed = |err| DemoError::Command(self.person.name.to_owned(), err);
-        let plan = intent.plan(&IntentContext { workspace: &workspace, now, today: now.date() });
-        let plan = plan.map_err(|it| failed(CommandError::Refused(it)))?;
-        self.node.commit(id, plan).await.map(drop).map_err(failed)
+        let changeset = intent.prepare(&IntentContext { workspace: &workspace, now, today: now.date() });
+        let changeset = changeset.map_err(|it| failed(CommandError::Refused(it)))?;
+        self.node.commit(id, changeset).await.map(drop).map_err(failed)
     }
 
     /// Connects with `other`, and exchanges changes until both have the same.

@@ -122,9 +122,9 @@ async fn invite_member(
     let (snapshot, now) = (facilitator.workspace(workspace)?, clock::now());
     let suggested = CreateTicket::suggested(&snapshot, Invitee::DEFAULT);
     let ticket = CreateTicket { name: person.name.to_owned(), ..suggested };
-    let planned = ticket.plan(&IntentContext { workspace: &snapshot, now, today: now.date() });
+    let terms = ticket.prepare(&IntentContext { workspace: &snapshot, now, today: now.date() });
     let make = async |node: &NodeHandle| {
-        node.make_ticket(workspace, planned.map_err(CommandError::Refused)?).await
+        node.make_ticket(workspace, terms.map_err(CommandError::Refused)?).await
     };
     facilitator.run(make).await
 }

@@ -1,7 +1,7 @@
 //! Answers that come back as a mail or a sheet.
 //!
 //! `reader` turns each file into a [`ReceivedResponse`], `sender` decides whose it is, `preview` compares it with the
-//! recorded answers, and `record` writes them all in one plan. Unclear lines are kept `waiting`.
+//! recorded answers, and `record` writes them all in one changeset. Unclear lines are kept `waiting`.
 
 mod budget;
 pub mod describe;

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
-use muster_model::intent::EditPlan;
+use muster_model::intent::Changeset;
 use muster_sync::{
     format::address::NetworkMode,
     node::{
@@ -39,12 +39,12 @@ pub use keys::{KeyShortcut, ShortcutKey};
 /// An action that the user requested with a click, a key or the palette.
 #[derive(Debug)]
 pub enum Effect {
-    /// Writes a plan to the workspace shown.
-    Commit(EditPlan),
-    /// Writes a plan to the workspace shown, and hands the result to the page.
-    CommitAndRespond(EditPlan, Responder<Committed>),
-    /// Writes a plan to a workspace that needn't be the one shown. The user can't undo it.
-    CommitIn(WorkspaceId, EditPlan),
+    /// Writes a changeset to the workspace shown.
+    Commit(Changeset),
+    /// Writes a changeset to the workspace shown, and hands the result to the page.
+    CommitAndRespond(Changeset, Responder<Committed>),
+    /// Writes a changeset to a workspace that needn't be the one shown. The user can't undo it.
+    CommitIn(WorkspaceId, Changeset),
     /// Attaches a file to an answer.
     Attach(WorkspaceId, AttachedFile),
     /// Sends a request to the node. The page keeps its task.

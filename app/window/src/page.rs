@@ -40,7 +40,7 @@ use muster_core::{
 };
 use muster_model::{
     content::action::ActionPlan,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::Permission,
     snapshot::{Review, Workspace},
 };
@@ -83,7 +83,7 @@ pub struct SharedDrafts {
     pub filter: filter::FilterDraft,
     /// Names that replace the placeholders of the first start.
     pub names: names::NamesDraft,
-    /// The question about the cautions of a plan, which any page can raise.
+    /// The question about the cautions of a changeset, which any page can raise.
     pub cautions: cautions::CautionsDraft,
     /// Blind reviews whose answers the user decided to read early.
     pub early_reading: early_reading::EarlyReadingDraft,
@@ -235,30 +235,30 @@ impl<'a, D> PageContext<'a, D> {
         self.read_only().map(str::to_owned).or(refused)
     }
 
-    /// Plans an intent in the workspace shown. The error is the reason for a disabled control.
-    pub fn plan(&self, intent: &dyn Intent) -> Result<EditPlan, String> {
+    /// Prepares an intent in the workspace shown. The error is the reason for a disabled control.
+    pub fn prepare(&self, intent: &dyn Intent) -> Result<Changeset, String> {
         if let Some(reason) = self.read_only() {
             return Err(reason.to_owned());
         }
         let workspace = self.workspace().ok_or(tr!("command-why-workspace-first"))?;
-        self.plan_in(workspace, intent)
+        self.prepare_in(workspace, intent)
     }
 
-    /// Plans an intent in `workspace`, which needn't be the one shown.
-    pub fn plan_in(&self, workspace: &Workspace, intent: &dyn Intent) -> Result<EditPlan, String> {
-        intent.plan(&self.intent_context(workspace)).map_err(|it| refusal::headline(&it))
+    /// Prepares an intent in `workspace`, which needn't be the one shown.
+    pub fn prepare_in(&self, workspace: &Workspace, intent: &dyn Intent) -> Result<Changeset, String> {
+        intent.prepare(&self.intent_context(workspace)).map_err(|it| refusal::headline(&it))
     }
 
-    /// Returns the context for planning an intent in `workspace` now.
+    /// Returns the context for preparing an intent in `workspace` now.
     pub fn intent_context<'w>(&self, workspace: &'w Workspace) -> IntentContext<'w> {
         IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) }
     }
 
     /// Carries out an intent in the workspace shown. A refusal is shown as a message; cautions open a dialog first.
     pub fn commit(&mut self, intent: &dyn Intent) {
-        match self.plan(intent) {
-            Ok(plan) if plan.cautions().is_empty() => self.commit_confirmed(plan),
-            Ok(plan) => self.shared.cautions.0 = Some(plan),
+        match self.prepare(intent) {
+            Ok(changeset) if changeset.cautions().is_empty() => self.commit_confirmed(changeset),
+            Ok(changeset) => self.shared.cautions.0 = Some(changeset),
             Err(reason) => self.show_warning(tr!("shell-no-change"), &reason),
         }
     }
@@ -266,7 +266,7 @@ impl<'a, D> PageContext<'a, D> {
     /// Carries out an intent as [`Self::commit`] does, and offers to undo it in a message that says `done`.
     pub fn commit_undoable(&mut self, intent: &dyn Intent, done: &str) {
         self.commit(intent);
-        if self.plan(intent).is_ok_and(|it| !it.is_empty() && it.cautions().is_empty()) {
+        if self.prepare(intent).is_ok_and(|it| !it.is_empty() && it.cautions().is_empty()) {
             self.push_effect(Effect::ShowUndoable(done.to_owned(), String::new()));
         }
     }
@@ -277,25 +277,25 @@ impl<'a, D> PageContext<'a, D> {
             return self.commit(intent);
         }
         let Some(synced) = self.node_state.workspaces.get(&id) else { return };
-        match intent.plan(&self.intent_context(&synced.workspace)) {
-            Ok(plan) => self.push_effect(Effect::CommitIn(id, plan)),
+        match intent.prepare(&self.intent_context(&synced.workspace)) {
+            Ok(changeset) => self.push_effect(Effect::CommitIn(id, changeset)),
             Err(refusal) => self.show_error(&refusal.into()),
         }
     }
 
-    /// Writes a plan whose cautions the page has shown.
-    pub fn commit_confirmed(&mut self, plan: EditPlan) {
-        if !plan.is_empty() {
-            self.push_effect(Effect::Commit(plan));
+    /// Writes a changeset whose cautions the page has shown.
+    pub fn commit_confirmed(&mut self, changeset: Changeset) {
+        if !changeset.is_empty() {
+            self.push_effect(Effect::Commit(changeset));
         }
     }
 
-    /// Writes a plan whose cautions the page has shown, for a page that waits until it is on disk. The page shows a
+    /// Writes a changeset whose cautions the page has shown, for a page that waits until it is on disk. The page shows a
     /// failure; if it has dropped the task, a message does.
     #[must_use]
-    pub fn commit_task(&mut self, plan: EditPlan) -> Task<Committed> {
+    pub fn commit_task(&mut self, changeset: Changeset) -> Task<Committed> {
         let (task, responder) = Task::start();
-        self.push_effect(Effect::CommitAndRespond(plan, responder));
+        self.push_effect(Effect::CommitAndRespond(changeset, responder));
         task
     }
 

@@ -54,8 +54,8 @@ pub use what_if::{AnswerChange, what_if};
 
 /// Computes the result of a review.
 pub fn score_review(framework: &Framework, inputs: &ScoringInputs) -> ReviewOutcome {
-    let scoring_plan = measure_inputs::ScoringPlan::new(framework.pack(), inputs);
-    live::LiveScoring::new(scoring_plan, inputs).build_outcome(framework, inputs)
+    let scheme = measure_inputs::ScoringScheme::new(framework.pack(), inputs);
+    live::LiveScoring::new(scheme, inputs).build_outcome(framework, inputs)
 }
 
 /// Answers to one question, by member.

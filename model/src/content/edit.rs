@@ -368,7 +368,7 @@ pub enum GuestEdit {
         review: ReviewId,
         /// Channel through which the guests are to answer.
         route: AnswerRoute,
-        /// The guests. They are found by name, because the same plan may add them.
+        /// The guests. They are found by name, because the same changeset may add them.
         guests: Vec<Contact>,
     },
     /// Records a guest's answers as one change.
@@ -384,7 +384,7 @@ pub enum GuestEdit {
         /// The day on which the guest gave them.
         date: Date,
     },
-    /// Like [`Self::Answer`] and then [`Self::Submit`], for a guest who has no id yet, because the same plan adds them.
+    /// Like [`Self::Answer`] and then [`Self::Submit`], for a guest who has no id yet, because the same changeset adds them.
     AnswerByName {
         name: String,
         review: ReviewId,

@@ -1,7 +1,7 @@
 //! Changes of the summary and of findings, which several facilitators may write at once.
 //!
 //! A [`Patch`] holds a value before and after the change. Only the difference is written, so it keeps whatever has
-//! arrived since it was planned. The same holds for its inverse.
+//! arrived since it was prepared. The same holds for its inverse.
 
 use std::collections::BTreeMap;
 
@@ -63,7 +63,7 @@ impl TextField {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Patch {
     pub key: JudgementKey,
-    /// The stored value when the change was planned.
+    /// The stored value when the change was prepared.
     pub before: Option<JudgementValue>,
     /// The value to store if `before` is still current.
     pub after: Option<JudgementValue>,

@@ -12,10 +12,10 @@ use muster_scoring::answer::{
 
 use super::{
     MAX_JUDGEMENT_TEXT,
-    judge::{judged_review, plan_part},
+    judge::{judged_review, prepare_part},
 };
 use crate::{
-    intent::{EditPlan, Intent, IntentContext, check_answer},
+    intent::{Changeset, Intent, IntentContext, check_answer},
     rights::refusal::{LimitedText, Refusal},
     snapshot::{Workspace, checks::Cap},
 };
@@ -63,7 +63,7 @@ impl RecordCheck {
 }
 
 impl Intent for RecordCheck {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { review, question, level, method, seen, date, evidence } = self.clone();
         let review = judged_review(context.workspace, review)?;
         let framework = context.workspace.planning_framework(review.assessment)?;
@@ -87,7 +87,7 @@ impl Intent for RecordCheck {
         if matches!(carried, Some(CarriedContent::Check(it)) if it.date > date) {
             return Err(Refusal::CheckSuperseded);
         }
-        plan_part(
+        prepare_part(
             context,
             review.id,
             JudgementKey::Check(question),
@@ -111,19 +111,19 @@ pub struct WithdrawCheck {
 }
 
 impl Intent for WithdrawCheck {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let review = judged_review(context.workspace, self.review)?;
         match review.cap(&self.question) {
             Some(Cap::InForce) => return Err(Refusal::FailedCheckStands),
             // It doesn't count now, and must return if its finding is reopened.
-            Some(Cap::Lifted) => return Ok(EditPlan::default()),
+            Some(Cap::Lifted) => return Ok(Changeset::default()),
             None => {}
         }
         let settings = &review.settings;
         let key = JudgementKey::Check(self.question.clone());
         let is_own = matches!(settings.judged(&key), Some(JudgementValue::Check(_)));
         let is_carried = settings.carried(CarriedKey::Check(self.question.clone())).is_some();
-        plan_part(
+        prepare_part(
             context,
             self.review,
             key,

@@ -17,7 +17,7 @@ use crate::{
         splice::merge_texts,
     },
     control::ReviewState,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
@@ -54,7 +54,7 @@ pub struct WriteJudgement {
 }
 
 impl Intent for WriteJudgement {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let review = judged_review(context.workspace, self.review)?;
         let (mut settings, mut patches) = (Vec::new(), Vec::new());
         for (key, text) in &self.texts {
@@ -67,8 +67,8 @@ impl Intent for WriteJudgement {
             settings.push(Setting::Judgement { key: key.clone(), value });
         }
         let named: Vec<JudgementKey> = self.texts.iter().map(|it| it.0.clone()).collect();
-        Ok(plan_patches(context, review, patches)?
-            .then(plan_changed(context, review, settings, &named)?))
+        Ok(prepare_patches(context, review, patches)?
+            .then(prepare_changed(context, review, settings, &named)?))
     }
 }
 
@@ -131,21 +131,21 @@ fn has_conflict(review: &Review, key: &JudgementKey) -> bool {
     review.settings.judgement.get(key).is_some_and(|it| !it.conflicting_values.is_empty())
 }
 
-/// Plans those of `patches` that change a value or settle a conflict.
-fn plan_patches(
+/// Prepares those of `patches` that change a value or settle a conflict.
+fn prepare_patches(
     context: &IntentContext<'_>,
     review: &Review,
     mut patches: Vec<Patch>,
-) -> Result<EditPlan, Refusal> {
+) -> Result<Changeset, Refusal> {
     patches.retain(|it| it.settles_conflict || it.before != it.after);
     if patches.is_empty() {
-        return Ok(EditPlan::default());
+        return Ok(Changeset::default());
     }
     let framework = context.workspace.planning_framework(review.assessment)?;
     for it in &patches {
         framework.check_setting(&it.to_setting(), Some(review.id))?;
     }
-    Ok(EditPlan::new(context, vec![Edit::Patch { review: review.id, patches }]))
+    Ok(Changeset::new(context, vec![Edit::Patch { review: review.id, patches }]))
 }
 
 /// Changes the list of findings. The first change stores Muster's suggestions, so that their order stays.
@@ -219,7 +219,7 @@ impl FindingChange {
 }
 
 impl Intent for ChangeFindings {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let review = judged_review(context.workspace, self.review)?;
         context.workspace.may(Permission::WriteFindings(review.id))?;
         let framework = context.workspace.planning_framework(review.assessment)?;
@@ -279,7 +279,7 @@ impl Intent for ChangeFindings {
         values.extend(findings.into_iter().map(|it| (it.id, JudgementValue::Finding(it.content))));
         let patches =
             values.into_iter().map(|(id, value)| self.patch_finding(review, &listed, id, value));
-        plan_patches(context, review, patches.collect())
+        prepare_patches(context, review, patches.collect())
     }
 }
 
@@ -345,9 +345,9 @@ pub struct HideJudgement {
 }
 
 impl Intent for HideJudgement {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let key = JudgementKey::Strength(self.strength.clone());
-        plan_part(context, self.review, key, Some(JudgementValue::Removed))
+        prepare_part(context, self.review, key, Some(JudgementValue::Removed))
     }
 }
 
@@ -367,27 +367,27 @@ pub struct PickQuotation {
 }
 
 impl Intent for PickQuotation {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let mut texts =
             context.workspace.review(self.review)?.settings.quotations(&self.question).to_vec();
         texts.retain(|it| *it != self.text);
         texts.extend(self.is_quoted.then(|| self.text.clone()));
         texts.sort();
         let value = (!texts.is_empty()).then_some(JudgementValue::Quotations(texts));
-        plan_part(context, self.review, JudgementKey::Quotations(self.question.clone()), value)
+        prepare_part(context, self.review, JudgementKey::Quotations(self.question.clone()), value)
     }
 }
 
-/// Plans one part of the judgement that would give away hidden answers.
-pub(super) fn plan_part(
+/// Prepares one part of the judgement that would give away hidden answers.
+pub(super) fn prepare_part(
     context: &IntentContext<'_>,
     review: ReviewId,
     key: JudgementKey,
     value: Option<JudgementValue>,
-) -> Result<EditPlan, Refusal> {
+) -> Result<Changeset, Refusal> {
     let review = judged_review(context.workspace, review)?;
     context.workspace.may(Permission::WriteFindings(review.id))?;
-    plan_changed(context, review, vec![Setting::Judgement { key: key.clone(), value }], &[key])
+    prepare_changed(context, review, vec![Setting::Judgement { key: key.clone(), value }], &[key])
 }
 
 pub(super) fn judged_review(workspace: &Workspace, id: ReviewId) -> Result<&Review, Refusal> {
@@ -403,13 +403,13 @@ pub(crate) fn one_line(text: &str) -> Result<String, Refusal> {
     Ok(line)
 }
 
-/// Plans those of `settings` that change a value, or settle a conflict about one of the `named` parts.
-fn plan_changed(
+/// Prepares those of `settings` that change a value, or settle a conflict about one of the `named` parts.
+fn prepare_changed(
     context: &IntentContext<'_>,
     review: &Review,
     mut settings: Vec<Setting>,
     named: &[JudgementKey],
-) -> Result<EditPlan, Refusal> {
+) -> Result<Changeset, Refusal> {
     let to_settle: Vec<SettingKey> = named
         .iter()
         .filter(|it| has_conflict(review, it))
@@ -420,5 +420,5 @@ fn plan_changed(
         to_settle.contains(&it.key()) || review.settings.restoring_setting(&it.key()) != *it
     });
     ChangeSettings { assessment: review.assessment, review: Some(review.id), settings }
-        .plan(context)
+        .prepare(context)
 }

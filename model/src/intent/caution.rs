@@ -1,4 +1,4 @@
-//! Cautions: consequences of a plan that the user has to accept before it is written.
+//! Cautions: consequences of a changeset that the user has to accept before it is written.
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},

@@ -11,7 +11,7 @@ use muster_base::{
 };
 use muster_scoring::framework::shipped_framework;
 
-use super::{EditPlan, Intent, IntentContext};
+use super::{Changeset, Intent, IntentContext};
 use crate::{
     control::{
         Assessment, Member, ReviewState,
@@ -131,7 +131,7 @@ impl TestWorkspace {
         self
     }
 
-    pub(crate) fn plan(&self, intent: &dyn Intent) -> Result<EditPlan, Refusal> {
-        intent.plan(&IntentContext { workspace: &self.0, now: NOW, today: *TODAY })
+    pub(crate) fn prepare(&self, intent: &dyn Intent) -> Result<Changeset, Refusal> {
+        intent.prepare(&IntentContext { workspace: &self.0, now: NOW, today: *TODAY })
     }
 }

@@ -17,7 +17,7 @@ use super::{
 use crate::{
     content::edit::{Contact, Edit, GuestEdit},
     control::ReviewState,
-    intent::{EditPlan, Intent, IntentContext, check_answer},
+    intent::{Changeset, Intent, IntentContext, check_answer},
     rights::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
@@ -41,7 +41,7 @@ pub struct AddGuest {
 }
 
 impl Intent for AddGuest {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::AddGuest)?;
         let name = checked_name(&self.name, NamedItem::Member)?;
@@ -50,7 +50,7 @@ impl Intent for AddGuest {
             return Err(Refusal::name_taken(NamedItem::Member, &name));
         }
         let dimensions = workspace.checked_dimensions(&self.dimensions)?;
-        Ok(EditPlan::new(context, vec![Edit::Guest(GuestEdit::Add { name, dimensions })]))
+        Ok(Changeset::new(context, vec![Edit::Guest(GuestEdit::Add { name, dimensions })]))
     }
 }
 
@@ -82,12 +82,12 @@ impl AddGuests {
 }
 
 impl Intent for AddGuests {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
-        let mut plan = EditPlan::default();
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let mut changeset = Changeset::default();
         let mut guests: Vec<Contact> = Vec::new();
         for (person, nodes) in self.people.iter().zip(&self.shares.newcomers) {
             let guest = AddGuest { name: person.name.clone(), dimensions: nodes.clone() };
-            plan = plan.then(guest.plan(context)?);
+            changeset = changeset.then(guest.prepare(context)?);
             let name = checked_name(&person.name, NamedItem::Member)?;
             if guests.iter().any(|it| is_same_name(&it.name, &name)) {
                 return Err(Refusal::name_taken(NamedItem::Member, &name));
@@ -97,10 +97,10 @@ impl Intent for AddGuests {
         if let Some((review, route)) = self.route {
             context.workspace.may(Permission::Ask(review))?;
             let edit = Edit::Guest(GuestEdit::SetRoute { review, route, guests });
-            plan = plan.then(EditPlan::new(context, vec![edit]));
+            changeset = changeset.then(Changeset::new(context, vec![edit]));
         }
-        plan = plan.then(self.shares.own.plan(context)?);
-        Ok(plan.then(Vec::from_iter(self.replaces.map(RevokeInvitation)).plan(context)?))
+        changeset = changeset.then(self.shares.own.prepare(context)?);
+        Ok(changeset.then(Vec::from_iter(self.replaces.map(RevokeInvitation)).prepare(context)?))
     }
 }
 
@@ -147,7 +147,7 @@ pub struct ImportGuest {
 }
 
 impl Intent for ImportGuest {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, Self { person, review, route, date, answers }) =
             (context.workspace, self.clone());
         workspace.may(Permission::Ask(review))?;
@@ -167,7 +167,7 @@ impl Intent for ImportGuest {
             GuestEdit::SetRoute { review, route, guests: vec![person] },
             GuestEdit::AnswerByName { name, review, answers, route, date },
         ];
-        Ok(guest.plan(context)?.then(EditPlan::new(context, edits.map(Edit::Guest).into())))
+        Ok(guest.prepare(context)?.then(Changeset::new(context, edits.map(Edit::Guest).into())))
     }
 }
 
@@ -179,11 +179,11 @@ mod tests {
     #[test]
     fn the_name_is_trimmed_and_must_be_free() {
         let it = TestWorkspace::new(Role::Facilitator);
-        let plan =
-            |name: &str| it.plan(&AddGuest { name: name.to_owned(), dimensions: Vec::new() });
+        let prepare =
+            |name: &str| it.prepare(&AddGuest { name: name.to_owned(), dimensions: Vec::new() });
         let added = GuestEdit::Add { name: "Ida".to_owned(), dimensions: Vec::new() };
-        assert_eq!(plan(" Ida ").unwrap().edits(), [Edit::Guest(added)]);
-        assert_eq!(plan("mara"), Err(Refusal::name_taken(NamedItem::Member, "mara")));
-        assert_eq!(plan(" "), Err(Refusal::nameless_member()));
+        assert_eq!(prepare(" Ida ").unwrap().edits(), [Edit::Guest(added)]);
+        assert_eq!(prepare("mara"), Err(Refusal::name_taken(NamedItem::Member, "mara")));
+        assert_eq!(prepare(" "), Err(Refusal::nameless_member()));
     }
 }

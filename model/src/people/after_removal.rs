@@ -8,7 +8,7 @@ use crate::{
         fold::{DisputeState, RejectReason},
         op::WorkDecision,
     },
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
 };
 
@@ -24,7 +24,7 @@ pub struct DecideWork {
 }
 
 impl Intent for DecideWork {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { member, decision } = *self;
         context.workspace.may(Permission::DecideWork)?;
         let work = context
@@ -37,7 +37,7 @@ impl Intent for DecideWork {
         } else {
             Some(Caution::DeclinesWork(member))
         };
-        Ok(EditPlan::new(context, vec![Edit::DecideWork { member, decision }])
+        Ok(Changeset::new(context, vec![Edit::DecideWork { member, decision }])
             .with_cautions(caution))
     }
 }
@@ -52,14 +52,14 @@ impl Intent for DecideWork {
 pub struct ChooseSide(pub Option<EnvelopeId>);
 
 impl Intent for ChooseSide {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let dispute = context.workspace.dispute().ok_or(Refusal::NoSuchSide)?;
         match self.0 {
             None if dispute.state == DisputeState::Undecided => Err(Refusal::Undecided),
             Some(op) if !dispute.claims.iter().any(|it| it.op == op && it.can_follow) => {
                 Err(Refusal::NoSuchSide)
             }
-            side => Ok(EditPlan::new(context, vec![Edit::ChooseSide(side)])
+            side => Ok(Changeset::new(context, vec![Edit::ChooseSide(side)])
                 .with_cautions(side.map(Caution::FollowsSide))),
         }
     }

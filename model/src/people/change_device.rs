@@ -4,7 +4,7 @@ use muster_base::ids::DeviceId;
 
 use crate::{
     content::edit::Edit,
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
 };
 
@@ -17,10 +17,10 @@ use crate::{
 pub struct ApproveDevice(pub DeviceId);
 
 impl Intent for ApproveDevice {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::ApproveDevice(self.0))?;
-        let plan = EditPlan::new(context, vec![Edit::ApproveDevice(self.0)]);
-        Ok(plan.with_cautions([Caution::UnverifiedDevice(self.0)]))
+        let changeset = Changeset::new(context, vec![Edit::ApproveDevice(self.0)]);
+        Ok(changeset.with_cautions([Caution::UnverifiedDevice(self.0)]))
     }
 }
 
@@ -33,7 +33,7 @@ impl Intent for ApproveDevice {
 pub struct RevokeDevice(pub DeviceId);
 
 impl Intent for RevokeDevice {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, device) = (context.workspace, self.0);
         workspace.may(Permission::RevokeDevice(device))?;
         let mut cautions = vec![Caution::Revocation(device)];
@@ -46,6 +46,6 @@ impl Intent for RevokeDevice {
         {
             cautions.push(Caution::LastDevice(member.id));
         }
-        Ok(EditPlan::new(context, vec![Edit::RevokeDevice(device)]).with_cautions(cautions))
+        Ok(Changeset::new(context, vec![Edit::RevokeDevice(device)]).with_cautions(cautions))
     }
 }

@@ -5,7 +5,7 @@ use muster_base::ids::MemberId;
 use crate::{
     content::edit::Edit,
     control::{Member, op::Role},
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::Workspace,
 };
@@ -26,12 +26,12 @@ pub struct SetRole {
 }
 
 impl Intent for SetRole {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, role) = (context.workspace, self.role);
         workspace.may(Permission::SetRole(self.member))?;
         let member = workspace.present_member(self.member)?;
         if role == member.role {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         if member.guest && role > Role::Respondent {
             return Err(Refusal::GuestRole);
@@ -47,7 +47,7 @@ impl Intent for SetRole {
             cautions.push(Caution::ReadsInterviews(member.id));
         }
         let edit = Edit::SetRole { member: member.id, role };
-        Ok(EditPlan::new(context, vec![edit]).with_cautions(cautions))
+        Ok(Changeset::new(context, vec![edit]).with_cautions(cautions))
     }
 }
 
@@ -75,7 +75,7 @@ impl RemoveMember {
 }
 
 impl Intent for RemoveMember {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(self.permission())?;
         let (Self::KeepAnswers(id) | Self::WithAnswers(id)) = *self;
@@ -94,7 +94,7 @@ impl Intent for RemoveMember {
             cautions.extend(owner_caution(workspace, member));
             cautions.extend(workspace.lacks_changes().then_some(Caution::ChangesMissing));
         }
-        Ok(EditPlan::new(context, vec![edit]).with_cautions(cautions))
+        Ok(Changeset::new(context, vec![edit]).with_cautions(cautions))
     }
 }
 
@@ -114,7 +114,7 @@ mod tests {
         let it = TestWorkspace::new(Role::Owner).with_member("Jonas", Role::Owner);
         let mut it = it.with_member("Li", Role::Observer);
         let cautions = |it: &TestWorkspace, position, role| {
-            it.plan(&SetRole { member: member(position), role }).unwrap().cautions().to_vec()
+            it.prepare(&SetRole { member: member(position), role }).unwrap().cautions().to_vec()
         };
         assert_eq!(cautions(&it, 2, Role::Facilitator), []);
         assert_eq!(cautions(&it, 2, Role::Owner), [Caution::NewOwner(member(2))]);
@@ -128,8 +128,8 @@ mod tests {
     fn the_last_owner_can_neither_step_down_nor_leave() {
         let it = TestWorkspace::new(Role::Owner).with_member("Jonas", Role::Facilitator);
         let step_down = SetRole { member: member(0), role: Role::Facilitator };
-        assert_eq!(it.plan(&step_down), Err(Refusal::LastOwner));
-        assert_eq!(it.plan(&RemoveMember::KeepAnswers(member(0))), Err(Refusal::LastOwner));
+        assert_eq!(it.prepare(&step_down), Err(Refusal::LastOwner));
+        assert_eq!(it.prepare(&RemoveMember::KeepAnswers(member(0))), Err(Refusal::LastOwner));
         assert_eq!(it.0.may_delete_copy(), Err(Refusal::LastOwner));
     }
 
@@ -138,8 +138,8 @@ mod tests {
         let it = TestWorkspace::new(Role::Facilitator).with_member("Jonas", Role::Owner);
         let mut it = it.with_member("Li", Role::Respondent);
         let remove = RemoveMember::KeepAnswers(member(2));
-        assert_eq!(it.plan(&remove), Err(Refusal::RoleTooLow(remove.permission())));
+        assert_eq!(it.prepare(&remove), Err(Refusal::RoleTooLow(remove.permission())));
         it.0.members.get_mut(&member(2)).unwrap().guest = true;
-        assert_eq!(it.plan(&remove).unwrap().edits(), [Edit::Remove(member(2))]);
+        assert_eq!(it.prepare(&remove).unwrap().edits(), [Edit::Remove(member(2))]);
     }
 }

@@ -5,7 +5,7 @@ use muster_base::ids::{MemberId, ReviewId};
 use super::RemoveMember;
 use crate::{
     content::{edit::Edit, words::WordsEdit},
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
 };
 
@@ -18,18 +18,18 @@ use crate::{
 pub struct EraseMember(pub MemberId);
 
 impl Intent for EraseMember {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::Erase(self.0))?;
         let member = context.workspace.known_member(self.0)?;
         if member.is_erased {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         let mut cautions = vec![Caution::Erases(self.0)];
         if member.removed.is_none() {
-            cautions.extend_from_slice(RemoveMember::KeepAnswers(self.0).plan(context)?.cautions());
+            cautions.extend_from_slice(RemoveMember::KeepAnswers(self.0).prepare(context)?.cautions());
             cautions.retain(|it| !matches!(it, Caution::AnswersStay { .. } | Caution::Clock(_)));
         }
-        Ok(EditPlan::new(context, vec![Edit::Words(WordsEdit::Erase(self.0))])
+        Ok(Changeset::new(context, vec![Edit::Words(WordsEdit::Erase(self.0))])
             .with_cautions(cautions))
     }
 }
@@ -43,13 +43,13 @@ impl Intent for EraseMember {
 pub struct EraseNotes(pub ReviewId);
 
 impl Intent for EraseNotes {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::EraseNotes(self.0))?;
         let edit = Edit::Words(WordsEdit::EraseNotes(self.0));
         let title = match context.workspace.removed_reviews.get(&self.0) {
             Some(removed) => removed.title.clone(),
             None => context.workspace.review(self.0)?.title.clone(),
         };
-        Ok(EditPlan::new(context, vec![edit]).with_cautions([Caution::ErasesNotes(title)]))
+        Ok(Changeset::new(context, vec![edit]).with_cautions([Caution::ErasesNotes(title)]))
     }
 }

@@ -9,7 +9,7 @@ use super::SetRole;
 use crate::{
     content::edit::Edit,
     control::{Member, op::Role},
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::Workspace,
 };
@@ -38,7 +38,7 @@ impl MakeOwner {
 }
 
 impl Intent for MakeOwner {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::ReplaceRecoveryCode)?;
         if self.erases_notes && context.workspace.late_work().next().is_some() {
             return Err(Refusal::LateWorkWaits);
@@ -50,7 +50,7 @@ impl Intent for MakeOwner {
             context.workspace.has_interview_notes_for(Role::Owner).then_some(of_notes),
         );
         match self.to {
-            Some(member) if (SetRole { member, role: Role::Owner }).plan(context)?.is_empty() => {}
+            Some(member) if (SetRole { member, role: Role::Owner }).prepare(context)?.is_empty() => {}
             Some(member) => {
                 edits.push(Edit::SetRole { member, role: Role::Owner });
                 cautions.push(Caution::NewOwner(member));
@@ -60,7 +60,7 @@ impl Intent for MakeOwner {
                 cautions.push(Caution::CodeForSuccessor);
             }
         }
-        Ok(EditPlan::new(context, edits).with_cautions(cautions))
+        Ok(Changeset::new(context, edits).with_cautions(cautions))
     }
 }
 

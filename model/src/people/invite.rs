@@ -10,7 +10,7 @@ use super::sharing::{Answering, Newcomer};
 use crate::{
     content::edit::Edit,
     control::{Invite, ReviewState, op::Role},
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
@@ -68,7 +68,7 @@ impl Invitee {
 /// Creates an invitation and its ticket.
 ///
 /// This isn't an [`Intent`], because the id of an invitation comes from the ticket's secret. The node draws the secret
-/// and writes the [`PlannedInvitation`].
+/// and writes the [`InvitationTerms`].
 ///
 /// # Errors
 ///
@@ -88,7 +88,7 @@ pub struct CreateTicket {
 
 /// An invitation that lacks only its id. The fields are those of [`Edit::Invite`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PlannedInvitation {
+pub struct InvitationTerms {
     /// Role of the holder.
     pub role: Role,
     /// Set for a further device of this member.
@@ -112,7 +112,7 @@ impl CreateTicket {
     }
 
     /// Returns the invitation to write, or the reason why there is none.
-    pub fn plan(&self, context: &IntentContext<'_>) -> Result<PlannedInvitation, Refusal> {
+    pub fn prepare(&self, context: &IntentContext<'_>) -> Result<InvitationTerms, Refusal> {
         let workspace = context.workspace;
         workspace.may(self.invitee.permission())?;
         let (role, member, name) = match self.invitee {
@@ -129,11 +129,11 @@ impl CreateTicket {
         } else {
             context.now.plus_millis(Self::DEFAULT_DAYS * 86_400_000)
         };
-        Ok(PlannedInvitation { role, member, dimensions, expires, name })
+        Ok(InvitationTerms { role, member, dimensions, expires, name })
     }
 }
 
-impl PlannedInvitation {
+impl InvitationTerms {
     /// Returns the edit that writes the invitation with the id of its ticket.
     pub fn into_edit(self, invite: InviteId) -> Edit {
         let Self { role, member, dimensions, expires, name } = self;
@@ -150,7 +150,7 @@ impl PlannedInvitation {
 pub struct RevokeInvitation(pub InviteId);
 
 impl Intent for RevokeInvitation {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::RevokeInvitation(self.0))?;
         let workspace = context.workspace;
         let repeats = workspace.invites.values().filter(|other| {
@@ -159,7 +159,7 @@ impl Intent for RevokeInvitation {
                 && workspace.may(Permission::RevokeInvitation(other.id)).is_ok()
         });
         let ids = std::iter::once(self.0).chain(repeats.map(|it| it.id));
-        Ok(EditPlan::new(context, ids.map(Edit::RevokeInvite).collect()))
+        Ok(Changeset::new(context, ids.map(Edit::RevokeInvite).collect()))
     }
 }
 
@@ -178,7 +178,7 @@ pub enum DecideRequest {
 }
 
 impl Intent for DecideRequest {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (device, edit) = match *self {
             Self::Accept(device) => (device, Edit::Accept(device)),
             Self::Refuse(device) => (device, Edit::Refuse(device)),
@@ -192,7 +192,7 @@ impl Intent for DecideRequest {
         if *self == Self::Accept(device) {
             edits.extend(context.workspace.bypassed_invitations(device).map(Edit::RevokeInvite));
         }
-        Ok(EditPlan::new(context, edits)
+        Ok(Changeset::new(context, edits)
             .with_cautions(namesake.map(crate::intent::Caution::Namesake)))
     }
 }
@@ -228,20 +228,20 @@ mod tests {
         intent::tests::{NOW, REVIEW, TODAY, TestWorkspace, member},
     };
 
-    fn plan(role: Role, invitee: Invitee, name: &str) -> Result<PlannedInvitation, Refusal> {
+    fn prepare(role: Role, invitee: Invitee, name: &str) -> Result<InvitationTerms, Refusal> {
         let it = TestWorkspace::new(role).with_member("Jonas", Role::Respondent);
         let mut workspace = it.with_review(Secrecy::Blind, ReviewState::Open).0;
         let review = Arc::make_mut(workspace.reviews.get_mut(&REVIEW).unwrap());
         review.assignments.insert(member(1), ["staffing".parse().unwrap()].into());
         let ticket =
             CreateTicket { name: name.to_owned(), ..CreateTicket::suggested(&workspace, invitee) };
-        ticket.plan(&IntentContext { workspace: &workspace, now: NOW, today: *TODAY })
+        ticket.prepare(&IntentContext { workspace: &workspace, now: NOW, today: *TODAY })
     }
 
     #[test]
     fn an_invitation_names_one_person_who_is_new_or_known() {
-        assert_eq!(plan(Role::Owner, Invitee::DEFAULT, " "), Err(Refusal::nameless_member()));
-        assert_eq!(plan(Role::Owner, Invitee::DeviceOf(member(1)), "").unwrap().name, "Jonas");
+        assert_eq!(prepare(Role::Owner, Invitee::DEFAULT, " "), Err(Refusal::nameless_member()));
+        assert_eq!(prepare(Role::Owner, Invitee::DeviceOf(member(1)), "").unwrap().name, "Jonas");
         let workspace = TestWorkspace::new(Role::Owner).with_member("Jonas", Role::Respondent).0;
         let named = |name| Invitee::named(&workspace, name, Role::Respondent);
         assert_eq!(["jonas", "Jo"].map(named), [Invitee::DeviceOf(member(1)), Invitee::DEFAULT]);
@@ -249,7 +249,7 @@ mod tests {
 
     #[test]
     fn observers_and_devices_get_no_dimensions() {
-        let is_asked = |invitee| !plan(Role::Owner, invitee, "Ida").unwrap().dimensions.is_empty();
+        let is_asked = |invitee| !prepare(Role::Owner, invitee, "Ida").unwrap().dimensions.is_empty();
         assert!(is_asked(Invitee::DEFAULT));
         assert!(!is_asked(Invitee::NewMember(Role::Observer)));
         assert!(!is_asked(Invitee::DeviceOf(member(0))));
@@ -280,7 +280,7 @@ mod tests {
             workspace.members.get_mut(&member(1)).unwrap().guest = is_guest;
             let context = IntentContext { workspace: &workspace, now: NOW, today: *TODAY };
             let ticket = CreateTicket::suggested(&workspace, Invitee::DeviceOf(member(1)));
-            let terms = ticket.plan(&context).unwrap();
+            let terms = ticket.prepare(&context).unwrap();
             assert_eq!(terms.expires == Invite::WHILE_COLLECTING, is_guest);
         }
     }
@@ -295,7 +295,7 @@ mod tests {
             (Role::Observer, Invitee::DeviceOf(member(0)), true),
         ] {
             assert_eq!(
-                plan(role, invitee, "Ida").is_ok(),
+                prepare(role, invitee, "Ida").is_ok(),
                 is_allowed,
                 "{role:?} invites {invitee:?}"
             );

@@ -12,7 +12,7 @@ use crate::{
         },
         edit::Edit,
     },
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::Workspace,
 };
@@ -82,7 +82,7 @@ impl ChangeActions {
 }
 
 impl Intent for ChangeActions {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, assessment) = (context.workspace, self.assessment);
         for (action, entry) in &self.entries {
             workspace.may(self.permission(*action, entry))?;
@@ -128,9 +128,9 @@ impl Intent for ChangeActions {
             entries.extend(self.review.map(|it| (id, ActionEntry::Review(Some(it)))));
         }
         if entries.is_empty() {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
-        Ok(EditPlan::new(context, vec![Edit::Plan { assessment, entries }]))
+        Ok(Changeset::new(context, vec![Edit::Plan { assessment, entries }]))
     }
 }
 
@@ -177,13 +177,13 @@ pub struct CommentOnAction {
 }
 
 impl Intent for CommentOnAction {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (assessment, action, text) =
             (self.assessment, self.action, self.text.trim().to_owned());
         context.workspace.current_role()?;
         context.workspace.action(assessment, action)?;
         action::check_comment(&text)?;
-        Ok(EditPlan::new(context, vec![Edit::CommentAction { assessment, action, text }]))
+        Ok(Changeset::new(context, vec![Edit::CommentAction { assessment, action, text }]))
     }
 }
 
@@ -200,19 +200,19 @@ mod tests {
 
     const ACTION: ActionId = ActionId::from_bytes([1; 16]);
 
-    fn add(role: Role, entries: &[ActionEntry]) -> Result<EditPlan, Refusal> {
+    fn add(role: Role, entries: &[ActionEntry]) -> Result<Changeset, Refusal> {
         let entries = entries.iter().map(|it| (ACTION, it.clone())).collect();
         let it = TestWorkspace::new(role).with_review(Secrecy::Open, ReviewState::Open);
-        it.plan(&ChangeActions { assessment: ASSESSMENT, review: Some(REVIEW), entries })
+        it.prepare(&ChangeActions { assessment: ASSESSMENT, review: Some(REVIEW), entries })
     }
 
     #[test]
     fn a_new_action_is_trimmed_has_no_empty_fields_and_names_its_review() {
         let title = |text: &str| ActionEntry::Title(text.to_owned());
-        let plan = add(Role::Facilitator, &[title(" Rehearse "), ActionEntry::Due(None)]).unwrap();
+        let changeset = add(Role::Facilitator, &[title(" Rehearse "), ActionEntry::Due(None)]).unwrap();
         let entries =
             vec![(ACTION, title("Rehearse")), (ACTION, ActionEntry::Review(Some(REVIEW)))];
-        assert_eq!(plan.edits(), [Edit::Plan { assessment: ASSESSMENT, entries }]);
+        assert_eq!(changeset.edits(), [Edit::Plan { assessment: ASSESSMENT, entries }]);
     }
 
     #[test]

@@ -17,7 +17,7 @@ use crate::{
         edit::Edit,
     },
     findings::{ChangeFindings, FindingChange, MAX_JUDGEMENT_TEXT},
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
@@ -41,7 +41,7 @@ pub struct CompleteRoutine {
 }
 
 impl Intent for CompleteRoutine {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { assessment, routine: id, day, .. } = *self;
         let (routine, days) = find_routine(context.workspace, assessment, id)?;
         if day > context.today {
@@ -50,15 +50,15 @@ impl Intent for CompleteRoutine {
         if let Some(figure) = &self.figure {
             routine.check_figure(figure)?;
         } else if days.contains(&day) {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         let value = FollowUpValue::Completion { figure: self.figure.clone() };
-        let plan = plan_follow_up(context, assessment, FollowUpKey::Completion(id, day), Some(value));
+        let changeset = prepare_follow_up(context, assessment, FollowUpKey::Completion(id, day), Some(value));
         if days.last() >= Some(&day) {
-            return Ok(plan);
+            return Ok(changeset);
         }
         let entries = vec![(id, ActionEntry::Due(Some(routine.next_after(day))))];
-        Ok(plan.then(ChangeActions { assessment, review: None, entries }.plan(context)?))
+        Ok(changeset.then(ChangeActions { assessment, review: None, entries }.prepare(context)?))
     }
 }
 
@@ -75,14 +75,14 @@ pub struct WithdrawCompletion {
 }
 
 impl Intent for WithdrawCompletion {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { assessment, routine: id, day } = *self;
         let (routine, days) = find_routine(context.workspace, assessment, id)?;
-        let plan = plan_follow_up(context, assessment, FollowUpKey::Completion(id, day), None);
+        let changeset = prepare_follow_up(context, assessment, FollowUpKey::Completion(id, day), None);
         let (action, next) =
             (context.workspace.action(assessment, id)?, Some(routine.next_after(day)));
         let due = match days.as_slice() {
-            _ if days.last() != Some(&day) || action.due != next => return Ok(plan),
+            _ if days.last() != Some(&day) || action.due != next => return Ok(changeset),
             [.., previous, _] => ActionEntry::Due(Some(routine.next_after(*previous))),
             _ => {
                 let step =
@@ -90,8 +90,8 @@ impl Intent for WithdrawCompletion {
                 step.and_then(|it| it.before.first().cloned()).unwrap_or(ActionEntry::Due(next))
             }
         };
-        Ok(plan.then(
-            ChangeActions { assessment, review: None, entries: vec![(id, due)] }.plan(context)?,
+        Ok(changeset.then(
+            ChangeActions { assessment, review: None, entries: vec![(id, due)] }.prepare(context)?,
         ))
     }
 }
@@ -128,7 +128,7 @@ pub struct SetFindingStatus {
 }
 
 impl Intent for SetFindingStatus {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, status) = (context.workspace, self.status);
         workspace.may(Permission::ChangePlan)?;
         workspace.may(Permission::WriteFindings(self.review))?;
@@ -145,21 +145,21 @@ impl Intent for SetFindingStatus {
             let response = (!response.is_empty()).then_some(response);
             let change =
                 Some(FindingChange { status: Some(status), response, ..FindingChange::default() });
-            let plan =
-                ChangeFindings { review: review.id, id: self.id.clone(), change }.plan(context)?;
-            return Ok(plan.then(plan_follow_up(context, review.assessment, key, None)));
+            let changeset =
+                ChangeFindings { review: review.id, id: self.id.clone(), change }.prepare(context)?;
+            return Ok(changeset.then(prepare_follow_up(context, review.assessment, key, None)));
         }
         let stored =
             workspace.plans.get(&review.assessment).and_then(|it| it.verdict(review.id, &self.id));
         if stored.is_some_and(|it| it.status == status && it.response == response)
             && !has_conflict(context, review.assessment, &key)
         {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         let is_as_reviewed =
             status == FindingStatus::Open && finding.state.is_open() && response.is_empty();
         let verdict = FollowUpValue::Verdict(Verdict { status, response, day: context.today });
-        Ok(plan_follow_up(context, review.assessment, key, (!is_as_reviewed).then_some(verdict)))
+        Ok(prepare_follow_up(context, review.assessment, key, (!is_as_reviewed).then_some(verdict)))
     }
 }
 
@@ -176,13 +176,13 @@ pub struct RequestDecision {
 }
 
 impl Intent for RequestDecision {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::ChangePlan)?;
         let assessment = context.workspace.review(self.review)?.assessment;
         let (text, day) = (trim_request(&self.text)?, context.today);
         let value =
             (!text.is_empty()).then_some(FollowUpValue::Request(DecisionRequest { text, day }));
-        Ok(plan_follow_up(context, assessment, FollowUpKey::Request(self.review), value))
+        Ok(prepare_follow_up(context, assessment, FollowUpKey::Request(self.review), value))
     }
 }
 
@@ -198,10 +198,10 @@ pub struct SetInterval {
 }
 
 impl Intent for SetInterval {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::ChangePlan)?;
         let value = Some(FollowUpValue::Interval(self.interval));
-        Ok(plan_follow_up(context, self.assessment, FollowUpKey::Interval, value))
+        Ok(prepare_follow_up(context, self.assessment, FollowUpKey::Interval, value))
     }
 }
 
@@ -223,16 +223,16 @@ fn has_conflict(context: &IntentContext<'_>, assessment: AssessmentId, key: &Fol
         .is_some_and(|it| it.conflicting_verdicts.contains_key(key))
 }
 
-/// Plans to write `value`, unless it is the only one stored already.
-fn plan_follow_up(
+/// Prepares writing `value`, unless it is the only one stored already.
+fn prepare_follow_up(
     context: &IntentContext<'_>,
     assessment: AssessmentId,
     key: FollowUpKey,
     value: Option<FollowUpValue>,
-) -> EditPlan {
+) -> Changeset {
     let stored = context.workspace.plans.get(&assessment).and_then(|it| it.follow_ups.get(&key));
     if stored == value.as_ref() && !has_conflict(context, assessment, &key) {
-        return EditPlan::default();
+        return Changeset::default();
     }
-    EditPlan::new(context, vec![Edit::FollowUp { assessment, entries: vec![(key, value)] }])
+    Changeset::new(context, vec![Edit::FollowUp { assessment, entries: vec![(key, value)] }])
 }

@@ -6,7 +6,7 @@ use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 use super::answer_patch::trimmed;
 use crate::{
     content::{action, agreement::Agreement, edit::Edit},
-    intent::{Caution, EditPlan, Intent, IntentContext, check_answer},
+    intent::{Caution, Changeset, Intent, IntentContext, check_answer},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
@@ -54,7 +54,7 @@ impl Agree {
 }
 
 impl Intent for Agree {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::Agree(self.review))?;
         let review = context.workspace.review(self.review)?;
         let framework = context.workspace.framework_of(review).ok_or(Refusal::PackNotHere)?;
@@ -76,7 +76,7 @@ impl Intent for Agree {
         }
         agreement.check_lengths()?;
         let agreed = vec![(self.question.clone(), Some(agreement))];
-        Ok(EditPlan::new(context, vec![Edit::Agree { review: self.review, agreed }]))
+        Ok(Changeset::new(context, vec![Edit::Agree { review: self.review, agreed }]))
     }
 }
 
@@ -103,14 +103,14 @@ pub struct WithdrawAgreement {
 }
 
 impl Intent for WithdrawAgreement {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { review, question } = self.clone();
         context.workspace.may(Permission::Agree(review))?;
         let dossier = &context.workspace.review(review)?.dossier;
         if !dossier.agreed.contains_key(&question) && !dossier.conflicts.contains_key(&question) {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
-        Ok(EditPlan::new(context, vec![Edit::Agree { review, agreed: vec![(question, None)] }]))
+        Ok(Changeset::new(context, vec![Edit::Agree { review, agreed: vec![(question, None)] }]))
     }
 }
 
@@ -131,14 +131,14 @@ pub struct CommentOnQuestion {
 }
 
 impl Intent for CommentOnQuestion {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (review, question) = (self.review, self.question.clone());
         context.workspace.may(Permission::Comment(review))?;
         let text = self.text.trim().to_owned();
         action::check_comment(&text)?;
         let expects_secrecy =
             context.workspace.review(review)?.is_secret() && !context.workspace.is_alone();
-        Ok(EditPlan::new(context, vec![Edit::Comment { review, question, text }])
+        Ok(Changeset::new(context, vec![Edit::Comment { review, question, text }])
             .with_cautions(expects_secrecy.then_some(Caution::CommentIsShared)))
     }
 }
@@ -169,7 +169,7 @@ mod tests {
 
     fn refusal(intent: &Agree) -> Option<Refusal> {
         let it = TestWorkspace::new(Role::Facilitator);
-        it.with_review(Secrecy::Blind, ReviewState::Revealed).plan(intent).err()
+        it.with_review(Secrecy::Blind, ReviewState::Revealed).prepare(intent).err()
     }
 
     #[test]

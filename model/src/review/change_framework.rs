@@ -8,7 +8,7 @@ use muster_scoring::framework::Framework;
 use super::{OpenReview, RemoveReview, ReviewedAssessment};
 use crate::{
     control::Assessment,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     series::{CreateAssessment, Migrate},
     snapshot::Workspace,
@@ -53,7 +53,7 @@ impl ChangeFramework {
 }
 
 impl Intent for ChangeFramework {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::ChangeFramework(self.review))?;
         let review = workspace.review(self.review)?;
@@ -82,7 +82,7 @@ impl Intent for ChangeFramework {
         // The title is free once the review is removed.
         let mut remaining = workspace.clone();
         remaining.reviews.remove(&review.id);
-        let opening = open.plan(&IntentContext { workspace: &remaining, ..*context })?;
-        Ok(RemoveReview { review: review.id }.plan(context)?.then(opening))
+        let opening = open.prepare(&IntentContext { workspace: &remaining, ..*context })?;
+        Ok(RemoveReview { review: review.id }.prepare(context)?.then(opening))
     }
 }

@@ -4,7 +4,7 @@ use muster_base::ids::ReviewId;
 
 use crate::{
     content::edit::Edit,
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LONGEST_NAME, LimitedText, Refusal},
@@ -27,7 +27,7 @@ pub struct CorrectReview {
 }
 
 impl Intent for CorrectReview {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::CorrectReview(self.review))?;
         let review = workspace.review(self.review)?;
@@ -40,7 +40,7 @@ impl Intent for CorrectReview {
         let later = workspace.review_after(review).map(|it| Caution::LaterReview(it.title.clone()));
         let late = review.dossier.late.len();
         let late = (late > 0).then_some(Caution::CountsLateDecisions(late));
-        Ok(EditPlan::new(context, edits).with_cautions(later).with_cautions(late))
+        Ok(Changeset::new(context, edits).with_cautions(later).with_cautions(late))
     }
 }
 
@@ -53,12 +53,12 @@ impl Intent for CorrectReview {
 pub struct DiscardCorrection(pub ReviewId);
 
 impl Intent for DiscardCorrection {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::OpenReview)?;
         if !context.workspace.review(self.0)?.is_being_corrected() {
             return Err(Refusal::NothingToDiscard);
         }
-        Ok(EditPlan::new(context, vec![Edit::DiscardCorrection(self.0)])
+        Ok(Changeset::new(context, vec![Edit::DiscardCorrection(self.0)])
             .with_cautions([Caution::DiscardsCorrection]))
     }
 }

@@ -6,7 +6,7 @@ use super::SubmitAnswers;
 use crate::{
     content::edit::Edit,
     control::{ReviewState, fold::RejectReason},
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::{Review, Workspace, amendments::LateRemedy},
 };
@@ -23,7 +23,7 @@ pub struct Reveal {
 }
 
 impl Intent for Reveal {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::Reveal(self.review))?;
         let review = workspace.review(self.review)?;
@@ -37,15 +37,15 @@ impl Intent for Reveal {
         let mut edits = Vec::new();
         // Users who have answered everything needn't send it to themselves first.
         if let Some(me) = workspace.me.filter(|it| awaited.contains(it) && is_complete(it))
-            && let Ok(own) = (SubmitAnswers { review: review.id, guest: None }).plan(context)
+            && let Ok(own) = (SubmitAnswers { review: review.id, guest: None }).prepare(context)
         {
             edits = own.into_edits();
             awaited.retain(|it| *it != me);
         }
         edits.push(Edit::Reveal(review.id));
-        let plan = EditPlan::new(context, edits);
+        let changeset = Changeset::new(context, edits);
         let missing = about(awaited, Caution::UnsubmittedCount);
-        Ok(plan.with_cautions(missing).with_cautions(unfinished_answers(workspace, review)))
+        Ok(changeset.with_cautions(missing).with_cautions(unfinished_answers(workspace, review)))
     }
 }
 
@@ -65,12 +65,12 @@ pub struct AcceptLate {
 }
 
 impl Intent for AcceptLate {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, Self { review, member }) = (context.workspace, *self);
         workspace.may(Permission::AcceptLate(review))?;
         match workspace.late_remedy(workspace.review(review)?, member) {
             Some(LateRemedy::Accept | LateRemedy::AwaitAcceptance) => {
-                Ok(EditPlan::new(context, vec![Edit::AcceptLate { review, member }]))
+                Ok(Changeset::new(context, vec![Edit::AcceptLate { review, member }]))
             }
             Some(LateRemedy::Submit | LateRemedy::AwaitSubmission) => {
                 Err(Refusal::LateNotSubmitted)
@@ -122,9 +122,9 @@ mod tests {
         let it =
             TestWorkspace::new(Role::Respondent).with_review(Secrecy::Blind, ReviewState::Open);
         let too_low = |permission| Err(Refusal::RoleTooLow(permission));
-        assert_eq!(it.plan(&Reveal { review: REVIEW }), too_low(Permission::Reveal(REVIEW)));
+        assert_eq!(it.prepare(&Reveal { review: REVIEW }), too_low(Permission::Reveal(REVIEW)));
         assert_eq!(
-            it.plan(&FinishReview { review: REVIEW, note: String::new() }),
+            it.prepare(&FinishReview { review: REVIEW, note: String::new() }),
             too_low(Permission::CloseReview(REVIEW))
         );
     }

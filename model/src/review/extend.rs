@@ -9,7 +9,7 @@ use super::OpenReview;
 use crate::{
     content::edit::Edit,
     control::ReviewState,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::refusal::Refusal,
     snapshot::{Review, Workspace},
 };
@@ -31,7 +31,7 @@ pub struct ExtendReview {
 }
 
 impl Intent for ExtendReview {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let open = Box::new(self.open.checked_edit(context)?);
         let mut settings =
             Vec::from_iter(self.all_questions.then(|| Setting::Baselines(BTreeSet::new())));
@@ -40,7 +40,7 @@ impl Intent for ExtendReview {
         if let Some(summary) = last.and_then(|it| it.settings.judged(&key).cloned()) {
             settings.push(Setting::Judgement { key, value: Some(summary) });
         }
-        Ok(EditPlan::new(context, vec![Edit::ExtendReview { open, settings }]))
+        Ok(Changeset::new(context, vec![Edit::ExtendReview { open, settings }]))
     }
 }
 

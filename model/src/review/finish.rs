@@ -14,7 +14,7 @@ use super::{
 use crate::{
     content::edit::Edit,
     control::{MAX_NOTE, ReviewState},
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
@@ -42,7 +42,7 @@ pub struct FinishReview {
 }
 
 impl Intent for FinishReview {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::CloseReview(self.review))?;
         let review = workspace.review(self.review)?;
@@ -65,7 +65,7 @@ impl Intent for FinishReview {
         let marked = workspace.marked_devices_in(review).first().map(|it| it.mark.member);
         let mut awaited = workspace.awaited_members(review);
         awaited.retain(|it| workspace.me != Some(*it) && review.state == ReviewState::Open);
-        Ok(EditPlan::new(context, edits)
+        Ok(Changeset::new(context, edits)
             .with_cautions(marked.map(Caution::UnapprovedDevice))
             .with_cautions(about(awaited, Caution::UnsubmittedAtClosing))
             .with_cautions(unsettled_at_closing(workspace, review))
@@ -121,9 +121,9 @@ fn submissions(context: &IntentContext<'_>, review: &Review) -> Vec<Edit> {
         let guest = workspace.is_guest(member).then_some(member);
         // A person without answers has nothing to submit, so a refusal is no obstacle.
         if (guest.is_some() || workspace.me == Some(member))
-            && let Ok(plan) = (SubmitAnswers { review: review.id, guest }).plan(context)
+            && let Ok(changeset) = (SubmitAnswers { review: review.id, guest }).prepare(context)
         {
-            edits.extend(plan.into_edits());
+            edits.extend(changeset.into_edits());
         }
     }
     edits

@@ -13,7 +13,7 @@ use super::{OpenReview, ReviewedAssessment};
 use crate::{
     content::edit::{Edit, ImportedContent},
     control::op::Secrecy,
-    intent::{EditPlan, Intent, IntentContext, check_answer},
+    intent::{Changeset, Intent, IntentContext, check_answer},
     rights::{
         checked_name,
         refusal::{NamedItem, Refusal},
@@ -128,7 +128,7 @@ impl ImportedContent {
 }
 
 impl Intent for ImportReview {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let open = OpenReview {
             assessment: self.assessment.clone(),
             title: self.title.clone(),
@@ -155,7 +155,7 @@ impl Intent for ImportReview {
             entry.check_entry(framework)?;
         }
         let edit = Edit::OpenPastReview { open, day: self.day, imported: Some(imported) };
-        Ok(EditPlan::new(context, vec![edit]))
+        Ok(Changeset::new(context, vec![edit]))
     }
 }
 
@@ -194,9 +194,9 @@ mod tests {
                 scores: of_group(2),
                 targets: of_group(target),
             });
-            let plan = it.plan(&review).unwrap();
-            let [Edit::OpenPastReview { imported: Some(content), .. }] = plan.edits() else {
-                panic!("{plan:?}");
+            let changeset = it.prepare(&review).unwrap();
+            let [Edit::OpenPastReview { imported: Some(content), .. }] = changeset.edits() else {
+                panic!("{changeset:?}");
             };
             let set = content.targets.iter().map(|(node, level)| format!("{node} {level}"));
             assert_eq!(set.collect::<Vec<_>>(), [format!("leadership level{target}")]);
@@ -208,15 +208,15 @@ mod tests {
         let it = TestWorkspace::new(Role::Owner)
             .with_member("Ben", Role::Respondent)
             .with_review(Secrecy::Blind, ReviewState::Open);
-        let plan = it.plan(&import(&["mara", "Zoe"])).unwrap();
-        let [Edit::OpenPastReview { imported: Some(content), .. }] = plan.edits() else {
-            panic!("{plan:?}");
+        let changeset = it.prepare(&import(&["mara", "Zoe"])).unwrap();
+        let [Edit::OpenPastReview { imported: Some(content), .. }] = changeset.edits() else {
+            panic!("{changeset:?}");
         };
         assert_eq!(content.answers.keys().cloned().collect::<Vec<_>>(), [None, Some("Zoe".into())]);
-        assert_eq!(it.plan(&import(&["ben"])), Err(Refusal::NotAGuest { name: "Ben".into() }));
-        assert_eq!(it.plan(&import(&[])), Err(Refusal::NothingToImport));
+        assert_eq!(it.prepare(&import(&["ben"])), Err(Refusal::NotAGuest { name: "Ben".into() }));
+        assert_eq!(it.prepare(&import(&[])), Err(Refusal::NothingToImport));
         let day = Date::new(2027, 1, 1).unwrap();
         let future = ImportReview { day, ..import(&["Zoe"]) };
-        assert_eq!(it.plan(&future), Err(Refusal::ReviewInFuture(day)));
+        assert_eq!(it.prepare(&future), Err(Refusal::ReviewInFuture(day)));
     }
 }

@@ -13,7 +13,7 @@ use crate::{
         edit::{Edit, GuestEdit},
         words::{UnclearLine, WordsEdit},
     },
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::{Review, Workspace},
 };
@@ -35,13 +35,13 @@ pub struct ImportReplies {
 }
 
 impl Intent for ImportReplies {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         if self.replies.iter().any(|it| it.guest().is_some()) || !self.submissions.is_empty() {
             context.workspace.may(Permission::ImportReplies)?;
         }
         let mut edits = Vec::new();
         for reply in &self.replies {
-            edits.extend(reply.plan(context)?.into_edits());
+            edits.extend(reply.prepare(context)?.into_edits());
         }
         for &(guest, review) in &self.submissions {
             // `SubmitAnswers` would judge by the snapshot, which lacks the answers above.
@@ -54,7 +54,7 @@ impl Intent for ImportReplies {
                 edits.push(Edit::Words(WordsEdit::Unclear(line.clone())));
             }
         }
-        Ok(EditPlan::new(context, edits))
+        Ok(Changeset::new(context, edits))
     }
 }
 
@@ -136,13 +136,13 @@ pub struct ImportSheet {
 }
 
 impl Intent for ImportSheet {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, changes) = (context.workspace, &self.changes);
-        let plan = changes.plan(context)?;
+        let changeset = changes.prepare(context)?;
         let review = workspace.review(changes.review)?;
         let foreign = self.origin.cautions(workspace, review, changes.guest());
         let newer = (self.newer > 0).then_some(Caution::ReplacesNewerAnswers(self.newer));
-        Ok(plan.with_cautions(foreign).with_cautions(newer))
+        Ok(changeset.with_cautions(foreign).with_cautions(newer))
     }
 }
 

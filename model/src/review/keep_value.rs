@@ -4,7 +4,7 @@ use super::{GuestSource, RecordAnswers};
 use crate::{
     content::edit::Edit,
     document::ConflictContent,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::conflict::{Conflict, ConflictSubject, ConflictingField},
 };
@@ -24,9 +24,9 @@ pub struct KeepValue {
 }
 
 impl Intent for KeepValue {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(self.permission)?;
-        Ok(EditPlan::new(context, vec![self.edit.clone()]))
+        Ok(Changeset::new(context, vec![self.edit.clone()]))
     }
 }
 

@@ -13,7 +13,7 @@ use muster_scoring::{
 
 use crate::{
     findings::judge::one_line,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     series::ChangeSettings,
     snapshot::Review,
@@ -67,7 +67,7 @@ impl LeaveOut {
 }
 
 impl Intent for LeaveOut {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::SetBaselines(Some(self.review)))?;
         let review = context.workspace.review(self.review)?;
         let framework = context.workspace.planning_framework(review.assessment)?;
@@ -85,6 +85,6 @@ impl Intent for LeaveOut {
             .map(|it| JudgementKey::LeftOut(it.id.clone()));
         let settings = keys.map(|key| Setting::Judgement { key, value: value.clone() }).collect();
         ChangeSettings { assessment: review.assessment, review: Some(review.id), settings }
-            .plan(context)
+            .prepare(context)
     }
 }

@@ -5,7 +5,7 @@ use muster_scoring::answer::{Answer, AnswerValue};
 
 use crate::{
     content::{edit::Edit, words::WordsEdit},
-    intent::{Caution, EditPlan, Intent, IntentContext, check_answer},
+    intent::{Caution, Changeset, Intent, IntentContext, check_answer},
     rights::{Permission, refusal::Refusal},
 };
 
@@ -27,7 +27,7 @@ pub struct WriteNote {
 }
 
 impl Intent for WriteNote {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (Self { review, guest, question, text }, workspace) = (self.clone(), context.workspace);
         workspace.may(Permission::Answer(review, guest))?;
         let framework =
@@ -41,7 +41,7 @@ impl Intent for WriteNote {
             question,
             text: answer.note,
         };
-        Ok(EditPlan::new(context, vec![Edit::Words(edit)]))
+        Ok(Changeset::new(context, vec![Edit::Words(edit)]))
     }
 }
 
@@ -60,10 +60,10 @@ pub struct WithdrawWords {
 }
 
 impl Intent for WithdrawWords {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (Self { review, guest, question }, workspace) = (self.clone(), context.workspace);
         workspace.may(Permission::WithdrawWords(review, guest))?;
         let edit = WordsEdit::Withdraw { review, member: workspace.respondent(guest)?, question };
-        Ok(EditPlan::new(context, vec![Edit::Words(edit)]).with_cautions([Caution::WithdrawsWords]))
+        Ok(Changeset::new(context, vec![Edit::Words(edit)]).with_cautions([Caution::WithdrawsWords]))
     }
 }

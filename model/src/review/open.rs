@@ -11,7 +11,7 @@ use muster_scoring::framework::Framework;
 use crate::{
     content::edit::Edit,
     control::op::Secrecy,
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
@@ -169,14 +169,14 @@ impl OpenReview {
 }
 
 impl Intent for OpenReview {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let mut edit = self.checked_edit(context)?;
         if let Some(day) = self.date {
             edit = Edit::OpenPastReview { open: Box::new(edit), day, imported: None };
         }
         let start = self.date.unwrap_or(context.today);
         let past = self.due.filter(|it| *it < start).map(Caution::PastDue);
-        Ok(EditPlan::new(context, vec![edit]).with_cautions(past))
+        Ok(Changeset::new(context, vec![edit]).with_cautions(past))
     }
 }
 
@@ -208,7 +208,7 @@ impl Assign {
 }
 
 impl Intent for Assign {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, Self { review, member, mut add, mut remove }) =
             (context.workspace, self.clone());
         workspace.may(Permission::Assign(review))?;
@@ -222,7 +222,7 @@ impl Intent for Assign {
             nodes.dedup();
         }
         // The edit isn't reduced to what differs from the snapshot, which lags behind quick clicks.
-        Ok(EditPlan::new(context, vec![Edit::Assign { review, member, add, remove }]))
+        Ok(Changeset::new(context, vec![Edit::Assign { review, member, add, remove }]))
     }
 }
 
@@ -276,14 +276,14 @@ mod tests {
     #[test]
     fn a_new_assessment_and_its_review_are_one_edit_unless_the_title_is_taken() {
         let it = TestWorkspace::new(Role::Owner).with_review(Secrecy::Blind, ReviewState::Closed);
-        let plan = |assessment: &str| {
+        let prepare = |assessment: &str| {
             let suggested = OpenReview::suggested(&it.0, new_assessment(assessment));
-            it.plan(&OpenReview { title: " 2026 H2 ".to_owned(), ..suggested })
+            it.prepare(&OpenReview { title: " 2026 H2 ".to_owned(), ..suggested })
         };
-        let opened = plan("Plants").unwrap();
+        let opened = prepare("Plants").unwrap();
         assert!(
             matches!(opened.edits(), [Edit::OpenFirstReview { title, .. }] if title == "2026 H2")
         );
-        assert!(matches!(plan("security programme"), Err(Refusal::NameTaken { .. })));
+        assert!(matches!(prepare("security programme"), Err(Refusal::NameTaken { .. })));
     }
 }

@@ -16,7 +16,7 @@ use crate::{
         words::{LineTopic, UnclearLine},
     },
     editions::QuestionChange,
-    intent::{EditPlan, Intent, IntentContext, check_answer},
+    intent::{Changeset, Intent, IntentContext, check_answer},
     rights::{Permission, refusal::Refusal},
     snapshot::{Review, Workspace, succession::PreviousAnswer, visible::lacks_words},
 };
@@ -121,7 +121,7 @@ impl RecordAnswers {
 }
 
 impl Intent for RecordAnswers {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let IntentContext { workspace, today, .. } = *context;
         workspace.may(Permission::Answer(self.review, self.guest()))?;
         if let Some(source) = self.source.filter(|it| it.date > today) {
@@ -135,9 +135,9 @@ impl Intent for RecordAnswers {
             }
         }
         if self.answers.is_empty() {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
-        Ok(EditPlan::new(context, self.clone().into_edits(workspace)?))
+        Ok(Changeset::new(context, self.clone().into_edits(workspace)?))
     }
 }
 
@@ -167,14 +167,14 @@ impl AddEvidence {
 }
 
 impl Intent for AddEvidence {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { review, guest, question, piece } = self.clone();
         let mut answer = context.workspace.answer_to_prove(review, guest, &question)?.clone();
         if answer.evidence.contains(&piece) {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         answer.evidence.push(piece);
-        RecordAnswers::correction(review, guest, question, answer, context.today).plan(context)
+        RecordAnswers::correction(review, guest, question, answer, context.today).prepare(context)
     }
 }
 
@@ -202,11 +202,11 @@ impl ClearAnswers {
 }
 
 impl Intent for ClearAnswers {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, review) = (context.workspace, self.review);
         let questions = self.questions(workspace)?;
         if questions.is_empty() {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         let source = self.guest.map(|it| GuestSource::suggested(it, context.today));
         let answers = questions.into_iter().map(|it| (it.clone(), None)).collect();
@@ -217,8 +217,8 @@ impl Intent for ClearAnswers {
             })
             .map(|it| UnclearLine { text: String::new(), ..it.clone() })
             .collect();
-        let settled = ImportReplies { unclear, ..ImportReplies::default() }.plan(context)?;
-        Ok(RecordAnswers { review, source, answers }.plan(context)?.then(settled))
+        let settled = ImportReplies { unclear, ..ImportReplies::default() }.prepare(context)?;
+        Ok(RecordAnswers { review, source, answers }.prepare(context)?.then(settled))
     }
 }
 
@@ -291,7 +291,7 @@ mod tests {
         let refusal = |role, secrecy, guest: Option<MemberId>| {
             let source = guest.map(|it| GuestSource::suggested(it, *TODAY));
             let it = with_guest(role, secrecy, ReviewState::Open);
-            it.plan(&record(source, invalid.clone())).unwrap_err()
+            it.prepare(&record(source, invalid.clone())).unwrap_err()
         };
         let too_low = |guest| Refusal::RoleTooLow(Permission::Answer(REVIEW, guest));
         let (me, gus) = (Some(member(0)), Some(member(1)));
@@ -311,12 +311,12 @@ mod tests {
         let tomorrow = Date::of_days(TODAY.days_since_epoch() + 1);
         let tested =
             |day| Answer { basis: AnswerBasis::Tested(day), ..Answer::new(AnswerValue::DontKnow) };
-        assert_eq!(it.plan(&record(None, tested(*TODAY))).unwrap().edits().len(), 1);
+        assert_eq!(it.prepare(&record(None, tested(*TODAY))).unwrap().edits().len(), 1);
         let in_future = AnswerError::InFuture(question(), tomorrow);
-        assert_eq!(it.plan(&record(None, tested(tomorrow))), Err(in_future.into()));
+        assert_eq!(it.prepare(&record(None, tested(tomorrow))), Err(in_future.into()));
         let source = Some(GuestSource::suggested(member(1), tomorrow));
         let refusal = Refusal::AnsweredInFuture(tomorrow);
-        assert_eq!(it.plan(&record(source, tested(*TODAY))), Err(refusal));
+        assert_eq!(it.prepare(&record(source, tested(*TODAY))), Err(refusal));
     }
 
     #[test]
@@ -331,11 +331,11 @@ mod tests {
 
     #[test]
     fn answers_can_not_be_cleared_after_the_reveal() {
-        let plan = |state| {
+        let prepare = |state| {
             let it = with_guest(Role::Owner, Secrecy::Blind, state);
-            it.plan(&ClearAnswers { review: REVIEW, guest: None })
+            it.prepare(&ClearAnswers { review: REVIEW, guest: None })
         };
-        assert_eq!(plan(ReviewState::Open), Ok(EditPlan::default()));
-        assert_eq!(plan(ReviewState::Revealed), Err(Refusal::AnswersFixed));
+        assert_eq!(prepare(ReviewState::Open), Ok(Changeset::default()));
+        assert_eq!(prepare(ReviewState::Revealed), Err(Refusal::AnswersFixed));
     }
 }

@@ -4,7 +4,7 @@ use muster_base::ids::ReviewId;
 
 use crate::{
     content::edit::Edit,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{NamedItem, Refusal},
@@ -24,9 +24,9 @@ pub struct RemoveReview {
 }
 
 impl Intent for RemoveReview {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::RemoveReview(self.review))?;
-        Ok(EditPlan::new(context, vec![Edit::RemoveReview(self.review)]))
+        Ok(Changeset::new(context, vec![Edit::RemoveReview(self.review)]))
     }
 }
 
@@ -43,14 +43,14 @@ pub struct RestoreReview {
 }
 
 impl Intent for RestoreReview {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::RestoreReview(self.review))?;
         let removed = workspace.removed_reviews.get(&self.review).ok_or(Refusal::NoReview)?;
         if workspace.has_review(removed.assessment, &removed.title) {
             return Err(Refusal::name_taken(NamedItem::Review, &removed.title));
         }
-        Ok(EditPlan::new(context, vec![Edit::RestoreReview(self.review)]))
+        Ok(Changeset::new(context, vec![Edit::RestoreReview(self.review)]))
     }
 }
 
@@ -69,7 +69,7 @@ mod tests {
     fn removing_a_review_that_has_ended_takes_an_owner_but_no_confirmation() {
         let cautions = |role, state| {
             let it = TestWorkspace::new(role).with_review(Secrecy::Blind, state);
-            it.plan(&RemoveReview { review: REVIEW }).map(|it| it.cautions().to_vec())
+            it.prepare(&RemoveReview { review: REVIEW }).map(|it| it.cautions().to_vec())
         };
         assert_eq!(cautions(Role::Facilitator, ReviewState::Open), Ok(Vec::new()));
         let refused = Err(Refusal::EndedReviewNeedsOwner);

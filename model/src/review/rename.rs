@@ -4,7 +4,7 @@ use super::SetDue;
 use crate::{
     content::edit::Edit,
     control::op::RenameTarget,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
 };
 
@@ -23,14 +23,14 @@ pub struct Rename {
 }
 
 impl Intent for Rename {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, of) = (context.workspace, self.of);
         workspace.may(Permission::Rename(of))?;
         if workspace.name_of(of) == Some(self.to.trim()) {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         let to = workspace.checked_new_name(of, &self.to)?;
-        Ok(EditPlan::new(context, vec![Edit::Rename { of, to }]))
+        Ok(Changeset::new(context, vec![Edit::Rename { of, to }]))
     }
 }
 
@@ -48,8 +48,8 @@ pub struct Corrections {
 }
 
 impl Intent for Corrections {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
-        Ok(self.names.plan(context)?.then(Vec::from_iter(self.due).plan(context)?))
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        Ok(self.names.prepare(context)?.then(Vec::from_iter(self.due).prepare(context)?))
     }
 }
 
@@ -73,23 +73,23 @@ mod tests {
         let it = TestWorkspace::new(Role::Respondent).with_member("Jonas", Role::Owner);
         let [me, other] = [0, 1].map(|it| RenameTarget::Member(member(it)));
         let renamed = Edit::Rename { of: me, to: "Mara O.".to_owned() };
-        assert_eq!(it.plan(&rename(me, " Mara O. ")).unwrap().edits(), [renamed]);
-        assert!(it.plan(&rename(me, "Mara ")).unwrap().is_empty());
-        assert!(matches!(it.plan(&rename(me, "jonas")), Err(Refusal::NameTaken { .. })));
+        assert_eq!(it.prepare(&rename(me, " Mara O. ")).unwrap().edits(), [renamed]);
+        assert!(it.prepare(&rename(me, "Mara ")).unwrap().is_empty());
+        assert!(matches!(it.prepare(&rename(me, "jonas")), Err(Refusal::NameTaken { .. })));
         for of in [other, RenameTarget::Workspace] {
-            assert_eq!(it.plan(&rename(of, "")), Err(Refusal::RoleTooLow(Permission::Rename(of))));
+            assert_eq!(it.prepare(&rename(of, "")), Err(Refusal::RoleTooLow(Permission::Rename(of))));
         }
     }
 
     #[test]
     fn one_refused_correction_refuses_all() {
         let it = TestWorkspace::new(Role::Owner).with_review(Secrecy::Blind, ReviewState::Open);
-        let plan = |title| {
+        let prepare = |title| {
             let scope = rename(RenameTarget::Scope(ASSESSMENT), "Plant");
             let names = vec![scope, rename(RenameTarget::Review(REVIEW), title)];
-            it.plan(&Corrections { names, due: None })
+            it.prepare(&Corrections { names, due: None })
         };
-        assert_eq!(plan("2027").unwrap().edits().len(), 2);
-        assert!(matches!(plan(" "), Err(Refusal::BadName { .. })));
+        assert_eq!(prepare("2027").unwrap().edits().len(), 2);
+        assert!(matches!(prepare(" "), Err(Refusal::BadName { .. })));
     }
 }

@@ -4,7 +4,7 @@ use muster_base::{ids::ReviewId, time::Date};
 
 use crate::{
     content::edit::Edit,
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
 };
 
@@ -22,14 +22,14 @@ pub struct SetDue {
 }
 
 impl Intent for SetDue {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { review, due } = *self;
         context.workspace.may(Permission::SetDue(review))?;
         if context.workspace.review(review)?.due == due {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         let past = due.filter(|it| *it < context.today).map(Caution::PastDue);
-        Ok(EditPlan::new(context, vec![Edit::SetDue { review, due }]).with_cautions(past))
+        Ok(Changeset::new(context, vec![Edit::SetDue { review, due }]).with_cautions(past))
     }
 }
 
@@ -48,21 +48,21 @@ mod tests {
     fn a_past_day_is_a_caution_and_the_same_day_changes_nothing() {
         let it =
             TestWorkspace::new(Role::Facilitator).with_review(Secrecy::Blind, ReviewState::Open);
-        let plan = |due| it.plan(&SetDue { review: REVIEW, due }).unwrap();
+        let prepare = |due| it.prepare(&SetDue { review: REVIEW, due }).unwrap();
         let yesterday = Date::of_days(TODAY.days_since_epoch() - 1);
-        assert_eq!(plan(Some(yesterday)).cautions(), [Caution::PastDue(yesterday)]);
-        assert_eq!(plan(Some(*TODAY)).cautions(), []);
-        assert!(plan(None).is_empty());
+        assert_eq!(prepare(Some(yesterday)).cautions(), [Caution::PastDue(yesterday)]);
+        assert_eq!(prepare(Some(*TODAY)).cautions(), []);
+        assert!(prepare(None).is_empty());
     }
 
     #[test]
     fn respondents_and_closed_reviews_are_refused() {
-        let plan = |role, state| {
+        let prepare = |role, state| {
             let it = TestWorkspace::new(role).with_review(Secrecy::Blind, state);
-            it.plan(&SetDue { review: REVIEW, due: Some(*TODAY) })
+            it.prepare(&SetDue { review: REVIEW, due: Some(*TODAY) })
         };
         let too_low = Refusal::RoleTooLow(Permission::SetDue(REVIEW));
-        assert_eq!(plan(Role::Respondent, ReviewState::Open), Err(too_low));
-        assert_eq!(plan(Role::Owner, ReviewState::Closed), Err(Refusal::ReviewClosed));
+        assert_eq!(prepare(Role::Respondent, ReviewState::Open), Err(too_low));
+        assert_eq!(prepare(Role::Owner, ReviewState::Closed), Err(Refusal::ReviewClosed));
     }
 }

@@ -5,7 +5,7 @@ use muster_base::ids::{MemberId, ReviewId};
 use crate::{
     content::edit::Edit,
     control::{MAX_NOTE, fold::RejectReason},
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
@@ -30,7 +30,7 @@ pub struct AskToSign {
 }
 
 impl Intent for AskToSign {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { review, add, remove } = self.clone();
         context.workspace.may(Permission::AskToSign(review))?;
         for id in &add {
@@ -42,7 +42,7 @@ impl Intent for AskToSign {
                 return Err(Refusal::GuestRole);
             }
         }
-        Ok(EditPlan::new(context, vec![Edit::AskToSign { review, add, remove }]))
+        Ok(Changeset::new(context, vec![Edit::AskToSign { review, add, remove }]))
     }
 }
 
@@ -70,7 +70,7 @@ impl SignOff {
 }
 
 impl Intent for SignOff {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::SignOff(self.review))?;
         let (review, note) = (workspace.review(self.review)?, self.note.trim());
@@ -81,7 +81,7 @@ impl Intent for SignOff {
         }
         let (fingerprint, note) = (review.fingerprint.clone(), note.to_owned());
         let edit = Edit::SignOff { review: review.id, fingerprint, note };
-        Ok(EditPlan::new(context, vec![edit]))
+        Ok(Changeset::new(context, vec![edit]))
     }
 }
 

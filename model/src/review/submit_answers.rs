@@ -5,7 +5,7 @@ use muster_scoring::answer::AnswerState;
 
 use crate::{
     content::edit::{Edit, GuestEdit},
-    intent::{Caution, EditPlan, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::{LaneAccess, LaneView},
 };
@@ -25,7 +25,7 @@ pub struct SubmitAnswers {
 }
 
 impl Intent for SubmitAnswers {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (Self { review: id, guest }, workspace) = (*self, context.workspace);
         workspace.may(Permission::Submit(id, guest))?;
         let review = workspace.review(id)?;
@@ -50,7 +50,7 @@ impl Intent for SubmitAnswers {
             Some(guest) => Edit::Guest(GuestEdit::Submit { guest, review: id }),
             None => Edit::Submit(id),
         };
-        Ok(EditPlan::new(context, vec![edit]).with_cautions(conflicts))
+        Ok(Changeset::new(context, vec![edit]).with_cautions(conflicts))
     }
 }
 
@@ -74,12 +74,12 @@ mod tests {
 
     #[test]
     fn a_submission_needs_answers_that_can_still_count() {
-        let plan = |state| {
+        let prepare = |state| {
             let it = TestWorkspace::new(Role::Respondent).with_review(Secrecy::Blind, state);
-            it.plan(&SubmitAnswers { review: REVIEW, guest: None })
+            it.prepare(&SubmitAnswers { review: REVIEW, guest: None })
         };
-        assert_eq!(plan(ReviewState::Open), Err(Refusal::NothingToSubmit));
-        assert_eq!(plan(ReviewState::Revealed), Err(Refusal::AnsweringEnded));
-        assert_eq!(plan(ReviewState::Closed), Err(Refusal::ReviewClosed));
+        assert_eq!(prepare(ReviewState::Open), Err(Refusal::NothingToSubmit));
+        assert_eq!(prepare(ReviewState::Revealed), Err(Refusal::AnsweringEnded));
+        assert_eq!(prepare(ReviewState::Closed), Err(Refusal::ReviewClosed));
     }
 }

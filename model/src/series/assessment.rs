@@ -9,7 +9,7 @@ use crate::{
     content::edit::Edit,
     control::Assessment,
     editions::is_version_of,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
@@ -58,9 +58,9 @@ impl CreateAssessment {
 }
 
 impl Intent for CreateAssessment {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::CreateAssessment)?;
-        Ok(EditPlan::new(context, vec![self.edit(context.workspace)?]))
+        Ok(Changeset::new(context, vec![self.edit(context.workspace)?]))
     }
 }
 
@@ -110,11 +110,11 @@ impl Migrate {
 }
 
 impl Intent for Migrate {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::CreateAssessment)?;
         Ok(match self.successor(context.workspace)? {
-            Some(_) => EditPlan::default(),
-            None => EditPlan::new(context, vec![self.edit()]),
+            Some(_) => Changeset::default(),
+            None => Changeset::new(context, vec![self.edit()]),
         })
     }
 }

@@ -7,7 +7,7 @@ use muster_scoring::answer::setting::Setting;
 
 use crate::{
     content::edit::Edit,
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::Review,
 };
@@ -38,20 +38,20 @@ impl ChangeSettings {
 }
 
 impl Intent for ChangeSettings {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (workspace, Self { assessment, review, settings }) = (context.workspace, self.clone());
         let are_targets = settings.iter().all(|it| matches!(it, Setting::Target { .. }));
         let permission =
             if are_targets { Permission::SetTargets } else { Permission::SetBaselines };
         workspace.may(permission(review))?;
         if settings.is_empty() {
-            return Ok(EditPlan::default());
+            return Ok(Changeset::default());
         }
         let framework = workspace.planning_framework(assessment)?;
         for setting in &settings {
             framework.check_setting(setting, review)?;
         }
-        Ok(EditPlan::new(context, vec![Edit::Set { assessment, review, settings }]))
+        Ok(Changeset::new(context, vec![Edit::Set { assessment, review, settings }]))
     }
 }
 
@@ -70,12 +70,12 @@ mod tests {
     fn a_closed_review_takes_targets_but_no_baselines() {
         let it =
             TestWorkspace::new(Role::Facilitator).with_review(Secrecy::Open, ReviewState::Closed);
-        let plan = |setting| {
+        let prepare = |setting| {
             let settings = vec![setting];
-            it.plan(&ChangeSettings { assessment: ASSESSMENT, review: Some(REVIEW), settings })
+            it.prepare(&ChangeSettings { assessment: ASSESSMENT, review: Some(REVIEW), settings })
         };
         let target = Setting::Target { node: "staffing".parse().unwrap(), target_level: None };
-        assert_eq!(plan(target).unwrap().edits().len(), 1);
-        assert_eq!(plan(Setting::Baselines(BTreeSet::new())), Err(Refusal::ClosedToSettings));
+        assert_eq!(prepare(target).unwrap().edits().len(), 1);
+        assert_eq!(prepare(Setting::Baselines(BTreeSet::new())), Err(Refusal::ClosedToSettings));
     }
 }

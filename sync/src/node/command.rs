@@ -22,12 +22,12 @@ use crate::{
     transport::{folder::FolderError, net::RelayProblem},
 };
 
-/// Outcome of a plan that is on disk.
+/// Outcome of a changeset that is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Committed {
     /// The envelopes written, in order; empty if nothing changed.
     pub envelopes: Vec<EnvelopeId>,
-    /// The new recovery code, if the plan removed or demoted an owner. It has to be shown once.
+    /// The new recovery code, if the changeset removed or demoted an owner. It has to be shown once.
     pub recovery_code: Option<String>,
 }
 

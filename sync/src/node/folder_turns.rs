@@ -33,7 +33,7 @@ use crate::{
 const INTERVAL: Duration = Duration::from_secs(30);
 /// Time by which a turn follows a change, so that several changes in a row share their files.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Most batches of reads, and most plans, in one turn. The next turn continues.
+/// Most batches of reads, and of writes, in one turn. The next turn continues.
 const MAX_STEPS: usize = 100;
 
 /// State that all handles of a node share for their turns.
@@ -167,7 +167,7 @@ impl Turn<'_> {
 
     async fn write(&mut self, root: &Path, urgency: Urgency) -> Result<(), TurnError> {
         for _ in 0..MAX_STEPS {
-            let actions = self.step(move |open, path| open.plan_folder(path, urgency)).await?;
+            let actions = self.step(move |open, path| open.next_folder_batch(path, urgency)).await?;
             if actions.is_empty() {
                 break;
             }

@@ -9,8 +9,8 @@ use std::{collections::BTreeMap, future, pin::Pin, sync::Arc, time::Duration};
 use muster_base::ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_model::{
     content::edit::{Edit, GuestEdit},
-    intent::EditPlan,
-    people::PlannedInvitation,
+    intent::Changeset,
+    people::InvitationTerms,
     snapshot::{GuestHistory, QuestionHistory, Workspace},
 };
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
@@ -309,18 +309,18 @@ impl NodeHandle {
 
 /// Changes of a workspace. They are on disk when the method returns.
 impl NodeHandle {
-    /// Writes all edits of `plan` in one transaction. If it fails, nothing has changed.
+    /// Writes all edits of `changeset` in one transaction. If it fails, nothing has changed.
     ///
     /// # Errors
     ///
     /// [`CommandError::Refused`] if an edit doesn't pass the replica's checks, usually because the workspace has
-    /// changed since the plan was made. A new name of the workspace is also refused if another open workspace has it.
+    /// changed since the changeset was made. A new name of the workspace is also refused if another open workspace has it.
     pub async fn commit(
         &self,
         workspace: WorkspaceId,
-        plan: EditPlan,
+        changeset: Changeset,
     ) -> Result<Committed, CommandError> {
-        let edits = plan.into_edits();
+        let edits = changeset.into_edits();
         let is_answering = edits
             .iter()
             .all(|it| matches!(it, Edit::Answer { .. } | Edit::Guest(GuestEdit::Answer { .. })));
@@ -463,22 +463,22 @@ impl NodeHandle {
     pub async fn make_ticket(
         &self,
         workspace: WorkspaceId,
-        invitation: PlannedInvitation,
+        invitation: InvitationTerms,
     ) -> Result<Ticket, CommandError> {
         let ticket = self.run(move |actor| actor.make_ticket(workspace, invitation)).await?;
         self.folder_turns.ask_for_turn(Urgency::Now);
         Ok(ticket)
     }
 
-    /// Makes a ticket for each of `invitations`, in their order. One transaction writes `plan` and all invitations.
+    /// Makes a ticket for each of `invitations`, in their order. One transaction writes `changeset` and all invitations.
     pub async fn make_tickets(
         &self,
         workspace: WorkspaceId,
-        plan: EditPlan,
-        invitations: Vec<PlannedInvitation>,
+        changeset: Changeset,
+        invitations: Vec<InvitationTerms>,
     ) -> Result<Vec<Ticket>, CommandError> {
         let tickets = self
-            .run(move |actor| actor.make_tickets(workspace, plan.into_edits(), invitations))
+            .run(move |actor| actor.make_tickets(workspace, changeset.into_edits(), invitations))
             .await?;
         self.folder_turns.ask_for_turn(Urgency::Now);
         Ok(tickets)

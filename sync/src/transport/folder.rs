@@ -20,7 +20,7 @@
 //! 1. list the folder, and pass that to [`FolderSync::files_to_read`];
 //! 2. read these files, and pass all of them to [`FolderSync::take_in`];
 //! 3. write the replica's due operations, and call [`FolderSync::answer_requests`];
-//! 4. perform the actions of [`FolderSync::plan`] and report each one, until there are none.
+//! 4. perform the actions of [`FolderSync::next_batch`] and report each one, until there are none.
 //!
 //! The folder may delay, reorder, cut, rename, duplicate and lose files. So a device doesn't remember what it has
 //! written, but compares what it has with what the folder holds now, and writes the difference.

@@ -335,7 +335,7 @@ fn a_former_facilitator_is_no_longer_shown_the_answers_of_others() {
 #[test]
 fn a_shared_comment_and_a_signature_ask_first_while_answers_are_secret() {
     let team = Team::new(&["--blind"]);
-    let comment = team.ben.plan(&team.ben.comment_intent(QUESTION, BENS_NOTE)).unwrap();
+    let comment = team.ben.prepare(&team.ben.comment_intent(QUESTION, BENS_NOTE)).unwrap();
     assert_eq!(comment.cautions(), [Caution::CommentIsShared]);
     for device in team.all() {
         device.ok(&["--offline", "answer", QUESTION, "3"]);

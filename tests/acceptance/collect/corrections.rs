@@ -140,7 +140,7 @@ fn submitted_answers_can_be_taken_back() {
     ana.ok(&["send"]);
     ana.ok(&["member", "edit", "me", "--dimensions", "none"]);
     assert!(!ana.ok(&["result"]).contains("Not assigned"), "nobody is assigned anything");
-    assert_eq!(ana.plan(&ana.clear_intent(None)).unwrap().cautions(), []);
+    assert_eq!(ana.prepare(&ana.clear_intent(None)).unwrap().cautions(), []);
     ana.commit(&ana.clear_intent(None));
     let status = ana.json(&["status"]);
     assert_eq!((&status["people"], &status["coverage"]["answered"]), (&json!([]), &json!(0)));

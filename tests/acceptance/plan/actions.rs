@@ -94,7 +94,7 @@ fn the_owner_of_an_action_reports_its_progress() {
     // Members who can't edit actions can comment on them.
     let (assessment, action) = (ben.review().assessment, ben.action("Rehearse").id);
     let comment = |text: &str| CommentOnAction { assessment, action, text: text.to_owned() };
-    assert!(ben.plan(&comment(" ")).is_err());
+    assert!(ben.prepare(&comment(" ")).is_err());
     ben.commit(&comment("in March"));
     check_planning_is_refused(ben, id);
     assert_eq!(actions(ben), actions(ana), "nothing changed");

@@ -83,8 +83,8 @@ fn concurrent_completions_of_a_routine_are_both_kept() {
         day: day.parse().unwrap(),
         figure: figure.parse().ok(),
     };
-    assert_eq!(ana.plan(&done("2020-01-14", "101")), Err(PlanError::BadFigure.into()));
-    assert_eq!(ana.plan(&done("2999-01-14", "72")), Err(PlanError::FutureDay.into()));
+    assert_eq!(ana.prepare(&done("2020-01-14", "101")), Err(PlanError::BadFigure.into()));
+    assert_eq!(ana.prepare(&done("2999-01-14", "72")), Err(PlanError::FutureDay.into()));
     assert!(ana.run(&["action", "edit", "emergency", "--status", "done"]).err.contains("repeats"));
     ana.commit(&done("2020-01-31", "72"));
     let next = ana.action("emergency").due;

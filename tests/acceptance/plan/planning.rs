@@ -108,9 +108,9 @@ impl Device {
 
     /// Returns the cautions before finishing, a line each.
     pub(crate) fn finish_cautions(&self) -> String {
-        let plan =
-            self.plan(&FinishReview { review: self.review().id, note: String::new() }).unwrap();
+        let changeset =
+            self.prepare(&FinishReview { review: self.review().id, note: String::new() }).unwrap();
         let workspace = &self.snapshot().workspace;
-        plan.cautions().iter().map(|it| describe_caution(workspace, it).headline + "\n").collect()
+        changeset.cautions().iter().map(|it| describe_caution(workspace, it).headline + "\n").collect()
     }
 }

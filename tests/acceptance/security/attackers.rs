@@ -12,8 +12,8 @@ use muster_core::text::advice::english_refusal;
 use muster_model::{
     content::edit::Edit,
     control::op::{Role, Secrecy},
-    intent::EditPlan,
-    people::PlannedInvitation,
+    intent::Changeset,
+    people::InvitationTerms,
     snapshot::{Workspace, warning::Warning},
 };
 use muster_scoring::answer::{Answer, AnswerValue};
@@ -79,7 +79,7 @@ impl TestNode {
     /// Returns the envelopes of the edit.
     async fn edit(&self, edit: Edit) -> Vec<EnvelopeId> {
         let workspace = self.snapshot().id;
-        self.node.commit(workspace, EditPlan::unchecked(vec![edit])).await.unwrap().envelopes
+        self.node.commit(workspace, Changeset::unchecked(vec![edit])).await.unwrap().envelopes
     }
 
     pub(crate) async fn address(&self) -> DeviceAddress {
@@ -88,7 +88,7 @@ impl TestNode {
     }
 
     pub(crate) async fn ticket(&self, name: &str, valid_ms: u64) -> Ticket {
-        let ticket = PlannedInvitation {
+        let ticket = InvitationTerms {
             role: Role::Respondent,
             member: None,
             dimensions: Vec::new(),

@@ -1,7 +1,7 @@
 //! Commands that reach the node without waiting for each other.
 
 use muster_core::text::advice::english_refusal;
-use muster_model::{content::edit::Edit, intent::EditPlan, snapshot::Workspace};
+use muster_model::{content::edit::Edit, intent::Changeset, snapshot::Workspace};
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::address::NetworkMode,
@@ -40,7 +40,7 @@ fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
             .unwrap();
         let value = AnswerValue::Option(scale.options[0].id.clone());
         let answers = vec![(question.clone(), Some(Answer::new(value)))];
-        let edit = |edit| node.commit(workspace, EditPlan::unchecked(vec![edit]));
+        let edit = |edit| node.commit(workspace, Changeset::unchecked(vec![edit]));
         let (reveal, answer, history, ()) = tokio::join!(
             edit(Edit::Reveal(review)),
             edit(Edit::Answer { review, answers }),

@@ -24,7 +24,7 @@ fn the_notes_of_a_finished_review_are_erased_on_every_device() {
     team.ana.ok(&["review", "finish", "--yes"]);
     team.ben.sync_with(&team.ana);
     assert!(team.ben.refusal(&erase).contains("an owner can erase"));
-    assert!(!team.ana.plan(&erase).unwrap().cautions().is_empty());
+    assert!(!team.ana.prepare(&erase).unwrap().cautions().is_empty());
     let result = team.ana.json(&["result"]);
 
     // Files that earlier processes left beside the log are deleted too.

@@ -11,7 +11,7 @@ use std::{
 
 use muster_base::ids::{NodeId, OptionId, WorkspaceId};
 use muster_core::text::advice::english_refusal;
-use muster_model::{content::edit::Edit, intent::EditPlan};
+use muster_model::{content::edit::Edit, intent::Changeset};
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::address::NetworkMode,
@@ -71,7 +71,7 @@ async fn answer_repeatedly(data_dir: PathBuf, first: u64) -> Result<(), String> 
         let new_answer = Answer { note: text, ..Answer::new(AnswerValue::Option(option.clone())) };
         let answers = vec![(question.clone(), Some(new_answer))];
         let edit = Edit::Answer { review: review.id, answers };
-        let saved = node.commit(workspace, EditPlan::unchecked(vec![edit])).await;
+        let saved = node.commit(workspace, Changeset::unchecked(vec![edit])).await;
         saved.map_err(|err| err.to_string())?;
         let mut out = io::stdout().lock();
         let printed = writeln!(out, "{number} {question}").and_then(|()| out.flush());

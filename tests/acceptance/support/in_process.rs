@@ -10,7 +10,7 @@ use muster_core::{
     use_case::{CaseContext, CaseError, Outcome, UseCase},
 };
 use muster_model::{
-    intent::{EditPlan, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     rights::refusal::Refusal,
     snapshot::{Review, Workspace},
 };
@@ -57,21 +57,21 @@ impl Device {
         self.snapshot().workspace.members.values().find(|it| it.name.starts_with(name)).unwrap().id
     }
 
-    /// Returns the plan of `intent` with its cautions, or the refusal. It changes nothing.
-    pub(crate) fn plan(&self, intent: &impl Intent) -> Result<EditPlan, Refusal> {
-        plan(&self.snapshot().workspace, intent)
+    /// Returns the changeset of `intent` with its cautions, or the refusal. It changes nothing.
+    pub(crate) fn prepare(&self, intent: &impl Intent) -> Result<Changeset, Refusal> {
+        prepare(&self.snapshot().workspace, intent)
     }
 
     /// Returns the sentence with which `intent` is refused.
     pub(crate) fn refusal(&self, intent: &impl Intent) -> String {
-        english_refusal(&self.plan(intent).unwrap_err())
+        english_refusal(&self.prepare(intent).unwrap_err())
     }
 
     /// Carries out an intent that must succeed, and accepts its cautions.
     pub(crate) fn commit(&self, intent: &impl Intent) {
         self.with_node(async |node| {
             let workspace = &only_workspace(node).workspace;
-            node.commit(workspace.id, plan(workspace, intent).unwrap()).await.unwrap();
+            node.commit(workspace.id, prepare(workspace, intent).unwrap()).await.unwrap();
         });
     }
 
@@ -80,10 +80,10 @@ impl Device {
         self.with_node(async |node| {
             let workspace = C::NEEDS_WORKSPACE.then(|| only_workspace(node).workspace.id);
             let context = CaseContext { node_state: &state(node), workspace, now: clock::now() };
-            let plan = case.preview(context)?.plan;
+            let changeset = case.preview(context)?.changeset;
             let done = case.run(node).await?;
             let saved = match workspace {
-                Some(id) if !plan.is_empty() => node.commit(id, plan).await?.envelopes,
+                Some(id) if !changeset.is_empty() => node.commit(id, changeset).await?.envelopes,
                 Some(_) | None => Vec::new(),
             };
             case.outcome(CaseContext { node_state: &state(node), ..context }, done, &saved)
@@ -102,7 +102,7 @@ pub(crate) fn only_workspace(node: &NodeHandle) -> Arc<SyncedWorkspace> {
     state.workspaces.values().next().cloned().unwrap()
 }
 
-fn plan(workspace: &Workspace, intent: &impl Intent) -> Result<EditPlan, Refusal> {
+fn prepare(workspace: &Workspace, intent: &impl Intent) -> Result<Changeset, Refusal> {
     let now = clock::now();
-    intent.plan(&IntentContext { workspace, now, today: local_time::local_day(now) })
+    intent.prepare(&IntentContext { workspace, now, today: local_time::local_day(now) })
 }

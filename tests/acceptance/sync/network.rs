@@ -2,7 +2,7 @@
 //! online.
 
 use muster_base::ids::DeviceId;
-use muster_model::{content::edit::Edit, control::op::RenameTarget, intent::EditPlan};
+use muster_model::{content::edit::Edit, control::op::RenameTarget, intent::Changeset};
 use muster_sync::{
     format::{address::NetworkMode, join_request::JoinRequest, keys::identity::Identity},
     node::command::SyncSummary,
@@ -132,7 +132,7 @@ async fn a_synchronisation_with_one_device_succeeds_although_another_has_vanishe
     drop(online_cleo);
     let me = ben.snapshot().me.unwrap();
     let edit = Edit::Rename { of: RenameTarget::Member(me), to: "Benjamin".to_owned() };
-    ben.node.commit(workspace, EditPlan::unchecked(vec![edit])).await.unwrap();
+    ben.node.commit(workspace, Changeset::unchecked(vec![edit])).await.unwrap();
     dial(&online_ana.address).await;
     let summary = sync(&ben).await;
     assert!(summary.idle && summary.interrupted.is_empty(), "{summary:?}");

@@ -14,7 +14,7 @@ use muster_model::{
         ReviewState,
         op::{RenameTarget, Role, Secrecy},
     },
-    intent::EditPlan,
+    intent::Changeset,
     snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
@@ -79,7 +79,7 @@ impl NodeDevice {
     /// Tries an edit, and returns whether it was accepted.
     async fn edit(&self, edit: Edit) -> bool {
         let workspace = self.snapshot().id;
-        self.node.commit(workspace, EditPlan::unchecked(vec![edit])).await.is_ok()
+        self.node.commit(workspace, Changeset::unchecked(vec![edit])).await.is_ok()
     }
 
     /// Sends all records to `other` as a bundle.

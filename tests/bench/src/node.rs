@@ -9,8 +9,8 @@ use muster_base::{
 use muster_model::{
     content::edit::Edit,
     control::op::Role,
-    intent::{EditPlan, Intent, IntentContext},
-    people::PlannedInvitation,
+    intent::{Changeset, Intent, IntentContext},
+    people::InvitationTerms,
     snapshot::Workspace,
 };
 use muster_scoring::framework::Framework;
@@ -146,24 +146,24 @@ impl Device {
     /// Returns the milliseconds until `intent` is on disk and in the snapshot.
     async fn carry_out(&self, intent: &impl Intent) -> f64 {
         let (start, now) = (Instant::now(), clock::now());
-        let plan =
-            intent.plan(&IntentContext { workspace: &self.snapshot(), now, today: now.date() });
-        self.node.commit(self.workspace, plan.unwrap()).await.unwrap();
+        let changeset =
+            intent.prepare(&IntentContext { workspace: &self.snapshot(), now, today: now.date() });
+        self.node.commit(self.workspace, changeset.unwrap()).await.unwrap();
         millis_since(start)
     }
 
-    /// Returns plans that each write one answer.
-    fn answer_plans(&self) -> impl Iterator<Item = EditPlan> {
+    /// Returns changesets that each write one answer.
+    fn answer_changesets(&self) -> impl Iterator<Item = Changeset> {
         let all = answers(&self.framework, 0, 0).into_iter().take(ANSWERS);
         all.map(|it| {
-            EditPlan::unchecked(vec![Edit::Answer { review: self.review, answers: vec![it] }])
+            Changeset::unchecked(vec![Edit::Answer { review: self.review, answers: vec![it] }])
         })
     }
 
     async fn answer(&self, start: Instant) -> Figures {
         let mut ends = Vec::new();
-        for plan in self.answer_plans() {
-            self.node.commit(self.workspace, plan).await.unwrap();
+        for changeset in self.answer_changesets() {
+            self.node.commit(self.workspace, changeset).await.unwrap();
             ends.push(millis_since(start));
         }
         let times: Vec<f64> = ends.windows(2).map(|it| it[1] - it[0]).collect();
@@ -184,7 +184,7 @@ impl Device {
 
     /// Lets a new device in `data_dir` open an invitation. Also returns the moment at which it did.
     async fn invite(&self, data_dir: &Path) -> (Self, Instant) {
-        let invitation = PlannedInvitation {
+        let invitation = InvitationTerms {
             role: Role::Respondent,
             member: None,
             dimensions: self.framework.dimensions().iter().map(|it| it.id.clone()).collect(),
@@ -200,9 +200,9 @@ impl Device {
     /// Answers one question after the other, and waits each time until the snapshot of `peer` has the answer.
     async fn send_to(&self, peer: &Self) -> Figures {
         let (me, mut sent, mut seen) = (self.snapshot().me.unwrap(), Vec::new(), Vec::new());
-        for plan in self.answer_plans() {
+        for changeset in self.answer_changesets() {
             let start = Instant::now();
-            self.node.commit(self.workspace, plan).await.unwrap();
+            self.node.commit(self.workspace, changeset).await.unwrap();
             sent.push(millis_since(start));
             peer.wait_for(|it| it.reviews[&self.review].lanes[&me].counted.len() == sent.len())
                 .await;

@@ -96,7 +96,7 @@ impl Consultant {
     pub(super) fn commit(&mut self, intent: &impl Intent) {
         let context =
             IntentContext { workspace: &self.workspace, now: self.now, today: self.now.date() };
-        self.write(intent.plan(&context).unwrap().into_edits());
+        self.write(intent.prepare(&context).unwrap().into_edits());
     }
 
     pub(super) fn review(&self) -> Arc<Review> {

@@ -47,7 +47,7 @@ fn work_of(replica: &mut Replica, edits: Vec<Edit>) -> Work {
 
 fn edits_of(replica: &mut Replica, intent: &impl Intent) -> Vec<Edit> {
     let context = IntentContext { workspace: &replica.snapshot(), now: NOW, today: NOW.date() };
-    intent.plan(&context).unwrap().into_edits()
+    intent.prepare(&context).unwrap().into_edits()
 }
 
 fn total_bytes(records: &[Vec<u8>]) -> usize {

@@ -14,7 +14,7 @@ use muster_model::{
         Invite,
         op::{Role, Secrecy},
     },
-    people::PlannedInvitation,
+    people::InvitationTerms,
     snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue};
@@ -107,9 +107,9 @@ fn question() -> (NodeId, Vec<Answer>) {
     (node.id.clone(), options.map(|it| Answer::new(AnswerValue::Option(it.id.clone()))).collect())
 }
 
-fn invitation(name: &str, role: Role, member: Option<MemberId>) -> PlannedInvitation {
+fn invitation(name: &str, role: Role, member: Option<MemberId>) -> InvitationTerms {
     let dimensions = Vec::from_iter((role == Role::Respondent).then(|| question().0));
-    PlannedInvitation {
+    InvitationTerms {
         role,
         member,
         dimensions,

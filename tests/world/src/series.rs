@@ -232,11 +232,11 @@ impl Series {
         self.world.device(name).replica.commit_edits(edits, now).expect("the edits are allowed");
     }
 
-    /// Plans and commits `intent` as the facilitator.
+    /// Prepares and commits `intent` as the facilitator.
     fn carry_out(&mut self, intent: &impl Intent) {
         let (workspace, now) = (&self.world.snapshot(FACILITATOR), self.world.next_time());
-        let plan = intent.plan(&IntentContext { workspace, now, today: now.date() });
-        self.commit(FACILITATOR, plan.expect("the intent is allowed").into_edits());
+        let changeset = intent.prepare(&IntentContext { workspace, now, today: now.date() });
+        self.commit(FACILITATOR, changeset.expect("the intent is allowed").into_edits());
     }
 }
 

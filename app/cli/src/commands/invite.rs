@@ -81,24 +81,24 @@ pub(super) async fn run(
         role: args.role.map(Into::into),
         dimensions: find_dimensions(workspace, &args.dimensions)?,
     };
-    let (planned, edits) =
-        person.plan(&IntentContext { workspace, now: clock::now(), today: local_time::today() })?;
-    if planned.member.is_some()
-        && (person.role.is_some_and(|it| it != planned.role) || person.dimensions.is_some())
+    let (terms, edits) =
+        person.prepare(&IntentContext { workspace, now: clock::now(), today: local_time::today() })?;
+    if terms.member.is_some()
+        && (person.role.is_some_and(|it| it != terms.role) || person.dimensions.is_some())
     {
         out.note(format!(
             "{} keeps their role and dimensions. `muster member edit` changes them.",
-            planned.name
+            terms.name
         ))?;
     }
     let path = args
         .out
-        .unwrap_or_else(|| client_file_name(&[&planned.name], FileKind::Ticket.extension()).into());
+        .unwrap_or_else(|| client_file_name(&[&terms.name], FileKind::Ticket.extension()).into());
     let file = Some(path.as_path()).filter(|it| *it != Path::new("-"));
     // Otherwise a valid invitation could be made whose ticket is lost.
-    file.map_or(Ok(()), |it| check_replaceable(it, workspace, &planned.name))?;
+    file.map_or(Ok(()), |it| check_replaceable(it, workspace, &terms.name))?;
     prepare_network(session, &synced, args.yes.into(), out).await?;
-    for ticket in session.node().make_tickets(workspace.id, edits, vec![planned]).await? {
+    for ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
         hand_out(&ticket, file, out)?;
         if ticket.hosts.len() > 1 && ticket.folder.is_none() {
             // The other hosts take requests while this device is off, once they know the invitation.

@@ -68,17 +68,17 @@ impl CliSession {
         let synced = if C::NEEDS_WORKSPACE { Some(self.synced_workspace()?) } else { None };
         let (workspace, before) = (synced.as_ref().map(|it| it.workspace.id), self.node_state());
         let context = CaseContext { node_state: &before, workspace, now: clock::now() };
-        let Preview { plan, doubts } = case.preview(context)?;
+        let Preview { changeset, doubts } = case.preview(context)?;
         accepted.check(&doubts, "")?;
         for doubt in &doubts {
             CliOutput::standard(OutputFormat::Text).note(describe_doubt(doubt))?;
         }
         if let Some(synced) = &synced {
-            confirm_cautions(&synced.workspace, plan.cautions(), accepted.cautions)?;
+            confirm_cautions(&synced.workspace, changeset.cautions(), accepted.cautions)?;
         }
         let done = case.run(&self.node).await?;
         let saved = match workspace {
-            Some(id) if !plan.is_empty() => self.commit_confirmed(id, plan).await?,
+            Some(id) if !changeset.is_empty() => self.commit_confirmed(id, changeset).await?,
             Some(_) | None => Committed::default(),
         };
         let after = CaseContext { node_state: &self.node_state(), ..context };

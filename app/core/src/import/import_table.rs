@@ -83,9 +83,9 @@ impl From<&TableImport> for TableRead {
 impl EditCase for ImportTable {
     type Facts = TableRead;
 
-    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+    fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         check_mapping(&self.table)?;
-        Ok(Preview { plan: context.plan(&self.review)?, doubts: self.table.doubts() })
+        Ok(Preview { changeset: context.prepare(&self.review)?, doubts: self.table.doubts() })
     }
 
     fn conclude(&self, workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<TableRead> {
@@ -106,15 +106,15 @@ impl EditCase for ImportTable {
 impl EditCase for RecordTable {
     type Facts = TableRead;
 
-    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+    fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         check_mapping(&self.table)?;
         let (members, guests) = self.table.to_intents(context.today());
-        let plan = context
-            .plan(&members)?
-            .then(context.plan(&guests)?)
-            .then(context.plan(&self.table.to_assignments())?)
-            .then(context.plan(&Vec::from_iter(self.table.to_actions()))?);
-        Ok(Preview { plan, doubts: self.table.doubts() })
+        let changeset = context
+            .prepare(&members)?
+            .then(context.prepare(&guests)?)
+            .then(context.prepare(&self.table.to_assignments())?)
+            .then(context.prepare(&Vec::from_iter(self.table.to_actions()))?);
+        Ok(Preview { changeset, doubts: self.table.doubts() })
     }
 
     fn conclude(&self, workspace: &Workspace, _saved: &[EnvelopeId]) -> Outcome<TableRead> {

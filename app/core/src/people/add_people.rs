@@ -57,13 +57,13 @@ impl AddPeople {
 impl EditCase for AddPeople {
     type Facts = GuestsAdded;
 
-    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+    fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         check_names(context.seen()?, &self.guests.people)?;
-        let plan = context.plan(&self.renames)?.then(context.plan(&self.guests)?);
+        let changeset = context.prepare(&self.renames)?.then(context.prepare(&self.guests)?);
         let note = |name: &String| {
             Doubt::note(tr!("collect-add-returns", name = name), tr!("collect-add-returns-remedy"))
         };
-        Ok(Preview { plan, doubts: self.returning.iter().map(note).collect() })
+        Ok(Preview { changeset, doubts: self.returning.iter().map(note).collect() })
     }
 
     fn conclude(&self, workspace: &Workspace, _saved: &[EnvelopeId]) -> Outcome<GuestsAdded> {

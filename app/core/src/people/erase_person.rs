@@ -31,12 +31,12 @@ impl UseCase for ErasePerson {
     type Facts = PersonErased;
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        let plan = context.plan(&EraseMember(self.0))?;
+        let changeset = context.prepare(&EraseMember(self.0))?;
         let limits = folder::describe_erasure_limits(&context.synced()?.sync);
         let workspace = &context.synced()?.workspace;
         let notes =
             [describe_quotes(workspace, self.0), limits.map(str::to_owned)].into_iter().flatten();
-        Ok(Preview { plan, doubts: notes.map(|it| Doubt::note(it, "")).collect() })
+        Ok(Preview { changeset, doubts: notes.map(|it| Doubt::note(it, "")).collect() })
     }
 
     fn run(&self, _node: &NodeHandle) -> impl Future<Output = Result<(), CaseError>> {

@@ -3,9 +3,9 @@
 use muster_base::{ids::NodeId, names::is_same_name};
 use muster_model::{
     control::{Invite, op::Role},
-    intent::{EditPlan, Intent as _, IntentContext},
+    intent::{Changeset, Intent as _, IntentContext},
     people::{
-        CreateTicket, Invitee, PlannedInvitation, RevokeInvitation,
+        CreateTicket, Invitee, InvitationTerms, RevokeInvitation,
         sharing::{Answering, Newcomer},
     },
     rights::{Permission, refusal::Refusal},
@@ -36,29 +36,29 @@ pub struct InvitePerson {
 
 impl InvitePerson {
     /// Returns the invitation, and the edits that leave the inviter the other dimensions.
-    pub fn plan(
+    pub fn prepare(
         &self,
         context: &IntentContext<'_>,
-    ) -> Result<(PlannedInvitation, EditPlan), Refusal> {
+    ) -> Result<(InvitationTerms, Changeset), Refusal> {
         let workspace = context.workspace;
         let earlier = open_invitation(workspace, &self.name).filter(|it| it.member.is_none());
         let role = self.role.or(earlier.map(|it| it.role)).unwrap_or(Role::Respondent);
         let invitee = Invitee::named(workspace, &self.name, role);
         let mut ticket = CreateTicket { invitee, name: self.name.clone(), dimensions: Vec::new() };
         if !invitee.takes_dimensions() {
-            return Ok((ticket.plan(context)?, EditPlan::default()));
+            return Ok((ticket.prepare(context)?, Changeset::default()));
         }
         let same_as_before =
             earlier.filter(|it| context.now < it.expires).map(|it| it.dimensions.clone());
         let chosen = self.dimensions.clone().or(same_as_before);
         let shares = workspace.share_out(&[Newcomer { job: None, chosen }], Answering::Invited);
         ticket.dimensions = shares.newcomers.concat();
-        let planned = ticket.plan(context)?;
+        let terms = ticket.prepare(context)?;
         // An invitation carries its questions, so one with other dimensions has to replace it.
         let outdated =
-            earlier.filter(|it| self.dimensions.is_some() && it.dimensions != planned.dimensions);
+            earlier.filter(|it| self.dimensions.is_some() && it.dimensions != terms.dimensions);
         let revoke = Vec::from_iter(outdated.map(|it| RevokeInvitation(it.id)));
-        Ok((planned, shares.own.plan(context)?.then(revoke.plan(context)?)))
+        Ok((terms, shares.own.prepare(context)?.then(revoke.prepare(context)?)))
     }
 }
 

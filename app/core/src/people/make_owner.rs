@@ -24,7 +24,7 @@ impl UseCase for MakeOwner {
     type Facts = HandedOver;
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        Ok(Preview { plan: context.plan(self)?, doubts: Vec::new() })
+        Ok(Preview { changeset: context.prepare(self)?, doubts: Vec::new() })
     }
 
     fn run(&self, _node: &NodeHandle) -> impl Future<Output = Result<(), CaseError>> {

@@ -74,10 +74,10 @@ pub fn planned_in(workspace: &Workspace, assessment: AssessmentId) -> Assessment
 impl EditCase for AddAction {
     type Facts = ActionAdded;
 
-    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+    fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         let assessment = planned_in(context.seen()?, self.intent.assessment);
         let intent = ChangeActions { assessment, ..self.intent.clone() };
-        Ok(Preview { plan: context.plan(&intent)?, doubts: Vec::new() })
+        Ok(Preview { changeset: context.prepare(&intent)?, doubts: Vec::new() })
     }
 
     fn conclude(&self, workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<ActionAdded> {

@@ -1,4 +1,4 @@
-//! Sentences about the cautions of a plan. The window shows them in a dialog, and the command line as a question.
+//! Sentences about the cautions of a changeset. The window shows them in a dialog, and the command line as a question.
 
 mod members;
 

@@ -58,11 +58,11 @@ impl RecordReplies {
 impl EditCase for RecordReplies {
     type Facts = ();
 
-    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+    fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         let mut import = self.answers.intent();
         import.unclear.extend(self.status.unclear_lines(context.seen()?));
-        let plan = self.status.plan(context)?.then(context.plan(&import)?);
-        Ok(Preview { plan, doubts: Vec::new() })
+        let changeset = self.status.prepare(context)?.then(context.prepare(&import)?);
+        Ok(Preview { changeset, doubts: Vec::new() })
     }
 
     fn conclude(&self, _workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<()> {

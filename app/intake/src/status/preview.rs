@@ -18,7 +18,7 @@ use muster_model::{
         action::{Action, ActionEntry, ActionField, ActionState, PlanError},
         words::{LineTopic, UnclearLine},
     },
-    intent::EditPlan,
+    intent::Changeset,
     plan::{ChangeActions, CompleteRoutine},
     rights::refusal::Refusal,
     snapshot::Workspace,
@@ -341,10 +341,10 @@ impl StatusPreview {
         lines
     }
 
-    /// Plans the changes of the actions.
-    pub(crate) fn plan(&self, context: CaseContext<'_>) -> Result<EditPlan, CaseError> {
+    /// Prepares the changes of the actions.
+    pub(crate) fn prepare(&self, context: CaseContext<'_>) -> Result<Changeset, CaseError> {
         let workspace = context.seen()?;
-        let mut plan = EditPlan::default();
+        let mut changeset = Changeset::default();
         let mut changes: BTreeMap<AssessmentId, Vec<(ActionId, ActionEntry)>> = BTreeMap::new();
         for ((assessment, id), row) in self.taken_rows() {
             let action = workspace.plans.get(&assessment).and_then(|it| it.actions.get(&id));
@@ -354,7 +354,7 @@ impl StatusPreview {
             match &row.status {
                 Some(ReportedStatus::Done(day, figure)) if action.routine.is_some() => {
                     let figure = figure.as_ref().and_then(|it| it.parse().ok());
-                    plan = plan.then(context.plan(&CompleteRoutine {
+                    changeset = changeset.then(context.prepare(&CompleteRoutine {
                         assessment,
                         routine: id,
                         day: *day,
@@ -371,8 +371,8 @@ impl StatusPreview {
             changes.entry(assessment).or_default().extend(entries.into_iter().map(|it| (id, it)));
         }
         for (assessment, entries) in changes {
-            plan = context.plan(&ChangeActions { assessment, review: None, entries })?.then(plan);
+            changeset = context.prepare(&ChangeActions { assessment, review: None, entries })?.then(changeset);
         }
-        Ok(plan)
+        Ok(changeset)
     }
 }

@@ -176,7 +176,7 @@ fn draw_erase_button(
     }
     let intent =
         WithdrawWords { review: place.review, guest: place.guest, question: card.id.clone() };
-    let why_not = cx.plan(&intent).err();
+    let why_not = cx.prepare(&intent).err();
     if Button::ghost(tr!("notes-withdraw"))
         .icon(icon::TRASH_2)
         .why_not(why_not.as_deref())

@@ -94,7 +94,7 @@ fn submission(cx: &PageContext<'_, AnswerDraft>, page: &AnswerPage) -> Option<Su
 /// Submits the answers where others wait for them, and goes to the next step.
 fn go_on(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
-    if let Some(submit) = submission(cx, page).filter(|it| cx.plan(it).is_ok()) {
+    if let Some(submit) = submission(cx, page).filter(|it| cx.prepare(it).is_ok()) {
         cx.commit(&submit);
     }
     show(cx);
@@ -216,7 +216,7 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
             return_to(cx, page.first_missing());
         }
         let label = tr!("answer-missing-skip", step = last_step_label(cx));
-        let why_not = submission(cx, page).and_then(|it| cx.plan(&it).err());
+        let why_not = submission(cx, page).and_then(|it| cx.prepare(&it).err());
         if Button::secondary(&label).why_not(why_not.as_deref()).ui(ui).clicked() {
             go_on(cx, page);
         }

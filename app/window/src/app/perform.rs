@@ -4,7 +4,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::{advice::Advice, i18n::tr},
 };
-use muster_model::intent::EditPlan;
+use muster_model::intent::Changeset;
 use muster_report::profile::ProfileText;
 use muster_sync::{format::address::NetworkMode, node::command::Committed};
 
@@ -29,10 +29,10 @@ impl App {
     pub(super) fn perform(&mut self, ctx: &egui::Context, effect: Effect) {
         let now = ctx.input(|it| it.time);
         match effect {
-            Effect::Commit(plan) => self.commit(plan, None, now),
-            Effect::CommitAndRespond(plan, responder) => self.commit(plan, Some(responder), now),
-            Effect::CommitIn(workspace, plan) => {
-                self.send_plan(workspace, plan, ChangeOrigin::Page(None, None));
+            Effect::Commit(changeset) => self.commit(changeset, None, now),
+            Effect::CommitAndRespond(changeset, responder) => self.commit(changeset, Some(responder), now),
+            Effect::CommitIn(workspace, changeset) => {
+                self.send_changeset(workspace, changeset, ChangeOrigin::Page(None, None));
             }
             Effect::Attach(workspace, attached) => self.attach(workspace, attached),
             Effect::Call(call) => self.bridge.send(call),
@@ -93,8 +93,8 @@ impl App {
         }
     }
 
-    /// Writes a plan as one step that the user can undo.
-    fn commit(&mut self, plan: EditPlan, responder: Option<Responder<Committed>>, now: f64) {
+    /// Writes a changeset as one step that the user can undo.
+    fn commit(&mut self, changeset: Changeset, responder: Option<Responder<Committed>>, now: f64) {
         if let Some(reason) = self.state.read_only.clone() {
             let refusal = Advice::new(tr!("shell-no-change"), &reason);
             if !responder.is_some_and(|it| it.respond(Err(refusal))) {
@@ -104,9 +104,9 @@ impl App {
         }
         self.state.toasts.close_replaceable();
         let Some(workspace) = self.state.workspace(&self.node_state) else { return };
-        let undo = self.state.undo.inverse(workspace, plan.edits());
+        let undo = self.state.undo.inverse(workspace, changeset.edits());
         let id = workspace.id;
-        self.send_plan(id, plan, ChangeOrigin::Page(undo, responder));
+        self.send_changeset(id, changeset, ChangeOrigin::Page(undo, responder));
     }
 
     /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending changes are saved.

@@ -8,7 +8,7 @@ use muster_core::text::{
     explain,
     i18n::tr,
 };
-use muster_model::intent::EditPlan;
+use muster_model::intent::Changeset;
 use muster_sync::node::command::{Attached, AttachedFile, Committed, NewRecoveryCode, SyncSummary};
 
 use super::App;
@@ -59,15 +59,15 @@ impl App {
         task
     }
 
-    /// Sends `plan` to the node, as a new change or to undo or repeat one.
-    pub(super) fn send_plan(
+    /// Sends `changeset` to the node, as a new change or to undo or repeat one.
+    pub(super) fn send_changeset(
         &mut self,
         workspace: WorkspaceId,
-        plan: EditPlan,
+        changeset: Changeset,
         origin: ChangeOrigin,
     ) {
-        self.state.undo.note_sent(workspace, plan.edits());
-        let task = self.call(Commit { workspace, plan });
+        self.state.undo.note_sent(workspace, changeset.edits());
+        let task = self.call(Commit { workspace, changeset });
         self.pending.changes.push_back(PendingChange { task, workspace, origin });
         self.state.saving = self.pending.changes.len();
     }

@@ -1,7 +1,7 @@
 //! Undo and redo in the window: sends the edit of a step, and shows a message that names the change.
 
 use muster_core::text::{i18n::tr, labels};
-use muster_model::{content::edit::Edit, intent::EditPlan};
+use muster_model::{content::edit::Edit, intent::Changeset};
 use muster_scoring::framework::{Framework, Node};
 
 use super::{App, replies::ChangeOrigin};
@@ -45,7 +45,7 @@ impl App {
         let workspace = self.node_state.workspaces.get(&step.workspace);
         let inverse = workspace.and_then(|it| self.state.undo.inverse(&it.workspace, &step.edits));
         let inverse = inverse.map(|it| UndoStep { subject: step.subject.clone(), ..it });
-        self.send_plan(step.workspace, EditPlan::unchecked(step.edits), origin(inverse));
+        self.send_changeset(step.workspace, Changeset::unchecked(step.edits), origin(inverse));
     }
 
     /// Returns the message for undoing or redoing `step`. It names the question and its value if one answer changed,

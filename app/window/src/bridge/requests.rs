@@ -8,8 +8,8 @@ use muster_core::{
     use_case::UseCase,
 };
 use muster_model::{
-    intent::EditPlan,
-    people::PlannedInvitation,
+    intent::Changeset,
+    people::InvitationTerms,
     snapshot::{GuestHistory, QuestionHistory},
 };
 use muster_sync::{
@@ -59,7 +59,7 @@ macro_rules! requests {
 
 requests! {
     is_change: true;
-    Commit { workspace: WorkspaceId, plan: EditPlan } = commit -> Committed;
+    Commit { workspace: WorkspaceId, changeset: Changeset } = commit -> Committed;
     Attach { workspace: WorkspaceId, attached: AttachedFile } = attach -> Attached;
 }
 
@@ -80,7 +80,7 @@ requests! {
     OpenFile { workspace: WorkspaceId, file: FileId } = open_file -> OpenedFile;
     Sign { workspace: WorkspaceId, bytes: Vec<u8> } = sign -> SignedStatement;
 
-    MakeTickets { workspace: WorkspaceId, plan: EditPlan, invitations: Vec<PlannedInvitation> }
+    MakeTickets { workspace: WorkspaceId, changeset: Changeset, invitations: Vec<InvitationTerms> }
         = make_tickets -> Vec<Ticket>;
     AnswerRequestFile { bytes: Vec<u8>, decision: JoinDecision } = answer_request_file -> JoinFile;
     ReadKeptCode { workspace: WorkspaceId } = kept_recovery_code -> Option<RecoverySecret>;

@@ -28,7 +28,7 @@ use super::{
     data::{GUEST_ROUTES, route_label},
     invite::{
         self,
-        data::{WantedInvitation, plan_ticket},
+        data::{WantedInvitation, ticket_terms},
     },
 };
 use crate::{
@@ -104,8 +104,8 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         });
         let people = people_list::parse(&form.list);
         let additions = match form.route {
-            None => plan_invitations(cx, workspace, &form, &people),
-            Some(route) => plan_guests(cx, workspace, &form, &people, route),
+            None => prepare_invitations(cx, workspace, &form, &people),
+            Some(route) => prepare_guests(cx, workspace, &form, &people, route),
         };
         let problem = additions.as_ref().err().map(String::as_str);
         // The line keeps its height, so that the button stays in place while the user types.
@@ -130,10 +130,10 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         DialogResult::With(Some(Additions::Invitations(wanted, shares))) => {
             cx.drafts.page.add.form = Some(form);
             let renames = names::confirm(cx);
-            match cx.plan(&renames).and_then(|it| Ok(it.then(cx.plan(&shares.own)?))) {
-                Ok(plan) => {
+            match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&shares.own)?))) {
+                Ok(changeset) => {
                     invite::begin(cx, wanted);
-                    cx.drafts.invite.with = plan;
+                    cx.drafts.invite.with = changeset;
                 }
                 Err(reason) => cx.show_failure(Advice::new(reason, "")),
             }
@@ -213,7 +213,7 @@ fn draw_known_people(ui: &mut Ui, workspace: &Workspace, additions: &Additions) 
     }
 }
 
-fn plan_invitations(
+fn prepare_invitations(
     cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
     form: &AddForm,
@@ -244,13 +244,13 @@ fn plan_invitations(
     }
     let mut wanted = Vec::new();
     for (person, ticket) in people.iter().zip(&tickets) {
-        let terms = plan_ticket(workspace, ticket, cx.now)?;
+        let terms = ticket_terms(workspace, ticket, cx.now)?;
         wanted.push(WantedInvitation { recipient: person.contact.clone(), terms });
     }
     Ok(Additions::Invitations(wanted, shares))
 }
 
-fn plan_guests(
+fn prepare_guests(
     cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
     form: &AddForm,

@@ -57,7 +57,7 @@ fn draw_end_dialog(
     else {
         return CollectDialog::Closed;
     };
-    let plan = cx.plan(&Reveal { review: review.id });
+    let changeset = cx.prepare(&Reveal { review: review.id });
     let title = format!("{}?", data::ending_label(review));
     let (meaning, confirm) = match (review.state, review.secrecy) {
         (ReviewState::Closed, _) => (tr!("overview-reveal-means"), tr!("collect-show-now")),
@@ -70,21 +70,21 @@ fn draw_end_dialog(
         if review.state == ReviewState::Open {
             warnings.extend(draw_participation(ui, cx, page, review));
         }
-        match &plan {
-            Ok(plan) => {
-                warnings.extend(plan.cautions().iter().map(|it| describe_caution(workspace, it)));
+        match &changeset {
+            Ok(changeset) => {
+                warnings.extend(changeset.cautions().iter().map(|it| describe_caution(workspace, it)));
             }
             Err(reason) => drop(text::small(ui, reason)),
         }
         dialog::scrolled(ui, |ui| feedback::warnings(ui, warnings));
         let button = Button::primary(confirm)
             .ignores_enter()
-            .why_not(plan.as_ref().err().map(String::as_str));
+            .why_not(changeset.as_ref().err().map(String::as_str));
         dialog::confirm(ui, button)
     });
-    match (result, plan) {
+    match (result, changeset) {
         (DialogResult::Open, _) => CollectDialog::End,
-        (DialogResult::With(true), Ok(plan)) => CollectDialog::Ending(cx.commit_task(plan)),
+        (DialogResult::With(true), Ok(changeset)) => CollectDialog::Ending(cx.commit_task(changeset)),
         (DialogResult::With(_) | DialogResult::Dismissed, _) => CollectDialog::Closed,
     }
 }

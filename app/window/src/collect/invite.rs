@@ -22,7 +22,7 @@ use muster_intake::{
 };
 use muster_model::{
     content::edit::Contact,
-    intent::EditPlan,
+    intent::Changeset,
     people::{CreateTicket, Invitee},
     snapshot::Workspace,
 };
@@ -54,7 +54,7 @@ pub struct InviteDraft {
     /// Invitations that wait until the way of exchange is chosen.
     wanted: Vec<WantedInvitation>,
     /// Edits that are saved with them.
-    pub(super) with: EditPlan,
+    pub(super) with: Changeset,
     /// Invitations that the node is writing.
     making: Vec<WantedInvitation>,
     /// Their tickets.
@@ -92,7 +92,7 @@ impl InviteDraft {
 /// Makes invitations. If the workspace has no way of exchange yet, the user chooses one first.
 pub fn begin(cx: &mut PageContext<'_, Drafts>, wanted: Vec<WantedInvitation>) {
     cx.drafts.invite.wanted = wanted;
-    cx.drafts.invite.with = EditPlan::default();
+    cx.drafts.invite.with = Changeset::default();
 }
 
 /// Invites another device of the user.
@@ -101,7 +101,7 @@ pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
         return;
     };
     let ticket = CreateTicket::suggested(workspace, Invitee::DeviceOf(me.id));
-    match data::plan_ticket(workspace, &ticket, cx.now) {
+    match data::ticket_terms(workspace, &ticket, cx.now) {
         Ok(terms) => begin(cx, vec![WantedInvitation::for_device(terms)]),
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
     }
@@ -125,7 +125,7 @@ pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
     let ticket =
         CreateTicket { invitee, name: invite.name.clone(), dimensions: invite.dimensions.clone() };
     let recipient = Contact { name: invite.name.clone(), address: cx.drafts.invite.address_of(id) };
-    match data::plan_ticket(workspace, &ticket, cx.now) {
+    match data::ticket_terms(workspace, &ticket, cx.now) {
         Ok(terms) => begin(cx, vec![WantedInvitation { recipient, terms }]),
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
     }
@@ -140,7 +140,7 @@ pub(crate) fn change_dimensions(
     let Some(workspace) = cx.workspace() else { return };
     let Some(name) = workspace.invites.get(&id).map(|it| it.name.clone()) else { return };
     let person = InvitePerson { name: name.clone(), role: None, dimensions: Some(dimensions) };
-    match person.plan(&cx.intent_context(workspace)) {
+    match person.prepare(&cx.intent_context(workspace)) {
         Ok((terms, with)) => {
             cx.show_done(tr!("collect-invitation-replaced", name = &name));
             let recipient = Contact { name, address: cx.drafts.invite.address_of(id) };
@@ -173,10 +173,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity)
 /// Writes the wanted invitations and their edits in one transaction.
 fn request_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let wanted = std::mem::take(&mut cx.drafts.invite.wanted);
-    let plan = std::mem::take(&mut cx.drafts.invite.with);
+    let changeset = std::mem::take(&mut cx.drafts.invite.with);
     let invitations = wanted.iter().map(|it| it.terms.clone()).collect();
     cx.drafts.invite.making = wanted;
-    cx.drafts.invite.tickets = cx.call(MakeTickets { workspace: workspace.id, plan, invitations });
+    cx.drafts.invite.tickets = cx.call(MakeTickets { workspace: workspace.id, changeset, invitations });
 }
 
 fn receive_tickets(cx: &mut PageContext<'_, Drafts>) {

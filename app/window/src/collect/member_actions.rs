@@ -11,9 +11,9 @@ use muster_core::{
 };
 use muster_model::{
     control::op::Role,
-    intent::{Caution, EditPlan, Intent},
+    intent::{Caution, Changeset, Intent},
     people::{
-        CreateTicket, Invitee, MakeOwner, PlannedInvitation, RemoveMember, RevokeDevice, SetRole,
+        CreateTicket, Invitee, MakeOwner, InvitationTerms, RemoveMember, RevokeDevice, SetRole,
     },
     snapshot::Workspace,
 };
@@ -23,7 +23,7 @@ use super::{
     Drafts,
     invite::{
         self,
-        data::{WantedInvitation, plan_ticket},
+        data::{WantedInvitation, ticket_terms},
     },
 };
 use crate::{
@@ -62,10 +62,10 @@ pub struct MemberDialog {
 
 /// Request to the node that carries out an action.
 enum MemberRequest {
-    Commit(EditPlan),
+    Commit(Changeset),
     Erase(ErasePerson, Preview),
-    MakeOwner(MakeOwner, EditPlan),
-    Ticket(PlannedInvitation),
+    MakeOwner(MakeOwner, Changeset),
+    Ticket(InvitationTerms),
 }
 
 /// Draws the dialog while it is open.
@@ -79,12 +79,12 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     // The dialog closes if its action no longer applies, for example because another member has performed it.
     let Some(mut texts) = MemberDialogTexts::new(workspace, open.action) else { return };
     open.takes_answers_out &= texts.answer_choice.is_some();
-    let request = open.plan(cx, workspace);
+    let request = open.prepare(cx, workspace);
     let cautions = match &request {
-        Ok(MemberRequest::Commit(plan) | MemberRequest::MakeOwner(_, plan)) => plan.cautions(),
+        Ok(MemberRequest::Commit(changeset) | MemberRequest::MakeOwner(_, changeset)) => changeset.cautions(),
         Ok(MemberRequest::Erase(_, preview)) => {
             texts.details.extend(preview.doubts.iter().map(|it| it.advice.headline.clone()));
-            preview.plan.cautions()
+            preview.changeset.cautions()
         }
         Ok(MemberRequest::Ticket(_)) | Err(_) => &[],
     };
@@ -112,7 +112,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         (DialogResult::Open, _) => cx.drafts.member_dialog = Some(open),
         (DialogResult::With(true), Ok(request)) => {
             match request {
-                MemberRequest::Commit(plan) => cx.commit_confirmed(plan),
+                MemberRequest::Commit(changeset) => cx.commit_confirmed(changeset),
                 MemberRequest::Erase(case, _) => drop(cx.run(case)),
                 MemberRequest::MakeOwner(case, _) if case.to.is_none() => {
                     cx.drafts.handover = cx.run(case);
@@ -154,7 +154,7 @@ impl MemberDialog {
     }
 
     /// Returns the request for the current input, or the reason why it can't be confirmed.
-    fn plan(
+    fn prepare(
         &self,
         cx: &PageContext<'_, Drafts>,
         workspace: &Workspace,
@@ -162,7 +162,7 @@ impl MemberDialog {
         if let Some(reason) = cx.why_not(self.action.permission()) {
             return Err(reason);
         }
-        let commit = |intent: &dyn Intent| cx.plan(intent).map(MemberRequest::Commit);
+        let commit = |intent: &dyn Intent| cx.prepare(intent).map(MemberRequest::Commit);
         match self.action {
             MemberAction::ChangeRole(member) => {
                 commit(&SetRole { member, role: self.role.ok_or(tr!("people-role-first"))? })
@@ -175,7 +175,7 @@ impl MemberDialog {
             }
             MemberAction::MakeOwner(to) => {
                 let case = MakeOwner { to, erases_notes: self.erases_notes };
-                Ok(MemberRequest::MakeOwner(case, cx.plan(&case)?))
+                Ok(MemberRequest::MakeOwner(case, cx.prepare(&case)?))
             }
             MemberAction::Erase(member) => {
                 let case = ErasePerson(member);
@@ -184,7 +184,7 @@ impl MemberDialog {
             MemberAction::RevokeDevice(device) => commit(&RevokeDevice(device)),
             MemberAction::InviteBack(member) => {
                 let ticket = CreateTicket::suggested(workspace, Invitee::DeviceOf(member));
-                plan_ticket(workspace, &ticket, cx.now).map(MemberRequest::Ticket)
+                ticket_terms(workspace, &ticket, cx.now).map(MemberRequest::Ticket)
             }
         }
     }
@@ -249,8 +249,8 @@ impl MemberDialog {
         member: MemberId,
         role: Role,
     ) {
-        let why_not = match cx.plan(&SetRole { member, role }) {
-            Ok(plan) => plan.is_empty().then(|| tr!("people-role-already").to_owned()),
+        let why_not = match cx.prepare(&SetRole { member, role }) {
+            Ok(changeset) => changeset.is_empty().then(|| tr!("people-role-already").to_owned()),
             Err(reason) => Some(reason),
         };
         let about = why_not.as_deref().unwrap_or(labels::role_means(role));

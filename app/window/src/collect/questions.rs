@@ -63,7 +63,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let why_not = if form.questions.is_empty() {
             Some(tr!("questions-tick-first").to_owned())
         } else {
-            cx.plan(&intent).err()
+            cx.prepare(&intent).err()
         };
         // The filter may hide ticked questions.
         let ticked = || {

@@ -56,10 +56,10 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, item: &WaitingIte
     }
     if Button::secondary(accept).name(&name(accept)).why_not(why_not).ui(ui).clicked() {
         let intent = item.subject.accept();
-        match cx.plan(&*intent) {
+        match cx.prepare(&*intent) {
             // The entry shows the words, which is all that the caution says.
-            Ok(plan) if matches!(item.subject, WaitingSubject::Device { .. }) => {
-                cx.commit_confirmed(plan);
+            Ok(changeset) if matches!(item.subject, WaitingSubject::Device { .. }) => {
+                cx.commit_confirmed(changeset);
             }
             Ok(_) | Err(_) => cx.commit(&*intent),
         }

@@ -58,7 +58,7 @@ impl CurrentQuestion<'_> {
 
     /// Returns the reason why `form` can't be recorded, if so.
     fn problem(&self, cx: &PageContext<'_, Drafts>, form: &AgreementForm) -> Option<String> {
-        form.plan(&cx.intent_context(cx.workspace()?), self.review, self.card).err()
+        form.prepare(&cx.intent_context(cx.workspace()?), self.review, self.card).err()
     }
 
     /// Returns whether the group has yet to decide it, and the user can record that.
@@ -340,7 +340,7 @@ fn leave_undecided(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<
 
 fn record(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>, form: &AgreementForm) {
     let Some(context) = cx.workspace().map(|it| cx.intent_context(it)) else { return };
-    let Ok(plan) = form.plan(&context, question.review, question.card) else {
+    let Ok(changeset) = form.prepare(&context, question.review, question.card) else {
         cx.drafts.page.asks_for_reason = true;
         return;
     };
@@ -348,7 +348,7 @@ fn record(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>, form
     if cx.drafts.page.comments.get(&question.place).is_some_and(|it| !it.trim().is_empty()) {
         add_comment(cx, &question.place);
     }
-    cx.commit_confirmed(plan);
+    cx.commit_confirmed(changeset);
     cx.drafts.page.forms.remove(&question.place);
     go_to_question(cx, question.agenda.next_undecided());
 }
@@ -402,7 +402,7 @@ fn add_comment(cx: &mut PageContext<'_, Drafts>, place: &AgreePlace) {
     let text = cx.drafts.page.comments.get(place).cloned().unwrap_or_default();
     let comment =
         CommentOnQuestion { review: place.review, question: place.question.clone(), text };
-    if cx.plan(&comment).is_ok() {
+    if cx.prepare(&comment).is_ok() {
         cx.drafts.page.comments.remove(place);
     }
     cx.commit(&comment);

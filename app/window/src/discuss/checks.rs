@@ -12,7 +12,7 @@ use muster_core::{
 use muster_model::{
     control::ReviewState,
     findings::{RecordCheck, WithdrawCheck},
-    intent::EditPlan,
+    intent::Changeset,
     rights::{Permission, refusal::Refusal},
     snapshot::{Review, Workspace, checks::CheckReason},
 };
@@ -98,11 +98,11 @@ impl ChecksDraft {
 }
 
 impl CheckForm {
-    fn plan(
+    fn prepare(
         &self,
         cx: &PageContext<'_, Drafts>,
         shown: ShownReview<'_>,
-    ) -> Result<EditPlan, String> {
+    ) -> Result<Changeset, String> {
         let (Self { question, level, method, seen, day }, review) = (self.clone(), shown.review.id);
         let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
         let date = parse_relative_day(&day, local_time::local_day(cx.now))
@@ -110,7 +110,7 @@ impl CheckForm {
         let evidence = RecordCheck::own(shown.workspace, review, &question)
             .map(|it| it.evidence)
             .unwrap_or_default();
-        cx.plan(&RecordCheck { review, question, level, method, seen, date, evidence })
+        cx.prepare(&RecordCheck { review, question, level, method, seen, date, evidence })
     }
 }
 
@@ -159,20 +159,20 @@ pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(shown) = cx.shown() else { return };
     let (review, title) = (shown.review.id, tr!("notes-check"));
     let Some(mut form) = cx.drafts.page.checks.forms.remove(&review) else { return };
-    let plan = form.plan(cx, shown);
+    let changeset = form.prepare(cx, shown);
     let result = dialog::show(ui, title, 760.0, |ui| {
         dialog::head(ui, title, tr!("notes-check-is-shared"));
         dialog::scrolled(ui, |ui| draw_fields(ui, cx, shown, &mut form));
         dialog::confirm(
             ui,
             Button::primary(tr!("agree-check-save"))
-                .why_not(plan.as_ref().err().map(String::as_str)),
+                .why_not(changeset.as_ref().err().map(String::as_str)),
         )
     });
-    match (result, plan) {
+    match (result, changeset) {
         (DialogResult::Open, _) => {}
-        (DialogResult::With(true), Ok(plan)) if !plan.is_empty() => {
-            cx.drafts.page.checks.saving = Some((review, cx.commit_task(plan)));
+        (DialogResult::With(true), Ok(changeset)) if !changeset.is_empty() => {
+            cx.drafts.page.checks.saving = Some((review, cx.commit_task(changeset)));
         }
         (DialogResult::With(_) | DialogResult::Dismissed, _) => return,
     }
@@ -315,7 +315,7 @@ fn draw_form(
     shown: ShownReview<'_>,
     mut form: CheckForm,
 ) {
-    let (review, plan) = (shown.review.id, form.plan(cx, shown));
+    let (review, changeset) = (shown.review.id, form.prepare(cx, shown));
     let mut is_cancelled = false;
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         if std::mem::take(&mut cx.drafts.page.checks.needs_focus) {
@@ -324,13 +324,13 @@ fn draw_form(
         layout::column(ui, theme::PAGE, |ui| draw_fields(ui, cx, shown, &mut form));
     };
     layout::with_footer(ui, cx, content, |ui, cx| {
-        let why_not = plan.as_ref().err().map(String::as_str);
+        let why_not = changeset.as_ref().err().map(String::as_str);
         if Button::primary(tr!("agree-check-save")).why_not(why_not).ui(ui).clicked()
-            && let Ok(plan) = &plan
+            && let Ok(changeset) = &changeset
         {
-            is_cancelled = plan.is_empty();
+            is_cancelled = changeset.is_empty();
             cx.drafts.page.checks.saving =
-                (!plan.is_empty()).then(|| (review, cx.commit_task(plan.clone())));
+                (!changeset.is_empty()).then(|| (review, cx.commit_task(changeset.clone())));
         }
         is_cancelled |= Button::secondary(tr!("widgets-cancel")).ui(ui).clicked();
         text::optional(ui, text::small_line, why_not.unwrap_or_default());

@@ -185,9 +185,9 @@ fn mark_done(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem, action: Acti
         review: Some(item.review),
         entries: vec![(action, done)],
     };
-    match cx.plan_in(&synced.workspace, &change) {
-        Ok(plan) => {
-            cx.commit_confirmed(plan);
+    match cx.prepare_in(&synced.workspace, &change) {
+        Ok(changeset) => {
+            cx.commit_confirmed(changeset);
             cx.push_effect(Effect::ShowUndoable(
                 tr!("home-marked-done", title = &item.title),
                 String::new(),

@@ -61,7 +61,7 @@ struct ImportForm {
     saving: Task<Outcome<TableRead>>,
 }
 
-/// A preview with its inputs. Planning thousands of answers is too slow for every frame.
+/// A preview with its inputs. Preparing thousands of answers is too slow for every frame.
 #[derive(Debug)]
 struct CheckedImport {
     table: Arc<TableImport>,
@@ -216,7 +216,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             draw_review_fields(ui, &mut form.date, &mut form.title, today);
         }
         if let Ok(preview) = preview {
-            cautions::draw_doubts(ui, workspace, preview.plan.cautions(), &[]);
+            cautions::draw_doubts(ui, workspace, preview.changeset.cautions(), &[]);
         }
     });
 

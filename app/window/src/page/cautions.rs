@@ -1,4 +1,4 @@
-//! Cautions of a plan: as lines in a page's own dialog, or in a dialog of their own.
+//! Cautions of a changeset: as lines in a page's own dialog, or in a dialog of their own.
 
 use egui::Ui;
 use muster_core::{
@@ -6,7 +6,7 @@ use muster_core::{
     use_case::Doubt,
 };
 use muster_model::{
-    intent::{Caution, EditPlan},
+    intent::{Caution, Changeset},
     snapshot::Workspace,
 };
 
@@ -17,9 +17,9 @@ use crate::widgets::{
     feedback,
 };
 
-/// A plan that waits until the user has accepted its cautions.
+/// A changeset that waits until the user has accepted its cautions.
 #[derive(Debug, Default)]
-pub struct CautionsDraft(pub(crate) Option<EditPlan>);
+pub struct CautionsDraft(pub(crate) Option<Changeset>);
 
 /// Draws each caution with its consequence.
 pub(crate) fn draw_lines(ui: &mut Ui, workspace: &Workspace, cautions: &[Caution]) {
@@ -38,24 +38,24 @@ pub(crate) fn draw_doubts(
     feedback::warnings(ui, all);
 }
 
-/// Draws the dialog while a plan waits.
+/// Draws the dialog while a changeset waits.
 pub(crate) fn ui<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
-    let Some((workspace, plan)) = cx.workspace().zip(cx.shared.cautions.0.take()) else { return };
+    let Some((workspace, changeset)) = cx.workspace().zip(cx.shared.cautions.0.take()) else { return };
     let erases = |it: &Caution| matches!(it, Caution::ErasesNotes(_) | Caution::WithdrawsWords);
-    let (title, label) = if plan.cautions().iter().any(erases) {
+    let (title, label) = if changeset.cautions().iter().any(erases) {
         (tr!("notes-erase-question"), tr!("notes-erase-button"))
     } else {
         (tr!("caution-title"), tr!("caution-confirm"))
     };
     let result = dialog::show(ui, title, 500.0, |ui| {
         dialog::head(ui, title, "");
-        dialog::scrolled(ui, |ui| draw_lines(ui, workspace, plan.cautions()));
+        dialog::scrolled(ui, |ui| draw_lines(ui, workspace, changeset.cautions()));
         let confirm = Button::primary(label).ignores_enter();
         dialog::confirm(ui, confirm)
     });
     match result {
-        DialogResult::Open => cx.shared.cautions.0 = Some(plan),
-        DialogResult::With(true) => cx.commit_confirmed(plan),
+        DialogResult::Open => cx.shared.cautions.0 = Some(changeset),
+        DialogResult::With(true) => cx.commit_confirmed(changeset),
         DialogResult::Dismissed | DialogResult::With(false) => {}
     }
 }

@@ -106,8 +106,8 @@ pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Committed> {
     if names.is_empty() {
         return Task::Idle;
     }
-    match cx.plan(&names) {
-        Ok(plan) => cx.commit_task(plan),
+    match cx.prepare(&names) {
+        Ok(changeset) => cx.commit_task(changeset),
         Err(reason) => {
             cx.show_failure(Advice::new(tr!("shell-no-change"), reason));
             Task::Idle

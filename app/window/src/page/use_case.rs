@@ -7,7 +7,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::{CaseContext, FollowUp, Outcome, Preview, UseCase},
 };
-use muster_model::intent::EditPlan;
+use muster_model::intent::Changeset;
 use muster_sync::node::command::Committed;
 
 use super::PageContext;
@@ -27,7 +27,7 @@ struct RunningCase<C: UseCase> {
     case: Arc<C>,
     workspace: Option<WorkspaceId>,
     /// The edits, until they are sent to the node.
-    plan: EditPlan,
+    changeset: Changeset,
     work: Task<C::Done>,
     saving: Task<Committed>,
     responder: Responder<Outcome<C::Facts>>,
@@ -53,8 +53,8 @@ impl<C: UseCase> AnyCase for RunningCase<C> {
         if is_hidden || self.work.poll().is_running() || self.saving.poll().is_running() {
             return Some(self);
         }
-        if self.work.value().is_some() && !self.plan.is_empty() {
-            self.saving = cx.commit_task(mem::take(&mut self.plan));
+        if self.work.value().is_some() && !self.changeset.is_empty() {
+            self.saving = cx.commit_task(mem::take(&mut self.changeset));
             return Some(self);
         }
         let result = self.work.take()?.and_then(|done| {
@@ -101,8 +101,8 @@ impl<'a, D> PageContext<'a, D> {
     }
 
     fn start<C: UseCase>(&mut self, case: C, display: OutcomeDisplay) -> Task<Outcome<C::Facts>> {
-        let plan = match self.preview(&case) {
-            Ok(preview) => preview.plan,
+        let changeset = match self.preview(&case) {
+            Ok(preview) => preview.changeset,
             Err(reason) => {
                 self.show_warning(tr!("shell-no-change"), &reason);
                 return Task::Idle;
@@ -118,7 +118,7 @@ impl<'a, D> PageContext<'a, D> {
         self.advance_case(Box::new(RunningCase {
             case,
             workspace,
-            plan,
+            changeset,
             work,
             saving: Task::Idle,
             responder,

@@ -13,7 +13,7 @@ use muster_core::text::{
 };
 use muster_model::{
     content::action::{Action, ActionAssignee, ActionEntry, ActionPlan},
-    intent::{EditPlan, Intent},
+    intent::{Changeset, Intent},
     plan::ChangeActions,
     rights::Permission,
 };
@@ -132,7 +132,7 @@ impl<'a, 'b> Rows<'a, 'b> {
 
     /// Carries out `intent`, and offers to undo it in a message.
     pub(super) fn commit(&mut self, intent: &dyn Intent, headline: &str, subject: &str) {
-        let is_change = self.cx.plan(intent).is_ok_and(|it| !it.is_empty());
+        let is_change = self.cx.prepare(intent).is_ok_and(|it| !it.is_empty());
         self.cx.commit(intent);
         if is_change {
             self.cx.push_effect(Effect::ShowUndoable(headline.to_owned(), subject.to_owned()));
@@ -343,24 +343,24 @@ impl<'a, 'b> Rows<'a, 'b> {
         if edit.typed.trim() == edit.original {
             return;
         }
-        match self.plan_edit(key.0, key.1, &edit) {
-            Ok(plan) => self.cx.commit_confirmed(plan),
+        match self.prepare_edit(key.0, key.1, &edit) {
+            Ok(changeset) => self.cx.commit_confirmed(changeset),
             Err(problem) => {
                 drop(self.edits().insert(key, CellEdit { problem: Some(problem), ..edit }));
             }
         }
     }
 
-    fn plan_edit(
+    fn prepare_edit(
         &self,
         id: ActionId,
         field: TypedField,
         edit: &CellEdit,
-    ) -> Result<EditPlan, String> {
+    ) -> Result<Changeset, String> {
         let mut entries = vec![(id, field.parse(self.context, &edit.typed)?)];
         entries.extend(edit.new_row.iter().flat_map(|it| &it.entries).map(|it| (id, it.clone())));
         let review = edit.new_row.as_ref().and_then(|it| it.review);
-        self.cx.plan(&ChangeActions { review, ..self.context.change_actions(entries) })
+        self.cx.prepare(&ChangeActions { review, ..self.context.change_actions(entries) })
     }
 
     /// Saves the cells that were being edited when the user left the page.

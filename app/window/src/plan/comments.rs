@@ -51,5 +51,5 @@ pub(super) fn why_not(
     text: &str,
 ) -> Option<String> {
     let assessment = context.review.assessment;
-    cx.plan(&CommentOnAction { assessment, action, text: text.to_owned() }).err()
+    cx.prepare(&CommentOnAction { assessment, action, text: text.to_owned() }).err()
 }

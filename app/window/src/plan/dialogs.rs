@@ -127,7 +127,7 @@ fn form_problem(
     }
     // A new action gets its id only when it is saved.
     let id = form.id.unwrap_or(ActionId::from_bytes([0; 16]));
-    let fields = cx.plan(&context.change_actions(entries_to_save(context, form, id))).err();
+    let fields = cx.prepare(&context.change_actions(entries_to_save(context, form, id))).err();
     let has_comment = !form.comment.trim().is_empty();
     fields.or_else(|| has_comment.then(|| comments::why_not(cx, context, id, &form.comment))?)
 }

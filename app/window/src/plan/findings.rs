@@ -272,7 +272,7 @@ impl Rows<'_, '_> {
                     &mut form.intent.response,
                 )
             });
-            let why_not = self.cx.plan(&form.intent).err();
+            let why_not = self.cx.prepare(&form.intent).err();
             dialog::confirm(ui, Button::primary(tr!("files-save")).why_not(why_not.as_deref()))
         });
         match result {

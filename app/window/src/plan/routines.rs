@@ -223,7 +223,7 @@ impl Rows<'_, '_> {
                 );
                 self.draw_completions(ui, routine);
             });
-            let why_not = form.intent(self.context).and_then(|it| self.cx.plan(&it)).err();
+            let why_not = form.intent(self.context).and_then(|it| self.cx.prepare(&it)).err();
             text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
             dialog::confirm(ui, Button::primary(tr!("files-save")).why_not(why_not.as_deref()))
         });

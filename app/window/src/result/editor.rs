@@ -21,7 +21,7 @@ use muster_model::{
     },
     control::ReviewState,
     findings::{ChangeFindings, FindingChange, HideJudgement, WriteJudgement},
-    intent::EditPlan,
+    intent::Changeset,
     rights::Permission,
     snapshot::{Review, Workspace, findings::FindingState},
 };
@@ -177,12 +177,12 @@ impl Editor {
         }
     }
 
-    fn plan(
+    fn prepare(
         &self,
         cx: &PageContext<'_, Drafts>,
         review: ReviewId,
         brief: &Brief,
-    ) -> Result<EditPlan, String> {
+    ) -> Result<Changeset, String> {
         let mut texts = self.typed.texts.clone().map(Some);
         let is_listed = |id: &Name| brief.findings.iter().any(|it| it.id == *id);
         if self.finding.as_ref().is_none_or(is_listed) {
@@ -207,7 +207,7 @@ impl Editor {
             let reworded =
                 reworded.map(|(id, text)| (JudgementKey::Strength(id.clone()), text.clone()));
             let texts = texts.chain(reworded).collect();
-            return cx.plan(&WriteJudgement { review, texts, shown: self.shown_texts() });
+            return cx.prepare(&WriteJudgement { review, texts, shown: self.shown_texts() });
         };
         let [title, observation, next_step] = texts;
         let mut further = self
@@ -228,7 +228,7 @@ impl Editor {
             position: None,
             shown: self.shown_texts(),
         };
-        cx.plan(&ChangeFindings { review, id: id.clone(), change: Some(change) })
+        cx.prepare(&ChangeFindings { review, id: id.clone(), change: Some(change) })
     }
 }
 
@@ -466,15 +466,15 @@ fn draw_save_and_cancel(
     editor: &Editor,
     brief: &Brief,
 ) -> bool {
-    let plan = editor.plan(cx, review, brief);
-    let why_not = plan.as_ref().err().map(String::as_str);
+    let changeset = editor.prepare(cx, review, brief);
+    let why_not = changeset.as_ref().err().map(String::as_str);
     let is_saved = Button::primary(tr!("files-save")).why_not(why_not).ui(ui).clicked();
     let is_cancelled = Button::secondary(tr!("widgets-cancel")).ui(ui).clicked();
-    match plan {
+    match changeset {
         Ok(_) if is_saved && !editor.is_changed() => return false,
-        Ok(plan) if is_saved && plan.is_empty() => return false,
-        Ok(plan) if is_saved => {
-            let task = cx.commit_task(plan);
+        Ok(changeset) if is_saved && changeset.is_empty() => return false,
+        Ok(changeset) if is_saved => {
+            let task = cx.commit_task(changeset);
             cx.drafts.page.editors.saving.insert(review, task);
         }
         Err(reason) if editor.is_changed() => drop(text::small(ui, &reason)),

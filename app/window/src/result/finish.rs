@@ -7,7 +7,7 @@ use muster_core::{
 };
 use muster_intake::response::waiting;
 use muster_model::{
-    intent::{Caution, EditPlan},
+    intent::{Caution, Changeset},
     plan::RequestDecision,
     review::FinishReview,
     rights::Permission,
@@ -51,17 +51,17 @@ impl FinishDialog {
         }
     }
 
-    fn plan_decision(&self, cx: &PageContext<'_, Drafts>) -> Result<EditPlan, String> {
+    fn prepare_decision(&self, cx: &PageContext<'_, Drafts>) -> Result<Changeset, String> {
         if self.decision.text == self.stored {
-            Ok(EditPlan::default())
+            Ok(Changeset::default())
         } else {
-            cx.plan(&self.decision)
+            cx.prepare(&self.decision)
         }
     }
 
-    fn plan(&self, cx: &PageContext<'_, Drafts>) -> Result<EditPlan, String> {
+    fn prepare(&self, cx: &PageContext<'_, Drafts>) -> Result<Changeset, String> {
         let finish = FinishReview { review: self.decision.review, note: String::new() };
-        Ok(self.plan_decision(cx)?.then(cx.plan(&finish)?))
+        Ok(self.prepare_decision(cx)?.then(cx.prepare(&finish)?))
     }
 }
 
@@ -110,8 +110,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
             let renames = names::confirm(cx);
             // Another review that still runs would otherwise take its place.
             cx.push_effect(Effect::ShowReview(shown.review.id));
-            state.task = match cx.plan(&renames).and_then(|it| Ok(it.then(state.plan(cx)?))) {
-                Ok(plan) => cx.commit_task(plan),
+            state.task = match cx.prepare(&renames).and_then(|it| Ok(it.then(state.prepare(cx)?))) {
+                Ok(changeset) => cx.commit_task(changeset),
                 Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
             };
         }
@@ -121,7 +121,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
             if !replies.is_empty() && !cx.drafts.page.has_unsaved_check {
                 return cx.route(Route::PreviewReplies(replies, Vec::new()));
             }
-            return show_cause(cx, state.plan(cx).unwrap_or_default().cautions().first());
+            return show_cause(cx, state.prepare(cx).unwrap_or_default().cautions().first());
         }
         DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => return,
     }
@@ -140,7 +140,7 @@ fn draw_content(
     shown: ShownReview<'_>,
     state: &mut FinishDialog,
 ) -> Option<Choice> {
-    let plan = state.plan(cx);
+    let changeset = state.prepare(cx);
     dialog::head(ui, tr!("results-finish-dialog"), "");
     let (missing_name, takes_a_look) = dialog::scrolled(ui, |ui| {
         if let Some(page) = super::visible_page(cx, shown).as_ref() {
@@ -158,7 +158,7 @@ fn draw_content(
         feedback::failure(ui, state.task.error());
         let replies = waiting::about_questions(shown.workspace, shown.review);
         let unclear: usize = replies.iter().map(|it| it.answers.len()).sum();
-        let warning = match &plan {
+        let warning = match &changeset {
             Err(reason) => Some(reason.clone()),
             Ok(_) if cx.drafts.page.has_unsaved_check => {
                 Some(tr!("results-finish-open-check").to_owned())
@@ -167,7 +167,7 @@ fn draw_content(
                 Some(tr!("results-finish-result-moved").to_owned())
             }
             Ok(_) if unclear > 0 => Some(tr!("results-finish-unclear", n = unclear)),
-            Ok(plan) => plan
+            Ok(changeset) => changeset
                 .cautions()
                 .first()
                 .map(|it| describe_caution(shown.workspace, it).headline)
@@ -176,7 +176,7 @@ fn draw_content(
         (missing_name, warning.is_some_and(|it| draw_warning(ui, &it)))
     });
     let is_busy = state.task.is_running() || cx.drafts.page.author.saving.poll().is_running();
-    let why_not = plan
+    let why_not = changeset
         .as_ref()
         .err()
         .map(String::as_str)
@@ -250,9 +250,9 @@ pub(super) fn offer_author(cx: &mut PageContext<'_, Drafts>) {
     let (Some(shown), offer) = (cx.shown(), &cx.drafts.page.author) else { return };
     if !offer.is_declined
         && let Some(naming) = profile::name_author(shown.workspace, shown.review, &offer.text)
-        && let Ok(plan) = cx.plan(&naming)
+        && let Ok(changeset) = cx.prepare(&naming)
     {
-        cx.drafts.page.author.saving = cx.commit_task(plan);
+        cx.drafts.page.author.saving = cx.commit_task(changeset);
     }
 }
 
@@ -270,8 +270,8 @@ fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview
     let Some(is_wanted) = field::tick(ui, &label, named.is_some()) else { return };
     offer.is_declined = !is_wanted;
     let change = profile::set_author(shown.review, if is_wanted { &offer.text } else { "" });
-    cx.drafts.page.author.saving = match cx.plan(&change) {
-        Ok(plan) => cx.commit_task(plan),
+    cx.drafts.page.author.saving = match cx.prepare(&change) {
+        Ok(changeset) => cx.commit_task(changeset),
         Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
     };
 }

@@ -17,7 +17,7 @@ use muster_core::{
     use_case::{FollowUp, Outcome},
 };
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::{intent::EditPlan, plan::RequestDecision, rights::Permission};
+use muster_model::{intent::Changeset, plan::RequestDecision, rights::Permission};
 use muster_report::{
     ReportFormat, ReportKind,
     logo::Logo,
@@ -245,16 +245,16 @@ fn draw_decision(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportIn
     }
 }
 
-fn plan_decision(cx: &PageContext<'_, Drafts>) -> Option<Result<EditPlan, String>> {
+fn prepare_decision(cx: &PageContext<'_, Drafts>) -> Option<Result<Changeset, String>> {
     let (review, text) = cx.drafts.share.decision.clone()?;
-    Some(cx.plan(&RequestDecision { review, text }))
+    Some(cx.prepare(&RequestDecision { review, text }))
 }
 
 fn store_decision(cx: &mut PageContext<'_, Drafts>) {
-    match plan_decision(cx) {
-        Some(Ok(plan)) if plan.is_empty() => cx.drafts.share.decision = None,
-        Some(Ok(plan)) if !cx.drafts.share.storing.is_running() => {
-            cx.drafts.share.storing = cx.commit_task(plan);
+    match prepare_decision(cx) {
+        Some(Ok(changeset)) if changeset.is_empty() => cx.drafts.share.decision = None,
+        Some(Ok(changeset)) if !cx.drafts.share.storing.is_running() => {
+            cx.drafts.share.storing = cx.commit_task(changeset);
         }
         Some(_) | None => {}
     }
@@ -262,7 +262,7 @@ fn store_decision(cx: &mut PageContext<'_, Drafts>) {
 
 /// Draws the format, and the button that saves the file.
 fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let refusal = plan_decision(cx).and_then(Result::err);
+    let refusal = prepare_decision(cx).and_then(Result::err);
     let draft = &mut cx.drafts.share;
     let has_options = draft.view == Some(ShareView::Options);
     ui.horizontal(|ui| {

@@ -6,7 +6,7 @@ use egui::Ui;
 use muster_base::ids::ReviewId;
 use muster_core::{result::sign_off::SignOffRowState, text::i18n::tr};
 use muster_model::{
-    intent::EditPlan,
+    intent::Changeset,
     review::{AskToSign, SignOff},
     rights::Permission,
     snapshot::signing::{self, SignOffProgress},
@@ -159,7 +159,7 @@ fn draw_member(
 pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let signing = cx.drafts.page.sign_off.signing.take();
     let Some(mut signing) = signing.filter(|it| it.review == shown.review.id) else { return };
-    let plan = cx.plan(&signing);
+    let changeset = cx.prepare(&signing);
     let panel = SignOffPanel::new(shown.workspace, shown.review);
     let result = dialog::show(ui, tr!("results-dialog"), 540.0, |ui| {
         let sentence = tr!("results-dialog-about");
@@ -167,8 +167,8 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
         text::strong(ui, &panel.subject);
         text::code(ui, &panel.fingerprint).on_hover_text(tr!("results-dialog-same"));
         ui.add_space(theme::XS);
-        // The scrolled part keeps the id of the field below, and so its focus, when the plan changes.
-        dialog::scrolled(ui, |ui| match plan.as_ref().map(EditPlan::cautions) {
+        // The scrolled part keeps the id of the field below, and so its focus, when the cautions change.
+        dialog::scrolled(ui, |ui| match changeset.as_ref().map(Changeset::cautions) {
             Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
             Err(reason) => drop(text::muted(ui, reason)),
         });
@@ -180,14 +180,14 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
             &mut signing.note,
         );
         let sign = Button::primary(tr!("results-dialog-yes")).icon(icon::PENCIL);
-        dialog::confirm(ui, sign.why_not(plan.as_ref().err().map(String::as_str)))
+        dialog::confirm(ui, sign.why_not(changeset.as_ref().err().map(String::as_str)))
     });
     match result {
         dialog::DialogResult::Open => cx.drafts.page.sign_off.signing = Some(signing),
         dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
         // The note may have changed in this frame.
         dialog::DialogResult::With(true) => {
-            cx.commit_confirmed(cx.plan(&signing).unwrap_or_default());
+            cx.commit_confirmed(cx.prepare(&signing).unwrap_or_default());
         }
     }
 }

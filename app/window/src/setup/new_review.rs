@@ -18,7 +18,7 @@ use muster_base::{
 };
 use muster_core::{navigation::screen::Screen, plan::PlanView, setup::defaults, text::i18n::tr};
 use muster_model::{
-    intent::EditPlan, review::RemoveReview, rights::Permission, series::ChangeSettings,
+    intent::Changeset, review::RemoveReview, rights::Permission, series::ChangeSettings,
     snapshot::Workspace,
 };
 use muster_scoring::{
@@ -155,8 +155,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             return layout::plain_page(ui, theme::PAGE, &PageHead { title, subtitle: "" }, content);
         }
     };
-    let plan = if page.is_due_valid {
-        cx.plan(&page.intent)
+    let changeset = if page.is_due_valid {
+        cx.prepare(&page.intent)
     } else {
         Err(tr!("new-review-due-wrong").to_owned())
     };
@@ -177,12 +177,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             } else {
                 draw_summary(ui, cx.drafts.new_review.form(workspace), &page);
             }
-            cautions::draw_lines(ui, workspace, plan.as_ref().map_or(&[], EditPlan::cautions));
+            cautions::draw_lines(ui, workspace, changeset.as_ref().map_or(&[], Changeset::cautions));
             if shows_more {
                 return choices::ui(ui, cx, workspace, &page);
             }
             ui.add_space(theme::S);
-            ui.vertical_centered(|ui| draw_buttons(ui, cx, workspace, &plan));
+            ui.vertical_centered(|ui| draw_buttons(ui, cx, workspace, &changeset));
             if let Some(last) = page.intent.assessment.last_review(workspace) {
                 follow_up::ui(ui, cx, last);
             }
@@ -192,7 +192,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         // The choices scroll, and the buttons stay in sight.
         layout::with_footer(ui, cx, content, |ui, cx| {
             ui.add_space(indent);
-            draw_buttons(ui, cx, workspace, &plan);
+            draw_buttons(ui, cx, workspace, &changeset);
         });
     } else {
         content(ui, cx);
@@ -237,10 +237,10 @@ fn draw_buttons(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
-    plan: &Result<EditPlan, String>,
+    changeset: &Result<Changeset, String>,
 ) {
     let is_opening = cx.drafts.new_review.opening.as_ref().is_some_and(|it| it.1.is_running());
-    let problem = plan.as_ref().err().map(String::as_str);
+    let problem = changeset.as_ref().err().map(String::as_str);
     let why_not = if is_opening { Some(tr!("new-review-being-opened")) } else { problem };
     let form = cx.drafts.new_review.form(workspace);
     let start = Button::primary(tr!("new-review-open")).why_not(why_not);
@@ -261,8 +261,8 @@ fn draw_buttons(
         let problem = egui::RichText::new(problem).color(theme::colors(ui).bad.ink);
         ui.add(egui::Label::new(problem).wrap());
     }
-    if starts && let Ok(plan) = plan {
-        cx.drafts.new_review.opening = Some((workspace.id, cx.commit_task(plan.clone())));
+    if starts && let Ok(changeset) = changeset {
+        cx.drafts.new_review.opening = Some((workspace.id, cx.commit_task(changeset.clone())));
     }
 }
 

@@ -11,7 +11,7 @@ use muster_base::{
 use muster_core::text::{i18n::tr, refusal};
 use muster_model::{
     control::op::RenameTarget,
-    intent::EditPlan,
+    intent::Changeset,
     review::{ClearAnswers, CorrectReview},
     rights::{
         Permission,
@@ -114,30 +114,30 @@ fn draw_name_dialog(
     let mut others = cx.node_state.workspaces.values().filter(|it| it.workspace.id != id);
     let is_taken = form.target == RenameTarget::Workspace
         && others.any(|it| is_same_name(&it.workspace.name, &form.typed));
-    let mut plan = Ok(EditPlan::default());
+    let mut changeset = Ok(Changeset::default());
     let result = dialog::show(ui, title, 440.0, |ui| {
         dialog::head(ui, title, "");
         field::field(ui, tr!("correct-name"), "", &mut form.typed);
         if is_taken {
-            plan = Err(refusal::headline(&Refusal::name_taken(NamedItem::Workspace, &form.typed)));
+            changeset = Err(refusal::headline(&Refusal::name_taken(NamedItem::Workspace, &form.typed)));
         } else if let Some(rename) = form.rename() {
-            plan = cx.plan_in(&synced.workspace, &rename);
+            changeset = cx.prepare_in(&synced.workspace, &rename);
         }
-        let problem = plan.as_ref().err().map(String::as_str);
+        let problem = changeset.as_ref().err().map(String::as_str);
         text::optional(ui, text::small, problem.unwrap_or_default());
         save_or_cancel(ui, cx.read_only().or(problem))
     });
     if result == DialogResult::Open {
         return CorrectionDialog::Name(id, form);
     }
-    if let (DialogResult::With(CorrectionAction::Save), Ok(plan)) = (result, plan)
-        && !plan.is_empty()
+    if let (DialogResult::With(CorrectionAction::Save), Ok(changeset)) = (result, changeset)
+        && !changeset.is_empty()
     {
         remember_names(cx, &form);
         if cx.state.workspace == Some(id) {
-            cx.commit_confirmed(plan);
+            cx.commit_confirmed(changeset);
         } else {
-            cx.push_effect(Effect::CommitIn(id, plan));
+            cx.push_effect(Effect::CommitIn(id, changeset));
         }
     }
     CorrectionDialog::Closed
@@ -170,7 +170,7 @@ fn draw_review_dialog(
     let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
     let Some(review) = workspace.reviews.get(&form.review) else { return CorrectionDialog::Closed };
     let may_set_due = cx.why_not(Permission::SetDue(review.id)).is_none();
-    let (title, mut plan) = (tr!("correct-review"), Ok(EditPlan::default()));
+    let (title, mut changeset) = (tr!("correct-review"), Ok(Changeset::default()));
     let result = dialog::show(ui, title, 480.0, |ui| {
         dialog::head(ui, title, "");
         field::field(ui, tr!("correct-title"), "", &mut form.title.typed);
@@ -181,11 +181,11 @@ fn draw_review_dialog(
         field::field(ui, label, "", &mut form.assessment.typed);
         field::field(ui, tr!("correct-scope"), "", &mut form.scope.typed);
         let corrections = form.corrections().ok_or_else(|| tr!("correct-due-wrong").to_owned());
-        plan = corrections.and_then(|it| cx.plan(&it));
-        if let Ok(plan) = &plan {
-            cautions::draw_lines(ui, workspace, plan.cautions());
+        changeset = corrections.and_then(|it| cx.prepare(&it));
+        if let Ok(changeset) = &changeset {
+            cautions::draw_lines(ui, workspace, changeset.cautions());
         }
-        let problem = plan.as_ref().err().map(String::as_str);
+        let problem = changeset.as_ref().err().map(String::as_str);
         text::optional(ui, text::small, problem.unwrap_or_default());
         let changes_framework = cx.why_not(Permission::ChangeFramework(review.id)).is_none()
             && Button::link(tr!("correct-framework")).ui(ui).clicked();
@@ -198,7 +198,7 @@ fn draw_review_dialog(
             CorrectionDialog::Framework(form.review, None)
         }
         DialogResult::With(CorrectionAction::Save) => {
-            cx.commit_confirmed(plan.unwrap_or_default());
+            cx.commit_confirmed(changeset.unwrap_or_default());
             CorrectionDialog::Closed
         }
         DialogResult::With(CorrectionAction::Cancel) | DialogResult::Dismissed => {

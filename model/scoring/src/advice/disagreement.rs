@@ -12,7 +12,7 @@ use crate::{
     score::{
         ScoringInputs,
         live::LiveScoring,
-        measure_inputs::ScoringPlan,
+        measure_inputs::ScoringScheme,
         respondents::{CombinedValue, QuestionItem, QuestionState},
         score_review,
     },
@@ -104,23 +104,23 @@ pub fn find_disagreements(framework: &Framework, inputs: &ScoringInputs) -> Vec<
     as_answered.agreed.clear();
     let inputs = &as_answered;
     let ladders = headline_ladders(framework);
-    let scoring_plan = ScoringPlan::new(framework.pack(), inputs);
-    let mut live = LiveScoring::new(scoring_plan, inputs);
+    let scheme = ScoringScheme::new(framework.pack(), inputs);
+    let mut live = LiveScoring::new(scheme, inputs);
     let mut disagreements: Vec<(DisagreementWidth, Disagreement)> = Vec::new();
-    let questions = live.scoring_plan.flat.questions.clone();
+    let questions = live.scheme.flat.questions.clone();
     for (position, node_index) in questions.into_iter().enumerate() {
-        let Some(mut disagreement) = collect_choices(&live.scoring_plan, inputs, node_index) else {
+        let Some(mut disagreement) = collect_choices(&live.scheme, inputs, node_index) else {
             continue;
         };
-        let extremes = extreme_choices(&live.scoring_plan, node_index, &disagreement.choices);
+        let extremes = extreme_choices(&live.scheme, node_index, &disagreement.choices);
         if let Some([low, high]) = extremes
             && low.option != high.option
         {
             disagreement.splits_tier =
                 splits_tier(&mut live, inputs, &ladders, position, [low, high]);
         }
-        let width = DisagreementWidth::new(&live.scoring_plan, node_index, &disagreement);
-        if let Some(scale) = live.scoring_plan.flat.scale_at(node_index) {
+        let width = DisagreementWidth::new(&live.scheme, node_index, &disagreement);
+        if let Some(scale) = live.scheme.flat.scale_at(node_index) {
             disagreement.convert_to_level_numbers(scale.scale);
         }
         disagreements.push((width, disagreement));
@@ -172,7 +172,7 @@ fn splits_tier(
     extremes: [CombinedValue; 2],
 ) -> bool {
     let Some(original) = live.evaluation.items.get(position).cloned() else { return false };
-    let Some(&node_index) = live.scoring_plan.flat.questions.get(position) else { return false };
+    let Some(&node_index) = live.scheme.flat.questions.get(position) else { return false };
     let rungs = extremes.map(|value| {
         let item = QuestionItem { state: QuestionState::Value(value), ..original.clone() };
         drop(live.evaluation.replace_item(position, item));
@@ -197,8 +197,8 @@ struct DisagreementWidth {
 }
 
 impl DisagreementWidth {
-    fn new(scoring_plan: &ScoringPlan<'_>, node_index: usize, it: &Disagreement) -> Self {
-        let scale = scoring_plan.flat.scale_at(node_index);
+    fn new(scheme: &ScoringScheme<'_>, node_index: usize, it: &Disagreement) -> Self {
+        let scale = scheme.flat.scale_at(node_index);
         let extremes = scale.and_then(|it| it.low.as_ref().zip(it.high.as_ref()));
         let width = it.range.as_ref().map_or_else(Exact::zero, |(low, high)| high - low);
         let relative = extremes.and_then(|(low, high)| width.checked_div(&(high - low)));
@@ -213,12 +213,12 @@ impl DisagreementWidth {
 
 /// Collects the answers to a question; `None` if there are none.
 fn collect_choices(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     inputs: &ScoringInputs,
     node_index: usize,
 ) -> Option<Disagreement> {
-    let node = scoring_plan.flat.node(node_index)?;
-    let scale = scoring_plan.flat.scale_at(node_index)?.scale;
+    let node = scheme.flat.node(node_index)?;
+    let scale = scheme.flat.scale_at(node_index)?.scale;
     let answers = inputs.answers_to(&node.id)?;
     let mut choices = Vec::new();
     let (mut unsure, mut not_applicable) = (0, 0);
@@ -249,7 +249,7 @@ fn collect_choices(
     let extremes = values.first().cloned().zip(values.last().cloned());
     let range = if values.len() > 1 { extremes } else { None };
     let dimension =
-        scoring_plan.flat.flat_node(node_index).and_then(|it| scoring_plan.flat.id(it.dimension));
+        scheme.flat.flat_node(node_index).and_then(|it| scheme.flat.id(it.dimension));
     Some(Disagreement {
         question: node.id.clone(),
         dimension: dimension.unwrap_or_else(|| node.id.clone()),
@@ -285,11 +285,11 @@ fn quartiles(sorted: &[Exact]) -> Option<(Exact, Exact)> {
 
 /// Returns the lowest and the highest chosen level; `None` if no level was chosen.
 fn extreme_choices(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     node_index: usize,
     choices: &[RespondentChoice],
 ) -> Option<[CombinedValue; 2]> {
-    let scale = scoring_plan.flat.scale_at(node_index)?.scale;
+    let scale = scheme.flat.scale_at(node_index)?.scale;
     let position =
         |choice: &RespondentChoice| scale.options.iter().position(|it| it.id == choice.option);
     let value = |option: usize| {

@@ -25,7 +25,7 @@ use crate::{
     },
     score::{
         self, AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome,
-        ScoringInputs, Tier, ladder, live::LiveScoring, measure_inputs::ScoringPlan,
+        ScoringInputs, Tier, ladder, live::LiveScoring, measure_inputs::ScoringScheme,
         respondents::QuestionState,
     },
 };
@@ -121,10 +121,10 @@ pub fn find_gaps(
     targets: &BTreeMap<NodeId, TargetLevel>,
     outcome: &ReviewOutcome,
 ) -> Gaps {
-    let scoring_plan = ScoringPlan::new(framework.pack(), inputs);
-    let live = LiveScoring::new(scoring_plan, inputs);
+    let scheme = ScoringScheme::new(framework.pack(), inputs);
+    let live = LiveScoring::new(scheme, inputs);
     let finder = GapFinder { framework, inputs, targets, outcome, live: &live };
-    if live.scoring_plan.rates_groups() {
+    if live.scheme.rates_groups() {
         return Gaps { dimensions: finder.dimension_gaps(&[]), ..Gaps::default() };
     }
     let next_rungs = finder.next_rungs();
@@ -186,7 +186,7 @@ struct GapFinder<'a> {
 
 impl<'a> GapFinder<'a> {
     fn flat(&self) -> &FlatFramework<'a> {
-        &self.live.scoring_plan.flat
+        &self.live.scheme.flat
     }
 
     /// Returns all questions below their target, in the order of the framework, and the number of questions that reach
@@ -262,7 +262,7 @@ impl<'a> GapFinder<'a> {
             let target_level = self.targets.get(&node.id).cloned();
             let has_targets_below =
                 self.questions_below(node).iter().any(|it| self.inputs.targets.contains_key(it))
-                    || (self.live.scoring_plan.rates_groups() && has_target(self.inputs, node));
+                    || (self.live.scheme.rates_groups() && has_target(self.inputs, node));
             if target_level.is_none() && !has_targets_below {
                 continue;
             }

@@ -10,14 +10,14 @@ use super::{
     ScoringInputs,
     ladder::{EvidenceDates, LadderContext, LadderEvaluation, LadderEvaluations},
     measure::{MeasureContext, MeasureRanges, MeasureValue, MeasureValues},
-    measure_inputs::ScoringPlan,
+    measure_inputs::ScoringScheme,
     respondents::QuestionItem,
 };
 
 /// Inputs of an evaluation.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct EvaluationContext<'a> {
-    pub(crate) scoring_plan: &'a ScoringPlan<'a>,
+    pub(crate) scheme: &'a ScoringScheme<'a>,
     /// Lowest and highest value that any answers could give each measure.
     pub(crate) ranges: &'a MeasureRanges,
     pub(crate) inputs: &'a ScoringInputs,
@@ -50,7 +50,7 @@ impl Evaluation {
         items: Vec<QuestionItem>,
         evidence_dates: EvidenceDates,
     ) -> Self {
-        let pack = context.scoring_plan.flat.pack;
+        let pack = context.scheme.flat.pack;
         let measure_values = vec![BTreeMap::new(); pack.measures.len()];
         Self {
             items,
@@ -67,7 +67,7 @@ impl Evaluation {
         evidence_dates: EvidenceDates,
     ) -> Self {
         let mut evaluation = Self::without_values(context, items, evidence_dates);
-        drop(evaluation.update_nodes(context, &context.scoring_plan.flat.nodes_upwards()));
+        drop(evaluation.update_nodes(context, &context.scheme.flat.nodes_upwards()));
         evaluation
     }
 
@@ -95,11 +95,11 @@ impl Evaluation {
         context: EvaluationContext<'_>,
         path: &[usize],
     ) -> ReplacedValues {
-        let EvaluationContext { scoring_plan, ranges, inputs } = context;
+        let EvaluationContext { scheme, ranges, inputs } = context;
         let mut replaced = ReplacedValues::default();
-        for (index, inputs_by_node) in scoring_plan.measure_inputs.iter().enumerate() {
+        for (index, inputs_by_node) in scheme.measure_inputs.iter().enumerate() {
             for node_index in path.iter().filter(|it| inputs_by_node.contains_key(it)) {
-                let measure_context = MeasureContext { scoring_plan, items: &self.items, ranges };
+                let measure_context = MeasureContext { scheme, items: &self.items, ranges };
                 let measure_value = measure_context
                     .compute_measure(index, *node_index, &self.measure_values)
                     .measure_value;
@@ -110,11 +110,11 @@ impl Evaluation {
                 replaced.measure_values.extend(previous.map(|it| (index, *node_index, it)));
             }
         }
-        for (index, ladder) in scoring_plan.flat.pack.ladders.iter().enumerate() {
-            for node_index in path.iter().filter(|it| scoring_plan.flat.is_at(&ladder.at, **it)) {
+        for (index, ladder) in scheme.flat.pack.ladders.iter().enumerate() {
+            for node_index in path.iter().filter(|it| scheme.flat.is_at(&ladder.at, **it)) {
                 let Self { items, evidence_dates, measure_values, ladder_evaluations } = self;
                 let ladder_context =
-                    LadderContext { scoring_plan, items, measure_values, inputs, evidence_dates };
+                    LadderContext { scheme, items, measure_values, inputs, evidence_dates };
                 let ladder_evaluation =
                     ladder_context.evaluate_ladder(ladder, *node_index, ladder_evaluations);
                 let previous = ladder_evaluations

@@ -17,7 +17,7 @@ use muster_base::{exact::Exact, time::Date};
 use self::conditions::{ConditionEvaluator, EvaluatedRung};
 use super::{
     RungOutcome, ScoringInputs, Tier, explanation::Clause, measure::MeasureValues,
-    measure_inputs::ScoringPlan, respondents::QuestionItem,
+    measure_inputs::ScoringScheme, respondents::QuestionItem,
 };
 use crate::{
     answer::{Answer, AnswerValue},
@@ -91,7 +91,7 @@ pub(crate) fn collect_node_dates(
 /// Data that ladders are evaluated from.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct LadderContext<'a> {
-    pub(crate) scoring_plan: &'a ScoringPlan<'a>,
+    pub(crate) scheme: &'a ScoringScheme<'a>,
     pub(crate) items: &'a [QuestionItem],
     pub(crate) measure_values: &'a MeasureValues,
     pub(crate) inputs: &'a ScoringInputs,

@@ -14,7 +14,7 @@ use super::{
     ScoringInputs, Tier,
     evaluation::{Evaluation, EvaluationContext},
     ladder::{self, EvidenceDates},
-    measure_inputs::ScoringPlan,
+    measure_inputs::ScoringScheme,
     provisional,
     respondents::{self, QuestionItem},
 };
@@ -61,12 +61,12 @@ impl QuestionSummary {
 /// Returns the tier without each person. A person may be missing if the tier stays the same, and is missing if it can't
 /// be determined without them.
 pub(super) fn tiers_without(framework: &Framework, inputs: &ScoringInputs) -> Vec<Tier> {
-    let scoring_plan = ScoringPlan::new(framework.pack(), inputs);
-    let flat = &scoring_plan.flat;
+    let scheme = ScoringScheme::new(framework.pack(), inputs);
+    let flat = &scheme.flat;
     let Some((ladder_position, main_ladder)) = flat.main_ladder() else { return Vec::new() };
-    let ranges = provisional::full_ranges(&scoring_plan);
+    let ranges = provisional::full_ranges(&scheme);
     // Ladders read single answers only to explain a result.
-    let context = EvaluationContext { scoring_plan: &scoring_plan, ranges: &ranges, inputs };
+    let context = EvaluationContext { scheme: &scheme, ranges: &ranges, inputs };
     let all_items: Vec<QuestionItem> = (0..flat.questions.len())
         .filter_map(|it| respondents::question_item(flat, inputs, it))
         .collect();

@@ -10,7 +10,7 @@ use super::{
     evaluation::{Evaluation, EvaluationContext, ReplacedValues},
     ladder,
     measure::MeasureRanges,
-    measure_inputs::ScoringPlan,
+    measure_inputs::ScoringScheme,
     outcome_builder::OutcomeBuilder,
     provisional::{self, ProvisionalRange},
     respondents::{self, RespondentsByDimension},
@@ -21,7 +21,7 @@ use crate::framework::Framework;
 #[derive(Debug)]
 pub(crate) struct LiveScoring<'a> {
     /// The framework with the resolved inputs of its measures.
-    pub(crate) scoring_plan: ScoringPlan<'a>,
+    pub(crate) scheme: ScoringScheme<'a>,
     /// Lowest and highest value that any answers could give each measure.
     pub(crate) ranges: MeasureRanges,
     /// Values of questions, measures and ladders.
@@ -31,13 +31,13 @@ pub(crate) struct LiveScoring<'a> {
 }
 
 impl<'a> LiveScoring<'a> {
-    pub(crate) fn new(scoring_plan: ScoringPlan<'a>, inputs: &ScoringInputs) -> Self {
-        let ranges = provisional::full_ranges(&scoring_plan);
-        let (items, people) = respondents::question_items(&scoring_plan.flat, inputs);
-        let evidence_dates = ladder::evidence_dates(&scoring_plan.flat, inputs);
-        let context = EvaluationContext { scoring_plan: &scoring_plan, ranges: &ranges, inputs };
+    pub(crate) fn new(scheme: ScoringScheme<'a>, inputs: &ScoringInputs) -> Self {
+        let ranges = provisional::full_ranges(&scheme);
+        let (items, people) = respondents::question_items(&scheme.flat, inputs);
+        let evidence_dates = ladder::evidence_dates(&scheme.flat, inputs);
+        let context = EvaluationContext { scheme: &scheme, ranges: &ranges, inputs };
         let evaluation = Evaluation::new(context, items, evidence_dates);
-        Self { scoring_plan, ranges, evaluation, people: Some(people) }
+        Self { scheme, ranges, evaluation, people: Some(people) }
     }
 
     /// Recomputes all values at and above `changed_nodes`, and returns the previous ones.
@@ -46,10 +46,10 @@ impl<'a> LiveScoring<'a> {
         inputs: &ScoringInputs,
         changed_nodes: &[usize],
     ) -> ReplacedValues {
-        let Self { scoring_plan, ranges, evaluation, .. } = self;
+        let Self { scheme, ranges, evaluation, .. } = self;
         evaluation.update_nodes(
-            EvaluationContext { scoring_plan, ranges, inputs },
-            &scoring_plan.flat.with_ancestors(changed_nodes),
+            EvaluationContext { scheme, ranges, inputs },
+            &scheme.flat.with_ancestors(changed_nodes),
         )
     }
 
@@ -59,12 +59,12 @@ impl<'a> LiveScoring<'a> {
         framework: &Framework,
         inputs: &ScoringInputs,
     ) -> ReviewOutcome {
-        let Self { scoring_plan, ranges, evaluation, people } = self;
+        let Self { scheme, ranges, evaluation, people } = self;
         let people = match people {
             Some(people) => Cow::Borrowed(people),
-            None => Cow::Owned(respondents::question_items(&scoring_plan.flat, inputs).1),
+            None => Cow::Owned(respondents::question_items(&scheme.flat, inputs).1),
         };
-        let context = EvaluationContext { scoring_plan, ranges, inputs };
+        let context = EvaluationContext { scheme, ranges, inputs };
         let provisional = ProvisionalRange::new(context, evaluation);
         OutcomeBuilder { context, evaluation, people: &people, provisional: provisional.as_ref() }
             .build_outcome(framework, None)
@@ -73,8 +73,8 @@ impl<'a> LiveScoring<'a> {
     /// Returns the rung that each of `ladders` reaches at each node from a question up to the root. `question` is a
     /// position in `flat.questions`.
     pub(crate) fn rungs_above(&self, question: usize, ladders: &[usize]) -> Vec<Option<usize>> {
-        let start = self.scoring_plan.flat.questions.get(question).copied();
-        let path = self.scoring_plan.flat.with_ancestors(start.as_slice());
+        let start = self.scheme.flat.questions.get(question).copied();
+        let path = self.scheme.flat.with_ancestors(start.as_slice());
         let reached_on = |ladder| {
             path.iter().filter_map(move |node_index| {
                 Some(self.evaluation.ladder_at(ladder, *node_index)?.reached)

@@ -16,7 +16,7 @@ use muster_base::exact::{Exact, median};
 use super::{
     explanation::{Clause, MeasureRule},
     group_scores,
-    measure_inputs::{InputOrigin, MeasureInput, ScoringPlan},
+    measure_inputs::{InputOrigin, MeasureInput, ScoringScheme},
     respondents::{CombinedValue, QuestionItem, QuestionState},
 };
 use crate::framework::{
@@ -58,7 +58,7 @@ pub(crate) struct ComputedMeasure {
 /// Data that measures are computed from.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct MeasureContext<'a> {
-    pub(crate) scoring_plan: &'a ScoringPlan<'a>,
+    pub(crate) scheme: &'a ScoringScheme<'a>,
     pub(crate) items: &'a [QuestionItem],
     pub(crate) ranges: &'a MeasureRanges,
 }
@@ -105,13 +105,13 @@ impl<'a> MeasureContext<'a> {
         node_index: usize,
         measure_values: &MeasureValues,
     ) -> ComputedMeasure {
-        let Some(measure) = self.scoring_plan.measure_at(index) else { return empty_measure() };
-        if self.scoring_plan.rates_groups() {
+        let Some(measure) = self.scheme.measure_at(index) else { return empty_measure() };
+        if self.scheme.rates_groups() {
             let measure_value =
-                group_scores::measure_value(self.scoring_plan, self.ranges, index, node_index);
+                group_scores::measure_value(self.scheme, self.ranges, index, node_index);
             return ComputedMeasure { measure_value, ..empty_measure() };
         }
-        let inputs = self.scoring_plan.inputs_of(index, node_index).iter();
+        let inputs = self.scheme.inputs_of(index, node_index).iter();
         self.apply_policies(measure, inputs.map(|it| self.read_input(measure, it, measure_values)))
     }
 
@@ -142,11 +142,11 @@ impl<'a> MeasureContext<'a> {
         } else if is_unanswered {
             MeasureValue::Missing(Clause::NothingAnswered)
         } else if is_blocked {
-            MeasureValue::Missing(missing_inputs(self.scoring_plan, &computed.missing, total))
+            MeasureValue::Missing(missing_inputs(self.scheme, &computed.missing, total))
         } else if used.is_empty() && total > 0 {
             MeasureValue::NotApplicable(Clause::NothingApplies)
         } else {
-            value_from_numbers(self.scoring_plan, measure, &used, &computed.missing)
+            value_from_numbers(self.scheme, measure, &used, &computed.missing)
         };
         computed
     }
@@ -158,11 +158,11 @@ impl<'a> MeasureContext<'a> {
         input: InputNumber,
         classified: &mut ClassifiedInputs,
     ) {
-        let (scoring_plan, origin) = (self.scoring_plan, input.origin);
+        let (scheme, origin) = (self.scheme, input.origin);
         let target = self.target_value(origin);
         let range = || {
             let target = target.and_then(|it| it.value.as_ref());
-            input_range(scoring_plan, self.ranges, measure, origin, target)
+            input_range(scheme, self.ranges, measure, origin, target)
         };
         let number = match input.value {
             InputValue::Number(number) => Some(number),
@@ -170,10 +170,10 @@ impl<'a> MeasureContext<'a> {
                 Some(NaPolicy::AsMet) => best_number(measure, range()),
                 Some(NaPolicy::Worst) => worst_number(measure, range()),
                 Some(NaPolicy::AsTarget) => {
-                    target.and_then(|it| answer_number(scoring_plan, measure, origin, it, Some(it)))
+                    target.and_then(|it| answer_number(scheme, measure, origin, it, Some(it)))
                 }
                 Some(NaPolicy::Block) => {
-                    return classified.blocking_names.push(input_name(scoring_plan, origin));
+                    return classified.blocking_names.push(input_name(scheme, origin));
                 }
                 Some(NaPolicy::Exclude) | None => {
                     return classified.computed.excluded.push((origin, why));
@@ -186,7 +186,7 @@ impl<'a> MeasureContext<'a> {
                         worst_number(measure, range())
                     }
                     Some(BlankPolicy::Value(value)) => {
-                        blank_replacement(scoring_plan, measure, origin, value)
+                        blank_replacement(scheme, measure, origin, value)
                     }
                     Some(BlankPolicy::Skip | BlankPolicy::SkipUpTo(_)) => return,
                     Some(BlankPolicy::Block) | None => None,
@@ -218,7 +218,7 @@ impl<'a> MeasureContext<'a> {
                     Some(QuestionState::Value(combined)) => {
                         let target = self.target_value(input.origin);
                         let number = answer_number(
-                            self.scoring_plan,
+                            self.scheme,
                             measure,
                             input.origin,
                             combined,
@@ -231,7 +231,7 @@ impl<'a> MeasureContext<'a> {
                     }
                     Some(QuestionState::Blank) | None => InputValue::Blank,
                 };
-                (value, question_node(self.scoring_plan, position).and_then(|it| it.level))
+                (value, question_node(self.scheme, position).and_then(|it| it.level))
             }
             InputOrigin::Measure(other, node_index) => {
                 let value = match measure_values.get(other).and_then(|it| it.get(&node_index)) {
@@ -260,8 +260,8 @@ impl<'a> MeasureContext<'a> {
 }
 
 /// Returns a question by its position among all questions.
-fn question_node<'a>(scoring_plan: &ScoringPlan<'a>, position: usize) -> Option<&'a Node> {
-    scoring_plan.flat.node(*scoring_plan.flat.questions.get(position)?)
+fn question_node<'a>(scheme: &ScoringScheme<'a>, position: usize) -> Option<&'a Node> {
+    scheme.flat.node(*scheme.flat.questions.get(position)?)
 }
 
 /// Returns the number that a measure uses for an answer. With `cap: target`, it is at most the value of `target`.
@@ -269,18 +269,18 @@ fn question_node<'a>(scoring_plan: &ScoringPlan<'a>, position: usize) -> Option<
 /// For `deduct`, it is the points that the answer loses. For operators that count, it is 1 for met and 0 for unmet, or
 /// the credit. For the others, the measure's `field` chooses the number; the default is the value of the option.
 pub(crate) fn answer_number(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     measure: &Measure,
     origin: InputOrigin,
     combined: &CombinedValue,
     target: Option<&CombinedValue>,
 ) -> Option<Exact> {
     let InputOrigin::Question(position) = origin else { return None };
-    let node = question_node(scoring_plan, position)?;
+    let node = question_node(scheme, position)?;
     let as_number = |met: bool| if met { Exact::one() } else { Exact::zero() };
     match measure.op {
         Operator::Deduct => {
-            let scale = scoring_plan.flat.scales.get(node.scale.as_ref()?.as_str())?.scale;
+            let scale = scheme.flat.scales.get(node.scale.as_ref()?.as_str())?.scale;
             let partial = measure.partial_option.as_ref();
             let is_partial =
                 scale.options.get(combined.option).is_some_and(|it| Some(&it.id) == partial);
@@ -305,7 +305,7 @@ pub(crate) fn answer_number(
                     if !measure.normalise && measure.cap.is_none() {
                         return combined.value.clone();
                     }
-                    let scale = scoring_plan.flat.scales.get(node.scale.as_ref()?.as_str())?;
+                    let scale = scheme.flat.scales.get(node.scale.as_ref()?.as_str())?;
                     let range = scale.low.clone().zip(scale.high.clone());
                     let target = target.and_then(|it| it.value.as_ref());
                     cap_and_normalise(measure, combined.value.as_ref()?, range.as_ref(), target)
@@ -339,7 +339,7 @@ pub(crate) fn cap_and_normalise(
 
 /// Returns the lowest and highest number that an input could have.
 pub(crate) fn input_range(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     ranges: &MeasureRanges,
     measure: &Measure,
     origin: InputOrigin,
@@ -347,7 +347,7 @@ pub(crate) fn input_range(
 ) -> Option<(Exact, Exact)> {
     match origin {
         InputOrigin::Question(position) => {
-            let node = question_node(scoring_plan, position)?;
+            let node = question_node(scheme, position)?;
             if measure.op == Operator::Deduct {
                 return Some((Exact::zero(), node.points.clone()?));
             }
@@ -356,7 +356,7 @@ pub(crate) fn input_range(
             if counts_met || !uses_values(measure) {
                 return Some((Exact::zero(), Exact::one()));
             }
-            let scale = scoring_plan.flat.scales.get(node.scale.as_ref()?.as_str())?;
+            let scale = scheme.flat.scales.get(node.scale.as_ref()?.as_str())?;
             let range = scale.low.clone().zip(scale.high.clone());
             let transform = |it: &Exact| cap_and_normalise(measure, it, range.as_ref(), target);
             Some((
@@ -389,14 +389,14 @@ pub(crate) fn best_number(measure: &Measure, range: Option<(Exact, Exact)>) -> O
 
 /// Returns the number that replaces a missing answer with the policy [`BlankPolicy::Value`].
 pub(crate) fn blank_replacement(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     measure: &Measure,
     origin: InputOrigin,
     value: &Exact,
 ) -> Option<Exact> {
     let InputOrigin::Question(position) = origin else { return Some(value.clone()) };
-    let node = question_node(scoring_plan, position)?;
-    let scale = scoring_plan.flat.scales.get(node.scale.as_ref()?.as_str())?;
+    let node = question_node(scheme, position)?;
+    let scale = scheme.flat.scales.get(node.scale.as_ref()?.as_str())?;
     let range = scale.low.clone().zip(scale.high.clone());
     if uses_values(measure) {
         cap_and_normalise(measure, value, range.as_ref(), None)
@@ -411,29 +411,29 @@ fn uses_values(measure: &Measure) -> bool {
 }
 
 /// Explains that a measure has no value because of `missing` inputs. `total` is the number of all its inputs.
-fn missing_inputs(scoring_plan: &ScoringPlan<'_>, missing: &[InputOrigin], total: usize) -> Clause {
+fn missing_inputs(scheme: &ScoringScheme<'_>, missing: &[InputOrigin], total: usize) -> Clause {
     let n = missing.iter().filter(|it| matches!(it, InputOrigin::Question(_))).count();
     if n == missing.len() {
         return Clause::Unanswered { n, of: total };
     }
-    let names = missing.iter().take(5).map(|it| input_name(scoring_plan, *it)).collect();
+    let names = missing.iter().take(5).map(|it| input_name(scheme, *it)).collect();
     Clause::NoValueYet { names, more: missing.len() > 5 }
 }
 
 /// Returns the name of an input as shown to users.
-pub(crate) fn input_name(scoring_plan: &ScoringPlan<'_>, origin: InputOrigin) -> String {
+pub(crate) fn input_name(scheme: &ScoringScheme<'_>, origin: InputOrigin) -> String {
     match origin {
-        InputOrigin::Question(position) => scoring_plan
+        InputOrigin::Question(position) => scheme
             .flat
             .questions
             .get(position)
-            .map_or_else(String::new, |node_index| scoring_plan.flat.title_at(*node_index)),
-        InputOrigin::Measure(index, node_index) if node_index == scoring_plan.flat.root() => {
-            scoring_plan
+            .map_or_else(String::new, |node_index| scheme.flat.title_at(*node_index)),
+        InputOrigin::Measure(index, node_index) if node_index == scheme.flat.root() => {
+            scheme
                 .measure_at(index)
-                .map_or_else(String::new, |it| measure_title(scoring_plan.flat.pack, it))
+                .map_or_else(String::new, |it| measure_title(scheme.flat.pack, it))
         }
-        InputOrigin::Measure(_, node_index) => scoring_plan.flat.title_at(node_index),
+        InputOrigin::Measure(_, node_index) => scheme.flat.title_at(node_index),
     }
 }
 
@@ -445,7 +445,7 @@ pub(crate) fn measure_title(pack: &Pack, measure: &Measure) -> String {
 
 /// Computes the value of a measure from the numbers that count.
 fn value_from_numbers(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     measure: &Measure,
     used: &[CountedNumber],
     missing: &[InputOrigin],
@@ -453,7 +453,7 @@ fn value_from_numbers(
     let Some(number) = apply_operator(measure, used) else {
         return MeasureValue::NotApplicable(Clause::NothingToCompute);
     };
-    let Some(number) = rescale_value(scoring_plan, measure, number) else {
+    let Some(number) = rescale_value(scheme, measure, number) else {
         return MeasureValue::Missing(Clause::NoRange);
     };
     let number = match &measure.incomplete_cap {
@@ -530,12 +530,12 @@ fn stacked_levels(used: &[CountedNumber]) -> Exact {
 
 /// Maps a result back to the range of a scale and multiplies it, if the measure asks for it.
 pub(crate) fn rescale_value(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     measure: &Measure,
     number: Exact,
 ) -> Option<Exact> {
     let number = if measure.denormalise {
-        let scale = scoring_plan.flat.scales.get(measure.scale.as_ref()?.as_str())?;
+        let scale = scheme.flat.scales.get(measure.scale.as_ref()?.as_str())?;
         let (low, high) = (scale.low.as_ref()?, scale.high.as_ref()?);
         low + &(&number * &(high - low))
     } else {

@@ -36,14 +36,14 @@ pub(crate) type InputTable = Arc<Vec<BTreeMap<usize, Vec<MeasureInput>>>>;
 
 /// A framework with the inputs of its measures.
 #[derive(Debug)]
-pub(crate) struct ScoringPlan<'a> {
+pub(crate) struct ScoringScheme<'a> {
     pub(crate) flat: FlatFramework<'a>,
     pub(crate) measure_inputs: InputTable,
     /// Heights from 0 to 1 that an imported file gives whole groups, by node index.
     pub(crate) group_heights: BTreeMap<usize, Exact>,
 }
 
-impl<'a> ScoringPlan<'a> {
+impl<'a> ScoringScheme<'a> {
     pub(crate) fn new(pack: &'a Pack, review: &ScoringInputs) -> Self {
         let flat = FlatFramework::narrowed(pack, review);
         let measures = pack.measures.iter().enumerate();
@@ -61,7 +61,7 @@ impl<'a> ScoringPlan<'a> {
         Self::from_parts(flat, review, Arc::new(inputs))
     }
 
-    /// Creates a plan from `inputs` that were determined for the same framework and questions.
+    /// Creates a scheme from `inputs` that were determined for the same framework and questions.
     pub(crate) fn with_inputs(pack: &'a Pack, review: &ScoringInputs, inputs: InputTable) -> Self {
         Self::from_parts(FlatFramework::narrowed(pack, review), review, inputs)
     }

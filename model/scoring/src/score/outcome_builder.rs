@@ -18,7 +18,7 @@ use super::{
     explanation::{Clause, MeasureRule, ValueSource},
     ladder,
     measure::{self, MeasureContext, MeasureValue},
-    measure_inputs::{InputOrigin, ScoringPlan},
+    measure_inputs::{InputOrigin, ScoringScheme},
     provisional::ProvisionalRange,
     respondents::{self, QuestionItem, RespondentsByDimension},
 };
@@ -51,14 +51,14 @@ impl OutcomeBuilder<'_> {
         framework: &Framework,
         previous: Option<PreviousOutcome<'_>>,
     ) -> ReviewOutcome {
-        let EvaluationContext { scoring_plan, inputs, .. } = self.context;
+        let EvaluationContext { scheme, inputs, .. } = self.context;
         let (tier, undetermined) = match self.main_tier() {
             Ok(tier) => (Some(tier), None),
             Err(why) => (None, Some(why)),
         };
-        let main_ladder = scoring_plan.flat.main_ladder();
+        let main_ladder = scheme.flat.main_ladder();
         let provisional = main_ladder.zip(self.provisional).and_then(|((index, _), it)| {
-            it.rung_range(self.context, self.evaluation, index, scoring_plan.flat.root())
+            it.rung_range(self.context, self.evaluation, index, scheme.flat.root())
         });
         ReviewOutcome {
             framework: framework.hash(),
@@ -70,10 +70,10 @@ impl OutcomeBuilder<'_> {
             coverage: self.coverage(previous),
             provisional,
             questions: self.question_outcomes(previous),
-            due_items: if scoring_plan.rates_groups() {
+            due_items: if scheme.rates_groups() {
                 Vec::new()
             } else {
-                due_evidence::due_items(&scoring_plan.flat, inputs)
+                due_evidence::due_items(&scheme.flat, inputs)
             },
             rated_groups: inputs.imported.groups.keys().cloned().collect(),
         }
@@ -81,7 +81,7 @@ impl OutcomeBuilder<'_> {
 
     /// Returns the tier of the review, or the reason why there is none.
     fn main_tier(&self) -> Result<Tier, Clause> {
-        let EvaluationContext { scoring_plan: ScoringPlan { flat, .. }, inputs, .. } = self.context;
+        let EvaluationContext { scheme: ScoringScheme { flat, .. }, inputs, .. } = self.context;
         let is_unknown = |it: &&Name| !flat.pack.baselines.contains_key(*it);
         if let Some(baseline) = inputs.baselines.iter().find(is_unknown) {
             return Err(Clause::NoBaseline(baseline.clone()));
@@ -93,19 +93,19 @@ impl OutcomeBuilder<'_> {
     }
 
     fn tier_at(&self, ladder: &Ladder, rank: usize) -> Option<Tier> {
-        ladder::tier_at(&self.context.scoring_plan.flat, ladder, rank)
+        ladder::tier_at(&self.context.scheme.flat, ladder, rank)
     }
 
     fn dimension_outcomes(&self) -> Vec<DimensionOutcome> {
-        let flat = &self.context.scoring_plan.flat;
+        let flat = &self.context.scheme.flat;
         let dimensions = flat.children(flat.root()).into_iter();
         dimensions.filter_map(|it| self.dimension_outcome(it)).collect()
     }
 
     fn dimension_outcome(&self, node_index: usize) -> Option<DimensionOutcome> {
-        let flat = &self.context.scoring_plan.flat;
+        let flat = &self.context.scheme.flat;
         let node = flat.node(node_index)?;
-        let measure = self.context.scoring_plan.main_measure(node_index);
+        let measure = self.context.scheme.main_measure(node_index);
         let mut ladders = flat.pack.ladders.iter().zip(&self.evaluation.ladder_evaluations);
         let tier = ladders
             .find_map(|(ladder, evaluations)| Some((ladder, evaluations.get(&node_index)?)))
@@ -141,7 +141,7 @@ impl OutcomeBuilder<'_> {
     }
 
     fn coverage(&self, previous: Option<PreviousOutcome<'_>>) -> Coverage {
-        let EvaluationContext { scoring_plan: ScoringPlan { flat, .. }, inputs, .. } = self.context;
+        let EvaluationContext { scheme: ScoringScheme { flat, .. }, inputs, .. } = self.context;
         let assigned = |node_index: &&usize| {
             flat.node(**node_index).is_some_and(|it| inputs.assigned.contains(&it.id))
         };
@@ -162,7 +162,7 @@ impl OutcomeBuilder<'_> {
         previous: Option<PreviousOutcome<'_>>,
     ) -> BTreeMap<NodeId, QuestionOutcome> {
         let Some(previous) = previous else {
-            let all = 0..self.context.scoring_plan.flat.nodes.len();
+            let all = 0..self.context.scheme.flat.nodes.len();
             return all.filter_map(|node_index| self.question_outcome(node_index)).collect();
         };
         let mut questions = previous.outcome.questions.clone();
@@ -174,7 +174,7 @@ impl OutcomeBuilder<'_> {
 
     /// Returns the id and value of the node at `node_index`, if it is a question.
     fn question_outcome(&self, node_index: usize) -> Option<(NodeId, QuestionOutcome)> {
-        let EvaluationContext { scoring_plan: ScoringPlan { flat, .. }, inputs, .. } = self.context;
+        let EvaluationContext { scheme: ScoringScheme { flat, .. }, inputs, .. } = self.context;
         let node = flat.node(node_index).filter(|it| it.is_question())?;
         let outcome = match flat.questions.binary_search(&node_index) {
             Ok(position) => self.evaluation.items.get(position)?.outcome.clone(),
@@ -192,7 +192,7 @@ impl OutcomeBuilder<'_> {
 
     /// Returns every measure at every node. Unchanged ones are taken from the previous result.
     fn measure_outcomes(&self, previous: Option<PreviousOutcome<'_>>) -> Vec<Arc<MeasureOutcome>> {
-        let scoring_plan = self.context.scoring_plan;
+        let scheme = self.context.scheme;
         // Both results list the same measures in the same order.
         let mut previous_measures = previous.map(|it| it.outcome.measures.iter());
         let path: Option<BTreeSet<usize>> = previous.map(|it| it.path.iter().copied().collect());
@@ -200,7 +200,7 @@ impl OutcomeBuilder<'_> {
             |node_index: usize| path.as_ref().is_some_and(|it| !it.contains(&node_index));
         let mut outcomes = Vec::new();
         for (index, (measure, values)) in
-            scoring_plan.flat.pack.measures.iter().zip(&self.evaluation.measure_values).enumerate()
+            scheme.flat.pack.measures.iter().zip(&self.evaluation.measure_values).enumerate()
         {
             for node_index in self.root_first(values.keys().copied()) {
                 let previous_outcome = previous_measures.as_mut().and_then(Iterator::next);
@@ -219,16 +219,16 @@ impl OutcomeBuilder<'_> {
         measure: &Measure,
         node_index: usize,
     ) -> MeasureOutcome {
-        let EvaluationContext { scoring_plan, ranges, .. } = self.context;
+        let EvaluationContext { scheme, ranges, .. } = self.context;
         let measure_context =
-            MeasureContext { scoring_plan, items: &self.evaluation.items, ranges };
+            MeasureContext { scheme, items: &self.evaluation.items, ranges };
         let computed =
             measure_context.compute_measure(index, node_index, &self.evaluation.measure_values);
-        let name = |from: &InputOrigin| measure::input_name(scoring_plan, *from);
+        let name = |from: &InputOrigin| measure::input_name(scheme, *from);
         MeasureOutcome {
             measure: measure.id.clone(),
-            node: scoring_plan.flat.id(node_index),
-            title: measure::measure_title(scoring_plan.flat.pack, measure),
+            node: scheme.flat.id(node_index),
+            title: measure::measure_title(scheme.flat.pack, measure),
             value: computed.measure_value.value().cloned(),
             range: ranges.get(index).and_then(|it| it.get(&node_index)).cloned(),
             blocked: match &computed.measure_value {
@@ -236,8 +236,8 @@ impl OutcomeBuilder<'_> {
                 MeasureValue::NotApplicable(why) | MeasureValue::Missing(why) => Some(why.clone()),
             },
             rule: MeasureRule {
-                is_imported: scoring_plan.rates_groups(),
-                ..measure::measure_rule(measure, scoring_plan.inputs_of(index, node_index))
+                is_imported: scheme.rates_groups(),
+                ..measure::measure_rule(measure, scheme.inputs_of(index, node_index))
             },
             used: computed.used.iter().map(|(from, it)| (name(from), it.clone())).collect(),
             excluded: computed
@@ -251,14 +251,14 @@ impl OutcomeBuilder<'_> {
 
     /// Sorts node indexes: the root first, then nodes in the order of the framework.
     fn root_first(&self, nodes: impl Iterator<Item = usize>) -> Vec<usize> {
-        let root = self.context.scoring_plan.flat.root();
+        let root = self.context.scheme.flat.root();
         let mut nodes: Vec<usize> = nodes.collect();
         nodes.sort_by_key(|it| (*it != root, *it));
         nodes
     }
 
     fn ladder_outcomes(&self) -> Vec<LadderOutcome> {
-        let flat = &self.context.scoring_plan.flat;
+        let flat = &self.context.scheme.flat;
         let mut outcomes = Vec::new();
         for (index, (ladder, evaluations)) in
             flat.pack.ladders.iter().zip(&self.evaluation.ladder_evaluations).enumerate()

@@ -28,7 +28,7 @@ use super::{
         blank_replacement, cap_and_normalise, input_range, rescale_value, round_value,
         worst_number,
     },
-    measure_inputs::{InputOrigin, MeasureInput, ScoringPlan},
+    measure_inputs::{InputOrigin, MeasureInput, ScoringScheme},
     respondents::{CombinedValue, QuestionState},
 };
 use crate::framework::{BlankPolicy, Measure, NaPolicy, Operator, Permission};
@@ -60,20 +60,20 @@ struct InputSpan {
 }
 
 /// Returns the lowest and highest value that each measure can ever have, whatever is answered.
-pub(crate) fn full_ranges(scoring_plan: &ScoringPlan<'_>) -> MeasureRanges {
+pub(crate) fn full_ranges(scheme: &ScoringScheme<'_>) -> MeasureRanges {
     let mut ranges: MeasureRanges = Vec::new();
-    let nodes_upwards = scoring_plan.flat.nodes_upwards();
-    for (index, inputs_by_node) in scoring_plan.measure_inputs.iter().enumerate() {
+    let nodes_upwards = scheme.flat.nodes_upwards();
+    for (index, inputs_by_node) in scheme.measure_inputs.iter().enumerate() {
         ranges.push(BTreeMap::new());
-        let Some(measure) = scoring_plan.measure_at(index) else { continue };
+        let Some(measure) = scheme.measure_at(index) else { continue };
         for node_index in nodes_upwards.iter().copied().filter(|it| inputs_by_node.contains_key(it))
         {
-            let spans = scoring_plan.inputs_of(index, node_index).iter().filter_map(|it| {
-                let (low, high) = input_range(scoring_plan, &ranges, measure, it.origin, None)?;
-                Some(input_span(scoring_plan, it, low, high, InputPresence::Required))
+            let spans = scheme.inputs_of(index, node_index).iter().filter_map(|it| {
+                let (low, high) = input_range(scheme, &ranges, measure, it.origin, None)?;
+                Some(input_span(scheme, it, low, high, InputPresence::Required))
             });
             let spans: Vec<InputSpan> = spans.collect();
-            let value_range = range_of_spans(scoring_plan, measure, &spans);
+            let value_range = range_of_spans(scheme, measure, &spans);
             if let (Some(range), Some(by_node)) = (value_range.range, ranges.get_mut(index)) {
                 by_node.insert(node_index, range);
             }
@@ -116,7 +116,7 @@ impl RangeEnd {
 }
 
 fn input_span(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     input: &MeasureInput,
     low: Exact,
     high: Exact,
@@ -124,8 +124,8 @@ fn input_span(
 ) -> InputSpan {
     let level = match input.origin {
         InputOrigin::Question(position) => {
-            let node_index = scoring_plan.flat.questions.get(position);
-            node_index.and_then(|it| scoring_plan.flat.node(*it)).and_then(|it| it.level)
+            let node_index = scheme.flat.questions.get(position);
+            node_index.and_then(|it| scheme.flat.node(*it)).and_then(|it| it.level)
         }
         InputOrigin::Measure(..) => None,
     };
@@ -169,13 +169,13 @@ struct ResolvedInput {
 impl RangeContext<'_> {
     /// Recomputes the range of every measure at the nodes of `path`, which lists lower nodes first.
     fn update_ranges(self, path: &[usize], value_ranges: &mut ValueRanges) {
-        let scoring_plan = self.context.scoring_plan;
-        for (index, inputs_by_node) in scoring_plan.measure_inputs.iter().enumerate() {
-            let Some(measure) = scoring_plan.measure_at(index) else { continue };
+        let scheme = self.context.scheme;
+        for (index, inputs_by_node) in scheme.measure_inputs.iter().enumerate() {
+            let Some(measure) = scheme.measure_at(index) else { continue };
             for node_index in path.iter().filter(|it| inputs_by_node.contains_key(it)) {
                 let value_range = self.provisional_range(
                     measure,
-                    scoring_plan.inputs_of(index, *node_index),
+                    scheme.inputs_of(index, *node_index),
                     value_ranges,
                 );
                 if let Some(by_node) = value_ranges.get_mut(index) {
@@ -205,7 +205,7 @@ impl RangeContext<'_> {
         } else {
             ValueRange {
                 may_be_missing,
-                ..range_of_spans(self.context.scoring_plan, measure, &spans)
+                ..range_of_spans(self.context.scheme, measure, &spans)
             }
         }
     }
@@ -218,7 +218,7 @@ impl RangeContext<'_> {
         input: &MeasureInput,
         value_ranges: &ValueRanges,
     ) -> ResolvedInput {
-        let plan = self.context.scoring_plan;
+        let scheme = self.context.scheme;
         let target = match input.origin {
             InputOrigin::Question(position) => {
                 self.evaluation.items.get(position).and_then(|it| it.target.as_ref())
@@ -226,7 +226,7 @@ impl RangeContext<'_> {
             InputOrigin::Measure(..) => None,
         };
         let target_value = target.and_then(|it| it.value.as_ref());
-        let range = input_range(plan, self.context.ranges, measure, input.origin, target_value);
+        let range = input_range(scheme, self.context.ranges, measure, input.origin, target_value);
         let possible = match input.origin {
             InputOrigin::Question(position) => {
                 self.possible_question_input(measure, position, range.as_ref(), target)
@@ -247,7 +247,7 @@ impl RangeContext<'_> {
                 Some(NaPolicy::AsMet) => add_number(best_number(measure, range.clone())),
                 Some(NaPolicy::Worst) => add_number(worst_number(measure, range.clone())),
                 Some(NaPolicy::AsTarget) => {
-                    let transform = |it| answer_number(plan, measure, input.origin, it, Some(it));
+                    let transform = |it| answer_number(scheme, measure, input.origin, it, Some(it));
                     add_number(target.and_then(transform));
                 }
                 Some(NaPolicy::Block) => add_number(None),
@@ -262,7 +262,7 @@ impl RangeContext<'_> {
                     may_be_missing = true;
                 }
                 Some(BlankPolicy::Value(value)) => {
-                    add_number(blank_replacement(plan, measure, input.origin, value));
+                    add_number(blank_replacement(scheme, measure, input.origin, value));
                 }
                 Some(BlankPolicy::SkipUpTo(_)) => {
                     add_number(None);
@@ -274,7 +274,7 @@ impl RangeContext<'_> {
         }
         let presence = if may_drop_out { InputPresence::Optional } else { InputPresence::Required };
         let range = numbers.iter().min().cloned().zip(numbers.iter().max().cloned());
-        let span = range.map(|(low, high)| input_span(plan, input, low, high, presence));
+        let span = range.map(|(low, high)| input_span(scheme, input, low, high, presence));
         ResolvedInput { span, may_drop_out, may_be_missing }
     }
 
@@ -294,7 +294,7 @@ impl RangeContext<'_> {
             QuestionState::Value(combined) => {
                 let origin = InputOrigin::Question(position);
                 let number =
-                    answer_number(self.context.scoring_plan, measure, origin, combined, target);
+                    answer_number(self.context.scheme, measure, origin, combined, target);
                 let may_be_missing = number.is_none();
                 PossibleInput {
                     range: number.map(|it| (it.clone(), it)),
@@ -306,8 +306,8 @@ impl RangeContext<'_> {
                 PossibleInput { may_drop_out: true, ..PossibleInput::default() }
             }
             QuestionState::NotApplicable(_) | QuestionState::Blank => {
-                let scale = self.context.scoring_plan.flat.questions.get(position);
-                let scale = scale.and_then(|it| self.context.scoring_plan.flat.scale_at(*it));
+                let scale = self.context.scheme.flat.questions.get(position);
+                let scale = scale.and_then(|it| self.context.scheme.flat.scale_at(*it));
                 let allows_na = scale.is_some_and(|it| it.scale.na == Permission::Allow);
                 PossibleInput {
                     range: range.cloned(),
@@ -340,7 +340,7 @@ impl RangeContext<'_> {
 
 /// Returns the range of a measure from the spans of its inputs.
 fn range_of_spans(
-    scoring_plan: &ScoringPlan<'_>,
+    scheme: &ScoringScheme<'_>,
     measure: &Measure,
     spans: &[InputSpan],
 ) -> ValueRange {
@@ -350,7 +350,7 @@ fn range_of_spans(
         let is_reversed = measure.times.as_ref().is_some_and(Exact::is_negative);
         let number =
             extreme_result(measure, spans, if is_reversed { end.opposite() } else { end })?;
-        Some(round_value(measure, rescale_value(scoring_plan, measure, number)?))
+        Some(round_value(measure, rescale_value(scheme, measure, number)?))
     };
     let range = bound(RangeEnd::Low)
         .zip(bound(RangeEnd::High))

@@ -11,7 +11,7 @@ use super::{
     ladder,
     live::LiveScoring,
     measure::MeasureRanges,
-    measure_inputs::{InputTable, ScoringPlan},
+    measure_inputs::{InputTable, ScoringScheme},
     outcome_builder::{OutcomeBuilder, PreviousOutcome},
     provisional::ProvisionalRange,
     respondents::{self, QuestionItem, RespondentsByDimension},
@@ -57,11 +57,11 @@ impl ScoredReview {
     }
 
     fn new(framework: &Framework, inputs: &Arc<ScoringInputs>) -> Self {
-        let scoring_plan = ScoringPlan::new(framework.pack(), inputs);
-        let LiveScoring { scoring_plan, ranges, evaluation, people } =
-            LiveScoring::new(scoring_plan, inputs);
+        let scheme = ScoringScheme::new(framework.pack(), inputs);
+        let LiveScoring { scheme, ranges, evaluation, people } =
+            LiveScoring::new(scheme, inputs);
         let people = people.unwrap_or_default();
-        let context = EvaluationContext { scoring_plan: &scoring_plan, ranges: &ranges, inputs };
+        let context = EvaluationContext { scheme: &scheme, ranges: &ranges, inputs };
         let provisional = ProvisionalRange::new(context, &evaluation);
         let builder = OutcomeBuilder {
             context,
@@ -74,7 +74,7 @@ impl ScoredReview {
         Self {
             framework,
             inputs,
-            measure_inputs: scoring_plan.measure_inputs,
+            measure_inputs: scheme.measure_inputs,
             ranges,
             evaluation,
             people,
@@ -93,8 +93,8 @@ impl ScoredReview {
         let Self {
             measure_inputs, ranges, mut evaluation, mut people, provisional, outcome, ..
         } = self;
-        let scoring_plan = ScoringPlan::with_inputs(framework.pack(), inputs, measure_inputs);
-        let flat = &scoring_plan.flat;
+        let scheme = ScoringScheme::with_inputs(framework.pack(), inputs, measure_inputs);
+        let flat = &scheme.flat;
         if flat.has_dependents {
             return None;
         }
@@ -113,7 +113,7 @@ impl ScoredReview {
             dimensions.into_iter().map(|it| (it, respondents::respondents_in(flat, inputs, it))),
         );
         let path = flat.with_ancestors(&changed);
-        let context = EvaluationContext { scoring_plan: &scoring_plan, ranges: &ranges, inputs };
+        let context = EvaluationContext { scheme: &scheme, ranges: &ranges, inputs };
         drop(evaluation.update_nodes(context, &path));
         let provisional = match provisional
             .filter(|_| evaluation.items.iter().any(QuestionItem::may_get_answer))
@@ -133,7 +133,7 @@ impl ScoredReview {
         Some(Self {
             framework,
             inputs,
-            measure_inputs: scoring_plan.measure_inputs,
+            measure_inputs: scheme.measure_inputs,
             ranges,
             evaluation,
             people,

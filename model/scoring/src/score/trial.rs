@@ -10,7 +10,7 @@ use muster_base::{exact::Exact, ids::NodeId};
 use super::{
     AnswerChange, ScoringInputs, Tier, ladder,
     live::LiveScoring,
-    measure_inputs::ScoringPlan,
+    measure_inputs::ScoringScheme,
     respondents::{self, QuestionItem, QuestionState},
     what_if::with_changes,
 };
@@ -57,14 +57,14 @@ impl TrialQuestion<'_> {
 impl<'a> Trial<'a> {
     /// Starts without changes. Returns `None` if the framework has no main ladder.
     pub(super) fn new(framework: &'a Framework, inputs: &'a ScoringInputs) -> Option<Self> {
-        let scoring_plan = ScoringPlan::new(framework.pack(), inputs);
-        let (ladder_position, ladder) = scoring_plan.flat.main_ladder()?;
-        let live = LiveScoring::new(scoring_plan, inputs);
+        let scheme = ScoringScheme::new(framework.pack(), inputs);
+        let (ladder_position, ladder) = scheme.flat.main_ladder()?;
+        let live = LiveScoring::new(scheme, inputs);
         Some(Self { framework, inputs, live, ladder, ladder_position, applied: BTreeMap::new() })
     }
 
     fn flat(&self) -> &FlatFramework<'a> {
-        &self.live.scoring_plan.flat
+        &self.live.scheme.flat
     }
 
     /// Returns the questions that apply or may come to apply, in the order of the framework. Call it before a change.
@@ -93,8 +93,8 @@ impl<'a> Trial<'a> {
         if self.flat().has_dependents {
             let all: Vec<AnswerChange> = changes.values().cloned().collect();
             let inputs = with_changes(self.framework, self.inputs, &all);
-            let scoring_plan = ScoringPlan::new(self.framework.pack(), &inputs);
-            self.live = LiveScoring::new(scoring_plan, &inputs);
+            let scheme = ScoringScheme::new(self.framework.pack(), &inputs);
+            self.live = LiveScoring::new(scheme, &inputs);
         } else {
             let differ = |one: Option<&AnswerChange>, other: Option<&AnswerChange>| one != other;
             let positions: Vec<usize> =
@@ -110,7 +110,7 @@ impl<'a> Trial<'a> {
 
     /// Gives the question at `position` its value with `change`, or its original one. Returns its node index.
     fn replace_item(&mut self, position: usize, change: Option<&AnswerChange>) -> Option<usize> {
-        let flat = &self.live.scoring_plan.flat;
+        let flat = &self.live.scheme.flat;
         let node_index = *flat.questions.get(position)?;
         let changed = change.map(|it| {
             // Only the data of this question is copied.

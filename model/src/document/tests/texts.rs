@@ -36,7 +36,7 @@ pub(super) fn finding(dossier: &SharedDocument) -> Finding {
     versions(dossier, None)[0].as_ref().unwrap().to_finding().unwrap()
 }
 
-/// Plans a change of the finding, whose suggested observation is [`WORDING`].
+/// Prepares a change of the finding, whose suggested observation is [`WORDING`].
 pub(super) fn patch(dossier: &SharedDocument, change: impl FnOnce(&mut Finding)) -> Patch {
     let before = versions(dossier, None).into_iter().next().flatten();
     let mut changed = before.as_ref().and_then(JudgementValue::to_finding).unwrap_or_default();

@@ -4,7 +4,7 @@ use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_model::{
     content::edit::Edit,
     control::op::RenameTarget,
-    people::PlannedInvitation,
+    people::InvitationTerms,
     rights::refusal::{NamedItem, Refusal},
 };
 
@@ -123,7 +123,7 @@ impl NodeActor {
     pub(in crate::node) fn make_ticket(
         &mut self,
         id: WorkspaceId,
-        invitation: PlannedInvitation,
+        invitation: InvitationTerms,
     ) -> Result<Ticket, CommandError> {
         let (ticket, edit) = self.prepare_ticket(id, invitation)?;
         self.apply_edits(id, vec![edit])?;
@@ -134,7 +134,7 @@ impl NodeActor {
         &mut self,
         id: WorkspaceId,
         mut edits: Vec<Edit>,
-        invitations: Vec<PlannedInvitation>,
+        invitations: Vec<InvitationTerms>,
     ) -> Result<Vec<Ticket>, CommandError> {
         let mut tickets = Vec::new();
         for invitation in invitations {
@@ -154,7 +154,7 @@ impl NodeActor {
     fn prepare_ticket(
         &mut self,
         id: WorkspaceId,
-        invitation: PlannedInvitation,
+        invitation: InvitationTerms,
     ) -> Result<(Ticket, Edit), CommandError> {
         let ticket =
             Ticket { expires: Some(invitation.expires), ..self.open_workspace(id)?.new_ticket()? };

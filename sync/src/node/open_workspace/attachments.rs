@@ -3,7 +3,7 @@
 use muster_base::{ids::FileId, time::Date};
 use muster_model::{
     findings::RecordCheck,
-    intent::{EditPlan, Intent as _, IntentContext},
+    intent::{Changeset, Intent as _, IntentContext},
     review::AddEvidence,
     rights::refusal::Refusal,
 };
@@ -102,18 +102,18 @@ impl OpenWorkspace {
         // `now` is in UTC, and the user's local date may be one day ahead.
         let today = Date::of_days(now.date().days_since_epoch().saturating_add(1));
         let context = IntentContext { workspace: &self.workspace, now, today };
-        let plan = match to {
+        let changeset = match to {
             AttachedTo::Answer(guest) => {
-                AddEvidence { review, guest, question, piece }.plan(&context)
+                AddEvidence { review, guest, question, piece }.prepare(&context)
             }
             AttachedTo::Check => {
                 RecordCheck::own(&self.workspace, review, &question).and_then(|mut it| {
                     it.evidence.push(piece);
-                    it.plan(&context)
+                    it.prepare(&context)
                 })
             }
         };
-        let edits = plan.map(EditPlan::into_edits).map_err(CommandError::from);
+        let edits = changeset.map(Changeset::into_edits).map_err(CommandError::from);
         match edits.and_then(|edits| self.write(|it| it.commit_edits(edits, now))) {
             Ok(envelopes) => Ok(Attached { file, envelopes }),
             Err(err) => {

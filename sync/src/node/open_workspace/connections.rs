@@ -105,7 +105,7 @@ impl OpenWorkspace {
                 tracing::debug!(%err, "a device was not reached");
                 // Only a refusal is recorded. Any other failure just means that the device is offline.
                 let reason = if let NetError::Refused(reason) = err { Some(reason) } else { None };
-                if self.plan_introduction(endpoint, reason.as_ref()) {
+                if self.queue_introduction(endpoint, reason.as_ref()) {
                     return self.handle_peer_input(PeerInput::DialNow(endpoint));
                 }
                 if reason.is_some() {
@@ -218,7 +218,7 @@ impl OpenWorkspace {
         self.note_final_holdings(&endpoint);
         let Some(link) = self.links.remove(&link_id) else { return };
         let reason = if let ConnectionEnd::Theirs(reason) = end { reason.as_ref() } else { None };
-        let introduces = self.plan_introduction(endpoint, reason);
+        let introduces = self.queue_introduction(endpoint, reason);
         let progress = link.session.peer_progress(self.replica.index());
         if !link.is_idle() && !progress.is_some_and(|it| it.has_everything) {
             self.pending_replies.note_unfinished_exchange();

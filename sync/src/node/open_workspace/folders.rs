@@ -288,7 +288,7 @@ impl OpenWorkspace {
     }
 
     /// Returns the next changes to make to the folder at `path`.
-    pub(in crate::node) fn plan_folder(
+    pub(in crate::node) fn next_folder_batch(
         &mut self,
         path: &Path,
         urgency: Urgency,
@@ -300,7 +300,7 @@ impl OpenWorkspace {
         }
         self.has_changed = true;
         let sync = &mut find(&mut self.folders, path)?.sync;
-        Ok(sync.plan(&mut self.replica, &attachments(&self.files), urgency, clock::now())?)
+        Ok(sync.next_batch(&mut self.replica, &attachments(&self.files), urgency, clock::now())?)
     }
 
     /// Ends a turn with the folder at `path`: stores what is known of it, and counts the envelopes.

@@ -11,7 +11,7 @@ use crate::transport::engine::wire::DisconnectReason;
 impl OpenWorkspace {
     /// Decides after a connection or a dial has ended whether the next dial to `endpoint` carries an introduction, and
     /// returns that. `reason` is the one that the peer gave.
-    pub(super) fn plan_introduction(
+    pub(super) fn queue_introduction(
         &mut self,
         endpoint: [u8; 32],
         reason: Option<&DisconnectReason>,
@@ -34,7 +34,7 @@ impl OpenWorkspace {
             && self.network.as_ref().is_some_and(|it| !it.initial_members.contains(endpoint))
     }
 
-    /// Returns the introduction for the next dial to `endpoint`, if one is planned.
+    /// Returns the introduction for the next dial to `endpoint`, if one is queued.
     pub(super) fn introduction_for(&mut self, endpoint: &[u8; 32]) -> Option<Vec<u8>> {
         if !self.network.as_ref()?.introductions.contains(endpoint) {
             return None;

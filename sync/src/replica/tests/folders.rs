@@ -61,7 +61,7 @@ impl Client {
         replica.write_due_operations(now).unwrap();
         let mut written = 0;
         loop {
-            let actions = folder.plan(replica, &none, urgency, now).unwrap();
+            let actions = folder.next_batch(replica, &none, urgency, now).unwrap();
             if actions.is_empty() {
                 return written;
             }

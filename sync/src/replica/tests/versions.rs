@@ -157,8 +157,8 @@ fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
     let workspace = &team.receive();
     assert!(only_review(workspace).due.is_some(), "later operations are read");
     let context = IntentContext { workspace, now: NOW, today: NOW.date() };
-    let plan = Reveal { review: team.review }.plan(&context).unwrap();
-    assert!(matches!(plan.cautions()[0], Caution::Unreadable(_)));
+    let changeset = Reveal { review: team.review }.prepare(&context).unwrap();
+    assert!(matches!(changeset.cautions()[0], Caution::Unreadable(_)));
     let conclusion = team.conclusion();
     team.ana.commit_edits(conclusion.into(), NOW).unwrap();
 }

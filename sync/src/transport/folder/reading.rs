@@ -201,7 +201,7 @@ impl FolderSync {
     }
 
     /// Admits the devices that ask to join if their tickets allow it, and records the other requests for a facilitator.
-    /// `describe` words a refusal, which the next [`Self::plan`] leaves in the folder for the newcomer.
+    /// `describe` words a refusal, which [`Self::next_batch`] leaves in the folder for the newcomer.
     pub fn answer_requests(
         &mut self,
         replica: &mut Replica,

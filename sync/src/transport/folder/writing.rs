@@ -33,8 +33,8 @@ const RETENTION_MS: u64 = 7 * DAY_MS;
 const MAX_SMALL_FILES: usize = 64;
 /// Most bytes of records in one file, except the one with the control history.
 const MAX_RECORD_BYTES: usize = 4_000_000;
-/// Bytes of attached files after which a plan ends. The next one continues.
-const MAX_PLAN_BYTES: usize = 32 << 20;
+/// Bytes of attached files after which a batch ends. The next one continues.
+const MAX_BATCH_BYTES: usize = 32 << 20;
 
 /// Reason for a turn, which decides whether answers may wait.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -236,7 +236,7 @@ impl Writer {
 
 impl FolderSync {
     /// Returns the next changes of the folder; none if the turn is over.
-    pub fn plan(
+    pub fn next_batch(
         &mut self,
         replica: &mut Replica,
         attachments: &Attachments<'_>,
@@ -265,7 +265,7 @@ impl FolderSync {
         if is_complete && self.due_receipt(replica, &writer, attachments, now)?.is_none() {
             (self.pending_since, self.current_revision) = (None, Some(replica.control_revision()));
         } else if urgency == Urgency::Now || self.is_time_to_write(replica, &difference.due, now) {
-            // If the files don't fit into one plan or can't be written, the next plan doesn't wait either.
+            // If the files don't fit into one batch or can't be written, the next batch doesn't wait either.
             self.pending_since = Some(Timestamp(0));
             replica.prepare_to_send()?;
             let Difference { due, expected, .. } = self.compare(replica, &writer, attachments, now);
@@ -580,7 +580,7 @@ pub(super) fn pack_records(
     Ok(NewFile::new(replica.identity().device_id(), kind, bytes, FileContent::Bundle(index)))
 }
 
-/// Packs each of the `due` attached files into a file of its own, as far as they fit into one plan.
+/// Packs each of the `due` attached files into a file of its own, as far as they fit into one batch.
 fn pack_attachments(
     replica: &mut Replica,
     due: &[FileId],
@@ -595,7 +595,7 @@ fn pack_attachments(
         let index = BundleIndex { attachments: [id].into(), ..empty_index(replica) };
         let device = replica.identity().device_id();
         files.push(NewFile::new(device, 'f', bytes, FileContent::Bundle(index)));
-        if length >= MAX_PLAN_BYTES {
+        if length >= MAX_BATCH_BYTES {
             break;
         }
     }

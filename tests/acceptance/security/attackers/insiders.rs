@@ -10,7 +10,7 @@ use muster_model::{
         fold::RejectReason,
         op::{ControlOp, Role, Secrecy},
     },
-    people::PlannedInvitation,
+    people::InvitationTerms,
     snapshot::{LaneView, Workspace, warning::Warning},
 };
 use muster_scoring::answer::{Answer, AnswerValue};
@@ -134,7 +134,7 @@ async fn a_removed_member_is_refused_and_cannot_read_later_records() {
 async fn the_thief_of_a_device_cannot_backdate_records_to_before_its_revocation() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let AttackScene { ana, ben, review, .. } = &scene;
-    let ticket = PlannedInvitation {
+    let ticket = InvitationTerms {
         role: Role::Respondent,
         member: ben.snapshot().me,
         dimensions: Vec::new(),

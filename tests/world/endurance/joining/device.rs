@@ -4,7 +4,7 @@ use std::{path::Path, sync::Arc, time::Duration};
 
 use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_model::{
-    content::edit::Edit, intent::EditPlan, people::PlannedInvitation, snapshot::Workspace,
+    content::edit::Edit, intent::Changeset, people::InvitationTerms, snapshot::Workspace,
 };
 use muster_sync::{
     format::{address::NetworkMode, bundle::RequestFile},
@@ -61,7 +61,7 @@ impl Device {
     }
 
     pub(super) async fn commit(&self, edit: Edit) {
-        self.node.commit(self.id(), EditPlan::unchecked(vec![edit])).await.unwrap();
+        self.node.commit(self.id(), Changeset::unchecked(vec![edit])).await.unwrap();
     }
 
     pub(super) async fn add_folder(&self, path: Option<&Path>) {
@@ -124,7 +124,7 @@ impl Device {
     }
 
     /// Invites a device with the data directory `home`, and admits it by files.
-    pub(super) async fn admit(&self, invitation: PlannedInvitation, home: &Path) -> Self {
+    pub(super) async fn admit(&self, invitation: InvitationTerms, home: &Path) -> Self {
         let (name, new) = (invitation.name.clone(), Self::start(home).await);
         let ticket = self.node.make_ticket(self.id(), invitation).await.unwrap();
         new.node.join(ticket, name, "laptop".to_owned()).await.unwrap();

@@ -7,7 +7,7 @@ use muster_model::{
     content::patch::TextField,
     control::op::RenameTarget,
     findings::WriteJudgement,
-    intent::EditPlan,
+    intent::Changeset,
     plan::RequestDecision,
     review::{Rename, SetDue},
     series::ChangeSettings,
@@ -21,7 +21,7 @@ use muster_system::local_time;
 use crate::{
     arguments::{self, find},
     output::{CliOutput, failure::Failure},
-    session::{CliSession, ReviewContext, confirm_cautions, plan},
+    session::{CliSession, ReviewContext, confirm_cautions, prepare},
 };
 
 /// Change the title, due date, questions, targets, summary or requested decision
@@ -63,7 +63,7 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     let (context, consent) = (session.context()?, args.yes.into());
     let settings = parse_settings(&args, &context.framework)?;
-    let edits = plan_edits(args, settings.clone(), &context)?;
+    let edits = prepare_edits(args, settings.clone(), &context)?;
     confirm_cautions(context.workspace(), edits.cautions(), consent)?;
     session.commit_confirmed(context.workspace().id, edits).await?;
     let workspace = &session.synced_workspace()?.workspace;
@@ -80,39 +80,39 @@ pub(super) async fn run(
     out.json(ReviewSummary::new(workspace, review, local_time::today()))
 }
 
-/// Plans all changes as one, so that a refusal of any leaves the review as it was.
-fn plan_edits(
+/// Prepares all changes as one, so that a refusal of any leaves the review as it was.
+fn prepare_edits(
     args: Args,
     settings: Vec<Setting>,
     context: &ReviewContext,
-) -> Result<EditPlan, Failure> {
+) -> Result<Changeset, Failure> {
     let (workspace, review) = (context.workspace(), context.review.id);
-    let mut plans = Vec::new();
+    let mut changesets = Vec::new();
     if !settings.is_empty() {
         let assessment = context.review.assessment;
-        plans
-            .push(plan(workspace, &ChangeSettings { assessment, review: Some(review), settings })?);
+        changesets
+            .push(prepare(workspace, &ChangeSettings { assessment, review: Some(review), settings })?);
     }
     if let Some(to) = args.title {
-        plans.push(plan(workspace, &Rename { of: RenameTarget::Review(review), to })?);
+        changesets.push(prepare(workspace, &Rename { of: RenameTarget::Review(review), to })?);
     }
     if let Some(day) = args.due {
         let due = (day != "none").then(|| arguments::parse_due_day(&day)).transpose();
         let due = due.map_err(|it| {
             Failure::usage(format!("“{day}” is not a date"), labels::capitalize(&it))
         })?;
-        plans.push(plan(workspace, &SetDue { review, due })?);
+        changesets.push(prepare(workspace, &SetDue { review, due })?);
     }
     if let Some(text) = args.summary {
         let brief = Brief::current(workspace, &context.review);
         let shown = brief.map(|it| (TextField::Summary, it.summary)).into_iter().collect();
         let texts = vec![(JudgementKey::Summary, text)];
-        plans.push(plan(workspace, &WriteJudgement { review, texts, shown })?);
+        changesets.push(prepare(workspace, &WriteJudgement { review, texts, shown })?);
     }
     if let Some(text) = args.decision {
-        plans.push(plan(workspace, &RequestDecision { review, text })?);
+        changesets.push(prepare(workspace, &RequestDecision { review, text })?);
     }
-    Ok(plans.into_iter().fold(EditPlan::default(), EditPlan::then))
+    Ok(changesets.into_iter().fold(Changeset::default(), Changeset::then))
 }
 
 fn parse_settings(args: &Args, framework: &Framework) -> Result<Vec<Setting>, Failure> {

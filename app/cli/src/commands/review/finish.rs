@@ -13,7 +13,7 @@ use serde_json::json;
 use crate::{
     arguments::UserConsent,
     output::{CliOutput, failure::Failure},
-    session::{CliSession, confirm_cautions, plan},
+    session::{CliSession, confirm_cautions, prepare},
 };
 
 /// Sign the result and finish the review
@@ -46,14 +46,14 @@ pub(super) async fn run(
     crate::shared::answer::replies::note_unclear_lines(&context, out)?;
     let finish = FinishReview { review: context.review.id, note: args.note.unwrap_or_default() };
     let current = || session.selected_review_preferring(|it| it.id == finish.review);
-    let mut edits = plan(workspace, &finish)?;
+    let mut edits = prepare(workspace, &finish)?;
     confirm_cautions(workspace, edits.cautions(), args.yes.into())?;
     let author = ProfileText::Author.read(session.data_dir()).unwrap_or_default();
     if let Some(naming) = profile::name_author(workspace, &context.review, &author) {
         session.commit(workspace, &naming, args.yes.into()).await?;
         out.line(tr!("brief-prepared-by-name", name = author))?;
         // The fingerprint covers the author line.
-        edits = plan(current()?.read_early(UserConsent::Given).workspace(), &finish)?;
+        edits = prepare(current()?.read_early(UserConsent::Given).workspace(), &finish)?;
     }
     if let Some(next) = args.next {
         let interval = match next {
@@ -61,7 +61,7 @@ pub(super) async fn run(
             Interval::HalfYear => ReviewInterval::HalfYear,
             Interval::Year => ReviewInterval::Year,
         };
-        edits = plan(workspace, &SetInterval { assessment, interval })?.then(edits);
+        edits = prepare(workspace, &SetInterval { assessment, interval })?.then(edits);
     }
     session.commit_confirmed(workspace.id, edits).await?;
 

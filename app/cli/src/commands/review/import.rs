@@ -81,7 +81,7 @@ pub(super) async fn run(
     table::show(&import, &[TableUse::EarlierReview], out)?;
     let title = args.title.as_deref().unwrap_or_default();
     if args.dry_run {
-        session::plan(workspace, &import.to_review(workspace, title, args.date))?;
+        session::prepare(workspace, &import.to_review(workspace, title, args.date))?;
         return table::end_dry_run(&import, out);
     }
     let accepted = table::confirm(&mut import, &args.rows, args.yes.into(), out)?;

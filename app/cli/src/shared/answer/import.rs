@@ -113,7 +113,7 @@ async fn import_sheet(
     let answers = comparison.changes.iter().map(|it| (it.question.clone(), Some(it.after.clone())));
     let import =
         ImportSheet { changes: context.record(answers.collect()), origin, newer: comparison.newer };
-    let plan = session::plan(workspace, &import)?;
+    let changeset = session::prepare(workspace, &import)?;
     for note in sheet.notes.iter().chain(&comparison.notes) {
         out.note(format!("Note: {note}"))?;
     }
@@ -121,7 +121,7 @@ async fn import_sheet(
     match mode {
         // A dry run asks nothing, so its cautions are printed as notes.
         SheetImportMode::Preview => {
-            session::confirm_cautions(workspace, plan.cautions(), UserConsent::Given)?;
+            session::confirm_cautions(workspace, changeset.cautions(), UserConsent::Given)?;
         }
         SheetImportMode::Apply => drop(session.commit(workspace, &import, options.consent).await?),
     }

@@ -5,7 +5,7 @@ use muster_core::{setup::folder, text::refusal};
 use muster_model::{
     content::edit::Contact,
     intent::IntentContext,
-    people::{CreateTicket, PlannedInvitation},
+    people::{CreateTicket, InvitationTerms},
     snapshot::Workspace,
 };
 use muster_sync::{format::ticket::Ticket, node::state::SyncState};
@@ -15,24 +15,24 @@ use muster_system::local_time;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WantedInvitation {
     pub recipient: Contact,
-    pub terms: PlannedInvitation,
+    pub terms: InvitationTerms,
 }
 
 impl WantedInvitation {
     /// Addresses an invitation for a further device to the member who owns it.
-    pub fn for_device(terms: PlannedInvitation) -> Self {
+    pub fn for_device(terms: InvitationTerms) -> Self {
         Self { recipient: Contact { name: terms.name.clone(), address: String::new() }, terms }
     }
 }
 
-/// Plans the invitation behind a ticket. The error is the reason for a disabled control.
-pub fn plan_ticket(
+/// Prepares the invitation behind a ticket. The error is the reason for a disabled control.
+pub fn ticket_terms(
     workspace: &Workspace,
     ticket: &CreateTicket,
     now: Timestamp,
-) -> Result<PlannedInvitation, String> {
+) -> Result<InvitationTerms, String> {
     let context = IntentContext { workspace, now, today: local_time::local_day(now) };
-    ticket.plan(&context).map_err(|it| refusal::headline(&it))
+    ticket.prepare(&context).map_err(|it| refusal::headline(&it))
 }
 
 /// Returns whether `ticket` names the way by which the workspace exchanges changes now.

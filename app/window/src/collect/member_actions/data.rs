@@ -244,7 +244,7 @@ impl MemberDialogTexts {
         }
     }
 
-    /// Adds the cautions of the action's plan. Expected consequences open the dialog, and the others share its warning.
+    /// Adds the cautions of the action's changeset. Expected consequences open the dialog, and the others share its warning.
     pub fn add_cautions(&mut self, workspace: &Workspace, cautions: &[Caution]) {
         let mut opening = Vec::new();
         for caution in cautions {

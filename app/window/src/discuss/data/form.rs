@@ -8,7 +8,7 @@ use muster_core::{
     text::{i18n::tr, refusal},
 };
 use muster_model::{
-    intent::{EditPlan, Intent as _, IntentContext},
+    intent::{Changeset, Intent as _, IntentContext},
     review::Agree,
     rights::refusal::Refusal,
     snapshot::Review,
@@ -61,14 +61,14 @@ impl AgreementForm {
         Agree { review: review.id, question, value, decision, reason, dissent }
     }
 
-    /// Returns the plan that records the form, or a sentence about what is still missing.
-    pub fn plan(
+    /// Returns the changeset that records the form, or a sentence about what is still missing.
+    pub fn prepare(
         &self,
         context: &IntentContext<'_>,
         review: &Review,
         card: &AgreeCard,
-    ) -> Result<EditPlan, String> {
-        self.intent(review, card).plan(context).map_err(|it| {
+    ) -> Result<Changeset, String> {
+        self.intent(review, card).prepare(context).map_err(|it| {
             // The usual sentence names the question by its id.
             if matches!(it, Refusal::Answer(AnswerError::NoReason(_))) {
                 return tr!("agree-lacks-na-reason").to_owned();

@@ -10,7 +10,7 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{
-    intent::EditPlan,
+    intent::Changeset,
     people::EraseNotes,
     review::{CorrectReview, DiscardCorrection, ExtendReview, RemoveReview, RestoreReview},
     series::ChangeSettings,
@@ -45,14 +45,14 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
             return cx.commit_undoable(&RemoveReview { review }, tr!("correct-removed"));
         }
         Remedy::EraseNotes => return cx.commit(&EraseNotes(review)),
-        Remedy::Restore => match cx.plan(&RestoreReview { review }) {
-            Ok(plan) => CorrectionDialog::Showing(cx.commit_task(plan), Some(review)),
+        Remedy::Restore => match cx.prepare(&RestoreReview { review }) {
+            Ok(changeset) => CorrectionDialog::Showing(cx.commit_task(changeset), Some(review)),
             Err(reason) => return cx.show_warning(&reason, tr!("correct-restore-remedy")),
         },
         Remedy::AllQuestions => match cx.review() {
             Some(shown) if shown.can_be_amended() => {
-                match cx.plan(&ChangeSettings::all_questions(shown)) {
-                    Ok(plan) => CorrectionDialog::Showing(cx.commit_task(plan), Some(review)),
+                match cx.prepare(&ChangeSettings::all_questions(shown)) {
+                    Ok(changeset) => CorrectionDialog::Showing(cx.commit_task(changeset), Some(review)),
                     Err(reason) => return cx.show_warning(tr!("shell-no-change"), &reason),
                 }
             }
@@ -66,8 +66,8 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
 fn extend_review(cx: &mut ShellContext<'_>, remedy: Remedy) -> CorrectionDialog {
     let (today, all_questions) = (local_time::local_day(cx.now), remedy == Remedy::AllQuestions);
     let extension = cx.shown().and_then(|it| defaults::extension(it.workspace, it.review, today));
-    match extension.map(|it| cx.plan(&ExtendReview { all_questions, ..it })) {
-        Some(Ok(plan)) => return CorrectionDialog::Showing(cx.commit_task(plan), None),
+    match extension.map(|it| cx.prepare(&ExtendReview { all_questions, ..it })) {
+        Some(Ok(changeset)) => return CorrectionDialog::Showing(cx.commit_task(changeset), None),
         Some(Err(reason)) => cx.show_warning(tr!("shell-no-change"), &reason),
         None => new_review::begin_with_all_questions(&mut cx.for_setup()),
     }
@@ -114,19 +114,19 @@ fn first_unanswered(workspace: &Workspace, review: &Review) -> Option<NodeId> {
     questions.into_iter().map(|it| &it.id).find(|it| review.answer_of(me, it).is_none()).cloned()
 }
 
-/// Draws the cautions of `plan` and the buttons. Returns the plan once it is confirmed, or an empty one after “Cancel”.
-fn confirm_plan(
+/// Draws the cautions of `changeset` and the buttons. Returns the changeset once it is confirmed, or an empty one after “Cancel”.
+fn confirm_changeset(
     ui: &mut Ui,
     cx: &ShellContext<'_>,
     label: &str,
-    plan: Result<EditPlan, String>,
-) -> Option<EditPlan> {
-    if let (Some(workspace), Ok(plan)) = (cx.workspace(), &plan) {
-        cautions::draw_lines(ui, workspace, plan.cautions());
+    changeset: Result<Changeset, String>,
+) -> Option<Changeset> {
+    if let (Some(workspace), Ok(changeset)) = (cx.workspace(), &changeset) {
+        cautions::draw_lines(ui, workspace, changeset.cautions());
     }
     let button =
-        Button::primary(label).ignores_enter().why_not(plan.as_ref().err().map(String::as_str));
-    if dialog::confirm(ui, button)? { plan.ok() } else { Some(EditPlan::default()) }
+        Button::primary(label).ignores_enter().why_not(changeset.as_ref().err().map(String::as_str));
+    if dialog::confirm(ui, button)? { changeset.ok() } else { Some(Changeset::default()) }
 }
 
 pub(super) fn draw_version_dialog(
@@ -141,16 +141,16 @@ pub(super) fn draw_version_dialog(
     let result = dialog::show(ui, &title, 520.0, |ui| {
         dialog::head(ui, &title, &tr!("correct-start-means", n = review.version() + 1));
         field::field(ui, tr!("correct-reason"), "", &mut intent.reason);
-        let plan = cx.plan(&intent);
-        match &plan {
+        let changeset = cx.prepare(&intent);
+        match &changeset {
             Err(problem) if !intent.reason.is_empty() => text::small(ui, problem),
             Ok(_) | Err(_) => text::small(ui, tr!("correct-reason-means")),
         };
-        confirm_plan(ui, cx, tr!("correct-start-now"), plan)
+        confirm_changeset(ui, cx, tr!("correct-start-now"), changeset)
     });
     match result {
         DialogResult::Open => return CorrectionDialog::NewVersion(intent),
-        DialogResult::With(plan) => cx.commit_confirmed(plan),
+        DialogResult::With(changeset) => cx.commit_confirmed(changeset),
         DialogResult::Dismissed => {}
     }
     CorrectionDialog::Closed
@@ -179,18 +179,18 @@ pub(super) fn draw_framework_dialog(
                 }
             }
         });
-        let plan = match available.iter().find(|it| chosen == Some(it.hash())) {
+        let changeset = match available.iter().find(|it| chosen == Some(it.hash())) {
             Some(to) => {
-                cx.plan(&defaults::change_framework(shown.workspace, review, Arc::clone(to)))
+                cx.prepare(&defaults::change_framework(shown.workspace, review, Arc::clone(to)))
             }
             None => Err(tr!("correct-framework-first").to_owned()),
         };
-        confirm_plan(ui, cx, tr!("correct-framework-now"), plan)
+        confirm_changeset(ui, cx, tr!("correct-framework-now"), changeset)
     });
     match result {
         DialogResult::Open => CorrectionDialog::Framework(review, chosen),
-        DialogResult::With(plan) if !plan.is_empty() => {
-            CorrectionDialog::Showing(cx.commit_task(plan), None)
+        DialogResult::With(changeset) if !changeset.is_empty() => {
+            CorrectionDialog::Showing(cx.commit_task(changeset), None)
         }
         DialogResult::With(_) | DialogResult::Dismissed => CorrectionDialog::Closed,
     }

@@ -138,7 +138,7 @@ struct MissingValue {
 
 impl<'a> ConditionEvaluator<'a> {
     fn flat(&self) -> &'a FlatFramework<'a> {
-        &self.context.scoring_plan.flat
+        &self.context.scheme.flat
     }
 
     pub(super) fn evaluate_rung(&self, rung: &Rung) -> EvaluatedRung {
@@ -180,20 +180,20 @@ impl<'a> ConditionEvaluator<'a> {
                 | Condition::UnmetLimit(_)
                 | Condition::Answered(_)
         );
-        if reads_questions && self.context.scoring_plan.rates_groups() {
+        if reads_questions && self.context.scheme.rates_groups() {
             return EvaluatedCondition::new(evaluated.text, None);
         }
         evaluated
     }
 
     fn measure_value(&self, measure: &MeasureId, node_index: usize) -> Option<&'a MeasureValue> {
-        let index = self.context.scoring_plan.index_of(measure.as_str())?;
+        let index = self.context.scheme.index_of(measure.as_str())?;
         self.context.measure_values.get(index)?.get(&node_index)
     }
 
     fn measure_title(&self, measure: &MeasureId) -> String {
-        let found = self.context.scoring_plan.index_of(measure.as_str());
-        let found = found.and_then(|it| self.context.scoring_plan.measure_at(it));
+        let found = self.context.scheme.index_of(measure.as_str());
+        let found = found.and_then(|it| self.context.scheme.measure_at(it));
         found.map_or_else(|| measure.to_string(), |it| measure_title(self.flat().pack, it))
     }
 
@@ -284,16 +284,16 @@ impl<'a> ConditionEvaluator<'a> {
 
     /// Lists the unmet and unanswered questions, if the measure of the condition is a share or count of met questions.
     fn unfulfilled_questions(&self, it: &MeasureCondition) -> Vec<Clause> {
-        let scoring_plan = self.context.scoring_plan;
-        let Some(index) = scoring_plan.index_of(it.measure.as_str()) else { return Vec::new() };
-        let Some(measure) = scoring_plan.measure_at(index) else { return Vec::new() };
+        let scheme = self.context.scheme;
+        let Some(index) = scheme.index_of(it.measure.as_str()) else { return Vec::new() };
+        let Some(measure) = scheme.measure_at(index) else { return Vec::new() };
         if !matches!(measure.op, Operator::Share | Operator::Count) {
             return Vec::new();
         }
         let mut unfulfilled = UnfulfilledQuestions::default();
-        for input in scoring_plan.inputs_of(index, self.node_index) {
+        for input in scheme.inputs_of(index, self.node_index) {
             let InputOrigin::Question(position) = input.origin else { continue };
-            let Some(node_index) = scoring_plan.flat.questions.get(position) else { continue };
+            let Some(node_index) = scheme.flat.questions.get(position) else { continue };
             match self.question_state(*node_index) {
                 Some(QuestionState::Value(combined)) => {
                     let is_full = match measure.count {
@@ -316,9 +316,9 @@ impl<'a> ConditionEvaluator<'a> {
     fn evaluate_each(&self, it: &EachCondition) -> EvaluatedCondition {
         let title = self.measure_title(&it.measure);
         let text = ConditionText::Everywhere { title, min: it.min.clone(), except: it.except };
-        let scoring_plan = self.context.scoring_plan;
-        let measure = scoring_plan.index_of(it.measure.as_str());
-        let computed_at = measure.and_then(|it| scoring_plan.measure_at(it)).map(|it| &it.at);
+        let scheme = self.context.scheme;
+        let measure = scheme.index_of(it.measure.as_str());
+        let computed_at = measure.and_then(|it| scheme.measure_at(it)).map(|it| &it.at);
         let nodes =
             computed_at.map_or_else(Vec::new, |it| self.flat().nearest_below(it, self.node_index));
         let mut values = Vec::new();

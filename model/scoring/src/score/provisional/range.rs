@@ -36,12 +36,12 @@ pub(crate) struct ProvisionalRange {
 impl ProvisionalRange {
     /// Computes the range of results that are possible after `evaluation`; `None` if no answer is missing.
     pub(crate) fn new(context: EvaluationContext<'_>, evaluation: &Evaluation) -> Option<Self> {
-        if context.scoring_plan.rates_groups()
+        if context.scheme.rates_groups()
             || !evaluation.items.iter().any(QuestionItem::may_get_answer)
         {
             return None;
         }
-        let flat = &context.scoring_plan.flat;
+        let flat = &context.scheme.flat;
         let empty_evaluation = || {
             Evaluation::without_values(
                 context,
@@ -102,7 +102,7 @@ impl ProvisionalRange {
         index: usize,
         node_index: usize,
     ) -> Option<ProvisionalTiers> {
-        let flat = &context.scoring_plan.flat;
+        let flat = &context.scheme.flat;
         let items = evaluation.items.get(flat.question_range(node_index)).unwrap_or_default();
         let ladder = flat
             .pack
@@ -137,7 +137,7 @@ impl RangeEnd {
         node_index: usize,
         filled: &mut Evaluation,
     ) {
-        let flat = &context.scoring_plan.flat;
+        let flat = &context.scheme.flat;
         let mut days = evaluation.evidence_dates.get(&node_index).cloned().unwrap_or_default();
         let position = flat.questions.binary_search(&node_index).ok();
         if let Some((position, item)) =

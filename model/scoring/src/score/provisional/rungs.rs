@@ -96,7 +96,7 @@ impl RangeContext<'_> {
         value_ranges: &ValueRanges,
         rung_ranges: &mut RungRanges,
     ) {
-        let flat = &self.context.scoring_plan.flat;
+        let flat = &self.context.scheme.flat;
         for (index, ladder) in flat.pack.ladders.iter().enumerate() {
             for node_index in path.iter().copied().filter(|it| flat.is_at(&ladder.at, *it)) {
                 let finder = RungRangeFinder {
@@ -156,7 +156,7 @@ struct RungRangeFinder<'a> {
 
 impl RungRangeFinder<'_> {
     fn flat(&self) -> &FlatFramework<'_> {
-        &self.range_context.context.scoring_plan.flat
+        &self.range_context.context.scheme.flat
     }
 
     /// Returns the item of a question; `None` if it isn't scored.
@@ -277,7 +277,7 @@ impl RungRangeFinder<'_> {
 
     fn measure_range(&self, measure: &str, node_index: usize) -> Option<&ValueRange> {
         self.value_ranges
-            .get(self.range_context.context.scoring_plan.index_of(measure)?)?
+            .get(self.range_context.context.scheme.index_of(measure)?)?
             .get(&node_index)
     }
 
@@ -322,11 +322,11 @@ impl RungRangeFinder<'_> {
     }
 
     fn evaluate_each(&self, it: &EachCondition) -> PossibleResult {
-        let scoring_plan = self.range_context.context.scoring_plan;
+        let scheme = self.range_context.context.scheme;
         let measure =
-            scoring_plan.index_of(it.measure.as_str()).and_then(|it| scoring_plan.measure_at(it));
+            scheme.index_of(it.measure.as_str()).and_then(|it| scheme.measure_at(it));
         let places = measure
-            .map_or_else(Vec::new, |it| scoring_plan.flat.nearest_below(&it.at, self.node_index));
+            .map_or_else(Vec::new, |it| scheme.flat.nearest_below(&it.at, self.node_index));
         let (mut surely_below, mut maybe_below) = (0, 0);
         // “Empty” means that the measure applies at none of the nodes.
         let (mut may_be_empty, mut is_empty) = (true, true);
@@ -432,9 +432,9 @@ impl RungRangeFinder<'_> {
     }
 
     fn evaluate_evidence(&self, it: &EvidenceCondition) -> PossibleResult {
-        let RangeContext { context: EvaluationContext { scoring_plan, inputs, .. }, evaluation } =
+        let RangeContext { context: EvaluationContext { scheme, inputs, .. }, evaluation } =
             self.range_context;
-        let flat = &scoring_plan.flat;
+        let flat = &scheme.flat;
         let recent = matching_dates(flat, &evaluation.evidence_dates, self.node_index, &it.kind)
             .filter(|(_, day)| {
                 let age = inputs.age_of(*day);
