@@ -1,4 +1,4 @@
-//! The values that documents and envelopes store besides answers: decisions, actions, summaries and words.
+//! The values that documents and envelopes store besides answers: decisions, actions, summaries and free text.
 
 pub mod action;
 pub mod agreement;
@@ -7,4 +7,4 @@ pub mod retrospect;
 pub mod patch;
 pub mod splice;
 pub mod summary;
-pub mod words;
+pub mod free_text;

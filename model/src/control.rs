@@ -6,7 +6,7 @@ pub mod history_event;
 mod member;
 pub mod op;
 mod review;
-mod words;
+mod free_text;
 
 pub use self::{
     fold::{Claimant, ControlState, JoinClaim, fold_history},
@@ -15,5 +15,5 @@ pub use self::{
         Amendment, AmendmentKind, Assessment, Correction, FixedNames, MAX_NOTE, ReviewAlarm,
         ReviewState, Visibility,
     },
-    words::{ERASED_NAME, WordsScope, WordsStream},
+    free_text::{ERASED_NAME, FreeTextScope, FreeTextStream},
 };

@@ -4,7 +4,7 @@
 //! applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Dossier`] as shared
 //! decisions.
 
-mod answer_words;
+mod answer_free_text;
 mod dossier;
 mod dossier_view;
 mod edit;
@@ -20,7 +20,7 @@ use muster_base::{
 
 pub(crate) use self::dossier::DossierPart;
 pub use self::{
-    answer_words::AnswerWords,
+    answer_free_text::AnswerFreeText,
     dossier::{Dossier, DossierEdit, SettingsPage},
     dossier_view::{
         DossierView, ConflictContent, ConflictingAgreements, ConflictingValue, LateDecision,

@@ -34,7 +34,7 @@ pub use self::{
     import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
     keep_value::KeepValue,
     leave_out::LeaveOut,
-    notes::{WithdrawWords, WriteNote},
+    notes::{WithdrawFreeText, WriteNote},
     open::{Assign, OpenReview, ReviewedAssessment},
     record_answers::{AddEvidence, AnswersToConfirm, ClearAnswers, GuestSource, RecordAnswers},
     remove::{RemoveReview, RestoreReview},

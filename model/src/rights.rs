@@ -41,7 +41,7 @@ pub enum Permission {
     // Assessments and reviews.
     /// Creating an assessment, also as the successor of one with another version of its framework.
     CreateAssessment,
-    /// Erasing all words of a review that is closed or removed.
+    /// Erasing all free text of a review that is closed or removed.
     EraseNotes(ReviewId),
     /// Opening a review of any assessment.
     OpenReview,
@@ -76,8 +76,8 @@ pub enum Permission {
     Submit(ReviewId, Option<MemberId>),
     /// Withdrawing all of the user's own answers, or all of this guest.
     ClearAnswers(ReviewId, Option<MemberId>),
-    /// Erasing the words of an answer of the user, or of this guest, also in a closed review.
-    WithdrawWords(ReviewId, Option<MemberId>),
+    /// Erasing the free text of an answer of the user, or of this guest, also in a closed review.
+    WithdrawFreeText(ReviewId, Option<MemberId>),
     /// Recording or withdrawing agreed answers.
     Agree(ReviewId),
     /// Commenting on a question.
@@ -206,7 +206,7 @@ impl Workspace {
             }
             Permission::Submit(review, guest) => self.may_submit(review, guest),
             Permission::ClearAnswers(review, guest) => self.may_change_counted(review, guest),
-            Permission::WithdrawWords(review, guest) => {
+            Permission::WithdrawFreeText(review, guest) => {
                 if let Some(guest) = guest {
                     at_least(Role::Facilitator).and(self.guest(guest))?;
                 }

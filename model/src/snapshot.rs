@@ -146,20 +146,20 @@ impl Workspace {
         self.own_sealed_answers.contains(&review)
     }
 
-    /// Returns the number of orders to erase words.
+    /// Returns the number of orders to erase free text.
     pub fn erasure_count(&self) -> usize {
         let effective = self.events.iter().filter(|it| it.reject_reason.is_none());
         effective
             .filter(|it| {
                 matches!(
                     it.what.kind,
-                    EventKind::ErasedNotes(_) | EventKind::Erased | EventKind::WithdrewWords(_)
+                    EventKind::ErasedNotes(_) | EventKind::Erased | EventKind::WithdrewFreeText(_)
                 )
             })
             .count()
     }
 
-    /// Returns whether the words and the name of `member` were erased.
+    /// Returns whether the free text and the name of `member` were erased.
     pub fn is_erased(&self, member: MemberId) -> bool {
         self.members.get(&member).is_some_and(|it| it.is_erased)
     }

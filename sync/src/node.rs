@@ -39,7 +39,7 @@ use self::{
 use crate::transport::folder::Urgency;
 
 /// Name of the folder for mail drafts and reminders, in the folder of a workspace. It is deleted an hour after they were
-/// written, and whenever words are erased.
+/// written, and whenever free text is erased.
 pub const REQUESTS_FOLDER: &str = "requests";
 
 /// Returns the folder of `workspace` in `data_dir`. Everything that belongs to the workspace is kept there, and is

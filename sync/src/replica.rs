@@ -31,7 +31,7 @@ use muster_base::{
     work::Meter,
 };
 use muster_model::{
-    content::words::Text,
+    content::free_text::Text,
     control::{
         fold::{ControlState, JoinClaim},
         op::{ControlBody, ControlBodyError, ControlEntry, ControlOp, Role},
@@ -151,9 +151,9 @@ struct DerivedState {
     pending_answers: Vec<VerifiedEnvelope>,
     unread: UnreadStreams,
     packs: PackParts,
-    /// Rows of each lane, dossier and stream of words, up to `last_row`.
+    /// Rows of each lane, dossier and stream of free text, up to `last_row`.
     stream_rows: BTreeMap<StreamId, Arc<StreamRecords>>,
-    /// Set during the first pass over the log, which decrypts no edits or words; see [`stored_documents`].
+    /// Set during the first pass over the log, which decrypts no edits or free text; see [`stored_documents`].
     is_first_pass: bool,
     /// Number of edits that were applied since lanes were last unloaded.
     loaded_edits: usize,
@@ -321,7 +321,7 @@ impl Replica {
     pub fn refresh(&mut self) -> Result<(), StoreError> {
         self.read_new_records()?;
         match self.erase_ordered() {
-            // In a read-only log, words can't be erased. They stay on disk, but aren't shown.
+            // In a read-only log, free text can't be erased. It stays on disk, but isn't shown.
             Err(StoreError::NotWritable) => Ok(()),
             done => done,
         }
@@ -524,7 +524,7 @@ impl Replica {
         let EnvelopeHeader { kind, author, .. } = *envelope.header();
         if let EnvelopeKind::Other(_) = kind {
             self.state.views.add_unknown_envelope(envelope.id(), author);
-        } else if matches!(kind, EnvelopeKind::Lane | EnvelopeKind::Words) {
+        } else if matches!(kind, EnvelopeKind::Lane | EnvelopeKind::FreeText) {
             self.state.pending_answers.push(envelope);
         } else {
             self.decrypt_envelope(envelope);
@@ -541,9 +541,9 @@ impl Replica {
         }
     }
 
-    /// Opens envelopes of words, or keeps them until their keys come. They are most of a log, and nothing
+    /// Opens envelopes of free text, or keeps them until their keys come. They are most of a log, and nothing
     /// depends on their order, so they are decrypted in parallel.
-    fn open_words(&mut self, envelopes: Vec<VerifiedEnvelope>) {
+    fn open_free_text(&mut self, envelopes: Vec<VerifiedEnvelope>) {
         let keyring = &self.state.keys.keyring;
         let texts = map_records(&envelopes, |envelope| {
             let EnvelopeHeader { key, stream, author, .. } = *envelope.header();
@@ -610,7 +610,7 @@ impl Replica {
                 Err(flaw) => self.add_warning(envelope, flaw.into()),
             },
             // `open_envelope` has dealt with these.
-            EnvelopeKind::Words | EnvelopeKind::Other(_) => {}
+            EnvelopeKind::FreeText | EnvelopeKind::Other(_) => {}
         }
     }
 
@@ -730,13 +730,13 @@ impl Replica {
         self.state.views.guest_history()
     }
 
-    /// Returns the number of envelopes that this device can't decrypt. Words and replies aren't counted: most are for others.
+    /// Returns the number of envelopes that this device can't decrypt. Free text and replies aren't counted: most are for others.
     pub fn sealed_count(&self) -> usize {
         self.state
             .sealed
             .values()
             .flatten()
-            .filter(|it| !matches!(it.header().kind, EnvelopeKind::Words | EnvelopeKind::Reply))
+            .filter(|it| !matches!(it.header().kind, EnvelopeKind::FreeText | EnvelopeKind::Reply))
             .count()
     }
 

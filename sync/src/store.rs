@@ -1,5 +1,5 @@
 //! The log of a workspace: envelopes are appended and never removed. A record is only replaced to drop its payload when
-//! its words are erased, or to add a payload that was missing.
+//! its free text is erased, or to add a payload that was missing.
 //!
 //! Beside the envelopes it holds the *unsent edits* of this device, until they are put into envelopes.
 //!

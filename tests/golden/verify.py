@@ -225,7 +225,7 @@ OPERATIONS = {
     "ExcludeAnswers": (ID, ID),
     "ApproveDevice": ID,
     "SetSync": one_of(one_of((), (), (), (TEXT, optional(TEXT))), optional(TEXT)),
-    "WithdrawWords": (ID, ID, [ID]),
+    "WithdrawFreeText": (ID, ID, [ID]),
     "Erase": ID,
     "DecideWork": (ID, [ID], UINT),
     "ChooseSide": [ID],

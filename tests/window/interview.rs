@@ -112,7 +112,7 @@ fn no_character_sets_a_level_wherever_the_focus_is() {
     send_in_one_frame(&mut window, [alt_gr, vec![Event::Text("²".to_owned())]].concat());
     press(&mut window, "Close");
     let requested = fake_node.requested();
-    assert!(requested.iter().all(|it| it.contains("Words(Note")), "{requested:#?}");
+    assert!(requested.iter().all(|it| it.contains("FreeText(Note")), "{requested:#?}");
     assert!(requested.last().unwrap().contains(&format!("{characters}²")), "{requested:#?}");
 }
 

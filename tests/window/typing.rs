@@ -261,7 +261,7 @@ fn a_comment_without_a_level_is_saved_and_stays_in_its_field_if_that_fails() {
     send_in_one_frame(&mut window, keys("cask finance"));
     let requested = fake_node.requested();
     assert!(
-        matches!(&requested[..], [it] if it.contains("Words(Note") && it.contains("ask finance")),
+        matches!(&requested[..], [it] if it.contains("FreeText(Note") && it.contains("ask finance")),
         "{requested:?}"
     );
     // The node's state still lacks the note.

@@ -67,7 +67,7 @@ pub(super) fn describe_remarks(answer: &RespondentAnswer) -> String {
     let describe = |it: Option<&StatedAnswer>| match it {
         Some(it) if it.note.is_empty() => it.text.clone(),
         Some(it) => format!("{}: {}", it.text, it.note),
-        None => tr!("words-taken-back").to_owned(),
+        None => tr!("labels-taken-back").to_owned(),
     };
     let late = answer.late.as_ref().map(|it| match it {
         LateAnswer::Changed(new) => describe(Some(new)),

@@ -211,8 +211,8 @@ impl StreamId {
         Self(first_half(derive_id("muster lane v1", &[review.as_bytes(), member.as_bytes()])))
     }
 
-    /// Returns the stream that holds the words of `member` in the encoded `scope`.
-    pub fn words(scope: &[u8], member: MemberId) -> Self {
+    /// Returns the stream that holds the free text of `member` in the encoded `scope`.
+    pub fn free_text(scope: &[u8], member: MemberId) -> Self {
         Self(first_half(derive_id("muster words stream v1", &[scope, member.as_bytes()])))
     }
 

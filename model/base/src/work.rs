@@ -18,7 +18,7 @@ thread_local! {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Work<N = usize> {
     pub records_decrypted: N,
-    /// Those of the decrypted records that hold levels or words.
+    /// Those of the decrypted records that hold levels or free text.
     pub answers_decrypted: N,
     pub keys_unwrapped: N,
     /// Folds of the control history.

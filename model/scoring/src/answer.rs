@@ -179,12 +179,12 @@ pub struct AnswerVersion {
     pub change: EditId,
     /// The [level](Answer::to_level), if it differs from `answer`. It is the same on every device.
     pub level: Option<Arc<Answer>>,
-    /// Whether `answer` has words from an interview, which only facilitators read.
+    /// Whether `answer` has free text from an interview, which only facilitators read.
     pub is_confidential: bool,
 }
 
 impl AnswerVersion {
-    /// Returns the answer as scores and signatures see it, whichever words this device can read.
+    /// Returns the answer as scores and signatures see it, whichever free text this device can read.
     pub fn scored(&self) -> Option<&Arc<Answer>> {
         self.level.as_ref().or(self.answer.as_ref())
     }
@@ -210,7 +210,7 @@ impl AnswerState {
         self.differs_in(|it| it.answer.as_ref())
     }
 
-    /// Returns whether concurrent answers differ in more than their words.
+    /// Returns whether concurrent answers differ in more than their free text.
     pub fn is_level_conflict(&self) -> bool {
         self.differs_in(AnswerVersion::scored)
     }

@@ -20,7 +20,7 @@ use super::{
     action::{ActionEntry, FollowUpEntry},
     agreement::Agreement,
     patch::Patch,
-    words::WordsEdit,
+    free_text::FreeTextEdit,
 };
 use crate::control::op::{RenameTarget, Role, Secrecy, WorkDecision};
 
@@ -36,8 +36,8 @@ pub enum Edit {
     },
     /// Adds a guest or records a guest's answers.
     Guest(GuestEdit),
-    /// Writes, shares or erases words.
-    Words(WordsEdit),
+    /// Writes, shares or erases free text.
+    FreeText(FreeTextEdit),
     /// Records agreed answers as one change.
     Agree {
         /// The review concerned.
@@ -208,7 +208,7 @@ pub enum Edit {
     RevokeDevice(DeviceId),
     /// Approves a marked device as the user's own.
     ApproveDevice(DeviceId),
-    /// Erases all words from interviews.
+    /// Erases all free text from interviews.
     EraseInterviews,
     /// Replaces the recovery code.
     ReplaceRecoveryCode,
@@ -259,7 +259,7 @@ impl Edit {
             | GuestEdit::AnswerByName { review, .. }
             | GuestEdit::Submit { review, .. },
         )
-        | Self::Words(WordsEdit::Note { review, .. } | WordsEdit::Withdraw { review, .. })
+        | Self::FreeText(FreeTextEdit::Note { review, .. } | FreeTextEdit::Withdraw { review, .. })
         | Self::Agree { review, .. }
         | Self::Comment { review, .. }
         | Self::Submit(review)

@@ -31,7 +31,7 @@ mod recoveries;
 mod revocations;
 mod rules;
 mod state;
-mod words;
+mod free_text;
 
 #[cfg(test)]
 pub(crate) mod tests;
@@ -63,7 +63,7 @@ pub use self::{
         ControlState, FolderSwitch, FormerDevice, FoldedLane, LaneSubmission, FoldedReview,
         RoleChange, RoleHistory,
     },
-    words::FoldedErasures,
+    free_text::FoldedErasures,
 };
 use super::history_event::HistoryLine;
 use crate::control::op::{ControlEntry, DeviceCard};

@@ -118,8 +118,8 @@ pub enum EventKind {
     ReplacedRecoveryCode,
     /// Erased the notes of a review.
     ErasedNotes(Option<String>),
-    /// Withdrew words in a review.
-    WithdrewWords(Option<String>),
+    /// Withdrew free text in a review.
+    WithdrewFreeText(Option<String>),
     /// Erased a former member.
     Erased,
     /// Corrected a name or title.

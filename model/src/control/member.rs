@@ -20,7 +20,7 @@ pub struct Member {
     pub devices: Vec<DeviceCard>,
     /// Whether this is a guest: a member who never had a device of their own.
     pub guest: bool,
-    /// Whether their words were erased. `name` is then a [stand-in](super::ERASED_NAME).
+    /// Whether their free text was erased. `name` is then a [stand-in](super::ERASED_NAME).
     pub is_erased: bool,
     /// Time of admission, as claimed.
     pub joined: Timestamp,

@@ -412,7 +412,7 @@ pub enum ControlOp {
     },
     /// Adds a signature to the state of a [`Self::Finish`].
     Sign { review: ReviewId, finish: EnvelopeId, signature: Endorsement },
-    /// Erases the words of a review on every device. It names their envelopes, so that a correction can have new ones.
+    /// Erases the free text of a review on every device. It names the envelopes, so that a correction can have new ones.
     EraseNotes { review: ReviewId, envelopes: Vec<EnvelopeId> },
     /// Corrects a name.
     Rename { of: RenameTarget, to: String },
@@ -437,9 +437,9 @@ pub enum ControlOp {
     ApproveDevice { device: DeviceId },
     /// Sets one of the two switches that say how members' devices sync.
     SetSync(SyncSwitch),
-    /// Erases envelopes with words of `member` on every device. Only an owner erases what others wrote or recorded.
-    WithdrawWords { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
-    /// Erases all words of a removed member on every device, and hides their name.
+    /// Erases envelopes with free text of `member` on every device. Only an owner erases what others wrote or recorded.
+    WithdrawFreeText { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
+    /// Erases all free text of a removed member on every device, and hides their name.
     Erase { member: MemberId },
     /// Accepts or declines envelopes that `device` wrote without knowing that it had lost the right to.
     DecideWork { device: DeviceId, envelopes: Vec<EnvelopeId>, decision: WorkDecision },

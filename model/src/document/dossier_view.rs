@@ -26,7 +26,7 @@ pub struct DossierView {
     /// Comments, oldest first: question, author, time, text.
     pub comments: Vec<(NodeId, Option<MemberId>, Timestamp, String)>,
     /// Lines of replies that a facilitator kept for later.
-    pub unclear_lines: Vec<crate::content::words::UnclearLine>,
+    pub unclear_lines: Vec<crate::content::free_text::UnclearLine>,
     /// Answers that were changed after the group agreed and then changed back, so that they don't make the agreement
     /// outdated.
     ///

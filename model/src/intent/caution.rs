@@ -19,7 +19,7 @@ pub enum Caution {
     Clock(ClockDoubt),
     /// The due date has passed.
     PastDue(Date),
-    /// All words of the review with this title are erased for good.
+    /// All free text of the review with this title is erased for good.
     ErasesNotes(String),
     /// These members haven't submitted. The reveal lets their answers count as far as they have arrived.
     UnsubmittedCount(Vec<MemberId>),
@@ -77,8 +77,8 @@ pub enum Caution {
     },
     /// An import replaces this number of answers that may be newer than the sheet.
     ReplacesNewerAnswers(usize),
-    /// The words of an answer are erased for good.
-    WithdrawsWords,
+    /// The free text of an answer is erased for good.
+    WithdrawsFreeText,
     // Members, devices and invitations.
     /// The member becomes an owner, and can then remove every other member.
     NewOwner(MemberId),
@@ -92,7 +92,7 @@ pub enum Caution {
     DiscardsCorrection,
     /// A handover replaces the recovery code.
     CodeForSuccessor,
-    /// A handover erases the words of all interviews.
+    /// A handover erases the free text of all interviews.
     ErasesInterviews,
     /// A handover keeps them, and the successor reads them.
     PassesOnInterviews,
@@ -106,7 +106,7 @@ pub enum Caution {
     FollowsSide(EnvelopeId),
     /// The member, who may be the user, is removed with all devices.
     Removal(MemberId),
-    /// The words of this member are erased for good, while other traces of them remain.
+    /// The free text of this member is erased for good, while other traces of them remain.
     Erases(MemberId),
     /// The answers of a removed member go on counting, as far as they have arrived.
     AnswersStay {

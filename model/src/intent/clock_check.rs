@@ -6,7 +6,7 @@
 use muster_base::time::{Date, Timestamp};
 
 use crate::{
-    content::{edit::Edit, words::WordsEdit},
+    content::{edit::Edit, free_text::FreeTextEdit},
     control::ReviewState,
     snapshot::{Review, Workspace},
 };
@@ -40,7 +40,7 @@ impl Workspace {
         }
         let is_irreversible = matches!(
             edit,
-            Edit::Words(WordsEdit::Erase(_) | WordsEdit::EraseNotes(_))
+            Edit::FreeText(FreeTextEdit::Erase(_) | FreeTextEdit::EraseNotes(_))
                 | Edit::Remove(_)
                 | Edit::RemoveWithAnswers(_)
                 | Edit::RevokeDevice(_)

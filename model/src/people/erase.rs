@@ -1,15 +1,15 @@
-//! Erasing people's words. Levels and signatures aren't affected.
+//! Erasing people's free text. Levels and signatures aren't affected.
 
 use muster_base::ids::{MemberId, ReviewId};
 
 use super::RemoveMember;
 use crate::{
-    content::{edit::Edit, words::WordsEdit},
+    content::{edit::Edit, free_text::FreeTextEdit},
     intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
 };
 
-/// Removes a member, unless that has happened, and erases their words and address.
+/// Removes a member, unless that has happened, and erases their free text and address.
 ///
 /// # Errors
 ///
@@ -29,12 +29,12 @@ impl Intent for EraseMember {
             cautions.extend_from_slice(RemoveMember::KeepAnswers(self.0).prepare(context)?.cautions());
             cautions.retain(|it| !matches!(it, Caution::AnswersStay { .. } | Caution::Clock(_)));
         }
-        Ok(Changeset::new(context, vec![Edit::Words(WordsEdit::Erase(self.0))])
+        Ok(Changeset::new(context, vec![Edit::FreeText(FreeTextEdit::Erase(self.0))])
             .with_cautions(cautions))
     }
 }
 
-/// Erases everyone's words and addresses in a review that is closed or removed.
+/// Erases everyone's free text and addresses in a review that is closed or removed.
 ///
 /// # Errors
 ///
@@ -45,7 +45,7 @@ pub struct EraseNotes(pub ReviewId);
 impl Intent for EraseNotes {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::EraseNotes(self.0))?;
-        let edit = Edit::Words(WordsEdit::EraseNotes(self.0));
+        let edit = Edit::FreeText(FreeTextEdit::EraseNotes(self.0));
         let title = match context.workspace.removed_reviews.get(&self.0) {
             Some(removed) => removed.title.clone(),
             None => context.workspace.review(self.0)?.title.clone(),

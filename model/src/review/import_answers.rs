@@ -11,7 +11,7 @@ use super::RecordAnswers;
 use crate::{
     content::{
         edit::{Edit, GuestEdit},
-        words::{UnclearLine, WordsEdit},
+        free_text::{UnclearLine, FreeTextEdit},
     },
     intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
@@ -51,7 +51,7 @@ impl Intent for ImportReplies {
         for line in &self.unclear {
             context.workspace.may(Permission::ImportReplies)?;
             if line.stored_in(context.workspace.review(line.review)?) != *line {
-                edits.push(Edit::Words(WordsEdit::Unclear(line.clone())));
+                edits.push(Edit::FreeText(FreeTextEdit::Unclear(line.clone())));
             }
         }
         Ok(Changeset::new(context, edits))

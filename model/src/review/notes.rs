@@ -1,10 +1,10 @@
-//! Writing and withdrawing the words of an answer. Levels and signatures aren't affected.
+//! Writing and withdrawing the free text of an answer. Levels and signatures aren't affected.
 
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_scoring::answer::{Answer, AnswerValue};
 
 use crate::{
-    content::{edit::Edit, words::WordsEdit},
+    content::{edit::Edit, free_text::FreeTextEdit},
     intent::{Caution, Changeset, Intent, IntentContext, check_answer},
     rights::{Permission, refusal::Refusal},
 };
@@ -35,13 +35,13 @@ impl Intent for WriteNote {
         // The note follows the rules for that of an answer.
         let answer = Answer { note: text.trim().to_owned(), ..Answer::new(AnswerValue::DontKnow) };
         check_answer(framework, &question, &answer, context.today)?;
-        let edit = WordsEdit::Note {
+        let edit = FreeTextEdit::Note {
             review,
             member: workspace.respondent(guest)?,
             question,
             text: answer.note,
         };
-        Ok(Changeset::new(context, vec![Edit::Words(edit)]))
+        Ok(Changeset::new(context, vec![Edit::FreeText(edit)]))
     }
 }
 
@@ -49,9 +49,9 @@ impl Intent for WriteNote {
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::WithdrawWords`].
+/// The refusals of [`Permission::WithdrawFreeText`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct WithdrawWords {
+pub struct WithdrawFreeText {
     /// The review, which may be closed and signed.
     pub review: ReviewId,
     /// The guest who answered; `None` for the user.
@@ -59,11 +59,11 @@ pub struct WithdrawWords {
     pub question: NodeId,
 }
 
-impl Intent for WithdrawWords {
+impl Intent for WithdrawFreeText {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (Self { review, guest, question }, workspace) = (self.clone(), context.workspace);
-        workspace.may(Permission::WithdrawWords(review, guest))?;
-        let edit = WordsEdit::Withdraw { review, member: workspace.respondent(guest)?, question };
-        Ok(Changeset::new(context, vec![Edit::Words(edit)]).with_cautions([Caution::WithdrawsWords]))
+        workspace.may(Permission::WithdrawFreeText(review, guest))?;
+        let edit = FreeTextEdit::Withdraw { review, member: workspace.respondent(guest)?, question };
+        Ok(Changeset::new(context, vec![Edit::FreeText(edit)]).with_cautions([Caution::WithdrawsFreeText]))
     }
 }

@@ -13,12 +13,12 @@ use super::ImportReplies;
 use crate::{
     content::{
         edit::{Edit, GuestEdit},
-        words::{LineTopic, UnclearLine},
+        free_text::{LineTopic, UnclearLine},
     },
     editions::QuestionChange,
     intent::{Changeset, Intent, IntentContext, check_answer},
     rights::{Permission, refusal::Refusal},
-    snapshot::{Review, Workspace, succession::PreviousAnswer, visible::lacks_words},
+    snapshot::{Review, Workspace, succession::PreviousAnswer, visible::lacks_free_text},
 };
 
 /// A guest whose answers are recorded, and the way in which they answered.
@@ -87,8 +87,8 @@ impl RecordAnswers {
         self.source.map(|it| it.guest)
     }
 
-    /// Returns the edits. An answer that repeats words of last time's interview is recorded as from an interview again,
-    /// because more people read the words of other routes.
+    /// Returns the edits. An answer that repeats free text of last time's interview is recorded as from an interview again,
+    /// because more people read the free text of other routes.
     fn into_edits(mut self, workspace: &Workspace) -> Result<Vec<Edit>, Refusal> {
         let Some(source) = self.source.filter(|it| it.route != AnswerRoute::Interview) else {
             return Ok(vec![self.into_edit()]);
@@ -96,7 +96,7 @@ impl RecordAnswers {
         let before = workspace
             .review_before(workspace.review(self.review)?)
             .and_then(|it| it.lanes.get(&source.guest));
-        let is_repeated = |it: &Answer| before.is_some_and(|lane| lane.has_interview_words_of(it));
+        let is_repeated = |it: &Answer| before.is_some_and(|lane| lane.has_interview_text_of(it));
         let answers =
             self.answers.extract_if(.., |it| it.1.as_ref().is_some_and(is_repeated)).collect();
         let source = Some(GuestSource { route: AnswerRoute::Interview, ..source });
@@ -245,7 +245,7 @@ impl Workspace {
         for question in questions.iter().copied().filter(is_untouched) {
             match self.previous_answer(review, member, &question.id) {
                 Some(PreviousAnswer { answer, change: QuestionChange::Same })
-                    if !lacks_words(&answer.value) =>
+                    if !lacks_free_text(&answer.value) =>
                 {
                     let answer = Answer { recording: None, ..answer };
                     sorted.answers.push((question.id.clone(), Some(answer)));

@@ -47,9 +47,9 @@ pub enum Refusal {
     NotRevealed,
     /// Questions are assigned to an observer.
     Observer,
-    /// The answer has no words that this device could withdraw.
+    /// The answer has no free text that this device could withdraw.
     NothingToWithdraw,
-    /// The member was erased, so new words would be erased too.
+    /// The member was erased, so new free text would be erased too.
     MemberErased,
     NotAGuest {
         name: String,
@@ -201,7 +201,7 @@ pub enum Refusal {
 
     // Refusals from elsewhere.
     /// Message of another device or component, in English.
-    Words(String),
+    Message(String),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -265,11 +265,11 @@ wrap_reasons!(
     Setting(SettingError),
     Plan(PlanError),
     InvalidEdit(InvalidEdit),
-    Words(String)
+    Message(String)
 );
 
 impl From<&str> for Refusal {
-    fn from(words: &str) -> Self {
-        Self::Words(words.to_owned())
+    fn from(message: &str) -> Self {
+        Self::Message(message.to_owned())
     }
 }

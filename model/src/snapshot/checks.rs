@@ -252,7 +252,7 @@ impl Review {
             level.is_some_and(|level| level < it.position().0)
                 && self.check_of(id).is_none_or(|it| it.date < day)
         };
-        self.answers_with_words(id).into_iter().filter(|it| is_outvoted(it.1)).collect()
+        self.answers_with_free_text(id).into_iter().filter(|it| is_outvoted(it.1)).collect()
     }
 
     /// Returns as checks the tests that `facilitator` entered as answers, and that other answers would outvote.

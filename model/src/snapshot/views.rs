@@ -23,7 +23,7 @@ mod sign_off;
 mod snapshot;
 mod unread;
 mod unreadable;
-mod words;
+mod free_text;
 
 #[cfg(test)]
 mod tests;
@@ -46,7 +46,7 @@ use muster_scoring::framework::Framework;
 pub(crate) use self::fingerprint::fingerprint_text;
 use self::{
     documents::DocumentStore, lane::pinned_edits, log_order::LogOrder, review::ReviewCache,
-    sign_off::CheckedSignature, unread::UnreadReviews, words::WordStore,
+    sign_off::CheckedSignature, unread::UnreadReviews, free_text::FreeTextStore,
 };
 pub use self::{
     documents::{DocumentSource, DocumentSummary},
@@ -99,7 +99,7 @@ pub struct WorkspaceViews {
     unknown_envelopes: BTreeMap<EnvelopeId, DeviceId>,
     logs: LogOrder,
     documents: DocumentStore,
-    words: WordStore,
+    free_text: FreeTextStore,
     /// The control history as snapshots show it.
     events: OnceLock<Arc<Vec<HistoryLine>>>,
     cache: ReviewCache,
@@ -185,7 +185,7 @@ impl WorkspaceViews {
             unknown_envelopes: BTreeMap::new(),
             logs: LogOrder::default(),
             documents: DocumentStore::default(),
-            words: WordStore::default(),
+            free_text: FreeTextStore::default(),
             events: OnceLock::new(),
             cache: ReviewCache::default(),
             unread: UnreadReviews::default(),
@@ -399,7 +399,7 @@ impl WorkspaceViews {
         let pasts = people.into_iter().filter_map(|member| {
             let counted = folded.map(|_| pinned_edits(&source, review, member).heads);
             let levels = self.lane(review, member)?.history(question, counted.as_deref());
-            Some((member, self.answer_words(review, member).history(question, levels)))
+            Some((member, self.answer_free_text(review, member).history(question, levels)))
         });
         QuestionHistory {
             lanes: pasts.filter(|(_, past)| !past.is_empty()).collect(),
@@ -419,8 +419,8 @@ impl WorkspaceViews {
                 });
                 for (question, _) in recorded {
                     let key = (folded.id, member, question.clone());
-                    let words = self.answer_words(folded.id, member);
-                    history.insert(key, words.history(question, lane.history(question, None)));
+                    let free_text = self.answer_free_text(folded.id, member);
+                    history.insert(key, free_text.history(question, lane.history(question, None)));
                 }
             }
         }
@@ -438,11 +438,11 @@ impl WorkspaceViews {
         let Some(control) = self.control.get() else { return };
         if !self.is_up_to_date {
             self.documents.update_authority(control, &self.logs);
-            self.words.update_control(control);
+            self.free_text.update_control(control);
             self.unread.invalidate();
             self.events.take();
             self.is_up_to_date = true;
         }
-        self.words.update_shown(control, &self.documents.authority, self.device);
+        self.free_text.update_shown(control, &self.documents.authority, self.device);
     }
 }

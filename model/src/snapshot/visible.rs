@@ -25,7 +25,7 @@ use super::{
     LaneAccess, LaneView, QuestionHistory, Review, ReviewContent, Workspace, collect_answers,
 };
 use crate::control::{ReviewState, Visibility};
-pub use interviews::{for_respondent, has_private_words, is_from_interview, lacks_words};
+pub use interviews::{for_respondent, has_private_text, is_from_interview, lacks_free_text};
 
 /// Reason why other people's answers are missing from a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -255,8 +255,8 @@ impl Review {
         self.sealed || self.withheld.is_some()
     }
 
-    /// Returns the answers to `question` that count, with their words. [`inputs`](super::ReviewContent::inputs) has only their levels.
-    pub fn answers_with_words(&self, question: &NodeId) -> Vec<(MemberId, &Answer)> {
+    /// Returns the answers to `question` that count, with their free text. [`inputs`](super::ReviewContent::inputs) has only their levels.
+    pub fn answers_with_free_text(&self, question: &NodeId) -> Vec<(MemberId, &Answer)> {
         self.scored_lanes()
             .filter_map(|it| Some((it.member, it.counted.get(question)?.now.answer.as_deref()?)))
             .collect()

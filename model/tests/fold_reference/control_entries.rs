@@ -199,7 +199,7 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
         Operation::EraseNotes(review, number) => {
             ControlOp::EraseNotes { review: review_at(*review), envelopes: vec![text(*number)] }
         }
-        Operation::WithdrawWords(review, who, number) => ControlOp::WithdrawWords {
+        Operation::WithdrawFreeText(review, who, number) => ControlOp::WithdrawFreeText {
             review: review_at(*review),
             member: person(*who),
             envelopes: vec![text(*number)],

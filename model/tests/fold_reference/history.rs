@@ -132,7 +132,7 @@ pub(crate) enum Operation {
     /// Erases the text with this number in a review.
     EraseNotes(OpIndex, u8),
     /// Withdraws a person's text with this number in a review.
-    WithdrawWords(OpIndex, Device, u8),
+    WithdrawFreeText(OpIndex, Device, u8),
     Erase(Device),
     ChooseSide,
     /// Asks the people in the first list to sign a review, and withdraws the request from those in the second.
@@ -461,7 +461,7 @@ pub(crate) fn revocation_history(seed: u64) -> Vec<HistoryEntry> {
     entries
 }
 
-/// Returns a history that is mostly about a guest, whom the facilitator 1 adds, and about erasing words.
+/// Returns a history that is mostly about a guest, whom the facilitator 1 adds, and about erasing free text.
 pub(crate) fn guest_history(seed: u64) -> Vec<HistoryEntry> {
     const GUEST: Device = PEOPLE;
     let mut random = RandomNumbers::new(seed.rotate_left(8) ^ 3);
@@ -514,7 +514,7 @@ pub(crate) fn guest_history(seed: u64) -> Vec<HistoryEntry> {
                 WorkDecision::Accept,
             ),
             11 => Operation::ExcludeAnswers(review, who),
-            12..=14 => Operation::WithdrawWords(review, who, random.byte(3)),
+            12..=14 => Operation::WithdrawFreeText(review, who, random.byte(3)),
             15 => Operation::EraseNotes(review, random.byte(3)),
             16 => Operation::Erase(who),
             17 => random_finish(&mut random, review, &finishes_in(&entries)),

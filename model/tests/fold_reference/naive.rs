@@ -16,7 +16,7 @@ mod joining;
 mod recovery;
 mod reviews;
 mod rights;
-mod words;
+mod free_text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -410,8 +410,8 @@ impl<'a> ReferenceFold<'a> {
             Operation::Recover(device, code, owner) => {
                 return self.recover(index, device, code?, owner);
             }
-            Operation::WithdrawWords(review, whose, text) => {
-                return self.withdraw_words(index, review, whose, text);
+            Operation::WithdrawFreeText(review, whose, text) => {
+                return self.withdraw_free_text(index, review, whose, text);
             }
             _ => {}
         }

@@ -123,7 +123,7 @@ impl Summary {
             withdrawn: (0..3)
                 .flat_map(|text| (0..DEVICES).map(move |by| (text, by)))
                 .filter(|it| {
-                    control.words.withdrawn.contains(history::text(it.0), history::device(it.1))
+                    control.erasure.withdrawn.contains(history::text(it.0), history::device(it.1))
                 })
                 .collect(),
             tickets: numbers.summarize_tickets(control),

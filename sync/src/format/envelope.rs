@@ -57,8 +57,8 @@ pub enum EnvelopeKind {
     Keys,
     /// A part of a framework pack.
     Pack,
-    /// One text of a person's words.
-    Words,
+    /// One piece of a person's free text.
+    FreeText,
     /// Copies of the key of one member's notes or levels.
     PersonalKey,
     /// The submission and the keys of an invited person, sealed with the facilitators' group key.
@@ -76,7 +76,7 @@ impl EnvelopeKind {
             2 => Self::Dossier,
             3 => Self::Keys,
             4 => Self::Pack,
-            5 => Self::Words,
+            5 => Self::FreeText,
             6 => Self::PersonalKey,
             7 => Self::Reply,
             other => Self::Other(other),
@@ -91,7 +91,7 @@ impl EnvelopeKind {
             Self::Dossier => 2,
             Self::Keys => 3,
             Self::Pack => 4,
-            Self::Words => 5,
+            Self::FreeText => 5,
             Self::PersonalKey => 6,
             Self::Reply => 7,
             Self::Other(byte) => byte,
@@ -105,7 +105,7 @@ impl EnvelopeKind {
 
     /// Returns whether an envelope of this kind can lose its content. So no order can delete a level.
     pub const fn may_be_bare(self) -> bool {
-        matches!(self, Self::Words)
+        matches!(self, Self::FreeText)
     }
 }
 
@@ -261,9 +261,9 @@ impl VerifiedEnvelope {
         self.sealed.is_bare()
     }
 
-    /// Returns whether it holds edits or words.
+    /// Returns whether it holds edits or free text.
     pub(crate) fn has_content(&self) -> bool {
-        matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::Dossier | EnvelopeKind::Words)
+        matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::Dossier | EnvelopeKind::FreeText)
             && !self.is_bare()
     }
 
@@ -283,7 +283,7 @@ impl VerifiedEnvelope {
     /// Returns the payload, if the envelope has one and `key` is the one it was sealed with.
     pub fn open_payload(&self, key: &ContentKey) -> Result<Vec<u8>, EnvelopeFlaw> {
         work::count(|it| &it.records_decrypted);
-        if matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::Words) {
+        if matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::FreeText) {
             work::count(|it| &it.answers_decrypted);
         }
         let parts = RecordParts::of_record(self.record()).ok_or(EnvelopeFlaw::Damaged)?;

@@ -5,7 +5,7 @@
 //! device's log has forked, a sequence number has several ids. Each bucket and each group has a digest, and the *root*
 //! digest covers all groups.
 //!
-//! The envelopes of erased words lose their payloads. An envelope may arrive without its payload
+//! The envelopes of erased free text lose their payloads. An envelope may arrive without its payload
 //! before this device knows of such an erasure. It is then indexed as a *placeholder*, under its id with all bits
 //! inverted. So the real id still counts as missing and is requested from peers, while replicas can compare and
 //! exchange placeholders like other envelopes.

@@ -59,7 +59,7 @@ pub struct ContactEntry {
     pub event: ContactEvent,
     /// As claimed. It orders nothing.
     pub at: Timestamp,
-    /// Stored among the member's words, so that they can be erased.
+    /// Stored as the member's free text, so that they can be erased.
     #[serde(skip)]
     pub words: String,
 }

@@ -1,6 +1,6 @@
-//! Erasure of words.
+//! Erasure of free text.
 //!
-//! Once the control history orders it, an envelope of words is replaced by a *bare* one without content. It still proves
+//! Once the control history orders it, an envelope of free text is replaced by a *bare* one without content. It still proves
 //! its place in its author's log, so that later envelopes can be read and replicas can compare what they have. Only
 //! [`backups`] wait for the user.
 //!
@@ -9,7 +9,7 @@
 //!
 //! **Invariant:** a bare envelope counts as received only while the history says that its content was erased.
 //! Otherwise it *awaits its content*: this device keeps requesting the complete envelope. So a peer can't hide a
-//! note by passing it on without its content, and the words of an order that turns out void come back.
+//! note by passing it on without its content, and the free text of an order that turns out void comes back.
 
 mod backups;
 
@@ -31,7 +31,7 @@ use crate::{
 /// Name of a local value that is `[1]` while the log's file may still contain erased content.
 const WIPE_PENDING: &str = "wipe-pending";
 
-/// Name of a local value that lists the files which erased words referred to. An old bundle may bring them again.
+/// Name of a local value that lists the files which erased free text referred to. An old bundle may bring them again.
 const ERASED_FILES: &str = "erased-files";
 
 /// Content that one or more orders erase.
@@ -45,7 +45,7 @@ impl ErasedContent {
     fn of_order(control: &ControlState, order: &ErasureOrder) -> Self {
         match order {
             ErasureOrder::Member(id) => {
-                Self { streams: control.word_streams(*id).collect(), ..Self::default() }
+                Self { streams: control.free_text_streams(*id).collect(), ..Self::default() }
             }
             ErasureOrder::Texts(texts) => Self { withdrawn: texts.clone(), ..Self::default() },
         }
@@ -66,7 +66,7 @@ impl ErasedContent {
     }
 }
 
-/// An envelope of words.
+/// An envelope of free text.
 #[derive(Debug, Clone, Copy)]
 struct IndexedText {
     stream: StreamId,
@@ -80,7 +80,7 @@ impl IndexedText {
     }
 }
 
-/// Tracks which envelopes of words still have their content, and which have to lose it.
+/// Tracks which envelopes of free text still have their content, and which have to lose it.
 #[derive(Debug, Default)]
 pub(super) struct ErasureIndex {
     /// Content of all orders.
@@ -199,7 +199,7 @@ impl Replica {
             erasures
                 .ordered
                 .streams
-                .extend(views.control().word_streams(MemberId::of_first_device(device)));
+                .extend(views.control().free_text_streams(MemberId::of_first_device(device)));
         }
         // After an order became void, its bare envelopes await their content again.
         erasures.needs_rebuild |= !erasures.ordered.includes(&before);
@@ -240,7 +240,7 @@ impl Replica {
     /// with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
         self.read_all_reviews()?;
-        let mut files = self.files_of_erased_words()?;
+        let mut files = self.files_of_erased_text()?;
         let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
         let texts = self.state.views.received_texts();
         let erased = texts
@@ -314,8 +314,8 @@ impl Replica {
             .filter(|it| !self.state.erasures.awaits_content(it))
     }
 
-    /// Returns the attached files of erased words.
-    pub fn files_of_erased_words(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
+    /// Returns the attached files of erased free text.
+    pub fn files_of_erased_text(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
         Ok(self
             .store
             .read_local_value(ERASED_FILES)?

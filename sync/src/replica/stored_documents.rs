@@ -4,7 +4,7 @@
 //!
 //! At the start, a first pass over the log only notes the envelopes of each lane and dossier. A stored document that covers
 //! exactly these is used as it is. The second pass applies the control history, builds the other documents, a few at a time,
-//! and reads the words. It leaves out the reviews that stay [`unread`](super::unread).
+//! and reads the free text. It leaves out the reviews that stay [`unread`](super::unread).
 
 use std::{
     collections::BTreeMap,
@@ -20,7 +20,7 @@ use muster_base::{
     work::Meter,
 };
 use muster_model::{
-    content::words::Text,
+    content::free_text::Text,
     control::fold::FoldedReview,
     document::{DocumentKind, SharedDocument},
     snapshot::views::{DocumentChange, DocumentSource, WorkspaceViews},
@@ -56,7 +56,7 @@ pub struct DocumentStorage {
     pub max_loaded_edits: usize,
 }
 
-/// The envelopes of a lane, a dossier or a stream of words in the log.
+/// The envelopes of a lane, a dossier or a stream of free text in the log.
 #[derive(Clone, Default)]
 pub(super) struct StreamRecords {
     rows: Vec<u64>,
@@ -69,7 +69,7 @@ impl StreamRecords {
     pub(super) fn add(&mut self, row: u64, envelope: &VerifiedEnvelope) {
         self.rows.push(row);
         self.is_dossier |= envelope.header().kind == EnvelopeKind::Dossier;
-        if envelope.header().kind != EnvelopeKind::Words {
+        if envelope.header().kind != EnvelopeKind::FreeText {
             self.coverage = blake3::keyed_hash(&self.coverage, envelope.id().as_bytes()).into();
         }
     }
@@ -95,7 +95,7 @@ impl StreamReader {
         let open = |record: &LogRecord| {
             let envelope = record.verify(self.workspace, &self.folder.key).ok()?;
             let EnvelopeHeader { kind, stream: found, .. } = *envelope.header();
-            let payload = if kind == EnvelopeKind::Words { None } else { self.decrypt(&envelope) };
+            let payload = if kind == EnvelopeKind::FreeText { None } else { self.decrypt(&envelope) };
             let changes = payload.map(|it| edit_list::decode(&envelope, &it));
             (found == stream).then_some((envelope, changes))
         };
@@ -127,7 +127,7 @@ impl StreamReader {
         envelope.open_payload(self.keyring.get(&envelope.header().key)?).ok()
     }
 
-    /// Adds lanes and words to `views`. If the log can't be read, their review shows them as not received.
+    /// Adds lanes and free text to `views`. If the log can't be read, their review shows them as not received.
     pub(super) fn load_streams(&self, views: &mut WorkspaceViews, streams: &[StreamId]) {
         let Ok(opened) = self.read_streams(views, streams) else {
             tracing::warn!("a review can't be read from the log");
@@ -137,7 +137,7 @@ impl StreamReader {
         for (envelope, edits) in opened {
             let EnvelopeHeader { kind, key, stream, author, .. } = *envelope.header();
             changes.extend(edits.into_iter().flatten());
-            if kind == EnvelopeKind::Words
+            if kind == EnvelopeKind::FreeText
                 && let Some(text) =
                     self.decrypt(&envelope).and_then(|it| Text::decode(stream, author, &it))
             {
@@ -291,7 +291,7 @@ impl Replica {
                 .is_some_and(|(header, _)| self.use_stored(*it, header, &source))
         });
 
-        // Words come first, and then one review after the other, so that little is computed again after each step.
+        // Free text comes first, and then one review after the other, so that little is computed again after each step.
         let of_reviews = self.control().reviews.values().flat_map(|it| streams_of(it));
         let documents: Vec<StreamId> = of_reviews.filter(|it| due.remove(it)).collect();
         let streams: Vec<StreamId> = due.into_iter().chain(documents).collect();
@@ -390,7 +390,7 @@ impl Replica {
                 Some(changes) => {
                     self.state.pending_edits.extend(changes.into_iter().map(|it| (kind, it)));
                 }
-                // This opens words. It keeps other envelopes until their key comes, or reports them.
+                // This opens free text. It keeps other envelopes until their key comes, or reports them.
                 None => self.open_envelope(envelope),
             }
         }

@@ -46,7 +46,7 @@ mod stored_documents;
 mod unread;
 mod unsent;
 mod versions;
-mod words;
+mod free_text;
 
 const NOW: Timestamp = Timestamp(1_795_000_000_000);
 
@@ -191,10 +191,10 @@ fn refusal<T: std::fmt::Debug>(result: Result<T, WriteError>) -> Refusal {
 }
 
 /// Returns the reason of a refusal that exists as English text only.
-fn refusal_words(result: Result<JoinAnswer, WriteError>) -> String {
+fn refusal_message(result: Result<JoinAnswer, WriteError>) -> String {
     let why = refusal(result);
-    let Refusal::Words(words) = why else { panic!("{why:?}") };
-    words
+    let Refusal::Message(message) = why else { panic!("{why:?}") };
+    message
 }
 
 #[test]
@@ -281,7 +281,7 @@ fn a_ticket_admits_one_device_to_its_workspace() {
         Ok(JoinAnswer::Admitted { .. })
     ));
     assert_eq!(
-        refusal_words(ana.answer_join_request(&join_request(&ticket, &eve, "Eve"), NOW)),
+        refusal_message(ana.answer_join_request(&join_request(&ticket, &eve, "Eve"), NOW)),
         "it was already used"
     );
     let late = invite(&mut ana, "Eve", JoinAs::NewMember, 10);
@@ -290,11 +290,11 @@ fn a_ticket_admits_one_device_to_its_workspace() {
     assert_eq!(answer.unwrap(), JoinAnswer::Waiting { keeper: None });
     let mut stolen = join_request(&late, &eve, "Eve");
     stolen.card = ben.device_card("laptop");
-    assert!(refusal_words(ana.answer_join_request(&stolen, NOW)).starts_with("the proof"));
+    assert!(refusal_message(ana.answer_join_request(&stolen, NOW)).starts_with("the proof"));
     let mut foreign = join_request(&late, &eve, "Eve");
     foreign.workspace = WorkspaceId::from_bytes([7; 32]);
     assert_eq!(
-        refusal_words(ana.answer_join_request(&foreign, NOW)),
+        refusal_message(ana.answer_join_request(&foreign, NOW)),
         "it is for another organisation"
     );
 }

@@ -1,10 +1,10 @@
-//! Leaves the answers and words of old, finished reviews on disk until they are needed.
+//! Leaves the answers and free text of old, finished reviews on disk until they are needed.
 //!
 //! The envelopes of an *unread* review are indexed and passed on like all others, but they are *skipped* instead of opened. A
 //! snapshot loads such a review by itself on first use. From then on the replica reads it too, for the rest of the run.
 //!
-//! **Invariant:** either all envelopes of a review are skipped or none. Code that searches the words of all reviews calls
-//! [`Replica::read_all_reviews`] or [`Replica::read_words`] first.
+//! **Invariant:** either all envelopes of a review are skipped or none. Code that searches the free text of all reviews calls
+//! [`Replica::read_all_reviews`] or [`Replica::read_free_text`] first.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -16,7 +16,7 @@ use std::{
 
 use muster_base::ids::{MemberId, ReviewId, StreamId};
 use muster_model::{
-    control::WordsStream,
+    control::FreeTextStream,
     snapshot::{Workspace, views::WorkspaceViews},
 };
 
@@ -53,8 +53,8 @@ pub(super) struct UnreadStreams {
     may_have_due: bool,
     /// Streams with content in the views.
     pub(super) opened: BTreeSet<StreamId>,
-    /// Skipped streams that [`Replica::read_words`] has read since the loader was made.
-    words_read: BTreeSet<StreamId>,
+    /// Skipped streams that [`Replica::read_free_text`] has read since the loader was made.
+    texts_read: BTreeSet<StreamId>,
     /// Numbers of operations, opened streams and needed reviews when `reviews` were chosen.
     counts_at_choice: Option<[usize; 3]>,
     /// Number of keys that the views' loader has; `None` if it is outdated for another reason.
@@ -107,12 +107,12 @@ impl Replica {
         review.map_or(Ok(()), |it| self.read_review(it))
     }
 
-    /// Reads single streams of words, such as those with the addresses of guests. Their reviews stay unread.
-    pub(super) fn read_words(&mut self, streams: impl Iterator<Item = WordsStream>) {
+    /// Reads single streams of free text, such as those with the addresses of guests. Their reviews stay unread.
+    pub(super) fn read_free_text(&mut self, streams: impl Iterator<Item = FreeTextStream>) {
         self.update_loader();
-        let UnreadStreams { skipped, words_read, .. } = &mut self.state.unread;
-        let mut due: Vec<StreamId> = streams.map(WordsStream::id).collect();
-        due.retain(|it| skipped.contains(it) && words_read.insert(*it));
+        let UnreadStreams { skipped, texts_read, .. } = &mut self.state.unread;
+        let mut due: Vec<StreamId> = streams.map(FreeTextStream::id).collect();
+        due.retain(|it| skipped.contains(it) && texts_read.insert(*it));
         if !due.is_empty()
             && let Some(reader) = self.stream_reader()
         {
@@ -158,12 +158,12 @@ impl Replica {
         }
     }
 
-    /// Opens the pending envelopes of lanes and words, or skips them. The control history must have been opened before.
+    /// Opens the pending envelopes of lanes and free text, or skips them. The control history must have been opened before.
     pub(super) fn open_answers(&mut self) {
         if !self.state.pending_answers.is_empty() && !self.reads_all {
             self.choose_unread_reviews();
         }
-        let mut words = Vec::new();
+        let mut free_text = Vec::new();
         for envelope in std::mem::take(&mut self.state.pending_answers) {
             let (unread, header) = (&mut self.state.unread, envelope.header());
             if unread.streams.contains_key(&header.stream)
@@ -171,13 +171,13 @@ impl Replica {
             {
                 unread.skipped.insert(header.stream);
                 unread.keys_of_loader = None;
-            } else if header.kind == EnvelopeKind::Words {
-                words.push(envelope);
+            } else if header.kind == EnvelopeKind::FreeText {
+                free_text.push(envelope);
             } else {
                 self.decrypt_envelope(envelope);
             }
         }
-        self.open_words(words);
+        self.open_free_text(free_text);
     }
 
     /// Returns the snapshot of the views, after reading the reviews that need it.
@@ -200,7 +200,7 @@ impl Replica {
         if self.state.unread.keys_of_loader.replace(keys) == Some(keys) {
             return;
         }
-        self.state.unread.words_read.clear();
+        self.state.unread.texts_read.clear();
         let reviews = self.state.unread.reviews.clone();
         let flags: BTreeMap<_, _> =
             reviews.iter().map(|it| (*it, self.needed_reviews.flag(*it))).collect();

@@ -20,7 +20,7 @@ mod removal;
 mod sign_off;
 pub(super) mod submission;
 pub(super) mod unsent;
-pub(super) mod words;
+pub(super) mod free_text;
 
 use std::collections::BTreeSet;
 
@@ -32,10 +32,10 @@ use muster_model::{
     content::{
         action,
         edit::{Edit, GuestEdit},
-        words::{Subject, WordsEdit},
+        free_text::{Subject, FreeTextEdit},
     },
     control::{
-        ReviewState, WordsScope,
+        ReviewState, FreeTextScope,
         fold::RejectReason,
         op::{ControlBody, ControlEntry, ControlOp as Op, RevealedLane, ReviewDate},
     },
@@ -93,7 +93,7 @@ fn is_document_edit(edit: &Edit) -> bool {
         edit,
         Edit::Answer { .. }
             | Edit::Guest(GuestEdit::Answer { .. })
-            | Edit::Words(WordsEdit::Note { .. })
+            | Edit::FreeText(FreeTextEdit::Note { .. })
             | Edit::Agree { .. }
             | Edit::Comment { .. }
             | Edit::CommentAction { .. }
@@ -191,7 +191,7 @@ impl Replica {
             Edit::Answer { review, answers } => self.write_in_lane(review, None, now, |it| {
                 it.write_answers(review, &with_recording(answers, None), now)
             }),
-            Edit::Words(edit) => self.edit_words(edit, now),
+            Edit::FreeText(edit) => self.edit_free_text(edit, now),
             Edit::Guest(edit) => self.edit_guest(edit, now),
             Edit::Agree { review, agreed } => self.write_agreements(review, agreed, now),
             Edit::Comment { review, question, text } => self.comment(review, question, text, now),
@@ -265,7 +265,7 @@ impl Replica {
         if self.is_provisional()
             && !matches!(
                 edit,
-                Edit::Answer { .. } | Edit::Words(WordsEdit::Note { .. }) | Edit::Submit(_)
+                Edit::Answer { .. } | Edit::FreeText(FreeTextEdit::Note { .. }) | Edit::Submit(_)
             )
         {
             return refuse_edit(Refusal::NotAdmitted);
@@ -294,7 +294,7 @@ impl Replica {
         action::check_comment(&text).map_err(Refusal::from)?;
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
         self.append_text(
-            WordsScope::Discussion(review).of(me),
+            FreeTextScope::Discussion(review).of(me),
             Subject::Comment(question),
             text,
             now,

@@ -2,7 +2,7 @@
 //!
 //! After a commit the bytes are on the disk, not in a queue (`synchronous=FULL`). The tables are defined in
 //! `sqlite/file.rs`. Records are stored in the order of arrival; those written here have a second copy for repairs.
-//! Records of erased words are replaced by ones without payload.
+//! Records of erased free text are replaced by ones without payload.
 
 use std::{
     fs::File,

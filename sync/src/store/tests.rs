@@ -18,7 +18,7 @@ pub(super) fn envelopes(lens: &[usize]) -> (WorkspaceId, Vec<VerifiedEnvelope>) 
     let key = ContentKey::from_bytes([9; 32]);
     let mut written: Vec<VerifiedEnvelope> = Vec::new();
     for (seq, len) in (1..).zip(lens) {
-        let kind = if seq == 1 { EnvelopeKind::Control } else { EnvelopeKind::Words };
+        let kind = if seq == 1 { EnvelopeKind::Control } else { EnvelopeKind::FreeText };
         let prev = written.last().map_or(NO_PREV, VerifiedEnvelope::id);
         let draft = EnvelopeDraft { seq, prev, stream: StreamId::CONTROL, kind, nonce: [3; 24] };
         let workspace = written.first().map(VerifiedEnvelope::workspace);

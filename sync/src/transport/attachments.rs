@@ -78,7 +78,7 @@ pub struct WorkspaceFiles {
     damaged: BTreeSet<FileId>,
     /// Files whose download was refused because it would exceed a quota. They aren't requested again in this run.
     over_quota: BTreeSet<FileId>,
-    /// Files of erased words. They are kept only while something else refers to them.
+    /// Files of erased free text. They are kept only while something else refers to them.
     erased: BTreeSet<FileId>,
     references: FileReferences,
     exchange: FileExchange,
@@ -202,7 +202,7 @@ impl WorkspaceFiles {
         Ok(())
     }
 
-    /// Sets the files of erased words. Returns whether one of them is here and has to be deleted.
+    /// Sets the files of erased free text. Returns whether one of them is here and has to be deleted.
     pub fn set_erased(&mut self, erased: BTreeSet<FileId>) -> bool {
         self.erased = erased;
         self.local_files.keys().any(|it| self.is_erased(it))

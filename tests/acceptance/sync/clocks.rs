@@ -2,7 +2,7 @@
 
 use muster_base::time::Timestamp;
 use muster_model::{
-    content::{edit::Edit, words::WordsEdit},
+    content::{edit::Edit, free_text::FreeTextEdit},
     control::op::Secrecy,
 };
 use muster_world::World;
@@ -19,7 +19,7 @@ fn a_clock_that_is_far_off_in_either_direction_is_doubted_but_half_a_year_is_not
         Edit::Reveal(review),
         Edit::CloseReview(review),
         Edit::SignOff { review, fingerprint, note },
-        Edit::Words(WordsEdit::EraseNotes(review)),
+        Edit::FreeText(FreeTextEdit::EraseNotes(review)),
         Edit::Remove(snapshot.me.unwrap()),
     ] {
         let is_doubted = |at: u64| snapshot.clock_doubt_before(&edit, Timestamp(at)).is_some();

@@ -1,9 +1,9 @@
-//! Fuzz target: the content of an opened control envelope, of one that distributes keys, and of one with words.
+//! Fuzz target: the content of an opened control envelope, of one that distributes keys, and of one with free text.
 
 #![no_main]
 
 use muster_base::ids::{DeviceId, StreamId};
-use muster_model::{content::words::Text, control::op::ControlBody};
+use muster_model::{content::free_text::Text, control::op::ControlBody};
 use muster_sync::format::keys::KeysPayload;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

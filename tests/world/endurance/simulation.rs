@@ -42,7 +42,7 @@ fn every_scenario_converges_without_losing_data() {
     assert!(is_common(summary.answers), "no answers were checked");
     assert!(is_common(summary.sealed_later), "no edits waited");
     assert!(seed_count < 20 || summary.guest_answers > 0, "no answers of guests were checked");
-    assert!(seed_count < 20 || summary.erased_texts > 0, "no words were erased");
+    assert!(seed_count < 20 || summary.erased_texts > 0, "no free text was erased");
     assert!(seed_count < 20 || steps < 200 || summary.merged_texts > 0, "no texts were merged");
     // With few devices, other tests in the same process need more memory than this one.
     let max_mib = BASE_MIB + MIB_PER_DEVICE * setting("MUSTER_DEVICES", 5);

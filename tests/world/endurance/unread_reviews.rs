@@ -5,7 +5,7 @@ use std::{fmt::Debug, sync::Arc};
 
 use muster_base::ids::{MemberId, ReviewId};
 use muster_model::{
-    content::{edit::Edit, words::WordsEdit},
+    content::{edit::Edit, free_text::FreeTextEdit},
     control::op::{RenameTarget, Role, Secrecy},
     findings::{ChangeFindings, FindingChange},
     intent::{Intent as _, IntentContext},
@@ -113,8 +113,8 @@ impl Story {
                 self.answer("ana", review, 20);
                 self.edit(Edit::CloseReview(review));
             }
-            Event::ErasedNotes => self.edit(Edit::Words(WordsEdit::EraseNotes(review))),
-            Event::ErasedPerson => self.edit(Edit::Words(WordsEdit::Erase(cleo))),
+            Event::ErasedNotes => self.edit(Edit::FreeText(FreeTextEdit::EraseNotes(review))),
+            Event::ErasedPerson => self.edit(Edit::FreeText(FreeTextEdit::Erase(cleo))),
             Event::NewFacilitator => {
                 self.edit(Edit::SetRole { member: ben, role: Role::Facilitator });
             }

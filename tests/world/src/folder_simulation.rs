@@ -24,7 +24,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    content::{edit::Edit, words::WordsEdit},
+    content::{edit::Edit, free_text::FreeTextEdit},
     control::op::{Role, Secrecy},
 };
 use muster_sync::{
@@ -346,7 +346,7 @@ impl Team {
             self.edit(
                 remover,
                 if erases {
-                    Edit::Words(WordsEdit::Erase(member.id))
+                    Edit::FreeText(FreeTextEdit::Erase(member.id))
                 } else {
                     Edit::Remove(member.id)
                 },
@@ -361,14 +361,14 @@ impl Team {
         for question in questions {
             self.edit(
                 name,
-                Edit::Words(WordsEdit::Withdraw { review: self.review, member, question }),
+                Edit::FreeText(FreeTextEdit::Withdraw { review: self.review, member, question }),
             );
         }
     }
 
     fn erase_notes(&mut self) {
         self.edit("ana", Edit::CloseReview(self.review));
-        self.edit("ana", Edit::Words(WordsEdit::EraseNotes(self.review)));
+        self.edit("ana", Edit::FreeText(FreeTextEdit::EraseNotes(self.review)));
     }
 
     /// Restarts a device. Its knowledge of the folder is read from its stored form, or is lost.

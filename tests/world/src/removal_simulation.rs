@@ -11,7 +11,7 @@ use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
 use muster_model::{
     content::{
         edit::{Edit, GuestEdit},
-        words::WordsEdit,
+        free_text::FreeTextEdit,
     },
     control::{
         ReviewState,
@@ -356,7 +356,7 @@ impl<'a> Story<'a> {
             }
             5 => self.world.reinvite(name, &puppet, &victim.name),
             6 if self.world.accepts_first_code(name) => self.world.restore_founder(name, &puppet),
-            7 => self.attempt(name, Edit::Words(WordsEdit::Erase(member))),
+            7 => self.attempt(name, Edit::FreeText(FreeTextEdit::Erase(member))),
             8 => {
                 let now = self.world.next_time();
                 drop(self.world.device(name).replica.replace_recovery_code(now));
@@ -364,7 +364,7 @@ impl<'a> Story<'a> {
             9 => {
                 shown.reviews.keys().for_each(|it| self.attempt(name, Edit::CloseReview(*it)));
                 for review in shown.reviews.keys() {
-                    self.attempt(name, Edit::Words(WordsEdit::EraseNotes(*review)));
+                    self.attempt(name, Edit::FreeText(FreeTextEdit::EraseNotes(*review)));
                 }
             }
             _ => self.advance(name),

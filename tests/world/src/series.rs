@@ -210,12 +210,12 @@ impl Series {
 
     /// Gives the other devices the records that they need to answer.
     fn share_history(&mut self) {
-        use EnvelopeKind::{Dossier, Lane, Words};
+        use EnvelopeKind::{Dossier, Lane, FreeText};
 
         self.update_log();
         let is_needed = |record: &&Vec<u8>| {
             SealedEnvelope::parse(record)
-                .is_ok_and(|it| !matches!(it.header().kind, Lane | Words | Dossier))
+                .is_ok_and(|it| !matches!(it.header().kind, Lane | FreeText | Dossier))
         };
         let records: Vec<_> =
             self.log.iter().skip(self.shared).filter(is_needed).cloned().collect();

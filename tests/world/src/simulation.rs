@@ -19,7 +19,7 @@ mod scenario;
 mod shrink;
 mod texts;
 mod unsent;
-mod words;
+mod free_text;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -38,7 +38,7 @@ use muster_base::ids::{EnvelopeId, ReviewId};
 use muster_model::control::op::{Role, Secrecy};
 
 use self::{
-    identities::WrittenAnswer, network::SimulatedNetwork, unsent::WaitingEdit, words::WordOrders,
+    identities::WrittenAnswer, network::SimulatedNetwork, unsent::WaitingEdit, free_text::FreeTextOrders,
 };
 pub use self::{
     pack::small_framework,
@@ -193,7 +193,7 @@ struct Simulation {
     has_removals: bool,
     revealed: bool,
     closed: bool,
-    word_orders: WordOrders,
+    text_orders: FreeTextOrders,
     steps: usize,
     answer_count: usize,
     attacks: usize,
@@ -270,7 +270,7 @@ impl Simulation {
             has_removals: false,
             revealed: false,
             closed: false,
-            word_orders: WordOrders::default(),
+            text_orders: FreeTextOrders::default(),
             steps: 0,
             answer_count: 0,
             attacks: 0,

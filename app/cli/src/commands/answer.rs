@@ -12,7 +12,7 @@ use muster_formats::answers::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
     intent::check_answer,
     review::{
-        AddEvidence, AnswersToConfirm, RecordAnswers, WithdrawWords, WriteNote,
+        AddEvidence, AnswersToConfirm, RecordAnswers, WithdrawFreeText, WriteNote,
         answer_patch::AnswerPatch,
     },
     rights::refusal::Refusal,
@@ -112,7 +112,7 @@ pub(super) async fn run(
     };
     let question = find::question(&context.framework, wanted)?;
     if args.erase_note {
-        return erase_words(session, &context, question, args.yes.into(), out).await;
+        return erase_free_text(session, &context, question, args.yes.into(), out).await;
     }
     note_promise(&context, out)?;
     if !args.changes_answer() && args.note.is_none() {
@@ -314,14 +314,14 @@ async fn confirm_all(
 }
 
 /// Erases the note, text and evidence of an answer.
-async fn erase_words(
+async fn erase_free_text(
     session: &CliSession,
     context: &ReviewContext,
     question: &Node,
     consent: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let intent = WithdrawWords {
+    let intent = WithdrawFreeText {
         review: context.review.id,
         guest: context.guest_id(),
         question: question.id.clone(),

@@ -143,14 +143,14 @@ impl OtherAnswers {
                 let value = labels::describe_statement(framework, question, &answer.value);
                 groups.entry((number, value)).or_default().push(&answer.note);
             } else if let Some(note) = lane.notes.get(&question.id) {
-                groups.entry((None, tr!("words-no-answer").to_owned())).or_default().push(note);
+                groups.entry((None, tr!("labels-no-answer").to_owned())).or_default().push(note);
             }
         }
         let mut all = Vec::new();
         for ((number, value), notes) in groups {
             let count = tr!("bundles-n-people", n = notes.len());
             let people = if number.is_some() { count } else { format!("{count} · {value}") };
-            let quote = |it: &str| tr!("words-quoted", text = it.replace(['\r', '\n'], " "));
+            let quote = |it: &str| tr!("labels-quoted", text = it.replace(['\r', '\n'], " "));
             let notes = notes.into_iter().filter(|it| !it.is_empty()).map(quote).collect();
             all.push(Self { number, value, people, notes });
         }

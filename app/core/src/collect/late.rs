@@ -38,7 +38,7 @@ impl DecisionFormatter<'_> {
     pub fn describe_late(self, late: &LateDecision) -> String {
         let by = late.by.map_or_else(|| tr!("explain-somebody").to_owned(), self.name);
         let place = |node: &NodeId| short_node_title(self.framework, node);
-        let taken_back = || tr!("words-taken-back").to_owned();
+        let taken_back = || tr!("labels-taken-back").to_owned();
         match &late.decision {
             SharedDecision::Agreed { question, agreed } => {
                 let what = agreed.as_ref().map(|it| self.describe_agreement(question, it));
@@ -81,7 +81,7 @@ impl DecisionFormatter<'_> {
             .iter()
             .map(|(member, text)| labels::describe_dissent(&(self.name)(*member), text));
         let parts = value.into_iter().chain([labels::decision(agreement.decision).to_owned()]);
-        let parts = parts.chain(reason.map(|it| tr!("words-quoted", text = it))).chain(dissent);
+        let parts = parts.chain(reason.map(|it| tr!("labels-quoted", text = it))).chain(dissent);
         parts.collect::<Vec<_>>().join(" · ")
     }
 }

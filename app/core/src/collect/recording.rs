@@ -13,7 +13,7 @@ use crate::text::{i18n::tr, labels};
 
 /// Describes the route of an answer, the member who recorded it, and the date on which the guest answered.
 pub fn describe(route: AnswerRoute, by: &str, date: Date) -> String {
-    tr!("words-recording", route = name_route(route), name = by, day = labels::format_day(date))
+    tr!("labels-recording", route = name_route(route), name = by, day = labels::format_day(date))
 }
 
 /// Describes a recording like [`describe`], and adds the member who changed the reply.
@@ -27,7 +27,7 @@ pub fn describe_in_full(recording: Recording, name: &dyn Fn(MemberId) -> String)
 
 /// Says that the member called `name` overruled a guest's reply.
 pub fn describe_change(name: &str) -> String {
-    tr!("words-changed-by", name = name)
+    tr!("labels-changed-by", name = name)
 }
 
 /// Returns the guests whose answers count in `review`, with the members who recorded them; `None` if there
@@ -42,7 +42,7 @@ pub fn list_guests(review: &Review, name: &dyn Fn(MemberId) -> String) -> Option
             guests.push(format!("{} ({})", name(lane.member), recorders.join(", ")));
         }
     }
-    (!guests.is_empty()).then(|| tr!("words-recorded-guests", names = guests.join(", ")))
+    (!guests.is_empty()).then(|| tr!("labels-recorded-guests", names = guests.join(", ")))
 }
 
 /// Names the members who record the answers of `guest`.
@@ -56,9 +56,9 @@ pub fn describe_recorders(workspace: &Workspace, guest: &Member) -> String {
 
 fn name_route(it: AnswerRoute) -> &'static str {
     match it {
-        AnswerRoute::Interview => tr!("words-route-interview"),
-        AnswerRoute::Mail => tr!("words-route-mail"),
-        AnswerRoute::Sheet => tr!("words-route-sheet"),
-        AnswerRoute::WebPage => tr!("words-route-web-page"),
+        AnswerRoute::Interview => tr!("labels-route-interview"),
+        AnswerRoute::Mail => tr!("labels-route-mail"),
+        AnswerRoute::Sheet => tr!("labels-route-sheet"),
+        AnswerRoute::WebPage => tr!("labels-route-web-page"),
     }
 }

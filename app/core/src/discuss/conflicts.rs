@@ -169,7 +169,7 @@ fn conflict_value(
             labels::describe_answer(framework, node, answer.as_ref()),
             answer.as_ref().map(labels::answer_details).unwrap_or_default(),
         ),
-        ConflictContent::Agreed(None) => (tr!("words-taken-back").to_owned(), String::new()),
+        ConflictContent::Agreed(None) => (tr!("labels-taken-back").to_owned(), String::new()),
         ConflictContent::Agreed(Some(agreed)) => agreed_value(workspace, framework, node, agreed),
     };
     let by = describe_author(workspace, version.by);
@@ -192,7 +192,7 @@ fn agreed_value(
 ) -> (String, String) {
     let text = labels::describe_agreed_value(framework, Some(node), agreed);
     let reason = Some(&agreed.reason).filter(|it| !it.is_empty());
-    let reason = reason.map(|it| tr!("words-quoted", text = it));
+    let reason = reason.map(|it| tr!("labels-quoted", text = it));
     let dissent = agreed.dissent.iter().map(|(who, reason)| {
         labels::describe_dissent(&labels::member_label(workspace, *who).name, reason)
     });

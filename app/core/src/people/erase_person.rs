@@ -86,7 +86,7 @@ fn describe_quotes(workspace: &Workspace, member: MemberId) -> Option<String> {
             }
         }
         texts.retain(|(question, text)| review.settings.quotations(question).contains(text));
-        quotes.extend(texts.into_iter().map(|(_, it)| tr!("words-quoted", text = it)));
+        quotes.extend(texts.into_iter().map(|(_, it)| tr!("labels-quoted", text = it)));
     }
     (!quotes.is_empty()).then(|| tr!("notes-erases-quotes", quotes = quotes.join(", ")))
 }

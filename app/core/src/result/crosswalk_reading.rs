@@ -232,7 +232,7 @@ impl AnswerReader<'_> {
         });
         let level = value.map(|it| self.own.as_level_number(&question.id, it));
         let answers: Vec<&Answer> =
-            self.review.answers_with_words(&question.id).into_iter().map(|(_, it)| it).collect();
+            self.review.answers_with_free_text(&question.id).into_iter().map(|(_, it)| it).collect();
         let documented = answers.iter().filter(|it| it.basis != AnswerBasis::Claimed).count();
         let evidence: BTreeSet<AnswerEvidence> =
             answers.iter().flat_map(|it| self.answer_evidence(question, it)).collect();
@@ -281,7 +281,7 @@ impl AnswerReader<'_> {
         }
         if !it.evidence.is_empty() {
             let with_level = |it: &AnswerEvidence| match it.level {
-                Some(level) => format!("{} ({})", it.name, tr!("words-level", n = level)),
+                Some(level) => format!("{} ({})", it.name, tr!("labels-level", n = level)),
                 None => it.name.clone(),
             };
             let names: Vec<String> = it.evidence.iter().map(with_level).collect();
@@ -304,7 +304,7 @@ impl AnswerReader<'_> {
                 let value = AnswerValue::Option(level.id.clone());
                 labels::describe_statement(self.own, question, &value)
             }
-            None => tr!("words-level", n = labels::format_figure(number)),
+            None => tr!("labels-level", n = labels::format_figure(number)),
         }
     }
 

@@ -97,7 +97,7 @@ impl SiteSummary {
             Brief::new(workspace, review).and_then(|it| ShortRating::new(workspace, review, &it));
         let Some(rating) = &self.rating else { return };
         let (year, month, _) = local_time::judged_on(review).parts();
-        let name = tr!("words-months").split(' ').nth(usize::from(month).saturating_sub(1));
+        let name = tr!("labels-months").split(' ').nth(usize::from(month).saturating_sub(1));
         let month = format!("{} {year}", name.unwrap_or_default());
         self.rated = if rating.is_estimate {
             tr!("home-estimated", month = month)

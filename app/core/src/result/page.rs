@@ -290,7 +290,7 @@ impl PageSource<'_> {
             let seen = it.seen.as_deref().filter(|it| !it.is_empty());
             let subject =
                 self.framework.and_then(|of| Some(of.short_title(of.node(it.question.as_ref()?)?)));
-            let quoted = tr!("words-quoted", text = &it.title);
+            let quoted = tr!("labels-quoted", text = &it.title);
             self.entry(seen.or(subject).unwrap_or(&quoted), Some(true), it.seen.as_ref())
         });
         PageList::new(

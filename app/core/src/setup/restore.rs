@@ -66,7 +66,7 @@ impl UseCase for Restore {
             details.extend(others.map(|it| tr!("succession-still-owner", name = &it.name)));
         }
         for review in workspace.reviews.values() {
-            let title = tr!("words-quoted", text = &review.title);
+            let title = tr!("labels-quoted", text = &review.title);
             warnings
                 .extend(labels::sealed_note(workspace, review).map(|it| format!("{title}: {it}")));
         }

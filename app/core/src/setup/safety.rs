@@ -114,7 +114,7 @@ impl SafetyFinding {
             }
             Self::BackupPartial(path, titles) => {
                 let quoted: Vec<String> =
-                    titles.iter().map(|it| tr!("words-quoted", text = it)).collect();
+                    titles.iter().map(|it| tr!("labels-quoted", text = it)).collect();
                 tr!("safety-partly", name = name, path = text(path), reviews = quoted.join(", "))
             }
             Self::BackupForOwner(path) => tr!("safety-for-owner", name = name, path = text(path)),

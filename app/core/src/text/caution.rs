@@ -78,7 +78,7 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             Advice::new(tr!("caution-late-decisions", n = *n), tr!("caution-late-decisions-means"))
         }
         // Answers and agreed answers.
-        Caution::WithdrawsWords => {
+        Caution::WithdrawsFreeText => {
             Advice::new(tr!("notes-withdraws"), tr!("notes-withdraws-means"))
         }
         Caution::Erases(member) => Advice::new(

@@ -14,7 +14,7 @@ pub fn format_near_day(day: Date, today: Date) -> String {
 /// Names the month of `day`, with its year unless that is the year of `today`.
 pub fn format_month(day: Date, today: Date) -> String {
     let (year, month, _) = day.parts();
-    let name = tr!("words-months").split(' ').nth(usize::from(month) - 1).unwrap_or_default();
+    let name = tr!("labels-months").split(' ').nth(usize::from(month) - 1).unwrap_or_default();
     if year == today.parts().0 { name.to_owned() } else { format!("{name} {year}") }
 }
 

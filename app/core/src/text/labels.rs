@@ -51,7 +51,7 @@ pub struct PersonLabel {
 
 /// Returns a remark if the user gave answers in `review` that this device can't read.
 pub fn sealed_note(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    workspace.has_sealed_answers(review.id).then(|| tr!("words-own-sealed"))
+    workspace.has_sealed_answers(review.id).then(|| tr!("labels-own-sealed"))
 }
 
 /// Returns a sentence for each member whose conflicting answers aren't in the list of conflicts to resolve.
@@ -104,14 +104,14 @@ pub fn member_label(workspace: &Workspace, member: MemberId) -> PersonLabel {
         Some(it) => {
             let name = match it.removed {
                 None => it.name.clone(),
-                Some(removed) if removed.by == member => tr!("words-who-left", name = &it.name),
-                Some(_) => tr!("words-who-removed", name = &it.name),
+                Some(removed) if removed.by == member => tr!("labels-who-left", name = &it.name),
+                Some(_) => tr!("labels-who-removed", name = &it.name),
             };
             PersonLabel { id: member, name, seniority: it.seniority }
         }
         None => PersonLabel {
             id: member,
-            name: tr!("words-who-unknown", id = member.short()),
+            name: tr!("labels-who-unknown", id = member.short()),
             seniority: 0,
         },
     }
@@ -124,14 +124,14 @@ pub fn member_name(workspace: &Workspace, member: MemberId) -> String {
 
 /// Returns the name of the author of a change, who may be unknown.
 pub fn author_name(workspace: &Workspace, author: Option<MemberId>) -> String {
-    author.map_or_else(|| tr!("words-somebody").to_owned(), |it| member_name(workspace, it))
+    author.map_or_else(|| tr!("labels-somebody").to_owned(), |it| member_name(workspace, it))
 }
 
 /// Names the imported table whose levels are in the lane of `member`; `None` if the lane holds a person's answers.
 pub fn source_name(review: &Review, member: MemberId) -> Option<String> {
     review.is_source(member).then(|| match review.settings.judged(&JudgementKey::Source) {
-        Some(JudgementValue::Source { file, .. }) => tr!("words-source", file = file),
-        _ => tr!("words-source-unnamed").to_owned(),
+        Some(JudgementValue::Source { file, .. }) => tr!("labels-source", file = file),
+        _ => tr!("labels-source-unnamed").to_owned(),
     })
 }
 
@@ -168,9 +168,9 @@ pub fn all_members(workspace: &Workspace) -> Vec<PersonLabel> {
 
 /// Returns the name of `device`, with its owner unless it is the user's own.
 pub fn device_name(workspace: &Workspace, device: Option<DeviceId>) -> String {
-    let Some(device) = device else { return tr!("words-device-unknown").to_owned() };
+    let Some(device) = device else { return tr!("labels-device-unknown").to_owned() };
     if device == workspace.device {
-        return tr!("words-device-this").to_owned();
+        return tr!("labels-device-this").to_owned();
     }
     let member_and_card = workspace.members.values().find_map(|member| {
         let card = member.devices.iter().find(|it| it.device == device)?;
@@ -178,8 +178,8 @@ pub fn device_name(workspace: &Workspace, device: Option<DeviceId>) -> String {
     });
     match member_and_card {
         Some((member, card)) if Some(member.id) == workspace.me => card.name.clone(),
-        Some((member, card)) => tr!("words-device-of", device = &card.name, member = &member.name),
-        None => tr!("words-device-id", id = device.short()),
+        Some((member, card)) => tr!("labels-device-of", device = &card.name, member = &member.name),
+        None => tr!("labels-device-id", id = device.short()),
     }
 }
 
@@ -205,20 +205,20 @@ pub fn lower_first(text: &str) -> String {
 /// Returns the label for a role.
 pub fn role(role: Role) -> &'static str {
     match role {
-        Role::Observer => tr!("words-role-observer"),
-        Role::Respondent => tr!("words-role-respondent"),
-        Role::Facilitator => tr!("words-role-facilitator"),
-        Role::Owner => tr!("words-role-owner"),
+        Role::Observer => tr!("labels-role-observer"),
+        Role::Respondent => tr!("labels-role-respondent"),
+        Role::Facilitator => tr!("labels-role-facilitator"),
+        Role::Owner => tr!("labels-role-owner"),
     }
 }
 
 /// Returns the label for a role inside a sentence.
 pub fn role_within(role: Role) -> &'static str {
     match role {
-        Role::Observer => tr!("words-role-within-observer"),
-        Role::Respondent => tr!("words-role-within-respondent"),
-        Role::Facilitator => tr!("words-role-within-facilitator"),
-        Role::Owner => tr!("words-role-within-owner"),
+        Role::Observer => tr!("labels-role-within-observer"),
+        Role::Respondent => tr!("labels-role-within-respondent"),
+        Role::Facilitator => tr!("labels-role-within-facilitator"),
+        Role::Owner => tr!("labels-role-within-owner"),
     }
 }
 
@@ -235,10 +235,10 @@ pub fn role_with_article(role: Role) -> &'static str {
 /// Describes the permissions of a role.
 pub fn role_means(role: Role) -> &'static str {
     match role {
-        Role::Observer => tr!("words-role-means-observer"),
-        Role::Respondent => tr!("words-role-means-respondent"),
-        Role::Facilitator => tr!("words-role-means-facilitator"),
-        Role::Owner => tr!("words-role-means-owner"),
+        Role::Observer => tr!("labels-role-means-observer"),
+        Role::Respondent => tr!("labels-role-means-respondent"),
+        Role::Facilitator => tr!("labels-role-means-facilitator"),
+        Role::Owner => tr!("labels-role-means-owner"),
     }
 }
 
@@ -263,13 +263,13 @@ pub fn review_and_scope(workspace: &Workspace, review: &Review) -> String {
 /// the assessment if there are several.
 pub fn review_title(workspace: &Workspace, review: &Review) -> String {
     let is_namesake = |it: &Review| it.id != review.id && is_same_name(&it.title, &review.title);
-    let mut title = tr!("words-quoted", text = &review.title);
+    let mut title = tr!("labels-quoted", text = &review.title);
     if workspace.reviews.values().any(|it| is_namesake(it)) {
         title = format!("{title} ({})", review.id.short());
     }
     match workspace.assessments.get(&review.assessment) {
         Some(it) if workspace.latest_assessments().len() > 1 => {
-            tr!("words-review-of", review = title, assessment = &it.title)
+            tr!("labels-review-of", review = title, assessment = &it.title)
         }
         Some(_) | None => title,
     }
@@ -278,9 +278,9 @@ pub fn review_title(workspace: &Workspace, review: &Review) -> String {
 /// Returns the label for the state of a review.
 pub fn review_state(state: ReviewState) -> &'static str {
     match state {
-        ReviewState::Open => tr!("words-state-open"),
-        ReviewState::Revealed => tr!("words-state-revealed"),
-        ReviewState::Closed => tr!("words-state-closed"),
+        ReviewState::Open => tr!("labels-state-open"),
+        ReviewState::Revealed => tr!("labels-state-revealed"),
+        ReviewState::Closed => tr!("labels-state-closed"),
     }
 }
 
@@ -288,7 +288,7 @@ pub fn review_state(state: ReviewState) -> &'static str {
 pub fn evidence_kind(kind: &str) -> String {
     // Not translated: a kind of evidence in shipped frameworks.
     match kind.replace(['-', '_'], " ") {
-        kind if kind == "exercise record" => tr!("words-kind-exercise-record").to_owned(),
+        kind if kind == "exercise record" => tr!("labels-kind-exercise-record").to_owned(),
         kind => kind,
     }
 }
@@ -296,26 +296,26 @@ pub fn evidence_kind(kind: &str) -> String {
 /// Returns the label for the way in which the group reached an agreed answer.
 pub fn decision(decision: Decision) -> &'static str {
     match decision {
-        Decision::Agreed => tr!("words-decision-agreed"),
-        Decision::Majority => tr!("words-decision-majority"),
-        Decision::Facilitator => tr!("words-decision-facilitator"),
-        Decision::LeftOpen => tr!("words-decision-left-open"),
+        Decision::Agreed => tr!("labels-decision-agreed"),
+        Decision::Majority => tr!("labels-decision-majority"),
+        Decision::Facilitator => tr!("labels-decision-facilitator"),
+        Decision::LeftOpen => tr!("labels-decision-left-open"),
     }
 }
 
 /// Returns the label for a secrecy setting.
 pub fn secrecy(secrecy: Secrecy) -> &'static str {
     match secrecy {
-        Secrecy::Open => tr!("words-secrecy-open"),
-        Secrecy::Blind => tr!("words-secrecy-blind"),
+        Secrecy::Open => tr!("labels-secrecy-open"),
+        Secrecy::Blind => tr!("labels-secrecy-blind"),
     }
 }
 
 /// Explains a secrecy setting.
 pub fn secrecy_means(secrecy: Secrecy) -> &'static str {
     match secrecy {
-        Secrecy::Open => tr!("words-secrecy-means-open"),
-        Secrecy::Blind => tr!("words-secrecy-means-blind"),
+        Secrecy::Open => tr!("labels-secrecy-means-open"),
+        Secrecy::Blind => tr!("labels-secrecy-means-blind"),
     }
 }
 
@@ -361,10 +361,10 @@ pub fn describe_value(
             let label = question.map_or("", |it| option_label(framework, it, option));
             match question.and_then(|it| level_number(framework, it, option)) {
                 Some(number) if label.is_empty() || label == number.to_string() => {
-                    tr!("words-level", n = number)
+                    tr!("labels-level", n = number)
                 }
                 Some(number) if is_level_number(label, number) => label.to_owned(),
-                Some(number) => tr!("words-level-label", n = number, label = label),
+                Some(number) => tr!("labels-level-label", n = number, label = label),
                 None if label.is_empty() => option.to_string(),
                 None => label.to_owned(),
             }
@@ -373,9 +373,9 @@ pub fn describe_value(
             tr!("answer-mark-not-applicable").to_owned()
         }
         AnswerValue::Text(text) if text.is_empty() => tr!("notes-text-missing").to_owned(),
-        AnswerValue::NotApplicable { reason } => tr!("words-not-applicable", reason = reason),
-        AnswerValue::DontKnow => tr!("words-dont-know").to_owned(),
-        AnswerValue::Text(text) => tr!("words-quoted", text = text),
+        AnswerValue::NotApplicable { reason } => tr!("labels-not-applicable", reason = reason),
+        AnswerValue::DontKnow => tr!("labels-dont-know").to_owned(),
+        AnswerValue::Text(text) => tr!("labels-quoted", text = text),
         AnswerValue::Number(number) => number.clone(),
     }
 }
@@ -413,7 +413,7 @@ pub fn describe_agreement(
     question: Option<&Node>,
     agreed: Option<&Agreement>,
 ) -> String {
-    let Some(agreed) = agreed else { return tr!("words-taken-back").to_owned() };
+    let Some(agreed) = agreed else { return tr!("labels-taken-back").to_owned() };
     let mut text = describe_agreed_value(framework, question, agreed);
     if !agreed.reason.is_empty() {
         text = format!("{text}: {}", agreed.reason);
@@ -438,7 +438,7 @@ pub fn describe_dissent(name: &str, words: &str) -> String {
 pub fn describe_answer(framework: &Framework, question: &Node, answer: Option<&Answer>) -> String {
     match answer {
         Some(it) => describe_statement(framework, question, &it.value),
-        None => tr!("words-taken-back").to_owned(),
+        None => tr!("labels-taken-back").to_owned(),
     }
 }
 
@@ -449,9 +449,9 @@ pub fn describe_answer_briefly(
     answer: Option<&Answer>,
 ) -> String {
     match answer.map(|it| &it.value) {
-        None => tr!("words-no-answer").to_owned(),
+        None => tr!("labels-no-answer").to_owned(),
         Some(AnswerValue::Option(option)) => match level_number(framework, question, option) {
-            Some(number) => tr!("words-level", n = number),
+            Some(number) => tr!("labels-level", n = number),
             None => option.to_string(),
         },
         Some(other) => describe_statement(framework, question, other),
@@ -462,12 +462,12 @@ pub fn describe_answer_briefly(
 /// the respondent's own statement.
 pub fn describe_basis<T>(basis: AnswerBasis, evidence: &[T]) -> String {
     match basis {
-        AnswerBasis::Claimed => tr!("words-basis-claimed").to_owned(),
-        AnswerBasis::Documented => tr!("words-basis-documented").to_owned(),
+        AnswerBasis::Claimed => tr!("labels-basis-claimed").to_owned(),
+        AnswerBasis::Documented => tr!("labels-basis-documented").to_owned(),
         AnswerBasis::Tested(date) if evidence.is_empty() => {
-            tr!("words-basis-stated", day = format_day(date))
+            tr!("labels-basis-stated", day = format_day(date))
         }
-        AnswerBasis::Tested(date) => tr!("words-basis-tested", day = format_day(date)),
+        AnswerBasis::Tested(date) => tr!("labels-basis-tested", day = format_day(date)),
     }
 }
 
@@ -475,7 +475,7 @@ pub fn describe_basis<T>(basis: AnswerBasis, evidence: &[T]) -> String {
 pub fn answer_details(answer: &Answer) -> String {
     let mut parts = vec![describe_basis(answer.basis, &answer.evidence)];
     if !answer.note.is_empty() {
-        parts.push(tr!("words-quoted", text = &answer.note));
+        parts.push(tr!("labels-quoted", text = &answer.note));
     }
     parts.extend(answer.evidence.iter().map(crate::collect::file_status::describe_evidence));
     parts.join(" · ")
@@ -553,7 +553,7 @@ pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
         }
         Some(JudgementValue::Origin(it)) => it.workspace.clone(),
         Some(JudgementValue::Source { file, .. }) => file.clone(),
-        Some(JudgementValue::Removed) | None => tr!("words-taken-back").to_owned(),
+        Some(JudgementValue::Removed) | None => tr!("labels-taken-back").to_owned(),
     }
 }
 
@@ -597,12 +597,12 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
             it.map(format_day)
         }
         ActionEntry::Status(it) => Some(match it.closed_on() {
-            Some(closed) => tr!("words-status-on", status = status(*it), day = format_day(closed)),
+            Some(closed) => tr!("labels-status-on", status = status(*it), day = format_day(closed)),
             None => status(*it).to_owned(),
         }),
-        ActionEntry::Removed => Some(tr!("words-taken-back").to_owned()),
+        ActionEntry::Removed => Some(tr!("labels-taken-back").to_owned()),
     };
-    text.unwrap_or_else(|| tr!("words-nothing").to_owned())
+    text.unwrap_or_else(|| tr!("labels-nothing").to_owned())
 }
 
 /// Names the finding that an action addresses by its number, with the level that the action aims at.
@@ -620,7 +620,7 @@ fn describe_addressed(
     let mut reviews: Vec<_> = workspace.reviews.values().filter(is_listed).collect();
     reviews.sort_by_key(|it| it.ordinal);
     let Some(finding) = reviews.into_iter().rev().find_map(find) else {
-        return tr!("words-taken-back").to_owned();
+        return tr!("labels-taken-back").to_owned();
     };
     match finding.content.questions.first().and_then(|it| framework.node(it)).zip(link.aim.clone())
     {
@@ -635,10 +635,10 @@ fn describe_addressed(
 /// Returns the label for the state of an action.
 pub fn status(status: ActionState) -> &'static str {
     match status {
-        ActionState::Open => tr!("words-status-open"),
-        ActionState::InProgress => tr!("words-status-in-progress"),
-        ActionState::Done(_) => tr!("words-status-done"),
-        ActionState::Dropped(_) => tr!("words-status-dropped"),
+        ActionState::Open => tr!("labels-status-open"),
+        ActionState::InProgress => tr!("labels-status-in-progress"),
+        ActionState::Done(_) => tr!("labels-status-done"),
+        ActionState::Dropped(_) => tr!("labels-status-dropped"),
     }
 }
 
@@ -684,11 +684,11 @@ pub fn action_field(field: ActionField) -> &'static str {
 /// Describes the origin of an action.
 pub fn describe_origin(framework: &Framework, origin: &ActionOrigin) -> String {
     match origin {
-        ActionOrigin::Gap(node) => tr!("words-origin-gap", place = node_title(framework, node)),
+        ActionOrigin::Gap(node) => tr!("labels-origin-gap", place = node_title(framework, node)),
         ActionOrigin::Disagreement(node) => {
-            tr!("words-origin-disagreement", place = node_title(framework, node))
+            tr!("labels-origin-disagreement", place = node_title(framework, node))
         }
-        ActionOrigin::Finding(text) => tr!("words-origin-finding", text = text),
+        ActionOrigin::Finding(text) => tr!("labels-origin-finding", text = text),
     }
 }
 
@@ -715,7 +715,7 @@ pub fn later_targets(framework: &Framework, review: &Review) -> Option<String> {
     let sentences = nodes.into_iter().map(|id| {
         let describe = |it: Option<&TargetLevel>| match it {
             Some(it) => target_level(framework, id, it),
-            None => tr!("words-target-none").to_owned(),
+            None => tr!("labels-target-none").to_owned(),
         };
         let title =
             framework.node(id).map_or_else(|| id.to_string(), |it| question_title(framework, it));
@@ -723,13 +723,13 @@ pub fn later_targets(framework: &Framework, review: &Review) -> Option<String> {
         match review.settings.targets.get(id) {
             Some(it) => {
                 let day = format_day(local_time::local_day(it.now.at));
-                tr!("words-target-later", title = title, before = before, now = after, day = day)
+                tr!("labels-target-later", title = title, before = before, now = after, day = day)
             }
-            None => tr!("words-target-cleared", title = title, before = before),
+            None => tr!("labels-target-cleared", title = title, before = before),
         }
     });
     let sentences: Vec<String> = sentences.collect();
-    Some(tr!("words-targets-later", changes = sentences.join("; ")))
+    Some(tr!("labels-targets-later", changes = sentences.join("; ")))
 }
 
 /// Returns the name of a target for `node`: a level with its number, or a tier.
@@ -746,7 +746,7 @@ pub fn target_level(framework: &Framework, node: &NodeId, target: &TargetLevel) 
     };
     match number {
         _ if label.is_empty() => id.to_string(),
-        Some(number) => tr!("words-level-label", n = number, label = label),
+        Some(number) => tr!("labels-level-label", n = number, label = label),
         None => label.to_owned(),
     }
 }
@@ -802,9 +802,9 @@ pub fn count(n: usize, one: &str, many: &str) -> String {
 /// Joins names to a list: `Mara, Jonas and Li`.
 pub fn join_names(names: &[&str]) -> String {
     match names {
-        [] => tr!("words-nobody").to_owned(),
+        [] => tr!("labels-nobody").to_owned(),
         [one] => (*one).to_owned(),
-        [rest @ .., last] => tr!("words-and", names = rest.join(", "), last = *last),
+        [rest @ .., last] => tr!("labels-and", names = rest.join(", "), last = *last),
     }
 }
 
@@ -820,25 +820,25 @@ pub fn format_moment(at: Timestamp) -> String {
 /// Returns a length of time: `6 months`.
 pub fn span(span: CalendarSpan) -> String {
     match span {
-        CalendarSpan::Days(n) => tr!("words-span-days", n = n),
-        CalendarSpan::Months(n) => tr!("words-span-months", n = n),
-        CalendarSpan::Years(n) => tr!("words-span-years", n = n),
+        CalendarSpan::Days(n) => tr!("labels-span-days", n = n),
+        CalendarSpan::Months(n) => tr!("labels-span-months", n = n),
+        CalendarSpan::Years(n) => tr!("labels-span-years", n = n),
     }
 }
 
 /// Describes an interval: `every 6 months`.
 pub fn rhythm(months: u8) -> String {
-    tr!("words-every-months", n = months)
+    tr!("labels-every-months", n = months)
 }
 
 /// Formats a day in the current language: `15 January 2027`.
 pub fn format_day(date: Date) -> String {
     let (year, month, day) = date.parts();
-    let month = tr!("words-months")
+    let month = tr!("labels-months")
         .split(' ')
         .nth(usize::from(month).saturating_sub(1))
         .unwrap_or_default();
-    tr!("words-day-in-words", day = day.to_string(), month = month, year = year.to_string())
+    tr!("labels-day-in-words", day = day.to_string(), month = month, year = year.to_string())
 }
 
 /// Describes when the next review is due.

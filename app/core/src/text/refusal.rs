@@ -126,7 +126,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::OwnerAlready => tr!("rights-owner-already"),
 
         // Refusals from elsewhere.
-        Refusal::Words(text) => text,
+        Refusal::Message(text) => text,
     }
     .to_owned()
 }
@@ -169,7 +169,7 @@ fn describe_role_needed(permission: Permission) -> &'static str {
                 tr!("rights-answer")
             }
         }
-        Permission::WithdrawWords(..) => tr!("notes-rights-withdraw"),
+        Permission::WithdrawFreeText(..) => tr!("notes-rights-withdraw"),
         Permission::Erase(_) => tr!("notes-rights-erase"),
         Permission::Agree(_) => tr!("rights-agree"),
         Permission::Comment(_) => tr!("rights-comment"),

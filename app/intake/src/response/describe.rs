@@ -134,13 +134,13 @@ fn describe_with_details(
     answer: Option<&Answer>,
 ) -> String {
     let Some((question, it)) = framework.node(&change.question).zip(answer) else {
-        return tr!("words-no-answer").to_owned();
+        return tr!("labels-no-answer").to_owned();
     };
     let mut parts = vec![labels::describe_statement(framework, question, &it.value)];
     parts.extend(
         (it.basis != AnswerBasis::Claimed).then(|| labels::describe_basis(it.basis, &it.evidence)),
     );
-    parts.extend((!it.note.is_empty()).then(|| tr!("words-quoted", text = &it.note)));
+    parts.extend((!it.note.is_empty()).then(|| tr!("labels-quoted", text = &it.note)));
     parts.extend(it.evidence.iter().map(ToString::to_string));
     parts.join(", ")
 }

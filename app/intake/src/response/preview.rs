@@ -11,11 +11,11 @@ use muster_base::{
 use muster_core::text::explain::describe_answer_error;
 use muster_formats::answers::sheet::{AnswerEntry, SheetProblem};
 use muster_model::{
-    content::words::{LineTopic, UnclearLine},
+    content::free_text::{LineTopic, UnclearLine},
     control::ReviewState,
     intent::check_answer,
     review::{GuestSource, ImportReplies, RecordAnswers},
-    snapshot::{GuestHistory, Workspace, progress::Progress, visible::lacks_words},
+    snapshot::{GuestHistory, Workspace, progress::Progress, visible::lacks_free_text},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
@@ -571,7 +571,7 @@ impl RecordedAnswers<'_> {
         let differs_by_erasure = |recorded: &Answer, after: &Answer| {
             recorded.recording.is_some_and(|it| it.sent == Some(response.at))
                 && recorded.note.is_empty()
-                && (recorded.value == after.value || lacks_words(&recorded.value))
+                && (recorded.value == after.value || lacks_free_text(&recorded.value))
                 && self.workspace.erasure_count() > 0
         };
         recorded.any(|it| {

@@ -6,7 +6,7 @@ use muster_base::{
     names::{is_same_name, printable_lines},
 };
 use muster_model::{
-    content::words::{LineTopic, UnclearLine},
+    content::free_text::{LineTopic, UnclearLine},
     control::ReviewState,
     snapshot::{Review, Workspace},
 };

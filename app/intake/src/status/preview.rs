@@ -16,7 +16,7 @@ use muster_core::{
 use muster_model::{
     content::{
         action::{Action, ActionEntry, ActionField, ActionState, PlanError},
-        words::{LineTopic, UnclearLine},
+        free_text::{LineTopic, UnclearLine},
     },
     intent::Changeset,
     plan::{ChangeActions, CompleteRoutine},

@@ -86,7 +86,7 @@ pub(crate) fn describe_action_origin(action: &PlanAction) -> String {
 pub(crate) fn describe_action_status(action: &PlanAction) -> String {
     let label = labels::capitalize(labels::status(action.status));
     match action.status.closed_on() {
-        Some(day) => tr!("words-status-on", status = label, day = labels::format_day(day)),
+        Some(day) => tr!("labels-status-on", status = label, day = labels::format_day(day)),
         None if action.is_overdue() => tr!("reports-action-overdue", status = label),
         None => label,
     }

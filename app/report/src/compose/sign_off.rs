@@ -48,6 +48,6 @@ fn signature_lines(facts: &ReportFacts) -> Vec<Block> {
         .map(|it| it.name.clone())
         .collect();
     let default_lines =
-        || [tr!("reports-approved-by"), tr!("words-role-facilitator")].map(str::to_owned).to_vec();
+        || [tr!("reports-approved-by"), tr!("labels-role-facilitator")].map(str::to_owned).to_vec();
     vec![seen, Block::Signatures(if unsigned.is_empty() { default_lines() } else { unsigned })]
 }

@@ -102,7 +102,7 @@ fn setting_fact<T>(
         let (value, text) = it
             .value
             .as_ref()
-            .map_or_else(|| (Vec::new(), tr!("words-taken-back").to_owned()), &describe);
+            .map_or_else(|| (Vec::new(), tr!("labels-taken-back").to_owned()), &describe);
         StatedSetting {
             value,
             text,

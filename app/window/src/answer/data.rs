@@ -199,8 +199,8 @@ impl AnswerStatus {
     pub fn describe(&self) -> String {
         match self {
             Self::Unanswered => tr!("answer-mark-open").to_owned(),
-            Self::Level { number, .. } => tr!("words-level", n = *number),
-            Self::DontKnow => tr!("words-dont-know").to_owned(),
+            Self::Level { number, .. } => tr!("labels-level", n = *number),
+            Self::DontKnow => tr!("labels-dont-know").to_owned(),
             Self::NotApplicable => tr!("answer-mark-not-applicable").to_owned(),
             Self::TextOrNumber => tr!("answer-mark-written").to_owned(),
             Self::Conflict(n) => tr!("answer-mark-values", n = *n),

@@ -5,7 +5,7 @@ use muster_core::{
     plan::RoutineTest,
     text::{i18n::tr, labels},
 };
-use muster_model::review::WithdrawWords;
+use muster_model::review::WithdrawFreeText;
 use muster_scoring::answer::{AnswerBasis, AnswerValue};
 use muster_system::local_time;
 
@@ -175,7 +175,7 @@ fn draw_erase_button(
         return;
     }
     let intent =
-        WithdrawWords { review: place.review, guest: place.guest, question: card.id.clone() };
+        WithdrawFreeText { review: place.review, guest: place.guest, question: card.id.clone() };
     let why_not = cx.prepare(&intent).err();
     if Button::ghost(tr!("notes-withdraw"))
         .icon(icon::TRASH_2)

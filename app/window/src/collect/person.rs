@@ -63,7 +63,7 @@ pub(super) fn ui(
     let Some(member) = row.member.and_then(|it| synced.workspace.members.get(&it)) else { return };
     let frame = Frame::new().inner_margin(MARGIN);
     if !row.contact.words.is_empty() && row.stage != RowStage::Done {
-        frame.show(ui, |ui| text::small(ui, &tr!("words-quoted", text = &row.contact.words)));
+        frame.show(ui, |ui| text::small(ui, &tr!("labels-quoted", text = &row.contact.words)));
     }
     if !cx.drafts.person.unfolded.contains(&member.id) {
         return;

@@ -106,7 +106,7 @@ impl CheckForm {
         let (Self { question, level, method, seen, day }, review) = (self.clone(), shown.review.id);
         let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
         let date = parse_relative_day(&day, local_time::local_day(cx.now))
-            .ok_or(tr!("words-day-wrong"))?;
+            .ok_or(tr!("labels-day-wrong"))?;
         let evidence = RecordCheck::own(shown.workspace, review, &question)
             .map(|it| it.evidence)
             .unwrap_or_default();

@@ -17,7 +17,7 @@ use crate::{
 /// drawn, so that the layout doesn't shift.
 pub fn draw_field(ui: &mut Ui, label: &str, typed: &mut String, today: Date) -> Response {
     let (year, ..) = today.parts();
-    let examples = tr!("words-day-examples", year = year.saturating_add(1).to_string());
+    let examples = tr!("labels-day-examples", year = year.saturating_add(1).to_string());
     draw_with_examples(ui, label, typed, |it| parse_due_day(it, today), &examples)
 }
 
@@ -28,7 +28,7 @@ pub fn draw_past_field(ui: &mut Ui, label: &str, typed: &mut String, today: Date
         label,
         typed,
         |it| parse_relative_day(it, today),
-        tr!("words-day-past-examples"),
+        tr!("labels-day-past-examples"),
     )
 }
 
@@ -39,7 +39,7 @@ fn draw_with_examples(
     parse: impl Fn(&str) -> Option<Date>,
     examples: &str,
 ) -> Response {
-    let response = field::field(ui, label, tr!("words-day-hint"), typed);
+    let response = field::field(ui, label, tr!("labels-day-hint"), typed);
     let parsed = parse(typed);
     if response.lost_focus()
         && let Some(day) = parsed
@@ -62,10 +62,10 @@ fn draw_with_examples(
 fn draw_help(ui: &mut Ui, typed: &mut String) {
     let Some(days) = parse_ambiguous_day(typed) else {
         let ink = theme::colors(ui).bad.ink;
-        ui.label(egui::RichText::new(tr!("words-day-wrong")).small().color(ink));
+        ui.label(egui::RichText::new(tr!("labels-day-wrong")).small().color(ink));
         return;
     };
-    text::small(ui, tr!("words-day-which"));
+    text::small(ui, tr!("labels-day-which"));
     for day in days.map(labels::format_day) {
         if Button::link(&day).ui(ui).clicked() {
             *typed = day;

@@ -68,7 +68,7 @@ fn attachment_row(synced: &SyncedWorkspace, by: MemberId, piece: &Evidence) -> A
             AttachmentRow { status: status.sentence, file_id, is_document, ..without_file(None) }
         }
         EvidenceContent::Link(link) => without_file(Some(link)),
-        EvidenceContent::Words(_) | EvidenceContent::Newer | EvidenceContent::Withheld => {
+        EvidenceContent::Text(_) | EvidenceContent::Newer | EvidenceContent::Withheld => {
             without_file(None)
         }
     }

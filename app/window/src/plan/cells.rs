@@ -103,7 +103,7 @@ impl TypedField {
             (Self::Owner, name) => ActionEntry::Owner(Some(ActionAssignee::Named(name.to_owned()))),
             (Self::Due, "") => ActionEntry::Due(None),
             (Self::Due, text) => ActionEntry::Due(Some(
-                parse_due_day(text, context.today).ok_or(tr!("words-day-wrong"))?,
+                parse_due_day(text, context.today).ok_or(tr!("labels-day-wrong"))?,
             )),
             (Self::Cost, text) => ActionEntry::Cost(parse_typed_money(
                 text,

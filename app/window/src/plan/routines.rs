@@ -56,7 +56,7 @@ impl CompletionForm {
             "" => None,
             typed => Some(parse_typed_number(typed).ok_or(tr!("plan-figure-unreadable"))?),
         };
-        let day = parse_relative_day(&self.day, context.today).ok_or(tr!("words-day-wrong"))?;
+        let day = parse_relative_day(&self.day, context.today).ok_or(tr!("labels-day-wrong"))?;
         Ok(CompleteRoutine {
             assessment: context.review.assessment,
             routine: self.routine,

@@ -142,7 +142,7 @@ fn draw_agreement_history(
         layout::stack(ui, 2.0, |ui| {
             let agreed = past.agreed.as_ref();
             let agreement = agreed.map(|it| formatter.describe_agreement(&past.question, it));
-            let agreement = agreement.unwrap_or_else(|| tr!("words-taken-back").to_owned());
+            let agreement = agreement.unwrap_or_else(|| tr!("labels-taken-back").to_owned());
             text::body(ui, &labels::capitalize(&agreement));
             let when = sync_status::format_ago(past.at, now);
             let from = past.by.map_or_else(|| tr!("explain-somebody").to_owned(), name);

@@ -10,7 +10,7 @@ use muster_model::{
         agreement::Agreement,
         edit::{Edit, GuestEdit},
         patch::Patch,
-        words::{LineTopic, WordsEdit},
+        free_text::{LineTopic, FreeTextEdit},
     },
     control::op::RenameTarget,
     document::DossierView,
@@ -215,14 +215,14 @@ impl UndoHistory {
                 let entries = entries.iter().map(|(key, _)| (key.clone(), stored(key))).collect();
                 (Edit::FollowUp { assessment: *assessment, entries }, UndoSubject::Plan)
             }
-            Edit::Words(WordsEdit::Unclear(line)) => {
+            Edit::FreeText(FreeTextEdit::Unclear(line)) => {
                 let before = line.stored_in(workspace.reviews.get(&line.review)?);
                 let name = workspace.members.get(&line.member)?.name.clone();
                 let subject = match line.topic {
                     LineTopic::Question(..) => UndoSubject::GuestAnswers(name, 1),
                     LineTopic::Action(..) => UndoSubject::Plan,
                 };
-                (Edit::Words(WordsEdit::Unclear(before)), subject)
+                (Edit::FreeText(FreeTextEdit::Unclear(before)), subject)
             }
             Edit::SetRole { member, .. } => {
                 let role = workspace.members.get(member)?.role;
@@ -252,7 +252,7 @@ impl UndoHistory {
             | Edit::RemoveWithAnswers(_)
             | Edit::CorrectReview { .. }
             | Edit::CloseReview(_)
-            | Edit::Words(_)
+            | Edit::FreeText(_)
             | Edit::Remove(_)
             | Edit::RevokeDevice(_)
             | Edit::ApproveDevice(_)
@@ -314,8 +314,8 @@ impl UndoHistory {
         if edits.iter().any(|it| {
             matches!(
                 it,
-                Edit::Words(
-                    WordsEdit::Withdraw { .. } | WordsEdit::Erase(_) | WordsEdit::EraseNotes(_)
+                Edit::FreeText(
+                    FreeTextEdit::Withdraw { .. } | FreeTextEdit::Erase(_) | FreeTextEdit::EraseNotes(_)
                 )
             )
         }) {

@@ -32,7 +32,7 @@ pub struct Evidence(String);
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EvidenceContent {
     /// A description, or the name of something that is kept elsewhere.
-    Words(String),
+    Text(String),
     /// An address.
     Link(String),
     /// A file attached to the answer.
@@ -134,11 +134,11 @@ impl Evidence {
                 EvidenceContent::Withheld
             }
             None if self.0 == PLACEHOLDER => EvidenceContent::Withheld,
-            Some(StructuredEvidence { link: Some(words), .. }) => EvidenceContent::Words(words),
+            Some(StructuredEvidence { link: Some(words), .. }) => EvidenceContent::Text(words),
             Some(_) => EvidenceContent::Newer,
             None if self.is_newer() => EvidenceContent::Newer,
             None if is_link(&self.0) => EvidenceContent::Link(self.0.clone()),
-            None => EvidenceContent::Words(self.0.clone()),
+            None => EvidenceContent::Text(self.0.clone()),
         }
     }
 
@@ -223,7 +223,7 @@ impl fmt::Display for Evidence {
         let (kind, date) = structured.map_or_else(Default::default, |it| (it.kind, it.date));
         let mut details = Vec::new();
         match self.content() {
-            EvidenceContent::Words(words) | EvidenceContent::Link(words) => f.write_str(&words)?,
+            EvidenceContent::Text(words) | EvidenceContent::Link(words) => f.write_str(&words)?,
             EvidenceContent::Withheld => f.write_str(PLACEHOLDER)?,
             EvidenceContent::Newer => f.write_str("evidence that a newer Muster wrote")?,
             EvidenceContent::File(file) => {

@@ -52,7 +52,7 @@ fn plain_text_and_evidence_of_newer_versions_are_kept() {
     {
         assert_eq!(
             Evidence::new(text).content(),
-            EvidenceContent::Words(text.to_owned()),
+            EvidenceContent::Text(text.to_owned()),
             "{text}"
         );
         assert_eq!(Evidence::new(text).stored_text(), text);

@@ -117,8 +117,8 @@ impl EventDescriber<'_> {
                 let (add, remove) = (self.member_names(add), self.member_names(remove));
                 EventKind::AskedToSign { add, remove, review: self.review_title(*review) }
             }
-            Op::WithdrawWords { review, .. } => {
-                EventKind::WithdrewWords(self.review_title(*review))
+            Op::WithdrawFreeText { review, .. } => {
+                EventKind::WithdrewFreeText(self.review_title(*review))
             }
             Op::Erase { .. } => EventKind::Erased,
             Op::Sign { review, .. } => EventKind::Signed(self.review_title(*review)),

@@ -1,16 +1,16 @@
-//! Orders to erase [words](crate::content::words). No order erases a level.
+//! Orders to erase [free text](crate::content::free_text). No order erases a level.
 
 use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId};
 
 use super::state::ControlState;
-use crate::control::{ReviewState, WordsScope, op::DeviceCard};
+use crate::control::{ReviewState, FreeTextScope, op::DeviceCard};
 
-/// The subject of an effective operation that erases words.
+/// The subject of an effective operation that erases free text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ErasureOrder {
-    /// All words of a member, including those that arrive later.
+    /// All free text of a member, including any that arrives later.
     Member(MemberId),
     Texts(WithdrawnTexts),
 }
@@ -46,17 +46,17 @@ impl WithdrawnTexts {
 impl ControlState {
     /// Returns whether an owner erased the notes of `review`, and it takes no new ones. No reply to it is kept then.
     pub(crate) fn has_erased_notes(&self, review: ReviewId) -> bool {
-        self.words.erased_reviews.contains(&review)
+        self.erasure.erased_reviews.contains(&review)
             && self
                 .reviews
                 .get(&review)
                 .is_some_and(|it| it.state == ReviewState::Closed || it.removed.is_some())
     }
 
-    /// Returns all streams that may have words of `member`.
-    pub fn word_streams(&self, member: MemberId) -> impl Iterator<Item = StreamId> {
-        let plans = self.assessments.keys().copied().map(WordsScope::Plan);
-        let reviews = self.reviews.keys().copied().flat_map(WordsScope::of_review);
+    /// Returns all streams that may have free text of `member`.
+    pub fn free_text_streams(&self, member: MemberId) -> impl Iterator<Item = StreamId> {
+        let plans = self.assessments.keys().copied().map(FreeTextScope::Plan);
+        let reviews = self.reviews.keys().copied().flat_map(FreeTextScope::of_review);
         plans.chain(reviews).map(move |it| it.of(member).id())
     }
 

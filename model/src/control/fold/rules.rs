@@ -15,7 +15,7 @@ mod late_work;
 mod recovery;
 mod reviews;
 mod rights;
-mod words;
+mod free_text;
 
 use std::collections::BTreeMap;
 
@@ -210,8 +210,8 @@ impl PendingOperation<'_> {
                 self.exclude_answers(author?, *review, *member)
             }
             ControlOp::Finish { .. } => self.finish_review(author?),
-            ControlOp::WithdrawWords { review, member, envelopes } => {
-                self.withdraw_words(author, *review, *member, envelopes)
+            ControlOp::WithdrawFreeText { review, member, envelopes } => {
+                self.withdraw_free_text(author, *review, *member, envelopes)
             }
             ControlOp::Erase { member } => self.erase_member(author?, *member),
             ControlOp::ChangeKey { key, .. } => {

@@ -26,7 +26,7 @@ use crate::control::{
         recoveries::{RecoveryCode, SuspendedRecovery},
         revocations::RevocationKind,
         rules::RejectReason,
-        words::FoldedErasures,
+        free_text::FoldedErasures,
     },
     history_event::HistoryLine,
     op::{
@@ -75,7 +75,7 @@ pub struct ControlState {
     pub reviews: BTreeMap<ReviewId, Arc<FoldedReview>>,
     /// Orders to erase, by operation.
     pub erasure_orders: BTreeMap<EnvelopeId, super::ErasureOrder>,
-    pub words: FoldedErasures,
+    pub erasure: FoldedErasures,
     /// Control keys that members have named, in the order of the history.
     pub control_keys: Vec<KeyId>,
     /// For each control key, the operations that introduced it, including rejected ones.

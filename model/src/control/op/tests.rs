@@ -175,11 +175,11 @@ fn the_bytes_of_signatures_stay_the_same() {
 }
 
 #[test]
-fn the_bytes_of_operations_on_words_stay_the_same() {
+fn the_bytes_of_operations_on_free_text_stay_the_same() {
     let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
     let envelopes = vec![EnvelopeId::from_bytes([0x4d; 32])];
     let ops = vec![
-        ControlOp::WithdrawWords { review, member, envelopes },
+        ControlOp::WithdrawFreeText { review, member, envelopes },
         ControlOp::Erase { member },
         ControlOp::EraseNotes { review, envelopes: vec![EnvelopeId::from_bytes([0x4d; 32])] },
     ];

@@ -22,9 +22,9 @@ impl WorkspaceViews {
         let Some(dossier) = self.documents.dossier(folded.assessment) else { return Vec::new() };
         let all = dossier.agreement_history(review, question, None);
         let counted = counted_history(dossier, folded, question).unwrap_or_else(|| all.clone());
-        let with_words = |mut agreed: Option<Agreement>, at| {
+        let with_text = |mut agreed: Option<Agreement>, at| {
             if let Some(agreed) = &mut agreed {
-                self.words.shown.join_dissent(review, question, agreed, at);
+                self.free_text.shown.join_dissent(review, question, agreed, at);
             }
             agreed
         };
@@ -32,8 +32,8 @@ impl WorkspaceViews {
             review,
             question: question.clone(),
             status: agreement_status(&counted, it.written.edit),
-            agreed: with_words(it.written.value, it.written.at),
-            replaced: it.replaced.into_iter().map(|it| with_words(it.value, it.at)).collect(),
+            agreed: with_text(it.written.value, it.written.at),
+            replaced: it.replaced.into_iter().map(|it| with_text(it.value, it.at)).collect(),
             by: self.control().member_id_of(&it.written.device),
             at: it.written.at,
         };

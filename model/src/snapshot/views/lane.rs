@@ -22,7 +22,7 @@ use crate::{
         ReviewAlarm, Visibility,
         fold::{FoldedLane, FoldedReview},
     },
-    document::{AnswerWords, Lane},
+    document::{AnswerFreeText, Lane},
     snapshot::{LaneAccess, LaneView},
 };
 
@@ -63,7 +63,7 @@ impl AnswerSummary {
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct LaneCacheKey {
     revision: u64,
-    words: AnswerWords,
+    free_text: AnswerFreeText,
     access: LaneAccess,
     /// Entries of the control history about the lane.
     folded: Option<Arc<FoldedLane>>,
@@ -75,7 +75,7 @@ impl LaneCacheKey {
     fn new(source: &ReviewSource<'_>, folded: &FoldedReview, member: MemberId) -> Self {
         Self {
             revision: source.documents.revision(StreamId::lane(folded.id, member)),
-            words: source.words.of_lane(folded.id, member),
+            free_text: source.free_text.of_lane(folded.id, member),
             access: lane_access(source, folded, member),
             folded: folded.lanes.get(&member).cloned(),
             is_pinned: folded.is_pinned(),
@@ -83,7 +83,7 @@ impl LaneCacheKey {
     }
 
     fn has_same_answers(&self, other: &Self) -> bool {
-        self.revision == other.revision && self.access == other.access && self.words == other.words
+        self.revision == other.revision && self.access == other.access && self.free_text == other.free_text
     }
 }
 
@@ -120,13 +120,13 @@ impl CachedLane {
             counted_edits(source, folded, member, cache_key.access);
         let answers = match previous.filter(|it| it.cache_key.has_same_answers(&cache_key)) {
             Some(previous) => Arc::clone(&previous.view.answers),
-            None => lane().map(|it| Arc::new(cache_key.words.answers(it))).unwrap_or_default(),
+            None => lane().map(|it| Arc::new(cache_key.free_text.answers(it))).unwrap_or_default(),
         };
         // Usually nothing was written after the edits that count.
         let earlier = (heads != lane_heads)
             .then(lane)
             .flatten()
-            .map(|it| cache_key.words.answers_at(it, &heads, &answers));
+            .map(|it| cache_key.free_text.answers_at(it, &heads, &answers));
         let counted = earlier.map_or_else(|| Arc::clone(&answers), Arc::new);
         let late_questions =
             if is_incomplete { BTreeSet::new() } else { late_changes(&answers, &counted) };
@@ -138,7 +138,7 @@ impl CachedLane {
             notes: if is_sealed {
                 BTreeMap::new()
             } else {
-                cache_key.words.notes_without_level(&answers)
+                cache_key.free_text.notes_without_level(&answers)
             },
             answers,
             counted,

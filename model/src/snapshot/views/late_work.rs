@@ -7,7 +7,7 @@ use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId};
 use super::WorkspaceViews;
 use crate::{
     control::{
-        WordsScope,
+        FreeTextScope,
         history_event::EventKind,
         op::{ControlEntry, ControlOp},
     },
@@ -72,7 +72,7 @@ impl WorkspaceViews {
         let changes = self.documents.expired_changes().filter(|it| it.sealing_key.is_some());
         let content = changes
             .map(|it| LateEnvelope { id: it.envelope, author: it.author, stream: it.stream })
-            .chain(self.words.void.values().flatten().copied())
+            .chain(self.free_text.void.values().flatten().copied())
             .chain(sealed.iter().copied().filter(|it| authority.is_cut_off(it.author, it.id)))
             .filter(|it| authority.has_lost_rights(it.author, it.id));
         let (mut open_streams, mut work) = (None, BTreeMap::<_, BTreeSet<_>>::new());
@@ -86,7 +86,7 @@ impl WorkspaceViews {
                 control.decided_work.get(&it.author).is_some_and(|all| all.contains_key(&it.id));
             let is_erased = control
                 .member_id_of(&it.author)
-                .is_some_and(|it| control.words.erased.contains(&it));
+                .is_some_and(|it| control.erasure.erased.contains(&it));
             if !is_decided
                 && !is_erased
                 && let Some(member) = control.member_id_of(&self.real_device(it.author))
@@ -119,14 +119,14 @@ impl WorkspaceViews {
             control.assessments.keys().map(|it| StreamId::dossier(*it)).collect();
         for member in control.members.keys().copied() {
             streams
-                .extend(control.assessments.keys().map(|it| WordsScope::Plan(*it).of(member).id()));
+                .extend(control.assessments.keys().map(|it| FreeTextScope::Plan(*it).of(member).id()));
             for review in control
                 .reviews
                 .values()
                 .filter(|it| !final_reviews.contains(&it.id) && !it.is_excluded(member))
             {
                 streams.insert(StreamId::lane(review.id, member));
-                streams.extend(WordsScope::of_review(review.id).map(|it| it.of(member).id()));
+                streams.extend(FreeTextScope::of_review(review.id).map(|it| it.of(member).id()));
             }
         }
         streams

@@ -30,7 +30,7 @@ use super::{
     fingerprint::{FingerprintInputs, fingerprint_text},
     lane::CachedLane,
     settings,
-    words::ShownWords,
+    free_text::ShownFreeText,
 };
 use crate::{
     content::agreement::SharedDecision,
@@ -46,7 +46,7 @@ use crate::{
 pub(super) struct ReviewSource<'a> {
     pub(super) control: &'a ControlState,
     pub(super) documents: &'a DocumentStore,
-    pub(super) words: &'a ShownWords,
+    pub(super) free_text: &'a ShownFreeText,
     pub(super) frameworks: &'a BTreeMap<FrameworkHash, Arc<Framework>>,
     pub(super) me: Option<MemberId>,
     pub(super) readable: HasLaneKey<'a>,
@@ -180,7 +180,7 @@ struct ReviewCacheKey {
     dossier: [u64; 3],
     /// Whether each head of the dossier that counts in a closed review has arrived.
     has_dossier_heads: Vec<bool>,
-    words: ShownWords,
+    free_text: ShownFreeText,
     /// Whether the framework is on this device.
     has_pack: bool,
 }
@@ -206,7 +206,7 @@ impl ReviewCacheKey {
             me: source.me,
             is_only_reader: source.is_only_reader(),
             lanes: people.iter().copied().map(lane).collect(),
-            words: source.words.of_review(folded.id),
+            free_text: source.free_text.of_review(folded.id),
             dossier: source.documents.dossier_revision(folded),
             has_dossier_heads: dossier_heads(folded)
                 .unwrap_or_default()
@@ -345,7 +345,7 @@ pub(super) fn new_review(
         summary: source.summary(folded).map(Arc::new),
         content,
     };
-    source.words.erase_names(&mut review);
+    source.free_text.erase_names(&mut review);
     review
 }
 
@@ -387,7 +387,7 @@ fn build_review(
     if scored.is_some() {
         set_fingerprint(&mut review, source, folded, cached, &counted);
     }
-    source.words.join_review(&mut review);
+    source.free_text.join_review(&mut review);
     (review, scored)
 }
 
@@ -532,7 +532,7 @@ fn build_dossier(
     let history = |member: MemberId, question: &NodeId| {
         let lane = source.documents.lane(folded.id, member);
         let levels = lane.map(|it| it.history(question, None)).unwrap_or_default();
-        source.words.of_lane(folded.id, member).history(question, levels)
+        source.free_text.of_lane(folded.id, member).history(question, levels)
     };
     page.restored_answers = agreement_basis::restored_answers(&page, lanes, history);
     page

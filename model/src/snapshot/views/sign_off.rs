@@ -14,7 +14,7 @@ use muster_base::ids::{EditId, EnvelopeId, MemberId, ReviewId, StreamId};
 
 use super::{
     HasLaneKey, WorkspaceViews,
-    words::{ShownWords, WordStore},
+    free_text::{ShownFreeText, FreeTextStore},
 };
 use crate::{
     control::{
@@ -50,8 +50,8 @@ struct SignatureCacheKey {
     revisions: Vec<u64>,
     /// Members whose lanes can be read here. The signed review is shown with them.
     readable_lanes: BTreeSet<MemberId>,
-    /// The signature doesn't cover words, but the signed review must not keep any that were erased.
-    words: ShownWords,
+    /// The signature doesn't cover free text, but the signed review must not keep any that was erased.
+    free_text: ShownFreeText,
     has_pack: bool,
     /// Number of operations received. Operations from before the signature may arrive late.
     operations: usize,
@@ -167,7 +167,7 @@ impl WorkspaceViews {
         SignatureCacheKey {
             generations: streams.iter().map(|it| self.documents.generation(*it)).collect(),
             revisions: streams.iter().map(|it| self.documents.revision(*it)).collect(),
-            words: self.words.shown.of_review(folded.id),
+            free_text: self.free_text.shown.of_review(folded.id),
             readable_lanes: participants.filter(|it| readable(folded.id, *it)).collect(),
             has_pack: assessment.is_some_and(|it| self.frameworks.contains_key(&it.framework)),
             operations: self.entries.len(),
@@ -200,7 +200,7 @@ impl WorkspaceViews {
         }
         let mut past = self.known_at_operation(finish.op, &heads);
         past.process_pending();
-        past.words = WordStore::fixed(cache_key.words.clone());
+        past.free_text = FreeTextStore::fixed(cache_key.free_text.clone());
         let source = past.review_source(readable);
         let review = self.cache.past_review(&self.documents, &source, folded.id);
         let status = match &review {
@@ -256,7 +256,7 @@ impl SignatureCacheKey {
             SignatureStatus::Holds => {
                 self.generations == current.generations
                     && self.readable_lanes == current.readable_lanes
-                    && self.words == current.words
+                    && self.free_text == current.free_text
             }
             SignatureStatus::Unchecked(_) | SignatureStatus::Broken(_) => self == current,
         }

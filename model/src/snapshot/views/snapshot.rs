@@ -44,7 +44,7 @@ impl WorkspaceViews {
         review::ReviewSource {
             control,
             documents,
-            words: &self.words.shown,
+            free_text: &self.free_text.shown,
             frameworks,
             me,
             readable,
@@ -100,7 +100,7 @@ impl WorkspaceViews {
         let assessments = control.assessments.keys();
         let plans = assessments
             .filter_map(|it| Some((*it, self.documents.action_plan(*it, &member_id_of)?)));
-        let plans = plans.map(|(id, plan)| (id, self.words.shown.join_plan(id, plan)));
+        let plans = plans.map(|(id, plan)| (id, self.free_text.shown.join_plan(id, plan)));
         plans.filter(|(_, plan)| **plan != ActionPlan::default()).collect()
     }
 

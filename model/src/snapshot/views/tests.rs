@@ -20,10 +20,10 @@ use super::*;
 use crate::{
     content::{
         agreement::Agreement,
-        words::{Subject, Text, TextContent},
+        free_text::{Subject, Text, TextContent},
     },
     control::{
-        WordsScope,
+        FreeTextScope,
         fold::tests::{Story, device, is_proof_valid, member, op, workspace},
         op::ControlOp,
     },
@@ -189,7 +189,7 @@ impl World {
     fn comments(&mut self, who: &str, text: &str) -> &mut Self {
         self.writes_text(
             who,
-            WordsScope::Discussion(review_id("r")),
+            FreeTextScope::Discussion(review_id("r")),
             Subject::Comment(node("restore")),
             text,
         )
@@ -199,7 +199,7 @@ impl World {
     fn writes_text(
         &mut self,
         who: &str,
-        scope: WordsScope,
+        scope: FreeTextScope,
         subject: Subject,
         text: &str,
     ) -> &mut Self {

@@ -23,7 +23,7 @@ use super::{
 use crate::{
     content::summary::{FileOrigin, SignedSummary},
     control::{
-        WordsScope,
+        FreeTextScope,
         fold::{FoldedLane, FoldedReview},
         op::ControlOp,
     },
@@ -33,7 +33,7 @@ use crate::{
 /// Number of an assessment's latest reviews that are always read: the current one, and the one that it is compared with.
 const ALWAYS_READ: usize = 2;
 
-/// Adds the lanes and words of a review to views that have its history.
+/// Adds the lanes and free text of a review to views that have its history.
 pub type ReviewLoader = Arc<dyn Fn(&mut WorkspaceViews, ReviewId) + Send + Sync>;
 
 #[derive(Default)]
@@ -83,11 +83,11 @@ impl WorkspaceViews {
         settled
     }
 
-    /// Returns the streams that may hold answers and words of `review`.
+    /// Returns the streams that may hold answers and free text of `review`.
     pub fn streams_of_review(&self, review: ReviewId) -> impl Iterator<Item = StreamId> {
         self.control().members.keys().flat_map(move |member| {
-            let words = WordsScope::of_review(review).map(|it| it.of(*member).id());
-            words.into_iter().chain([StreamId::lane(review, *member)])
+            let free_text = FreeTextScope::of_review(review).map(|it| it.of(*member).id());
+            free_text.into_iter().chain([StreamId::lane(review, *member)])
         })
     }
 
@@ -127,7 +127,7 @@ impl WorkspaceViews {
     /// Returns whether the summary of the unread `review` can stand in for it, or may still arrive. It can't if it may list
     /// files of notes that were withdrawn.
     pub fn has_usable_summary(&self, review: &Review) -> bool {
-        let withdraws = |op: &ControlOp| matches!(op, ControlOp::WithdrawWords { review: id, .. } if *id == review.id);
+        let withdraws = |op: &ControlOp| matches!(op, ControlOp::WithdrawFreeText { review: id, .. } if *id == review.id);
         match &review.summary {
             Some(summary) => {
                 summary.files.is_empty() || !self.entries.values().any(|it| withdraws(&it.body.op))
@@ -258,12 +258,12 @@ impl ReviewSource<'_> {
         summary.files.retain(|file| {
             let scope = match file.origin {
                 FileOrigin::Check => return true,
-                FileOrigin::Answer => WordsScope::Answers(folded.id),
-                FileOrigin::Interview => WordsScope::Confidential(folded.id),
+                FileOrigin::Answer => FreeTextScope::Answers(folded.id),
+                FileOrigin::Interview => FreeTextScope::Confidential(folded.id),
             };
-            me.is_some_and(|it| control.reads_words(scope.of(file.member), it))
+            me.is_some_and(|it| control.reads_free_text(scope.of(file.member), it))
                 && !control.has_erased_notes(folded.id)
-                && !control.words.erased.contains(&file.member)
+                && !control.erasure.erased.contains(&file.member)
         });
         Some(summary)
     }

@@ -1,4 +1,4 @@
-//! Keeps the words of interviews out of files, and off screens that other people see.
+//! Keeps the free text of interviews out of files, and off screens that other people see.
 
 use std::{iter, sync::Arc};
 
@@ -12,48 +12,48 @@ use crate::{
     snapshot::{LaneView, Workspace},
 };
 
-/// Returns whether `version` may have words from an interview.
+/// Returns whether `version` may have free text from an interview.
 pub fn is_from_interview(version: &AnswerVersion) -> bool {
     let recording = version.answer.as_ref().and_then(|it| it.recording);
     version.is_confidential || recording.is_some_and(|it| it.route == AnswerRoute::Interview)
 }
 
-/// Returns whether `version` holds words that only facilitators and owners read.
-pub fn has_private_words(version: &AnswerVersion) -> bool {
+/// Returns whether `version` holds free text that only facilitators and owners read.
+pub fn has_private_text(version: &AnswerVersion) -> bool {
     version.is_confidential
-        && version.answer.as_deref().is_some_and(|it| typed_words(it).next().is_some())
+        && version.answer.as_deref().is_some_and(|it| typed_texts(it).next().is_some())
 }
 
 /// Returns whether the text of `value` was erased, or can't be read here.
-pub fn lacks_words(value: &AnswerValue) -> bool {
+pub fn lacks_free_text(value: &AnswerValue) -> bool {
     matches!(value, AnswerValue::Text(text) | AnswerValue::NotApplicable { reason: text } if text.is_empty())
 }
 
-/// Returns the answer as a sheet may repeat it: without the words of an interview. Returns `None` if no value is left.
+/// Returns the answer as a sheet may repeat it: without the free text of an interview. Returns `None` if no value is left.
 pub fn for_respondent(version: &AnswerVersion) -> Option<Answer> {
     let mut answer = version.answer.as_deref()?.clone();
     if is_from_interview(version) {
-        drop_words(&mut answer);
+        drop_free_text(&mut answer);
     }
     answer.evidence.retain(|it| it.content() != EvidenceContent::Withheld);
-    (!lacks_words(&answer.value)).then_some(answer)
+    (!lacks_free_text(&answer.value)).then_some(answer)
 }
 
 /// Takes out all that an interviewer has worded. Files and links stay.
-fn drop_words(answer: &mut Answer) {
+fn drop_free_text(answer: &mut Answer) {
     answer.note.clear();
     if let Some(text) = answer.value.text_mut() {
         text.clear();
     }
     for piece in
-        answer.evidence.iter_mut().filter(|it| matches!(it.content(), EvidenceContent::Words(_)))
+        answer.evidence.iter_mut().filter(|it| matches!(it.content(), EvidenceContent::Text(_)))
     {
         *piece = Evidence::withheld(piece);
     }
 }
 
-/// Returns the texts that [`drop_words`] takes out.
-fn typed_words(answer: &Answer) -> impl Iterator<Item = &str> {
+/// Returns the texts that [`drop_free_text`] takes out.
+fn typed_texts(answer: &Answer) -> impl Iterator<Item = &str> {
     let value =
         if let AnswerValue::Text(it) | AnswerValue::NotApplicable { reason: it } = &answer.value {
             it.as_str()
@@ -61,7 +61,7 @@ fn typed_words(answer: &Answer) -> impl Iterator<Item = &str> {
             ""
         };
     let evidence =
-        answer.evidence.iter().filter(|it| matches!(it.content(), EvidenceContent::Words(_)));
+        answer.evidence.iter().filter(|it| matches!(it.content(), EvidenceContent::Text(_)));
     [value, &answer.note]
         .into_iter()
         .chain(evidence.map(Evidence::stored_text))
@@ -70,12 +70,12 @@ fn typed_words(answer: &Answer) -> impl Iterator<Item = &str> {
 
 impl LaneView {
     /// Returns whether `answer` repeats a text that was taken down in an interview in this lane.
-    pub(crate) fn has_interview_words_of(&self, answer: &Answer) -> bool {
-        typed_words(answer).any(|text| {
+    pub(crate) fn has_interview_text_of(&self, answer: &Answer) -> bool {
+        typed_texts(answer).any(|text| {
             let interviews = self.counted.values().filter(|it| is_from_interview(&it.now));
             interviews
                 .filter_map(|it| it.now.answer.as_deref())
-                .flat_map(typed_words)
+                .flat_map(typed_texts)
                 .any(|it| it == text)
         })
     }
@@ -92,7 +92,7 @@ fn redact(state: &mut AnswerState) {
         if is_from_interview(version)
             && let Some(answer) = &mut version.answer
         {
-            drop_words(Arc::make_mut(answer));
+            drop_free_text(Arc::make_mut(answer));
         }
     }
 }
@@ -103,7 +103,7 @@ impl Workspace {
         self.my_role() >= Some(Role::Facilitator)
     }
 
-    /// Returns whether any review has words that were taken down in an interview, and that `role` reads.
+    /// Returns whether any review has free text that was taken down in an interview, and that `role` reads.
     pub fn has_interview_notes_for(&self, role: Role) -> bool {
         role >= Role::Facilitator
             && self.reviews.values().flat_map(|it| it.lanes.values()).any(|lane| {
@@ -112,7 +112,7 @@ impl Workspace {
             })
     }
 
-    /// Takes the words of all interviews out of the lanes, and drops unclear lines of replies. Results stay as they are.
+    /// Takes the free text of all interviews out of the lanes, and drops unclear lines of replies. Results stay as they are.
     #[must_use]
     pub fn without_interview_notes(mut self) -> Self {
         for lane in self.reviews.values_mut().flat_map(|it| Arc::make_mut(it).lanes.values_mut()) {

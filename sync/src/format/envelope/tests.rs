@@ -121,12 +121,12 @@ fn the_encoding_is_stable() {
         05057a861bad5937df089d367abbf0106c37f861af3c17e8d8364962dd377177
         1056040404040404040404040404040404040404040404040404
     "]]
-    .assert_eq(&describe_bytes(&second_envelope(EnvelopeKind::Words, b"a note").without_payload()));
+    .assert_eq(&describe_bytes(&second_envelope(EnvelopeKind::FreeText, b"a note").without_payload()));
 }
 
 #[test]
 fn a_bare_envelope_proves_its_position_and_reveals_nothing() {
-    let whole = second_envelope(EnvelopeKind::Words, b"a note");
+    let whole = second_envelope(EnvelopeKind::FreeText, b"a note");
     let bare = whole.without_payload();
     assert_eq!(bare.record().len(), BARE_RECORD);
     assert!(bare.is_bare() && !whole.is_bare());
@@ -145,9 +145,9 @@ fn a_bare_envelope_proves_its_position_and_reveals_nothing() {
 }
 
 #[test]
-fn only_words_can_go_without_their_content() {
+fn only_free_text_can_go_without_its_content() {
     for kind in (0..=u8::MAX).map(EnvelopeKind::from_byte) {
-        let can_be_bare = kind == EnvelopeKind::Words;
+        let can_be_bare = kind == EnvelopeKind::FreeText;
         let draft = EnvelopeDraft {
             seq: 2,
             prev: genesis().id(),

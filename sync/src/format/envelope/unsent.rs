@@ -8,7 +8,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    content::words::Text,
+    content::free_text::Text,
     snapshot::{views::DocumentChange, warning::EnvelopeFlaw},
 };
 use serde::{Deserialize, Serialize};
@@ -38,7 +38,7 @@ pub(crate) struct EditToSend {
     pub(crate) at: Timestamp,
     #[serde(with = "serde_bytes")]
     pub(crate) bytes: Vec<u8>,
-    /// Whether `bytes` are a text of words. The header of the record stores that.
+    /// Whether `bytes` are a piece of free text. The header of the record stores that.
     #[serde(skip)]
     pub(crate) is_text: bool,
 }
@@ -61,7 +61,7 @@ impl Drop for EditToSend {
 impl EditToSend {
     pub(crate) fn kind(&self) -> EnvelopeKind {
         if self.is_text {
-            EnvelopeKind::Words
+            EnvelopeKind::FreeText
         } else if self.review.is_some() {
             EnvelopeKind::Lane
         } else {
@@ -91,7 +91,7 @@ impl UnsentEdit {
         let payload = Zeroizing::new(verified.open_payload(&key.unsent_edit_key())?);
         let mut edit: EditToSend = decode_exact(&payload).ok_or(EnvelopeFlaw::Damaged)?;
         let EnvelopeHeader { author, stream, kind, .. } = *verified.header();
-        edit.is_text = kind == EnvelopeKind::Words;
+        edit.is_text = kind == EnvelopeKind::FreeText;
         Ok(Self { id: record_id(record), author, stream, edit })
     }
 

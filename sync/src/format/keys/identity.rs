@@ -113,8 +113,8 @@ impl Identity {
         keys::ContentKey::from_bytes(*derive_secret(&self.seed, &format!("reply levels {review}")))
     }
 
-    /// Derives the key of the words that go with those levels.
-    pub(crate) fn reply_word_key(&self, review: ReviewId) -> keys::ContentKey {
+    /// Derives the key of the free text that goes with those levels.
+    pub(crate) fn reply_text_key(&self, review: ReviewId) -> keys::ContentKey {
         keys::ContentKey::from_bytes(*derive_secret(&self.seed, &format!("reply words {review}")))
     }
 

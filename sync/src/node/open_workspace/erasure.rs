@@ -17,7 +17,7 @@ impl OpenWorkspace {
             self.wipe_log();
         }
         let has_erased_files =
-            self.replica.files_of_erased_words().map(|it| self.files.set_erased(it));
+            self.replica.files_of_erased_text().map(|it| self.files.set_erased(it));
         if !self.is_unfinished(StepKind::DeleteErasedFiles)
             && (self.has_pending_copies() || has_erased_files.unwrap_or(true))
         {
@@ -32,7 +32,7 @@ impl OpenWorkspace {
         }
     }
 
-    /// Deletes the attached files of erased words, and the copies beside the log.
+    /// Deletes the attached files of erased free text, and the copies beside the log.
     pub(super) fn delete_erased_files(&mut self) {
         let kind = StepKind::DeleteErasedFiles;
         self.unfinished.retain(|it| it.kind != kind);
@@ -54,8 +54,8 @@ impl OpenWorkspace {
     }
 
     fn delete_unreferenced_files(&mut self) -> Result<(), CommandError> {
-        // Erasing words spares other files without a reference, such as those of a removed review.
-        let erased = self.replica.files_of_erased_words()?;
+        // Erasing free text spares other files without a reference, such as those of a removed review.
+        let erased = self.replica.files_of_erased_text()?;
         if !erased.is_empty() {
             self.read_all_reviews()?;
             self.files.delete_unreferenced(|it| erased.contains(it))?;

@@ -1,4 +1,4 @@
-//! Steps that follow a stored change and have failed, such as deleting the files of erased words.
+//! Steps that follow a stored change and have failed, such as deleting the files of erased free text.
 //!
 //! The change can't be taken back, so its command returns no error. The node publishes the step as part of its state
 //! instead, and tries it again every minute. Until it succeeds, a front end must not say that data is gone or protected.

@@ -1,4 +1,4 @@
-//! The user's consent to erasing words from their backups, which are the only way back after a thief's order.
+//! The user's consent to erasing free text from their backups, which are the only way back after a thief's order.
 //!
 //! **Invariant:** only a local value counts as consent. A signature of this device doesn't, because a thief may have a
 //! copy of its key.
@@ -19,7 +19,7 @@ use crate::{
 const CONFIRMED: &str = "confirmed-erasures";
 
 impl Replica {
-    /// Lets each backup erase the words of `orders` at its next turn.
+    /// Lets each backup erase the free text of `orders` at its next turn.
     pub fn confirm_erasures(&mut self, orders: &[EnvelopeId]) -> Result<(), WriteError> {
         self.in_transaction(|it| it.note_confirmed(orders))
     }

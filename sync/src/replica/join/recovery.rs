@@ -17,7 +17,7 @@ use muster_base::{
 };
 use muster_model::{
     control::{
-        Member, WordsScope,
+        Member, FreeTextScope,
         fold::{MarkReason, RecoveryCodeStatus},
         op::ControlOp,
     },
@@ -202,8 +202,8 @@ impl Replica {
             }
         }
         // The keys of another side of a dispute aren't passed on.
-        for (stream, key) in self.state.views.word_keys() {
-            if let WordsScope::Answers(review) | WordsScope::Confidential(review) = stream.scope
+        for (stream, key) in self.state.views.free_text_keys() {
+            if let FreeTextScope::Answers(review) | FreeTextScope::Confidential(review) = stream.scope
                 && control.dispute.is_some()
                 && is_closed(key)
             {

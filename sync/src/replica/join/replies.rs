@@ -52,7 +52,7 @@ pub struct Reply {
     pub(crate) claim: ReplyClaim,
     pub(in crate::replica) proof: Vec<u8>,
     pub(in crate::replica) lane_key: [u8; 32],
-    pub(in crate::replica) word_key: [u8; 32],
+    pub(in crate::replica) text_key: [u8; 32],
     /// The whole log of the device, in its order.
     #[serde(with = "byte_strings")]
     pub(in crate::replica) records: Vec<Vec<u8>>,
@@ -99,7 +99,7 @@ impl Reply {
         for record in &reply.records {
             let envelope = SealedEnvelope::parse(record).ok()?.verify(workspace).ok()?;
             let header = envelope.header();
-            let is_answer = matches!(header.kind, EnvelopeKind::Lane | EnvelopeKind::Words);
+            let is_answer = matches!(header.kind, EnvelopeKind::Lane | EnvelopeKind::FreeText);
             if header.author != card.device
                 || header.prev != last
                 || !is_answer
@@ -178,7 +178,7 @@ impl Replica {
                 ProofPurpose::Reply(&claim),
             ),
             lane_key: *self.identity.reply_lane_key(claim.review).as_bytes(),
-            word_key: *self.identity.reply_word_key(claim.review).as_bytes(),
+            text_key: *self.identity.reply_text_key(claim.review).as_bytes(),
             invite,
             card,
             claim,
@@ -325,7 +325,7 @@ impl Replica {
         self.announce_key(review, member, &ContentKey::from_bytes(reply.lane_key), now)?;
         self.share_personal_key(
             Personal::Notes(member),
-            &ContentKey::from_bytes(reply.word_key),
+            &ContentKey::from_bytes(reply.text_key),
             now,
         )
     }

@@ -1,6 +1,6 @@
 //! A *sitting*: the time from opening an invitation to the admission, in which the device can already answer.
 //!
-//! Its log is the real log of the workspace, and its levels and words are ordinary envelopes, under keys that it derives.
+//! Its log is the real log of the workspace, and its levels and free text are ordinary envelopes, under keys that it derives.
 //! Only the control history is missing. Until the genesis arrives, the replica is *provisional*: it folds a small history
 //! that it makes up from the ticket. So nothing has to be copied when the device is admitted.
 //!
@@ -13,7 +13,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    content::words::WordsEdit,
+    content::free_text::FreeTextEdit,
     control::{
         Invite, JoinClaim, ReviewState,
         fold::RejectReason,
@@ -390,7 +390,7 @@ impl Replica {
         let mut questions = Vec::new();
         if let Some(asked) = &sitting.questionnaire {
             self.state.keys.keyring.insert(self.identity.reply_lane_key(asked.review));
-            self.state.keys.keyring.insert(self.identity.reply_word_key(asked.review));
+            self.state.keys.keyring.insert(self.identity.reply_text_key(asked.review));
             // The pack's envelopes may arrive after the admission.
             let views = &mut self.state.views;
             if let Some(framework) =
@@ -485,8 +485,8 @@ impl Replica {
         now: Timestamp,
     ) -> Result<(), WriteError> {
         let (me, device) = (sitting.member(), self.identity.device_id());
-        let word_key = self.identity.reply_word_key(review);
-        self.share_personal_key(Personal::Notes(me), &word_key, now)?;
+        let text_key = self.identity.reply_text_key(review);
+        self.share_personal_key(Personal::Notes(me), &text_key, now)?;
         if self.state.device_logs.last_in_lane(StreamId::lane(review, me), device).is_none() {
             return Ok(());
         }
@@ -529,7 +529,7 @@ impl Replica {
         for (question, text) in lane.notes.clone() {
             let has_note = own.is_some_and(|it| it.notes.contains_key(&question));
             if !has_note && answered_at(&question).is_none() {
-                self.edit_words(WordsEdit::Note { review, member: me, question, text }, now)?;
+                self.edit_free_text(FreeTextEdit::Note { review, member: me, question, text }, now)?;
             }
         }
         let given = lane

@@ -17,7 +17,7 @@ use std::ops::Deref;
 use muster_base::{ids::WorkspaceId, time::Timestamp};
 use muster_model::{
     control::{
-        WordsScope, WordsStream,
+        FreeTextScope, FreeTextStream,
         fold::{ControlState, NamedKeys, RejectReason},
         op::Role,
     },
@@ -45,11 +45,11 @@ pub(in crate::replica) enum Audience {
 }
 
 impl Audience {
-    pub(in crate::replica) fn of_words(stream: WordsStream) -> Self {
+    pub(in crate::replica) fn of_free_text(stream: FreeTextStream) -> Self {
         match stream.scope {
-            WordsScope::Discussion(_) | WordsScope::Plan(_) => Self::Members,
-            WordsScope::Confidential(_) => Self::Facilitators,
-            WordsScope::Answers(_) => Self::Personal(Personal::Notes(stream.member)),
+            FreeTextScope::Discussion(_) | FreeTextScope::Plan(_) => Self::Members,
+            FreeTextScope::Confidential(_) => Self::Facilitators,
+            FreeTextScope::Answers(_) => Self::Personal(Personal::Notes(stream.member)),
         }
     }
 }
@@ -132,7 +132,7 @@ impl Replica {
             }
             Audience::Facilitators => return None,
             Audience::Personal(Personal::Notes(_)) => {
-                self.identity.reply_word_key(self.pending_sitting()?.review()?)
+                self.identity.reply_text_key(self.pending_sitting()?.review()?)
             }
             Audience::Personal(Personal::Levels(..)) => {
                 self.identity.reply_lane_key(self.pending_sitting()?.review()?)

@@ -1,6 +1,6 @@
 //! Tests of erasing the notes of a review, and of envelopes without content.
 
-use muster_model::{content::words::WordsEdit, control::op::ControlOp};
+use muster_model::{content::free_text::FreeTextEdit, control::op::ControlOp};
 
 use super::*;
 use crate::{
@@ -9,7 +9,7 @@ use crate::{
 };
 
 pub(super) fn erase_notes(review: ReviewId) -> Edit {
-    Edit::Words(WordsEdit::EraseNotes(review))
+    Edit::FreeText(FreeTextEdit::EraseNotes(review))
 }
 
 /// Ana and Ben answered in a review that is revealed.
@@ -22,7 +22,7 @@ fn revealed_review() -> (Replica, Replica, ReviewId) {
     answer_all(&mut ana, id, 1);
     answer_all(&mut ben, id, 2);
     for it in [&mut ana, &mut ben] {
-        words::write(it, id, words::answer(1, "said:note"));
+        free_text::write(it, id, free_text::answer(1, "said:note"));
     }
     ana.commit_edit(Edit::Reveal(id), NOW).unwrap();
     sync(&mut ana, &mut ben);
@@ -43,10 +43,10 @@ fn count_missing_contents(replica: &mut Replica) -> usize {
     all_records(replica).iter().filter(|it| it.len() == BARE_RECORD).count()
 }
 
-/// Returns the number of records of words that still have their content.
+/// Returns the number of records of free text that still have their content.
 pub(super) fn content_count(replica: &mut Replica) -> usize {
-    let is_words = |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
-    all_records(replica).iter().filter(|it| is_words(it) && it.len() != BARE_RECORD).count()
+    let is_free_text = |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
+    all_records(replica).iter().filter(|it| is_free_text(it) && it.len() != BARE_RECORD).count()
 }
 
 fn snapshot_and_digest(replica: &mut Replica) -> (Workspace, crate::format::index::RootDigest) {
@@ -130,10 +130,10 @@ fn only_an_owner_erases_the_notes_of_a_review_and_no_order_erases_a_level() {
 }
 
 #[test]
-fn words_that_an_erased_member_wrote_meanwhile_are_never_stored() {
+fn free_text_that_an_erased_member_wrote_meanwhile_is_never_stored() {
     let (mut ana, mut ben, id) = revealed_review();
-    words::write(&mut ben, id, words::answer(2, "said:late"));
-    ana.commit_edit(Edit::Words(WordsEdit::Erase(member_id(&mut ben))), NOW).unwrap();
+    free_text::write(&mut ben, id, free_text::answer(2, "said:late"));
+    ana.commit_edit(Edit::FreeText(FreeTextEdit::Erase(member_id(&mut ben))), NOW).unwrap();
     send_records(&mut ben, &mut ana);
     assert_eq!((content_count(&mut ana), count_missing_contents(&mut ana)), (1, 2));
 }
@@ -226,7 +226,7 @@ fn content_erased_by_a_removed_member_is_restored_from_peers() {
     ana.commit_edit(Edit::SetRole { member: fay_id, role: Role::Owner }, NOW).unwrap();
     sync(&mut ana, &mut fay);
     sync(&mut ana, &mut ben);
-    let before = words::shown(&mut ben);
+    let before = free_text::shown(&mut ben);
     ana.commit_edit(Edit::Remove(fay_id), NOW).unwrap();
     fay.commit_edit(erase_notes(review), NOW).unwrap();
     sync(&mut fay, &mut ben);
@@ -238,6 +238,6 @@ fn content_erased_by_a_removed_member_is_restored_from_peers() {
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut ben);
     assert_eq!(count_missing_contents(&mut ben), 0);
-    assert_eq!(words::shown(&mut ben), before);
+    assert_eq!(free_text::shown(&mut ben), before);
     assert_eq!(snapshot_and_digest(&mut ana).1, snapshot_and_digest(&mut ben).1);
 }

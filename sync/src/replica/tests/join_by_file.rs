@@ -87,7 +87,7 @@ fn a_request_that_arrives_after_the_expiry_waits_for_a_member_who_may_invite() {
 
     let second = request_file(&ticket, &eve, "Eve");
     let answer = answer_request_file(&mut ana, &second, after_expiry).unwrap();
-    assert_eq!(refusal_words(answer), "it was already used");
+    assert_eq!(refusal_message(answer), "it was already used");
 }
 
 #[test]

@@ -6,9 +6,9 @@
 
 use muster_base::ids::{ActionId, DeviceId};
 use muster_model::{
-    content::{agreement::Agreement, words::Subject},
+    content::{agreement::Agreement, free_text::Subject},
     control::{
-        WordsScope,
+        FreeTextScope,
         op::{ControlOp, WorkDecision, WrappedKey},
     },
 };
@@ -36,7 +36,7 @@ fn set_role(replica: &mut Replica, member: MemberId, role: Role) {
 
 /// Writes a comment on an action. It is sealed with the current control key.
 fn comment(replica: &mut Replica, review: ReviewId, text: &str) {
-    let scope = WordsScope::Plan(replica.control().reviews[&review].assessment);
+    let scope = FreeTextScope::Plan(replica.control().reviews[&review].assessment);
     let stream = scope.of(member_id(replica));
     let subject = Subject::ActionComment(ActionId::from_bytes([1; 16]));
     replica.in_transaction(|it| it.append_text(stream, subject, text.to_owned(), NOW)).unwrap();

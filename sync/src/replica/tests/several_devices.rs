@@ -401,7 +401,7 @@ fn a_restored_laptop_reads_what_was_written_for_the_lost_one() {
     let review = open_review(&mut ana, Secrecy::Blind, &[]);
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut cleo);
-    words::write(&mut ben, review, words::answer(1, "said:meanwhile"));
+    free_text::write(&mut ben, review, free_text::answer(1, "said:meanwhile"));
 
     let mut new = recover_on_new_device(&mut cleo, &code);
     new.enter_recovery_code(&RecoverySecret::parse(&code).unwrap()).unwrap();
@@ -409,6 +409,6 @@ fn a_restored_laptop_reads_what_was_written_for_the_lost_one() {
     let mut new = guests::reopen(new);
     send_records(&mut ben, &mut new);
     assert_eq!(levels(&lane(&mut new, member_id(&mut ben))), [1]);
-    assert_eq!(words::shown(&mut new), "meanwhile");
+    assert_eq!(free_text::shown(&mut new), "meanwhile");
     assert_eq!(new.snapshot().warnings, []);
 }

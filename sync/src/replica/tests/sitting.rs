@@ -1,13 +1,13 @@
 //! Tests of answering before the admission, and of forged, replayed and altered replies.
 
 use muster_model::{
-    content::words::WordsEdit,
+    content::free_text::FreeTextEdit,
     control::{AmendmentKind, Invite, op::ControlOp},
     snapshot::LaneView,
 };
 
 use super::{
-    words::{answer, decryptable, question, shown, write},
+    free_text::{answer, decryptable, question, shown, write},
     *,
 };
 use crate::{
@@ -124,7 +124,7 @@ fn assert_counts(replica: &mut Replica, member: MemberId, expected: &Answer) {
 }
 
 #[test]
-fn a_reply_counts_without_its_author_and_its_words_keep_their_readers_and_erasure() {
+fn a_reply_counts_without_its_author_and_its_text_keeps_its_readers_and_erasure() {
     for secrecy in [Secrecy::Blind, Secrecy::Open] {
         let mut it = Invited::new(secrecy);
         let mut ben = it.answered("Ben", 2);
@@ -151,7 +151,7 @@ fn a_reply_counts_without_its_author_and_its_words_keep_their_readers_and_erasur
         assert_eq!(decryptable(&mut it.cleo), "");
         assert_eq!(decryptable(&mut join(&mut it.ana, "Dan", 4, JoinAs::NewMember)), "");
 
-        it.commit(Edit::Words(WordsEdit::Erase(member)));
+        it.commit(Edit::FreeText(FreeTextEdit::Erase(member)));
         let reply = open(&it.ana, &file).unwrap().1.unwrap();
         assert!(!it.ana.keep_reply(&reply, NOW).unwrap());
         assert_eq!(decryptable(&mut it.ana), "");
@@ -270,7 +270,7 @@ fn a_second_use_waits_and_the_notes_of_a_declined_one_are_erased() {
     assert_counts(&mut it.ana, member_id(&mut dan), &answer(1, "said:note"));
     assert!(!only_review(&it.ana.snapshot()).lanes.contains_key(&member_id(&mut eve)));
     let is_note = |record: &Vec<u8>| {
-        SealedEnvelope::parse(record).unwrap().header().kind == EnvelopeKind::Words
+        SealedEnvelope::parse(record).unwrap().header().kind == EnvelopeKind::FreeText
     };
     let note = all_records(&mut eve).into_iter().find(is_note).unwrap();
     assert!(!all_records(&mut it.ana).contains(&note));

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use muster_base::ids::StreamId;
 
-use muster_model::content::words::WordsEdit;
+use muster_model::content::free_text::FreeTextEdit;
 
 use super::{
     guests::{add_guest, levels, record_answer, recorded_levels, reopen},
@@ -77,7 +77,7 @@ fn edits_survive_a_restart_and_leave_as_one_envelope_for_each_document_or_text()
     let new = all_records(&mut ben).split_off(before);
     let kinds: Vec<_> =
         new.iter().map(|it| SealedEnvelope::parse(it).unwrap().header().kind).collect();
-    assert_eq!(kinds, [EnvelopeKind::Lane, EnvelopeKind::Words, EnvelopeKind::Words]);
+    assert_eq!(kinds, [EnvelopeKind::Lane, EnvelopeKind::FreeText, EnvelopeKind::FreeText]);
     assert_eq!((new[0].len(), ben.unsent_records().unwrap().len()), (490, 0));
     assert_eq!(ben.snapshot(), shown);
     assert_verified(&mut ben);
@@ -179,11 +179,11 @@ fn an_erasure_deletes_unsent_notes_from_the_file() {
     let log = folder.path().join("log.sqlite");
     let mut ben = open_at(&log, &mut ben);
     let note =
-        WordsEdit::Note { review, member, question: words::question(0), text: "frank".to_owned() };
-    ben.commit_edit(Edit::Words(note), NOW).unwrap();
+        FreeTextEdit::Note { review, member, question: free_text::question(0), text: "frank".to_owned() };
+    ben.commit_edit(Edit::FreeText(note), NOW).unwrap();
     let unsent = ben.unsent_records().unwrap();
     assert!(unsent.len() == 1 && salvage_log(&log).unwrap().unsent == unsent);
-    ana.commit_edit(Edit::Words(WordsEdit::Erase(member)), NOW).unwrap();
+    ana.commit_edit(Edit::FreeText(FreeTextEdit::Erase(member)), NOW).unwrap();
     send_records(&mut ana, &mut ben);
     assert_eq!((ben.unsent_edits(), salvage_log(&log).unwrap().unsent.len()), (0, 0));
     assert_eq!(ben.adopt_unsent_edits(&unsent).unwrap(), 0);

@@ -3,7 +3,7 @@
 //! The other people become guests, so a later review can still tell changed answers from changed respondents.
 //! Other owners become former guests: a workspace is continued because they are gone, or no longer trusted.
 //!
-//! **Invariant:** only levels and dossiers are copied, which every member may read. Words and files never are.
+//! **Invariant:** only levels and dossiers are copied, which every member may read. Free text and files never are.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ use muster_model::{
         action::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
         agreement::{Agreement, SharedDecision},
         edit::Edit,
-        words::WordsEdit,
+        free_text::FreeTextEdit,
     },
     control::{
         Member,
@@ -47,7 +47,7 @@ impl Replica {
         })
     }
 
-    /// Writes levels into the lane of this device's member. Their placeholders get no words.
+    /// Writes levels into the lane of this device's member. Their placeholders get no free text.
     fn write_levels(
         &mut self,
         review: ReviewId,
@@ -123,7 +123,7 @@ impl Copier<'_> {
             if has_left && old.me != Some(member.id) {
                 let id = self.people.id(member.id);
                 let edit = if member.is_erased {
-                    Edit::Words(WordsEdit::Erase(id))
+                    Edit::FreeText(FreeTextEdit::Erase(id))
                 } else {
                     Edit::Remove(id)
                 };

@@ -11,9 +11,9 @@ use muster_model::{
         action::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
         agreement::Agreement,
         patch::Patch,
-        words::Subject,
+        free_text::Subject,
     },
-    control::{ReviewState, WordsScope, op::Role},
+    control::{ReviewState, FreeTextScope, op::Role},
     document::{Dossier, DossierEdit, DocumentKind, InvalidEdit, SharedDocument},
     rights::{Permission, refusal::Refusal},
 };
@@ -49,7 +49,7 @@ impl Replica {
         let mut ids = self.write_review_edits(review, &edits, now)?;
         for (member, question, text) in dissent {
             ids.extend(self.append_text(
-                WordsScope::Discussion(review).of(member),
+                FreeTextScope::Discussion(review).of(member),
                 Subject::Dissent(question),
                 text,
                 now,
@@ -247,7 +247,7 @@ impl Replica {
         }
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
         self.append_text(
-            WordsScope::Plan(assessment).of(me),
+            FreeTextScope::Plan(assessment).of(me),
             Subject::ActionComment(action),
             text,
             now,

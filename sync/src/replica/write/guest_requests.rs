@@ -12,9 +12,9 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    content::{action::ActionAssignee, edit::Contact, words::Subject},
+    content::{action::ActionAssignee, edit::Contact, free_text::Subject},
     control::{
-        WordsScope,
+        FreeTextScope,
         fold::{ControlState, RejectReason},
         op::Role,
     },
@@ -86,26 +86,26 @@ impl Replica {
         }
         let is_kept = |request: &SentRequest| {
             self.control().review(request.review).is_some()
-                && request.member.is_none_or(|it| !self.control().words.erased.contains(&it))
+                && request.member.is_none_or(|it| !self.control().erasure.erased.contains(&it))
         };
         requests.retain(is_kept);
         status.retain(|it| is_kept(&it.sent));
         let asked = requests.iter().filter_map(|it| Some((it.review, it.member?)));
         let asked = asked.chain(contacts.iter().map(|it| (it.review, it.member)));
-        self.read_words(asked.map(|(review, it)| WordsScope::Confidential(review).of(it)));
+        self.read_free_text(asked.map(|(review, it)| FreeTextScope::Confidential(review).of(it)));
         for request in &mut requests {
-            let stream = request.member.map(|it| WordsScope::Confidential(request.review).of(it));
+            let stream = request.member.map(|it| FreeTextScope::Confidential(request.review).of(it));
             let subject = Subject::Address(request.code());
             if let Some(address) = stream.and_then(|it| self.state.views.latest_text(it, &subject))
             {
                 address.clone_into(&mut request.address);
             }
         }
-        contacts.retain(|it| !self.control().words.erased.contains(&it.member));
+        contacts.retain(|it| !self.control().erasure.erased.contains(&it.member));
         for note in &mut contacts {
-            let stream = WordsScope::Confidential(note.review).of(note.member);
-            let words = self.state.views.latest_text(stream, &Subject::Contact(note.id));
-            words.unwrap_or_default().clone_into(&mut note.entry.words);
+            let stream = FreeTextScope::Confidential(note.review).of(note.member);
+            let free_text = self.state.views.latest_text(stream, &Subject::Contact(note.id));
+            free_text.unwrap_or_default().clone_into(&mut note.entry.words);
         }
         let mut book = RequestBook::new(requests).with_notes(notes).with_openings(openings);
         book.has_unreadable = has_unreadable;
@@ -248,15 +248,15 @@ impl Replica {
         {
             return Ok(());
         }
-        // Addresses are words, so that they can be erased.
+        // Addresses are free text, so that they can be erased.
         for request in batch.requests.iter_mut().filter(|it| !it.address.is_empty()) {
             let Some(member) = request.member else { continue };
             let (subject, address) =
                 (Subject::Address(request.code()), std::mem::take(&mut request.address));
-            self.append_text(WordsScope::Confidential(review).of(member), subject, address, now)?;
+            self.append_text(FreeTextScope::Confidential(review).of(member), subject, address, now)?;
         }
         for note in batch.contacts.iter().filter(|it| !it.entry.words.is_empty()) {
-            let stream = WordsScope::Confidential(review).of(note.member);
+            let stream = FreeTextScope::Confidential(review).of(note.member);
             self.append_text(stream, Subject::Contact(note.id), note.entry.words.clone(), now)?;
         }
         self.seal_batch(assessment, batch, now)

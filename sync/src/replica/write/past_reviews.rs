@@ -108,7 +108,7 @@ impl Replica {
     }
 
     /// Returns the edits that record the previous answers of `guest` in `review`, and submit them if none is missing. They
-    /// keep their day, and their route, which decides who reads the words.
+    /// keep their day, and their route, which decides who reads the free text.
     fn repeat_guest_answers(
         &mut self,
         review: ReviewId,

@@ -156,7 +156,7 @@ impl Replica {
             let sealed = self.state.sealed.values().flatten().filter(|it| {
                 matches!(
                     it.header().kind,
-                    EnvelopeKind::Lane | EnvelopeKind::Dossier | EnvelopeKind::Words
+                    EnvelopeKind::Lane | EnvelopeKind::Dossier | EnvelopeKind::FreeText
                 )
             });
             let sealed: Vec<_> = sealed

@@ -1,4 +1,4 @@
-//! *Unsent edits*: edits of lanes and dossiers, and words, that are saved and shown, but in no envelope yet.
+//! *Unsent edits*: edits of lanes and dossiers, and free text, that are saved and shown, but in no envelope yet.
 //!
 //! An envelope costs 490 bytes, and an answer about 60. So while no peer is connected, edits wait in the log's database
 //! under the local key. They are *sealed*, as one envelope for each author and document, before they first leave the
@@ -19,8 +19,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    content::words::TextContent,
-    control::{WordsStream, op::Role},
+    content::free_text::TextContent,
+    control::{FreeTextStream, op::Role},
     rights::refusal::Refusal,
     snapshot::warning::Warning,
 };
@@ -253,12 +253,12 @@ impl Replica {
         self.store_unsent(stream, edit)
     }
 
-    /// Stores and applies a text of words. Returns its envelope, or the id that it has while it is unsent.
+    /// Stores and applies a piece of free text. Returns its envelope, or the id that it has while it is unsent.
     pub(super) fn write_text(&mut self, text: &TextContent) -> Result<EnvelopeId, WriteError> {
-        if self.control().words.erased.contains(&text.stream.member) {
+        if self.control().erasure.erased.contains(&text.stream.member) {
             return Err(Refusal::MemberErased.into());
         }
-        let key = *self.sealing_key(Audience::of_words(text.stream), text.at)?.as_bytes();
+        let key = *self.sealing_key(Audience::of_free_text(text.stream), text.at)?.as_bytes();
         let guest_invite = self.identity.guest_invite();
         let edit = EditToSend {
             review: None,
@@ -338,11 +338,11 @@ impl Replica {
 
     fn seal_text(
         &mut self,
-        stream: WordsStream,
+        stream: FreeTextStream,
         text: &EditToSend,
     ) -> Result<EnvelopeId, WriteError> {
-        let key = or_key_at_writing(self.sealing_key(Audience::of_words(stream), text.at), text)?;
-        self.write_envelope(EnvelopeKind::Words, stream.id(), &key, &text.bytes)
+        let key = or_key_at_writing(self.sealing_key(Audience::of_free_text(stream), text.at), text)?;
+        self.write_envelope(EnvelopeKind::FreeText, stream.id(), &key, &text.bytes)
     }
 
     /// Returns the key for an edit of a lane or dossier.

@@ -54,7 +54,7 @@ pub(super) fn is_copy(path: &str) -> bool {
     CopyName::parse(path).is_some()
 }
 
-/// Orders of one member whose words a backup of this device still has.
+/// Orders of one member whose free text a backup of this device still has.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PendingErasure {
     pub orders: Vec<EnvelopeId>,

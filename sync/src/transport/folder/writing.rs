@@ -213,7 +213,7 @@ impl Writer {
         !self.kept.is_empty() && (index.holds_any_of(&self.kept) || !index.attachments.is_empty())
     }
 
-    /// Returns whether the file must go at once, because it holds words or attached files that were erased.
+    /// Returns whether the file must go at once, because it holds free text or attached files that were erased.
     fn must_erase(&self, path: &str, index: &BundleIndex, attachments: &Attachments<'_>) -> bool {
         let is_gone = |id: &FileId| {
             !attachments.here.contains(id) && !attachments.referenced.contains_key(id)
@@ -454,7 +454,7 @@ impl FolderSync {
         refusals.collect()
     }
 
-    /// Returns the files with replies that are no longer needed. No erasure would reach the words in them.
+    /// Returns the files with replies that are no longer needed. No erasure would reach the free text in them.
     fn settled_replies(&self, replica: &Replica) -> impl Iterator<Item = String> {
         self.files.iter().filter_map(|(path, file)| {
             let FileContent::Request(pending) = &file.content else { return None };

@@ -72,7 +72,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::CloseReview(_)
         | Edit::ExtendReview { .. }
         | Edit::Migrate { from: _, pack: _ }
-        | Edit::Words(_)
+        | Edit::FreeText(_)
         | Edit::RemoveReview(_)
         | Edit::RestoreReview(_)
         | Edit::SetRole { member: _, role: _ }

@@ -271,13 +271,13 @@ impl Team {
         }
         let (number, mut secrets) = (self.writings.len(), Vec::new());
         let failed = |err| format!("{device} can't write: {err:?}");
-        let mut note_readers = |team: &mut Self, of_words: Readers| {
+        let mut note_readers = |team: &mut Self, of_free_text: Readers| {
             for id in team.collect_written(device) {
                 let kind = team.envelopes[&id].header().kind;
                 if kind == EnvelopeKind::Lane {
                     secrets.push((id, Readers::Levels(review.id, me.id)));
-                } else if kind == EnvelopeKind::Words {
-                    secrets.push((id, of_words));
+                } else if kind == EnvelopeKind::FreeText {
+                    secrets.push((id, of_free_text));
                 } else if kind == EnvelopeKind::Dossier || kind == EnvelopeKind::Control {
                     secrets.push((id, Readers::Members));
                 }

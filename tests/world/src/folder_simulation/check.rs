@@ -15,7 +15,7 @@ impl Team {
         self.check_idle(&members)?;
         self.check_same(&members)?;
         self.check_requests_answered()?;
-        self.check_erased_words()?;
+        self.check_erased_text()?;
         self.check_removed(&members)
     }
 
@@ -114,14 +114,14 @@ impl Team {
         Ok(())
     }
 
-    /// Checks that no file of the folder has the content of words that Ana's device has erased, and that no
+    /// Checks that no file of the folder has the content of free text that Ana's device has erased, and that no
     /// cut file may hold some.
-    fn check_erased_words(&mut self) -> Result<(), String> {
+    fn check_erased_text(&mut self) -> Result<(), String> {
         let parse = |records: Vec<Vec<u8>>| {
             records.into_iter().filter_map(|it| SealedEnvelope::parse(&it).ok())
         };
         let erased = parse(self.world.records("ana"))
-            .filter(|it| it.is_bare() && it.header().kind == EnvelopeKind::Words);
+            .filter(|it| it.is_bare() && it.header().kind == EnvelopeKind::FreeText);
         let erased: Vec<_> = erased.map(|it| *it.header()).collect();
         self.summary.count("erased texts", erased.len());
         if erased.is_empty() {
@@ -140,7 +140,7 @@ impl Team {
             if opened.is_some_and(|it| {
                 parse(it.records).any(|it| !it.is_bare() && erased.contains(it.header()))
             }) {
-                return Err(format!("{path} still has erased words"));
+                return Err(format!("{path} still has erased free text"));
             }
         }
         Ok(())

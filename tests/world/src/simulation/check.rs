@@ -85,7 +85,7 @@ impl Simulation {
         let people: BTreeSet<&String> =
             self.person_of_device.values().chain(&self.guests).collect();
         let erased = snapshot.members.values().filter(|it| it.is_erased);
-        if erased.count() > self.word_orders.erased.len() {
+        if erased.count() > self.text_orders.erased.len() {
             return Err(format!("{name} shows an erasure that never happened"));
         }
         for member in snapshot.members.values().filter(|it| !it.is_erased) {
@@ -104,7 +104,7 @@ impl Simulation {
         if snapshot.invites.values().any(|it| it.name == FORGED) {
             return Err(format!("{name} is shown a forged invitation"));
         }
-        if !snapshot.erased_reviews.is_empty() && !self.word_orders.all_notes {
+        if !snapshot.erased_reviews.is_empty() && !self.text_orders.all_notes {
             return Err(format!("{name} shows an erasure that never happened"));
         }
         let Some(review) = snapshot.reviews.get(&self.review) else { return Ok(()) };
@@ -173,7 +173,7 @@ impl Simulation {
             self.check_no_plain_text()?;
         }
         self.check_same_envelopes()?;
-        self.check_words()?;
+        self.check_free_text()?;
         if self.can_be_revealed() {
             let written = self.world.edit("ana", Edit::Reveal(self.review));
             self.revealed |= written.is_ok();
@@ -201,7 +201,7 @@ impl Simulation {
             attacks: self.attacks,
             failures: self.failures,
             removed: removed.len(),
-            erased_texts: self.check_words()?,
+            erased_texts: self.check_free_text()?,
             devices: self.names.len(),
             answers,
             guest_answers,
@@ -373,8 +373,8 @@ impl Simulation {
             if is_visible_to_all
                 && !removed.contains(&name)
                 && let Some(details) = difference(
-                    &Self::words_for(&snapshot, shared_part(&first)),
-                    &Self::words_for(&snapshot, shared_part(&mine)),
+                    &Self::free_text_for(&snapshot, shared_part(&first)),
+                    &Self::free_text_for(&snapshot, shared_part(&mine)),
                 )
             {
                 return Err(format!("{name} does not show what ana shows: {details}"));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use muster_base::ids::EnvelopeId;
-use muster_model::content::{edit::Edit, words::WordsEdit};
+use muster_model::content::{edit::Edit, free_text::FreeTextEdit};
 use muster_sync::format::envelope::{SealedEnvelope, VerifiedEnvelope};
 
 use super::Simulation;
@@ -18,8 +18,8 @@ impl Simulation {
             return Ok(());
         }
         // The operation may be stored although the disk reported an error.
-        self.word_orders.all_notes |= name == "ana";
-        let written = self.world.edit(&name, Edit::Words(WordsEdit::EraseNotes(self.review)));
+        self.text_orders.all_notes |= name == "ana";
+        let written = self.world.edit(&name, Edit::FreeText(FreeTextEdit::EraseNotes(self.review)));
         if written.is_ok() && name != "ana" {
             return Err(format!("{name} could erase all notes"));
         }

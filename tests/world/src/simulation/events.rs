@@ -26,7 +26,7 @@ impl Simulation {
     pub(super) fn apply_event(&mut self, event: &SimulationEvent) -> Result<(), String> {
         self.note_erased_envelopes();
         match *event {
-            SimulationEvent::Words { who, question, seed } => self.edit_words(who, question, seed),
+            SimulationEvent::FreeText { who, question, seed } => self.edit_free_text(who, question, seed),
             SimulationEvent::Answer { who, question, level } => self.answer(who, question, level),
             SimulationEvent::Withdraw { who, question } => {
                 let answers = vec![(self.question(question), None)];

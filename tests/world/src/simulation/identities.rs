@@ -167,10 +167,10 @@ impl Simulation {
                 && answer.envelopes.iter().all(|it| self.saved_by.contains_key(it));
             let is_guest = writer != answer.author;
             // A guest is gone too if the admission doesn't count.
-            let may_be_void = self.word_orders.all_notes
-                || self.word_orders.erased.contains(&answer.author)
+            let may_be_void = self.text_orders.all_notes
+                || self.text_orders.erased.contains(&answer.author)
                 || self
-                    .word_orders
+                    .text_orders
                     .withdrawn
                     .contains(&(answer.author.clone(), answer.question.clone()))
                 || self.restricted.contains(&writer)

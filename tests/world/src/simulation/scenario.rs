@@ -38,8 +38,8 @@ pub enum SimulationEvent {
     Answer { who: usize, question: usize, level: usize },
     /// Takes an answer back.
     Withdraw { who: usize, question: usize },
-    /// Writes, shares, withdraws or erases words.
-    Words { who: usize, question: usize, seed: u64 },
+    /// Writes, shares, withdraws or erases free text.
+    FreeText { who: usize, question: usize, seed: u64 },
     /// Comments on a question.
     Comment { who: usize, question: usize },
     /// Records an agreed answer, if allowed.
@@ -165,7 +165,7 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
     let often_ana = if rng.once_in(2) { 0 } else { who };
     // The ranges decide how often each event occurs.
     match rng.below(160) {
-        0..=5 => SimulationEvent::Words { who: often_ana, question, seed },
+        0..=5 => SimulationEvent::FreeText { who: often_ana, question, seed },
         6..=29 => SimulationEvent::Answer { who, question, level },
         30..=32 => SimulationEvent::Withdraw { who, question },
         33 | 34 => SimulationEvent::Comment { who, question },

@@ -60,7 +60,7 @@ impl Simulation {
             id,
             author,
             stream,
-            is_text: record.header().kind == EnvelopeKind::Words,
+            is_text: record.header().kind == EnvelopeKind::FreeText,
             earlier,
         });
         Ok(())

@@ -108,7 +108,7 @@ pub(super) fn featured_answers(source: &BriefSource<'_>) -> Vec<FeaturedAnswers>
             None => now,
         });
         let picked = source.now.review.settings.quotations(&question.id).iter();
-        let quotations = picked.map(|it| tr!("words-quoted", text = it)).collect();
+        let quotations = picked.map(|it| tr!("labels-quoted", text = it)).collect();
         let title = framework.short_title(question).to_owned();
         FeaturedAnswers { title, figure: figure.unwrap_or_default(), quotations }
     };

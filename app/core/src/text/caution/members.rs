@@ -43,7 +43,7 @@ pub(super) fn answers_stay(workspace: &Workspace, member: MemberId) -> Advice {
 pub(super) fn answers_excluded(workspace: &Workspace, member: MemberId) -> Advice {
     let reviews = workspace.reviews_to_exclude_from(member);
     let titles: Vec<String> =
-        reviews.iter().map(|it| tr!("words-quoted", text = &it.title)).collect();
+        reviews.iter().map(|it| tr!("labels-quoted", text = &it.title)).collect();
     let (name, reviews) = (plain_name(workspace, member), titles.join(", "));
     let headline = tr!("caution-excluded", name = name, reviews = reviews);
     Advice::new(headline, tr!("caution-excluded-means"))

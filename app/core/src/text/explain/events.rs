@@ -75,7 +75,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         | Kind::Closed(_)
         | Kind::AskedToSign { .. }
         | Kind::Signed(_)
-        | Kind::WithdrewWords(_)
+        | Kind::WithdrewFreeText(_)
         | Kind::ErasedNotes(_)
         | Kind::MovedDue(..)
         | Kind::RemovedReview(_)
@@ -117,7 +117,7 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         Kind::ExcludedAnswers(name, it) => describe_exclusion(who, name, &title(it)),
         Kind::Revealed(it) => tr!("explain-revealed", who = who, review = title(it)),
         Kind::Closed(it) => tr!("explain-closed", who = who, review = title(it)),
-        Kind::WithdrewWords(it) => tr!("explain-withdrew-words", who = who, review = title(it)),
+        Kind::WithdrewFreeText(it) => tr!("explain-withdrew-words", who = who, review = title(it)),
         Kind::Signed(it) => tr!("explain-signed", who = who, review = title(it)),
         Kind::ErasedNotes(Some(it)) => tr!("explain-erased-notes", who = who, title = it),
         Kind::ErasedNotes(None) => tr!("explain-erased-notes-unknown", who = who),
@@ -269,7 +269,7 @@ fn describe_invitation(it: &InviteDescription) -> String {
 
 fn review_title(review: Option<&String>) -> String {
     match review {
-        Some(it) => tr!("words-quoted", text = it),
+        Some(it) => tr!("labels-quoted", text = it),
         None => tr!("explain-review-unknown").to_owned(),
     }
 }

@@ -202,7 +202,7 @@ fn name_or_somebody(name: Option<&String>) -> &str {
 
 fn review_name(title: Option<&String>) -> String {
     match title {
-        Some(it) => tr!("words-quoted", text = it),
+        Some(it) => tr!("labels-quoted", text = it),
         None => tr!("explain-warning-review-unknown").to_owned(),
     }
 }

@@ -60,6 +60,7 @@ const AREAS: &[MessageArea] = &[
     area!("home"),
     area!("invite"),
     area!("join"),
+    area!("labels"),
     area!("mapping"),
     area!("new-review"),
     area!("notes"),
@@ -87,7 +88,6 @@ const AREAS: &[MessageArea] = &[
     area!("versions"),
     area!("welcome"),
     area!("widgets"),
-    area!("words"),
 ];
 
 /// Returns the position in [`AREAS`] of the area that `key` belongs to.

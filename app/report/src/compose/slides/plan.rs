@@ -125,7 +125,7 @@ impl TimeAxis {
             let first = self.start + period * self.step;
             let (year, month) = ((first / 12).to_string(), first % 12);
             match self.step {
-                1 => tr!("words-months")
+                1 => tr!("labels-months")
                     .split(' ')
                     .nth(month)
                     .unwrap_or_default()

@@ -14,7 +14,7 @@ use muster_core::{
 };
 use muster_model::snapshot::{
     LaneAccess, LaneView, Review, Workspace,
-    visible::{Reading, has_private_words},
+    visible::{Reading, has_private_text},
 };
 use muster_scoring::{
     advice::disagreement::Disagreement,
@@ -385,7 +385,7 @@ fn compare_answer(
     let Some(answer) = version.and_then(|it| it.answer.as_ref()) else {
         let is_private = workspace.is_guest(lane.member);
         let written = lane.notes.get(&node.id)?.clone();
-        let (text, words) = (tr!("words-no-answer").to_owned(), quote_on_one_line(&written)?);
+        let (text, words) = (tr!("labels-no-answer").to_owned(), quote_on_one_line(&written)?);
         return Some(GridAnswer {
             who,
             text,
@@ -411,7 +411,7 @@ fn compare_answer(
         answer.recording.filter(|_| names == NameDisplay::Shown).and_then(|it| it.changed_by);
     let change =
         changed_by.map(|it| recording::describe_change(&labels::member_name(workspace, it)));
-    let is_private = version.is_some_and(has_private_words);
+    let is_private = version.is_some_and(has_private_text);
     let mark = is_private.then(|| tr!("notes-private-mark").to_owned());
     let words: Vec<_> = mark.into_iter().chain(change).chain(comment).chain(evidence()).collect();
     Some(GridAnswer {
@@ -428,7 +428,7 @@ fn compare_answer(
 
 fn quote_on_one_line(note: &str) -> Option<String> {
     let plain = rich_text::plain_text(note).split_whitespace().collect::<Vec<_>>().join(" ");
-    (!plain.is_empty()).then(|| tr!("words-quoted", text = &plain))
+    (!plain.is_empty()).then(|| tr!("labels-quoted", text = &plain))
 }
 
 /// Returns the people at each level as text: `Mara at 1; Jonas and Li at 3`. `dots` are people with the position of

@@ -194,9 +194,9 @@ fn describe_conflict<T>(
     }
     let all = std::iter::once(&setting.now).chain(&setting.conflicting_values);
     let values = all.map(|it| {
-        let value = it.value.as_ref().map_or_else(|| tr!("words-nothing").to_owned(), describe);
+        let value = it.value.as_ref().map_or_else(|| tr!("labels-nothing").to_owned(), describe);
         let by = it.by.map_or_else(
-            || tr!("words-somebody").to_owned(),
+            || tr!("labels-somebody").to_owned(),
             |by| labels::member_label(workspace, by).name,
         );
         tr!("targets-said-by", value = value, by = by)

@@ -302,7 +302,7 @@ fn draw_english_note(ui: &mut Ui) {
     match i18n::current_locale() {
         Locale::English => {}
         Locale::German | Locale::Pseudo => {
-            text::caption(ui, tr!("words-only-english"));
+            text::caption(ui, tr!("labels-only-english"));
         }
     }
 }

@@ -96,7 +96,7 @@ fn comments_on_actions_need_no_right_to_plan_and_keep_their_order() {
         [("ben", 1, "who pays?"), ("fay", 1, "the port does"), ("ben", 2, "nobody wrote this down")]
     {
         let subject = Subject::ActionComment(action_id(label));
-        world.writes_text(who, WordsScope::Plan(assessment_id()), subject, text);
+        world.writes_text(who, FreeTextScope::Plan(assessment_id()), subject, text);
     }
     world.comments("ben", "about a question");
     let shown = world.views("ana").snapshot(&has_every_key);

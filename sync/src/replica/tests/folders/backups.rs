@@ -1,6 +1,6 @@
 //! Another device's order to erase, in the log and in a backup; dated copies.
 
-use muster_model::content::words::WordsEdit;
+use muster_model::content::free_text::FreeTextEdit;
 
 use super::*;
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
     replica::tests::{
         all_records,
         erasure::{closed_review, content_count, erase_notes, promote_to_owner},
-        send_records, words,
+        send_records, free_text,
     },
     transport::folder::{TrialRestore, pending_erasures},
 };
@@ -41,11 +41,11 @@ fn the_log_is_erased_on_arrival_and_the_backup_when_its_user_agrees() {
         ana.visit(&mut files);
         let all = content_count(&mut ana.replica);
         let (mut author, order) = match case {
-            0 => (thief, WordsEdit::EraseNotes(review)),
-            1 => (thief, WordsEdit::Erase(member)),
-            _ => (ben, WordsEdit::Withdraw { review, member, question: words::question(0) }),
+            0 => (thief, FreeTextEdit::EraseNotes(review)),
+            1 => (thief, FreeTextEdit::Erase(member)),
+            _ => (ben, FreeTextEdit::Withdraw { review, member, question: free_text::question(0) }),
         };
-        author.commit_edit(Edit::Words(order), NOW).unwrap();
+        author.commit_edit(Edit::FreeText(order), NOW).unwrap();
         send_records(&mut author, &mut ana.replica);
         let rest = content_count(&mut author);
         assert!(rest < all && content_count(&mut ana.replica) == rest, "{case}");
@@ -73,7 +73,7 @@ fn a_dated_copy_brings_back_what_the_thief_of_an_owners_laptop_erased() {
     stolen.commit_edit(erase_notes(review), NOW).unwrap();
     send_records(&mut stolen, &mut ben.replica);
     ben.turn(&mut files, Urgency::Now, DAY);
-    assert_eq!(words::shown(&mut ben.replica), "");
+    assert_eq!(free_text::shown(&mut ben.replica), "");
 
     let records = ben.replica.open_bundle(&files[&dated], None).unwrap().records;
     let (identity, owner) = (Identity::from_seed([9; 32]), member_id(&mut stolen));
@@ -90,7 +90,7 @@ fn a_dated_copy_brings_back_what_the_thief_of_an_owners_laptop_erased() {
     new.admit_with_code(&request, owner, NOW).unwrap();
     new.commit_edit(Edit::RevokeDevice(stolen.identity().device_id()), NOW).unwrap();
     sync(&mut new, &mut ben.replica);
-    assert_eq!([&mut new, &mut ben.replica].map(words::shown), ["note"; 2]);
+    assert_eq!([&mut new, &mut ben.replica].map(free_text::shown), ["note"; 2]);
 }
 
 #[test]
@@ -100,12 +100,12 @@ fn the_last_copy_from_before_an_order_stays_until_the_user_agrees() {
     let mut files = Files::new();
     ana.visit(&mut files);
     let before_the_note = files.keys().find(|it| it.contains("/c-")).unwrap().clone();
-    words::write(&mut ana.replica, review, words::answer(1, "note"));
+    free_text::write(&mut ana.replica, review, free_text::answer(1, "note"));
     ana.visit(&mut files);
     let (member, records) = (member_id(&mut ana.replica), all_records(&mut ana.replica));
     let mut thief = open_copy(&ana.replica, ana.replica.identity().clone(), &records);
-    let order = WordsEdit::Withdraw { review, member, question: words::question(0) };
-    thief.commit_edit(Edit::Words(order), NOW).unwrap();
+    let order = FreeTextEdit::Withdraw { review, member, question: free_text::question(0) };
+    thief.commit_edit(Edit::FreeText(order), NOW).unwrap();
     send_records(&mut thief, &mut ana.replica);
     for (day, level) in (1..6).zip([0, 1, 2, 1, 0]) {
         answer_all(&mut ana.replica, review, level);

@@ -487,7 +487,7 @@ fn a_respondent_gets_no_key_by_calling_it_their_own() {
     let mut ana = new_workspace();
     let mut mallory = join(&mut ana, "Mallory", 2, JoinAs::NewMember);
     let (review, member) = (open_review(&mut ana, Secrecy::Blind, &[]), member_id(&mut mallory));
-    words::write(&mut ana, review, words::answer(1, "said:note"));
+    free_text::write(&mut ana, review, free_text::answer(1, "said:note"));
     sync(&mut ana, &mut mallory);
     answer_all(&mut mallory, review, 1);
     let mut wanted: Vec<KeyId> = ana.state.keys.senders.keys().copied().collect();

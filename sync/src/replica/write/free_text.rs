@@ -1,4 +1,4 @@
-//! Writing answers as levels and [words](muster_model::content::words), and withdrawing or erasing words.
+//! Writing answers as levels and [free text](muster_model::content::free_text), and withdrawing or erasing free text.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,9 +7,9 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    content::words::{AnswerField, LineTopic, Subject, TextContent, UnclearLine, WordsEdit},
+    content::free_text::{AnswerField, LineTopic, Subject, TextContent, UnclearLine, FreeTextEdit},
     control::{
-        WordsScope, WordsStream,
+        FreeTextScope, FreeTextStream,
         fold::{RejectReason, FoldedReview},
         op::{ControlOp, Role},
     },
@@ -44,24 +44,24 @@ struct SplitAnswers {
 }
 
 impl Replica {
-    pub(in crate::replica) fn edit_words(
+    pub(in crate::replica) fn edit_free_text(
         &mut self,
-        edit: WordsEdit,
+        edit: FreeTextEdit,
         now: Timestamp,
     ) -> WriteResult {
         match edit {
-            WordsEdit::Note { review, member, question, text } => {
+            FreeTextEdit::Note { review, member, question, text } => {
                 let guest = (self.me() != Some(member)).then_some(member);
                 self.write_in_lane(review, guest, now, |it| {
                     it.write_note(review, question, text, now)
                 })
             }
-            WordsEdit::Withdraw { review, member, question } => {
-                self.withdraw_words(review, member, &question, now)
+            FreeTextEdit::Withdraw { review, member, question } => {
+                self.withdraw_free_text(review, member, &question, now)
             }
-            WordsEdit::Erase(member) => self.erase_member(member, now),
-            WordsEdit::EraseNotes(review) => self.erase_notes(review, now),
-            WordsEdit::Unclear(line) => self.write_unclear_line(line),
+            FreeTextEdit::Erase(member) => self.erase_member(member, now),
+            FreeTextEdit::EraseNotes(review) => self.erase_notes(review, now),
+            FreeTextEdit::Unclear(line) => self.write_unclear_line(line),
         }
     }
 
@@ -110,11 +110,11 @@ impl Replica {
         views.process_pending();
         let answer = views
             .lane(review, me)
-            .and_then(|it| views.answer_words(review, me).answer(it, &question));
+            .and_then(|it| views.answer_free_text(review, me).answer(it, &question));
         self.write_changes(review, vec![AnswerChange { question, answer, note: Some(note) }], now)
     }
 
-    /// Writes the words first, so that a device which has a level also has its words.
+    /// Writes the free text first, so that no device has a level without it.
     fn write_changes(
         &mut self,
         review: ReviewId,
@@ -157,7 +157,7 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Separates levels and words. A changed note leaves the level alone, so it never undoes a concurrent one.
+    /// Separates levels and free text. A changed note leaves the level alone, so it never undoes a concurrent one.
     fn split_answers(
         &self,
         review: ReviewId,
@@ -166,7 +166,7 @@ impl Replica {
         now: Timestamp,
     ) -> Result<SplitAnswers, WriteError> {
         let (framework, views) = (self.framework_of(review)?, &self.state.views);
-        let (lane, words) = (views.lane(review, me), views.answer_words(review, me));
+        let (lane, free_text) = (views.lane(review, me), views.answer_free_text(review, me));
         let is_guest = self.identity.guest_invite().is_some();
         let is_pinned = self.control().review(review).is_some_and(FoldedReview::is_pinned);
         let mut split = SplitAnswers::default();
@@ -175,21 +175,21 @@ impl Replica {
             let stored_level = stored.as_ref().and_then(|it| it.now.answer.as_deref());
             let is_note = note.is_some();
             let mut new = answer.clone().unwrap_or_else(|| {
-                only_note(words.independent_note(&question).unwrap_or_default())
+                only_note(free_text.independent_note(&question).unwrap_or_default())
             });
             if let Some(note) = note {
                 new.note = note;
             } else if stored_level.is_none() && new.note.is_empty() {
-                words.note(&question).clone_into(&mut new.note);
+                free_text.note(&question).clone_into(&mut new.note);
             }
             let is_interview = is_guest && is_note
                 || new.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
             let scope = if is_interview {
-                WordsScope::Confidential(review)
+                FreeTextScope::Confidential(review)
             } else {
-                WordsScope::Answers(review)
+                FreeTextScope::Answers(review)
             };
-            let texts = words.changed_texts(scope.of(me), &question, &new, now);
+            let texts = free_text.changed_texts(scope.of(me), &question, &new, now);
             let mut level = answer.map(|_| new.to_level(&framework, &question));
             // The reason may have been withdrawn. It still counts as given.
             if let (true, Some(level), Some(stored)) = (is_note, &mut level, stored_level) {
@@ -216,7 +216,7 @@ impl Replica {
     /// Writes a comment, a dissent or an address.
     pub(in crate::replica) fn append_text(
         &mut self,
-        stream: WordsStream,
+        stream: FreeTextStream,
         subject: Subject,
         text: String,
         now: Timestamp,
@@ -235,11 +235,11 @@ impl Replica {
             return refuse_edit(RejectReason::NotFacilitator);
         }
         self.state.views.process_pending();
-        let stream = WordsScope::Confidential(line.review).of(line.member);
+        let stream = FreeTextScope::Confidential(line.review).of(line.member);
         self.append_text(stream, Subject::Unclear(line.topic), line.text, line.sent)
     }
 
-    fn withdraw_words(
+    fn withdraw_free_text(
         &mut self,
         review: ReviewId,
         member: MemberId,
@@ -252,9 +252,9 @@ impl Replica {
         let mut texts = Vec::new();
         for (envelope, text) in views.received_texts() {
             let of_review = match text.stream.scope {
-                WordsScope::Confidential(it) => it,
-                WordsScope::Answers(it) if is_guest || self.me() == Some(member) => it,
-                WordsScope::Answers(_) | WordsScope::Discussion(_) | WordsScope::Plan(_) => {
+                FreeTextScope::Confidential(it) => it,
+                FreeTextScope::Answers(it) if is_guest || self.me() == Some(member) => it,
+                FreeTextScope::Answers(_) | FreeTextScope::Discussion(_) | FreeTextScope::Plan(_) => {
                     continue;
                 }
             };
@@ -266,7 +266,7 @@ impl Replica {
                 texts.push((of_review, envelope, text.text.as_str()));
             }
         }
-        // An answer that is confirmed in the next review takes its words along.
+        // An answer that is confirmed in the next review takes its free text along.
         let wordings: BTreeSet<&str> =
             texts.iter().filter(|it| it.0 == review).map(|it| it.2).collect();
         let mut withdrawn: BTreeMap<ReviewId, Vec<_>> = BTreeMap::new();
@@ -280,7 +280,7 @@ impl Replica {
         }
         let named: Vec<_> = withdrawn.values().flatten().copied().collect();
         let write = |(review, envelopes)| {
-            self.write_erasure_order(ControlOp::WithdrawWords { review, member, envelopes }, now)
+            self.write_erasure_order(ControlOp::WithdrawFreeText { review, member, envelopes }, now)
         };
         let ids = withdrawn.into_iter().map(write).collect::<WriteResult>()?;
         // A version that another facilitator recorded would stay.
@@ -292,7 +292,7 @@ impl Replica {
     }
 
     fn erase_notes(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
-        let scopes = WordsScope::of_review(review);
+        let scopes = FreeTextScope::of_review(review);
         let members = self
             .control()
             .members
@@ -313,7 +313,7 @@ impl Replica {
         self.read_all_reviews()?;
         let mut found: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (envelope, text) in self.state.views.received_texts() {
-            if let (WordsScope::Confidential(review), Subject::Answer(..)) =
+            if let (FreeTextScope::Confidential(review), Subject::Answer(..)) =
                 (text.stream.scope, &text.subject)
                 && self.control().reviews.contains_key(&review)
                 && self.control().members.contains_key(&text.stream.member)
@@ -322,7 +322,7 @@ impl Replica {
             }
         }
         let write = |((review, member), envelopes)| {
-            self.write_erasure_order(ControlOp::WithdrawWords { review, member, envelopes }, now)
+            self.write_erasure_order(ControlOp::WithdrawFreeText { review, member, envelopes }, now)
         };
         found.into_iter().map(write).collect()
     }
@@ -347,7 +347,7 @@ impl Replica {
     }
 }
 
-/// Returns an answer that fits every question, and has no words but `note`.
+/// Returns an answer that fits every question, and has no free text but `note`.
 fn only_note(note: &str) -> Answer {
     Answer { note: note.to_owned(), ..Answer::new(AnswerValue::DontKnow) }
 }

@@ -1,4 +1,4 @@
-//! The decrypted [words](crate::content::words) of a workspace, and those of them that count and may be shown on this device.
+//! The decrypted [free text](crate::content::free_text) of a workspace, and the part that counts and may be shown on this device.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -15,10 +15,10 @@ use crate::{
     content::{
         action::{ActionComment, ActionPlan},
         agreement::{Agreement, SharedDecision},
-        words::{AnswerField, Subject, Text, TextContent, Texts, UnclearLine, versions_of},
+        free_text::{AnswerField, Subject, Text, TextContent, Texts, UnclearLine, versions_of},
     },
-    control::{WordsScope, WordsStream, fold::ControlState, op::ControlOp},
-    document::{AnswerWords, ConflictContent},
+    control::{FreeTextScope, FreeTextStream, fold::ControlState, op::ControlOp},
+    document::{AnswerFreeText, ConflictContent},
     snapshot::Review,
 };
 
@@ -26,16 +26,16 @@ use crate::{
 const MIN_MISFILED: usize = 16;
 
 #[derive(Debug, Default)]
-pub(super) struct WordStore {
+pub(super) struct FreeTextStore {
     /// Every text by its envelope, with the key that sealed it. An unsent text has none.
-    received: BTreeMap<WordsStream, BTreeMap<EnvelopeId, ReceivedText>>,
+    received: BTreeMap<FreeTextStream, BTreeMap<EnvelopeId, ReceivedText>>,
     /// Streams that changed since `shown` was made.
-    changed: BTreeSet<WordsStream>,
+    changed: BTreeSet<FreeTextStream>,
     /// The keys of the texts in `shown`.
-    keys: BTreeMap<WordsStream, BTreeSet<KeyId>>,
-    pub(super) shown: ShownWords,
+    keys: BTreeMap<FreeTextStream, BTreeSet<KeyId>>,
+    pub(super) shown: ShownFreeText,
     /// Texts whose authors lacked the right to write them.
-    pub(super) void: BTreeMap<WordsStream, Vec<LateEnvelope>>,
+    pub(super) void: BTreeMap<FreeTextStream, Vec<LateEnvelope>>,
 }
 
 #[derive(Debug)]
@@ -44,17 +44,17 @@ struct ReceivedText {
     key: Option<KeyId>,
 }
 
-/// The words that count and that the user may read. Comparing is quick while they are unchanged.
+/// The free text that counts and that the user may read. Comparing is quick while it is unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct ShownWords {
-    streams: BTreeMap<WordsStream, Texts>,
+pub(super) struct ShownFreeText {
+    streams: BTreeMap<FreeTextStream, Texts>,
     /// The names to show for erased members.
     erased: BTreeMap<MemberId, String>,
 }
 
-impl WordStore {
+impl FreeTextStore {
     /// Returns a store that shows `shown`, whatever the control history says.
-    pub(super) fn fixed(shown: ShownWords) -> Self {
+    pub(super) fn fixed(shown: ShownFreeText) -> Self {
         Self { shown, ..Self::default() }
     }
 
@@ -74,7 +74,7 @@ impl WordStore {
     ) {
         let me = control.member_id_of(&device).and_then(|it| control.members.get(&it));
         for stream in std::mem::take(&mut self.changed) {
-            let is_readable = me.is_some_and(|it| control.reads_words(stream, it))
+            let is_readable = me.is_some_and(|it| control.reads_free_text(stream, it))
                 && !self.shown.erased.contains_key(&stream.member);
             let id = stream.id();
             let counts = |envelope: EnvelopeId, text: &Text| {
@@ -86,7 +86,7 @@ impl WordStore {
             };
             let (mut texts, mut keys, mut void) = (Vec::new(), BTreeSet::new(), Vec::new());
             for (envelope, it) in self.received.get(&stream).into_iter().flatten() {
-                if control.words.withdrawn.contains(*envelope, it.text.author) {
+                if control.erasure.withdrawn.contains(*envelope, it.text.author) {
                     continue;
                 }
                 if !counts(*envelope, &it.text) {
@@ -113,18 +113,18 @@ impl WordStore {
     }
 }
 
-impl ShownWords {
-    fn texts(&self, stream: WordsStream) -> Texts {
+impl ShownFreeText {
+    fn texts(&self, stream: FreeTextStream) -> Texts {
         self.streams.get(&stream).cloned().unwrap_or_default()
     }
 
-    fn in_scope(&self, scope: WordsScope) -> impl Iterator<Item = (&WordsStream, &Texts)> {
+    fn in_scope(&self, scope: FreeTextScope) -> impl Iterator<Item = (&FreeTextStream, &Texts)> {
         let [first, last] = [0, u8::MAX].map(|it| scope.of(MemberId::from_bytes([it; 16])));
         self.streams.range(first..=last)
     }
 
     /// Returns the texts of all members in `scope`, each after those that its author had seen.
-    fn conversation(&self, scope: WordsScope) -> Vec<&TextContent> {
+    fn conversation(&self, scope: FreeTextScope) -> Vec<&TextContent> {
         let mut texts: Vec<&Arc<Text>> =
             self.in_scope(scope).flat_map(|(_, it)| it.iter()).collect();
         texts.sort_by_key(|it| it.order());
@@ -133,19 +133,19 @@ impl ShownWords {
 
     /// Returns the part that concerns `review`.
     pub(super) fn of_review(&self, review: ReviewId) -> Self {
-        let streams = WordsScope::of_review(review).into_iter().flat_map(|it| self.in_scope(it));
+        let streams = FreeTextScope::of_review(review).into_iter().flat_map(|it| self.in_scope(it));
         let streams = streams.map(|(stream, texts)| (*stream, Arc::clone(texts))).collect();
         Self { streams, erased: self.erased.clone() }
     }
 
-    pub(super) fn of_lane(&self, review: ReviewId, member: MemberId) -> AnswerWords {
-        let scopes = [WordsScope::Answers(review), WordsScope::Confidential(review)];
-        AnswerWords { streams: scopes.map(|it| self.texts(it.of(member))) }
+    pub(super) fn of_lane(&self, review: ReviewId, member: MemberId) -> AnswerFreeText {
+        let scopes = [FreeTextScope::Answers(review), FreeTextScope::Confidential(review)];
+        AnswerFreeText { streams: scopes.map(|it| self.texts(it.of(member))) }
     }
 
     /// Returns the latest version of each unclear line, unless it is empty.
     fn unclear_lines(&self, review: ReviewId) -> Vec<UnclearLine> {
-        let streams = self.in_scope(WordsScope::Confidential(review));
+        let streams = self.in_scope(FreeTextScope::Confidential(review));
         let subjects =
             streams.flat_map(|it| it.1.chunk_by(|a, b| a.content.subject == b.content.subject));
         let to_line = |versions: &[Arc<Text>]| {
@@ -162,7 +162,7 @@ impl ShownWords {
         let unclear_lines = self.unclear_lines(review.id);
         let dossier = &mut review.content.dossier;
         dossier.unclear_lines = unclear_lines;
-        for it in self.conversation(WordsScope::Discussion(review.id)) {
+        for it in self.conversation(FreeTextScope::Discussion(review.id)) {
             if let Subject::Comment(question) = &it.subject {
                 dossier.comments.push((
                     question.clone(),
@@ -202,7 +202,7 @@ impl ShownWords {
         }
     }
 
-    /// Adds the dissenters' words to an agreed answer that was written `at`.
+    /// Adds the dissenters' free text to an agreed answer that was written `at`.
     pub(super) fn join_dissent(
         &self,
         review: ReviewId,
@@ -210,11 +210,11 @@ impl ShownWords {
         agreed: &mut Agreement,
         at: Timestamp,
     ) {
-        for (member, words) in &mut agreed.dissent {
-            let texts = self.texts(WordsScope::Discussion(review).of(*member));
+        for (member, free_text) in &mut agreed.dissent {
+            let texts = self.texts(FreeTextScope::Discussion(review).of(*member));
             let versions = versions_of(&texts, &Subject::Dissent(question.clone()));
             if let Some(text) = versions.iter().rfind(|it| it.content.at == at) {
-                words.clone_from(&text.content.text);
+                free_text.clone_from(&text.content.text);
             }
         }
     }
@@ -225,7 +225,7 @@ impl ShownWords {
         assessment: AssessmentId,
         mut plan: Arc<ActionPlan>,
     ) -> Arc<ActionPlan> {
-        for it in self.conversation(WordsScope::Plan(assessment)) {
+        for it in self.conversation(FreeTextScope::Plan(assessment)) {
             if let Subject::ActionComment(action) = &it.subject
                 && let Some(action) = Arc::make_mut(&mut plan).actions.get_mut(action)
             {
@@ -244,35 +244,35 @@ impl WorkspaceViews {
     /// Adds the text of `envelope`, which `key` sealed. It is shown after [`Self::process_pending`].
     pub fn add_text(&mut self, envelope: EnvelopeId, key: Option<KeyId>, text: Text) {
         let stream = text.content.stream;
-        self.words
+        self.free_text
             .received
             .entry(stream)
             .or_default()
             .insert(envelope, ReceivedText { text: Arc::new(text), key });
-        self.words.changed.insert(stream);
+        self.free_text.changed.insert(stream);
     }
 
     /// Takes out a text that was in no envelope, by the id that it had instead.
-    pub fn remove_unsent_text(&mut self, stream: WordsStream, id: EnvelopeId) {
-        self.words.received.entry(stream).or_default().remove(&id);
-        self.words.changed.insert(stream);
+    pub fn remove_unsent_text(&mut self, stream: FreeTextStream, id: EnvelopeId) {
+        self.free_text.received.entry(stream).or_default().remove(&id);
+        self.free_text.changed.insert(stream);
     }
 
     /// Returns whether texts wait for [`Self::process_pending`].
     pub fn has_pending_texts(&self) -> bool {
-        !self.words.changed.is_empty()
+        !self.free_text.changed.is_empty()
     }
 
     /// Returns whether `text` has arrived in an envelope.
     pub fn is_sealed_text(&self, text: &Text) -> bool {
         let mut received =
-            self.words.received.get(&text.content.stream).into_iter().flat_map(BTreeMap::values);
+            self.free_text.received.get(&text.content.stream).into_iter().flat_map(BTreeMap::values);
         received.any(|it| it.key.is_some() && it.text.id == text.id)
     }
 
     /// Returns every decrypted text with its envelope, whether it counts or not.
     pub fn received_texts(&self) -> impl Iterator<Item = (EnvelopeId, &TextContent)> {
-        self.words.received.values().flatten().map(|(envelope, it)| (*envelope, &it.text.content))
+        self.free_text.received.values().flatten().map(|(envelope, it)| (*envelope, &it.text.content))
     }
 
     /// Returns the operations that erase notes of `member` which were first recorded for another guest, and then replaced.
@@ -280,9 +280,9 @@ impl WorkspaceViews {
     /// All replaced versions of such a note go, so that none becomes current again.
     pub fn withdrawals_of_misfiled_notes(&self, member: MemberId) -> Vec<ControlOp> {
         let mut notes: BTreeMap<_, Vec<(EnvelopeId, &Text)>> = BTreeMap::new();
-        for (envelope, it) in self.words.received.values().flatten() {
+        for (envelope, it) in self.free_text.received.values().flatten() {
             let TextContent { stream, subject, .. } = &it.text.content;
-            if let WordsScope::Answers(review) | WordsScope::Confidential(review) = stream.scope
+            if let FreeTextScope::Answers(review) | FreeTextScope::Confidential(review) = stream.scope
                 && let Subject::Answer(question, AnswerField::Note) = subject
             {
                 notes
@@ -307,29 +307,29 @@ impl WorkspaceViews {
                 && versions.iter().any(|(_, it)| is_misfiled(&it.content.text))
             {
                 let envelopes = versions.into_iter().map(|(envelope, _)| envelope).collect();
-                withdrawals.push(ControlOp::WithdrawWords { review, member: other, envelopes });
+                withdrawals.push(ControlOp::WithdrawFreeText { review, member: other, envelopes });
             }
         }
         withdrawals
     }
 
-    /// Returns the keys of the words that count and that the user may read.
-    pub fn word_keys(&self) -> impl Iterator<Item = (WordsStream, KeyId)> {
-        self.words.keys.iter().flat_map(|(stream, keys)| keys.iter().map(|it| (*stream, *it)))
+    /// Returns the keys of the free text that counts and that the user may read.
+    pub fn free_text_keys(&self) -> impl Iterator<Item = (FreeTextStream, KeyId)> {
+        self.free_text.keys.iter().flat_map(|(stream, keys)| keys.iter().map(|it| (*stream, *it)))
     }
 
-    /// Returns the words of the answers of `member` that the user may read.
-    pub fn answer_words(&self, review: ReviewId, member: MemberId) -> AnswerWords {
-        self.words.shown.of_lane(review, member)
+    /// Returns the free text of the answers of `member` that the user may read.
+    pub fn answer_free_text(&self, review: ReviewId, member: MemberId) -> AnswerFreeText {
+        self.free_text.shown.of_lane(review, member)
     }
 
     /// Returns the latest version of a text, if the user may read it.
-    pub fn latest_text(&self, stream: WordsStream, subject: &Subject) -> Option<&str> {
-        Some(&versions_of(self.words.shown.streams.get(&stream)?, subject).last()?.content.text)
+    pub fn latest_text(&self, stream: FreeTextStream, subject: &Subject) -> Option<&str> {
+        Some(&versions_of(self.free_text.shown.streams.get(&stream)?, subject).last()?.content.text)
     }
 
     /// Returns the [number](TextContent::number) for a text that follows all others in `scope`.
-    pub fn next_text_number(&self, scope: WordsScope) -> u64 {
-        self.words.shown.conversation(scope).last().map_or(0, |it| it.number.saturating_add(1))
+    pub fn next_text_number(&self, scope: FreeTextScope) -> u64 {
+        self.free_text.shown.conversation(scope).last().map_or(0, |it| it.number.saturating_add(1))
     }
 }

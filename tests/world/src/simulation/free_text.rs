@@ -6,9 +6,9 @@ use muster_base::ids::{EnvelopeId, MemberId, NodeId};
 use muster_model::{
     content::{
         edit::Edit,
-        words::{Text, TextContent, WordsEdit},
+        free_text::{Text, TextContent, FreeTextEdit},
     },
-    control::{WordsScope, op::Role},
+    control::{FreeTextScope, op::Role},
     snapshot::Workspace,
 };
 use muster_scoring::answer::AnswerState;
@@ -20,9 +20,9 @@ use muster_sync::format::{
 use super::Simulation;
 use crate::{rng::SeededRng, stolen_keys::open_all};
 
-/// The attempts to withdraw and erase words. One may have been stored although the disk reported an error.
+/// The attempts to withdraw and erase free text. One may have been stored although the disk reported an error.
 #[derive(Default)]
-pub(super) struct WordOrders {
+pub(super) struct FreeTextOrders {
     /// Envelopes that a device has erased.
     obeyed: BTreeSet<EnvelopeId>,
     /// Authors and questions.
@@ -34,7 +34,7 @@ pub(super) struct WordOrders {
 
 impl Simulation {
     /// Writes a note, withdraws one or erases a person, if allowed.
-    pub(super) fn edit_words(
+    pub(super) fn edit_free_text(
         &mut self,
         who: usize,
         question: usize,
@@ -50,29 +50,29 @@ impl Simulation {
         let edit = match rng.below(10) {
             0 | 1 => {
                 let Some(last) = self.last_question_of(&author.name) else { return Ok(()) };
-                self.word_orders.withdrawn.insert((author.name.clone(), last.clone()));
-                WordsEdit::Withdraw { review, member: author.id, question: last }
+                self.text_orders.withdrawn.insert((author.name.clone(), last.clone()));
+                FreeTextEdit::Withdraw { review, member: author.id, question: last }
             }
             // Ana's first device is never revoked, so the erasure stays valid.
             3 if name == "ana" && other.id != me.id => {
                 self.has_removals = true;
                 self.restricted.insert(other.name.clone());
-                self.word_orders.erased.insert(other.name.clone());
-                WordsEdit::Erase(other.id)
+                self.text_orders.erased.insert(other.name.clone());
+                FreeTextEdit::Erase(other.id)
             }
             _ => {
                 let text = self.next_note(&name, &author.name, &question);
-                WordsEdit::Note { review, member: author.id, question, text }
+                FreeTextEdit::Note { review, member: author.id, question, text }
             }
         };
-        self.edit(who, Edit::Words(edit))
+        self.edit(who, Edit::FreeText(edit))
     }
 
     /// Returns whether envelopes may have lost their content.
     pub(super) fn erases(&self) -> bool {
-        self.word_orders.all_notes
-            || !self.word_orders.withdrawn.is_empty()
-            || !self.word_orders.erased.is_empty()
+        self.text_orders.all_notes
+            || !self.text_orders.withdrawn.is_empty()
+            || !self.text_orders.erased.is_empty()
     }
 
     /// Returns whether the device `name` has the envelope `id`. It may lack the content only if some device erased that on
@@ -80,30 +80,30 @@ impl Simulation {
     pub(super) fn keeps(&self, name: &str, id: &EnvelopeId) -> bool {
         self.world.devices.get(name).map(|it| it.replica.index()).is_some_and(|index| {
             index.knows(id)
-                || self.word_orders.obeyed.contains(id) && index.knows(&placeholder_id(id))
+                || self.text_orders.obeyed.contains(id) && index.knows(&placeholder_id(id))
         })
     }
 
     /// Notes the envelopes that devices have erased on an order.
     pub(super) fn note_erased_envelopes(&mut self) {
         let erased = self.world.devices.values().flat_map(|it| it.replica.erased_envelopes());
-        self.word_orders.obeyed.extend(erased);
+        self.text_orders.obeyed.extend(erased);
     }
 
-    /// Checks that no device can decrypt words that its member was never meant to read, and that erased words are gone
+    /// Checks that no device can decrypt free text that its member was never meant to read, and that erased free text is gone
     /// from all remaining devices. Returns the number of erased texts.
-    pub(super) fn check_words(&mut self) -> Result<usize, String> {
+    pub(super) fn check_free_text(&mut self) -> Result<usize, String> {
         self.note_erased_envelopes();
         let (snapshot, removed) = (self.world.snapshot("ana"), self.removed_devices());
         let gone = snapshot.members.values().filter(|it| it.is_erased);
-        let scopes = WordsScope::of_review(self.review);
+        let scopes = FreeTextScope::of_review(self.review);
         let gone: BTreeSet<_> =
             gone.flat_map(|it| scopes.map(|scope| scope.of(it.id).id())).collect();
         let mut bare_on_first = None;
         for name in self.names.clone() {
-            let envelopes = self.word_envelopes(&name);
+            let envelopes = self.text_envelopes(&name);
             if let Some(text) =
-                self.decrypt_words(&name, &envelopes).iter().find(|it| !self.may_decrypt(&name, it))
+                self.decrypt_texts(&name, &envelopes).iter().find(|it| !self.may_decrypt(&name, it))
             {
                 return Err(format!("{name} can decrypt {text:?}"));
             }
@@ -115,7 +115,7 @@ impl Simulation {
             let keeps_erased =
                 envelopes.iter().any(|it| !it.is_bare() && gone.contains(&it.header().stream));
             if keeps_erased || *bare_on_first.get_or_insert_with(|| bare.clone()) != bare {
-                return Err(format!("{name} has not erased the right words"));
+                return Err(format!("{name} has not erased the right free text"));
             }
         }
         Ok(bare_on_first.map_or(0, |it| it.len()))
@@ -127,33 +127,33 @@ impl Simulation {
         let is_own = text.text.is_empty() || text.text.contains(&format!("needle-{person}-"));
         let is_facilitator = self.may_facilitate(name);
         match text.stream.scope {
-            WordsScope::Confidential(_) => is_facilitator,
-            WordsScope::Answers(_) => is_own || is_facilitator,
-            WordsScope::Discussion(_) | WordsScope::Plan(_) => true,
+            FreeTextScope::Confidential(_) => is_facilitator,
+            FreeTextScope::Answers(_) => is_own || is_facilitator,
+            FreeTextScope::Discussion(_) | FreeTextScope::Plan(_) => true,
         }
     }
 
-    fn word_envelopes(&mut self, name: &str) -> Vec<VerifiedEnvelope> {
+    fn text_envelopes(&mut self, name: &str) -> Vec<VerifiedEnvelope> {
         let (records, workspace) =
             (self.world.records(name), self.world.device(name).replica.workspace());
         let parsed = records.iter().filter_map(|it| SealedEnvelope::parse(it).ok());
-        let of_words = parsed.filter(|it| {
+        let of_free_text = parsed.filter(|it| {
             matches!(
                 it.header().kind,
-                EnvelopeKind::Words
+                EnvelopeKind::FreeText
                     | EnvelopeKind::Control
                     | EnvelopeKind::Keys
                     | EnvelopeKind::PersonalKey
             )
         });
-        of_words.filter_map(|it| it.verify_with(&**self.world.crypto(), workspace).ok()).collect()
+        of_free_text.filter_map(|it| it.verify_with(&**self.world.crypto(), workspace).ok()).collect()
     }
 
     /// Decrypts all that the device's secret leads to, as a modified program would.
-    fn decrypt_words(&mut self, name: &str, envelopes: &[VerifiedEnvelope]) -> Vec<TextContent> {
+    fn decrypt_texts(&mut self, name: &str, envelopes: &[VerifiedEnvelope]) -> Vec<TextContent> {
         let identity = self.world.device(name).replica.identity().clone();
         let opened = open_all(&**self.world.crypto(), envelopes, &[identity]);
-        let texts = envelopes.iter().filter(|it| it.header().kind == EnvelopeKind::Words);
+        let texts = envelopes.iter().filter(|it| it.header().kind == EnvelopeKind::FreeText);
         texts
             .filter_map(|it| {
                 Some(
@@ -164,8 +164,8 @@ impl Simulation {
             .collect()
     }
 
-    /// Returns `snapshot` without the words that the user of `reader` needn't have.
-    pub(super) fn words_for(reader: &Workspace, mut snapshot: Workspace) -> Workspace {
+    /// Returns `snapshot` without the free text that the user of `reader` needn't have.
+    pub(super) fn free_text_for(reader: &Workspace, mut snapshot: Workspace) -> Workspace {
         if reader.my_role() >= Some(Role::Facilitator) {
             return snapshot;
         }

@@ -1,4 +1,4 @@
-//! Rules for withdrawing and erasing words. All apply to closed and signed reviews too.
+//! Rules for withdrawing and erasing free text. All apply to closed and signed reviews too.
 
 use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
 
@@ -9,8 +9,8 @@ use crate::control::{
 };
 
 impl PendingOperation<'_> {
-    /// Owners withdraw anyone's words, and other members those that they wrote or recorded.
-    pub(super) fn withdraw_words(
+    /// Owners withdraw anyone's free text, and other members what they wrote or recorded.
+    pub(super) fn withdraw_free_text(
         &mut self,
         author: Result<OperationAuthor, RejectReason>,
         review: ReviewId,
@@ -18,7 +18,7 @@ impl PendingOperation<'_> {
         envelopes: &[EnvelopeId],
     ) -> Result<(), RejectReason> {
         let is_own = self.control.member_id_of(&self.entry.author) == Some(member);
-        // Respondents take back their words also if they were removed meanwhile. A former facilitator's may be part of a result.
+        // Respondents take back their free text also if they were removed meanwhile. A former facilitator's may be part of a result.
         let is_respondent = self
             .control
             .members
@@ -55,7 +55,7 @@ impl PendingOperation<'_> {
     ) -> Result<(), RejectReason> {
         author.require_owner()?;
         self.folded_review(review)?;
-        self.control.words.erased_reviews.insert(review);
+        self.control.erasure.erased_reviews.insert(review);
         self.withdraw_texts(envelopes, &[None]);
         Ok(())
     }
@@ -64,7 +64,7 @@ impl PendingOperation<'_> {
     fn withdraw_texts(&mut self, envelopes: &[EnvelopeId], authors: &[Option<DeviceId>]) {
         let entries = envelopes.iter().flat_map(|id| authors.iter().map(|it| (*id, *it)));
         let texts = WithdrawnTexts(entries.collect());
-        self.control.words.withdrawn.add(&texts);
+        self.control.erasure.withdrawn.add(&texts);
         self.control.erasure_orders.insert(self.id, ErasureOrder::Texts(texts));
     }
 
@@ -78,8 +78,8 @@ impl PendingOperation<'_> {
         if found.removed.is_none() {
             return Err(RejectReason::StillMember);
         }
-        if !self.control.words.erased.contains(&member) {
-            self.control.words.erased.push(member);
+        if !self.control.erasure.erased.contains(&member) {
+            self.control.erasure.erased.push(member);
         }
         self.control.erasure_orders.insert(self.id, ErasureOrder::Member(member));
         Ok(())

@@ -1,4 +1,4 @@
-//! The readers of [words](crate::content::words), and the words that are to be erased.
+//! The readers of [free text](crate::content::free_text), and the free text that is to be erased.
 
 use std::collections::BTreeSet;
 
@@ -6,11 +6,11 @@ use muster_base::ids::{DeviceId, MemberId, ReviewId};
 
 use super::state::ControlState;
 use crate::control::{
-    ERASED_NAME, Invite, Member, WordsScope, WordsStream,
+    ERASED_NAME, Invite, Member, FreeTextScope, FreeTextStream,
     op::{RenameTarget, Role},
 };
 
-/// The control history's statements about words.
+/// The control history's statements about free text.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FoldedErasures {
     /// Erased members, in the order of the history.
@@ -22,20 +22,20 @@ pub struct FoldedErasures {
 
 impl ControlState {
     /// Returns whether `reader` may read `stream`. All members read comments; facilitators and the author read notes.
-    pub fn reads_words(&self, stream: WordsStream, reader: &Member) -> bool {
+    pub fn reads_free_text(&self, stream: FreeTextStream, reader: &Member) -> bool {
         let is_own = reader.id == stream.member;
         let is_facilitator = reader.role >= Role::Facilitator;
         match stream.scope {
-            WordsScope::Plan(assessment) => self.assessments.contains_key(&assessment),
-            WordsScope::Confidential(id) => is_facilitator && self.reviews.contains_key(&id),
-            WordsScope::Answers(id) => (is_own || is_facilitator) && self.reviews.contains_key(&id),
-            WordsScope::Discussion(id) => self.reviews.contains_key(&id),
+            FreeTextScope::Plan(assessment) => self.assessments.contains_key(&assessment),
+            FreeTextScope::Confidential(id) => is_facilitator && self.reviews.contains_key(&id),
+            FreeTextScope::Answers(id) => (is_own || is_facilitator) && self.reviews.contains_key(&id),
+            FreeTextScope::Discussion(id) => self.reviews.contains_key(&id),
         }
     }
 
     /// Replaces the names of erased members everywhere but in the log.
     pub(super) fn hide_erased_names(&mut self) {
-        for (id, number) in self.words.erased.iter().zip(1_u32..) {
+        for (id, number) in self.erasure.erased.iter().zip(1_u32..) {
             let Some(member) = self.members.get_mut(id) else { continue };
             member.is_erased = true;
             member.name = if number == 1 {

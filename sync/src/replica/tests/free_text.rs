@@ -1,4 +1,4 @@
-//! Tests of who can decrypt words, of their merging, and of their erasure. Every text contains [`MARK`].
+//! Tests of who can decrypt free text, of its merging, and of its erasure. Every text contains [`MARK`].
 
 use std::collections::BTreeSet;
 
@@ -6,9 +6,9 @@ use muster_model::{
     content::{
         agreement::Agreement,
         edit::GuestEdit,
-        words::{AnswerField, Subject, TextContent, WordsEdit},
+        free_text::{AnswerField, Subject, TextContent, FreeTextEdit},
     },
-    control::{WordsScope, op::ControlOp},
+    control::{FreeTextScope, op::ControlOp},
     snapshot::signing::SignatureStatus,
 };
 use muster_scoring::answer::{AnswerRoute, evidence::Evidence, judgement::Decision};
@@ -136,7 +136,7 @@ pub(super) fn shown(replica: &mut Replica) -> String {
     marked(&format!("{:?}", replica.snapshot()))
 }
 
-/// Returns the words that any key of `replica` finds in its log, whether it would show them or not.
+/// Returns the free text that any key of `replica` finds in its log, whether it would show it or not.
 pub(super) fn decryptable(replica: &mut Replica) -> String {
     let mut text = String::new();
     for record in all_records(replica) {
@@ -192,13 +192,13 @@ fn notes_of_an_interview_need_no_level_and_stay_with_facilitators() {
     )
     .unwrap();
     let guest = ana.snapshot().members.values().find(|it| it.guest).unwrap().id;
-    let note = WordsEdit::Note {
+    let note = FreeTextEdit::Note {
         review,
         member: guest,
         question: question(0),
         text: "said:private".to_owned(),
     };
-    ana.commit_edit(Edit::Words(note), NOW).unwrap();
+    ana.commit_edit(Edit::FreeText(note), NOW).unwrap();
     assert_eq!(only_review(&ana.snapshot()).lanes[&guest].notes[&question(0)], "said:private");
 
     let answers = vec![(question(0), Some(answer(1, "")))];
@@ -258,14 +258,14 @@ fn a_note_and_a_level_merge_and_two_notes_conflict() {
 }
 
 #[test]
-fn withdrawn_words_are_erased_in_every_version_and_the_signature_holds() {
+fn withdrawn_text_is_erased_in_every_version_and_the_signature_holds() {
     let mut team = Team::answered(Secrecy::Blind);
     let (review, member) = (team.review, member_id(&mut team.ben));
     write(&mut team.ben, review, answer(1, "said:milder"));
     team.sync();
     team.finish();
     let fingerprint = signed_fingerprint(&mut team.ana);
-    let withdraw = Edit::Words(WordsEdit::Withdraw { review, member, question: question(0) });
+    let withdraw = Edit::FreeText(FreeTextEdit::Withdraw { review, member, question: question(0) });
     assert!(team.ana.commit_edit(withdraw.clone(), NOW).is_err());
     team.ben.commit_edit(withdraw, NOW).unwrap();
     team.sync();
@@ -283,7 +283,7 @@ fn a_withdrawal_holds_if_its_author_was_removed_meanwhile() {
     team.ana.commit_edit(Edit::Remove(member), NOW).unwrap();
     team.ben
         .commit_edit(
-            Edit::Words(WordsEdit::Withdraw { review, member, question: question(0) }),
+            Edit::FreeText(FreeTextEdit::Withdraw { review, member, question: question(0) }),
             NOW,
         )
         .unwrap();
@@ -299,7 +299,7 @@ fn a_revoked_device_erases_nothing() {
     sync(&mut team.ben, &mut stolen);
     team.ben.commit_edit(Edit::RevokeDevice(stolen.identity().device_id()), NOW).unwrap();
     let before = shown(&mut team.ben);
-    let withdraw = Edit::Words(WordsEdit::Withdraw { review, member, question: question(0) });
+    let withdraw = Edit::FreeText(FreeTextEdit::Withdraw { review, member, question: question(0) });
     stolen.commit_edit(withdraw, NOW).unwrap();
     send_records(&mut stolen, &mut team.ben);
     team.sync();
@@ -307,14 +307,14 @@ fn a_revoked_device_erases_nothing() {
 }
 
 #[test]
-fn an_erased_member_leaves_levels_and_signatures_but_no_words() {
+fn an_erased_member_leaves_levels_and_signatures_but_no_free_text() {
     let mut team = Team::answered(Secrecy::Blind);
     team.finish();
     let (fingerprint, ben) = (signed_fingerprint(&mut team.ana), member_id(&mut team.ben));
     assert_eq!(team.ana.request_book().address(team.review, ben), "said:address");
     assert_eq!(team.ana.request_book().contacts[0].entry.words, "said:address");
-    assert!(team.cleo.commit_edit(Edit::Words(WordsEdit::Erase(ben)), NOW).is_err());
-    team.ana.commit_edit(Edit::Words(WordsEdit::Erase(ben)), NOW).unwrap();
+    assert!(team.cleo.commit_edit(Edit::FreeText(FreeTextEdit::Erase(ben)), NOW).is_err());
+    team.ana.commit_edit(Edit::FreeText(FreeTextEdit::Erase(ben)), NOW).unwrap();
     // Ben's device still has everything, and sends it again.
     team.sync();
     for replica in [&mut team.ana, &mut team.cleo] {
@@ -329,7 +329,7 @@ fn an_erased_member_leaves_levels_and_signatures_but_no_words() {
 }
 
 #[test]
-fn a_member_neither_writes_nor_withdraws_the_words_of_another() {
+fn a_member_neither_writes_nor_withdraws_the_free_text_of_another() {
     let mut team = Team::answered(Secrecy::Open);
     let (review, ben, cleo) = (team.review, member_id(&mut team.ben), member_id(&mut team.cleo));
     let before = only_review(&team.ana.snapshot()).clone();
@@ -338,18 +338,18 @@ fn a_member_neither_writes_nor_withdraws_the_words_of_another() {
         Subject::Comment(question(0)),
         Subject::Dissent(question(0)),
     ];
-    for scope in WordsScope::of_review(review) {
+    for scope in FreeTextScope::of_review(review) {
         for subject in subjects.clone() {
             let text = TextContent::new(scope.of(ben), subject, "forged".to_owned(), NOW);
             let key = any_key(&team.cleo, control_key(&team.cleo));
             team.cleo
-                .write_envelope(EnvelopeKind::Words, text.stream.id(), &key, &text.encode())
+                .write_envelope(EnvelopeKind::FreeText, text.stream.id(), &key, &text.encode())
                 .unwrap();
         }
     }
     let envelopes: Vec<_> = team.cleo.index().all_ids().map(|(id, _)| id).collect();
     let withdraw =
-        |member| ControlOp::WithdrawWords { review, member, envelopes: envelopes.clone() };
+        |member| ControlOp::WithdrawFreeText { review, member, envelopes: envelopes.clone() };
     assert!(team.cleo.commit_op(withdraw(ben), NOW).is_err());
     team.cleo.commit_op(withdraw(cleo), NOW).unwrap();
     team.sync();
@@ -381,14 +381,14 @@ fn a_facilitator_erases_only_what_they_recorded_and_an_owner_anything() {
     ana.commit_edit(Edit::SetRole { member: member_id(&mut cleo), role: Role::Facilitator }, NOW)
         .unwrap();
     let note = |at, text: &str| {
-        Edit::Words(WordsEdit::Note {
+        Edit::FreeText(FreeTextEdit::Note {
             review,
             member,
             question: question(at),
             text: text.to_owned(),
         })
     };
-    let withdraw = |at| Edit::Words(WordsEdit::Withdraw { review, member, question: question(at) });
+    let withdraw = |at| Edit::FreeText(FreeTextEdit::Withdraw { review, member, question: question(at) });
     ana.commit_edit(note(0, "said:first"), NOW).unwrap();
     sync(&mut ana, &mut cleo);
     cleo.commit_edits(vec![note(1, "said:second"), note(2, "said:third")], NOW).unwrap();
@@ -396,7 +396,7 @@ fn a_facilitator_erases_only_what_they_recorded_and_an_owner_anything() {
     cleo.commit_edit(withdraw(1), NOW).unwrap();
     // A modified program names Ana's envelopes all the same, also in the name of the guest.
     let envelopes = ana.index().all_ids().map(|(id, _)| id).collect();
-    let forged = ControlOp::WithdrawWords { review, member, envelopes };
+    let forged = ControlOp::WithdrawFreeText { review, member, envelopes };
     cleo.commit_op(forged.clone(), NOW).unwrap();
     let as_guest = cleo.write_for_guest(member, NOW, |it| it.write_one(forged, NOW));
     assert_eq!(refusal(as_guest), RejectReason::StandIn.into());
@@ -412,7 +412,7 @@ fn a_successor_has_no_copy_of_the_interviews_that_a_handover_erased() {
     let Team { mut ana, mut ben, review, .. } = Team::new(Secrecy::Blind);
     let (member, text) = (guests::add_guest(&mut ana, "Dora"), "said:frankly".to_owned());
     ana.commit_edit(
-        Edit::Words(WordsEdit::Note { review, member, question: question(0), text }),
+        Edit::FreeText(FreeTextEdit::Note { review, member, question: question(0), text }),
         NOW,
     )
     .unwrap();

@@ -1,6 +1,6 @@
-//! *Words*: what a person typed or said. They are notes, reasons, open answers, evidence, comments, dissent and addresses.
+//! *Free text*: what a person typed or said, such as notes, reasons, open answers, evidence, comments, dissent and addresses.
 //!
-//! Words are stored apart from levels, under keys that are never published. Each [`Text`] has an envelope of its own and
+//! Free text is stored apart from levels, under keys that are never published. Each [`Text`] has an envelope of its own and
 //! needs no other, so any of them can be erased. The snapshot joins those that this device may read to the levels.
 //!
 //! **Invariant:** no score, fingerprint or signature depends on a [`Text`].
@@ -14,18 +14,18 @@ use muster_base::{
 use muster_scoring::answer::{AnswerRoute, evidence::Evidence};
 use serde::{Deserialize, Serialize};
 
-use crate::control::{WordsScope, WordsStream, op::Role};
+use crate::control::{FreeTextScope, FreeTextStream, op::Role};
 
-/// A user's change of words.
+/// A user's change of free text.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum WordsEdit {
+pub enum FreeTextEdit {
     /// Writes a note, with or without a level. For a guest, it is a note of an interview.
     Note { review: ReviewId, member: MemberId, question: NodeId, text: String },
-    /// Erases every version of the words of an answer: the user's own, or a guest's. The level stays.
+    /// Erases every version of the free text of an answer: the user's own, or a guest's. The level stays.
     Withdraw { review: ReviewId, member: MemberId, question: NodeId },
-    /// Removes a member, unless that has happened, and erases all their words.
+    /// Removes a member, unless that has happened, and erases all their free text.
     Erase(MemberId),
-    /// Erases all words of a review that have reached this device.
+    /// Erases all free text of a review that has reached this device.
     EraseNotes(ReviewId),
     /// Keeps a line until a facilitator settles it. An empty text settles it.
     Unclear(UnclearLine),
@@ -61,13 +61,13 @@ pub enum Subject {
     ActionComment(ActionId),
     /// The address of the request with this code.
     Address(String),
-    /// The words that go with the note on a request that has this id, such as the reason for declining.
+    /// The free text that goes with the note on a request that has this id, such as the reason for declining.
     Contact(u64),
     /// An [`UnclearLine`].
     Unclear(LineTopic),
 }
 
-/// A part of an answer that consists of words.
+/// A part of an answer that consists of free text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum AnswerField {
     Note,
@@ -77,10 +77,10 @@ pub enum AnswerField {
     Evidence,
 }
 
-/// The payload of an envelope of words, in postcard. The order of all fields and variants is the format.
+/// The payload of an envelope of free text, in postcard. The order of all fields and variants is the format.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TextContent {
-    pub stream: WordsStream,
+    pub stream: FreeTextStream,
     pub subject: Subject,
     pub text: String,
     /// Time, as claimed by the author.
@@ -97,7 +97,7 @@ pub struct TextContent {
 
 impl TextContent {
     /// Returns a text that follows no other.
-    pub fn new(stream: WordsStream, subject: Subject, text: String, at: Timestamp) -> Self {
+    pub fn new(stream: FreeTextStream, subject: Subject, text: String, at: Timestamp) -> Self {
         Self {
             stream,
             subject,
@@ -116,7 +116,7 @@ impl TextContent {
 
     /// Returns whether `author` may write it as `role`.
     pub(crate) fn allows_author(&self, author: MemberId, role: Role) -> bool {
-        use WordsScope::{Answers, Confidential, Discussion, Plan};
+        use FreeTextScope::{Answers, Confidential, Discussion, Plan};
         let is_own = author == self.stream.member;
         match (&self.subject, self.stream.scope) {
             (Subject::Answer(..), Answers(_) | Confidential(_)) => {

@@ -1,7 +1,7 @@
-//! Takes the words out of new answers, and joins stored words to their levels.
+//! Takes the free text out of new answers, and joins stored texts to their levels.
 //!
 //! A note stays when the level changes. Each text names the level that it was written for, so that a level which was
-//! pinned, signed or replaced is shown with the words of its time.
+//! pinned, signed or replaced is shown with the free text of its time.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -18,10 +18,10 @@ use muster_scoring::answer::{
 };
 
 use crate::{
-    content::words::{
+    content::free_text::{
         AnswerField, Subject, Text, TextContent, Texts, current_versions, versions_of,
     },
-    control::{WordsScope, WordsStream},
+    control::{FreeTextScope, FreeTextStream},
     document::Lane,
 };
 
@@ -30,14 +30,14 @@ const FIELDS: [AnswerField; 3] = [AnswerField::Note, AnswerField::Value, AnswerF
 /// Most concurrent versions of a text that are shown or replaced at once.
 const MAX_CONCURRENT: usize = 16;
 
-/// The words of one respondent's answers in one review, as far as this device may read them.
+/// The free text of one respondent's answers in one review, as far as this device may read it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct AnswerWords {
-    /// Their own words, and the notes of interviews.
+pub struct AnswerFreeText {
+    /// Their own free text, and the notes of interviews.
     pub(crate) streams: [Texts; 2],
 }
 
-impl AnswerWords {
+impl AnswerFreeText {
     /// Returns all versions of a field, the latest last.
     fn versions(&self, question: &NodeId, field: AnswerField) -> Vec<&Text> {
         let subject = Subject::Answer(question.clone(), field);
@@ -72,10 +72,10 @@ impl AnswerWords {
             .map_or("", |it| &it.content.text)
     }
 
-    /// Returns the texts that store the words of `answer` in `stream`. Unchanged words need none.
+    /// Returns the texts that store the free text of `answer` in `stream`. Unchanged free text needs none.
     pub fn changed_texts(
         &self,
-        stream: WordsStream,
+        stream: FreeTextStream,
         question: &NodeId,
         answer: &Answer,
         at: Timestamp,
@@ -106,31 +106,31 @@ impl AnswerWords {
         texts
     }
 
-    /// Returns the answer to `question` that counts in `lane`, with its words.
+    /// Returns the answer to `question` that counts in `lane`, with its free text.
     pub fn answer(&self, lane: Lane<'_>, question: &NodeId) -> Option<Answer> {
         let mut state = lane.answer(question)?;
         self.join_state(question, &mut state, &|it| lane.0.has_edits(&[it]));
         state.now.answer.map(Arc::unwrap_or_clone)
     }
 
-    /// Returns the current answers of `lane` with their words.
+    /// Returns the current answers of `lane` with their free text.
     pub(crate) fn answers(&self, lane: Lane<'_>) -> BTreeMap<NodeId, AnswerState> {
         let mut answers = lane.answers();
-        let mut with_words = BTreeSet::new();
+        let mut with_text = BTreeSet::new();
         for text in self.streams.iter().flat_map(|it| it.iter()) {
             if let Subject::Answer(question, _) = &text.content.subject {
-                with_words.insert(question);
+                with_text.insert(question);
             }
         }
         for (question, state) in &mut answers {
-            if with_words.contains(question) || !is_plain_level(state) {
+            if with_text.contains(question) || !is_plain_level(state) {
                 self.join_state(question, state, &|it| lane.0.has_edits(&[it]));
             }
         }
         answers
     }
 
-    /// Returns the answers of `lane` as of `heads`. Those that are still among the `current` ones have the current words.
+    /// Returns the answers of `lane` as of `heads`. Those that are still among the `current` ones have the current free text.
     pub(crate) fn answers_at(
         &self,
         lane: Lane<'_>,
@@ -177,7 +177,7 @@ impl AnswerWords {
         notes
     }
 
-    /// Adds the words to the `levels` that were ever given to `question`. A changed note is an entry of its own.
+    /// Adds the free text to the `levels` that were ever given to `question`. A changed note is an entry of its own.
     pub(crate) fn history(&self, question: &NodeId, levels: Vec<PastAnswer>) -> Vec<PastAnswer> {
         let notes = self.versions(question, AnswerField::Note);
         let mut history = Vec::new();
@@ -201,7 +201,7 @@ impl AnswerWords {
         history
     }
 
-    /// Adds the words to each concurrent level. Concurrent notes on one level become conflicting answers.
+    /// Adds the free text to each concurrent level. Concurrent notes on one level become conflicting answers.
     fn join_state(
         &self,
         question: &NodeId,
@@ -289,7 +289,7 @@ fn is_plain_level(state: &AnswerState) -> bool {
 }
 
 fn is_confidential(text: &Text) -> bool {
-    matches!(text.content.stream.scope, WordsScope::Confidential(_))
+    matches!(text.content.stream.scope, FreeTextScope::Confidential(_))
 }
 
 /// Gives `version` the device and time of `note`.

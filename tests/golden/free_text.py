@@ -1,6 +1,6 @@
-"""Lists the words in a bundle that a device can decrypt with all its keys, by sync/PROTOCOL.md and with none of Muster's code.
+"""Lists the free text in a bundle that a device can decrypt with all its keys, by sync/PROTOCOL.md and with none of Muster's code.
 
-usage: words.py BUNDLE KEY_FILE     The bundle must be for that device, and the key file unprotected.
+usage: free_text.py BUNDLE KEY_FILE     The bundle must be for that device, and the key file unprotected.
 """
 
 import re
@@ -11,7 +11,7 @@ import pyrage
 from nacl.bindings import crypto_aead_xchacha20poly1305_ietf_decrypt as decrypt
 from verify import KDF, D, H, Postcard, age_identity, open_bundle, require, verify_bundle
 
-CONTROL, KEYS, WORDS, PERSONAL_KEY = 0, 3, 5, 6
+CONTROL, KEYS, FREE_TEXT, PERSONAL_KEY = 0, 3, 5, 6
 SCOPES = ["answers", "confidential", "discussion", "plan"]
 
 
@@ -75,7 +75,7 @@ def all_keys(workspace, records, identity):
     return keys
 
 
-# F. Words
+# F. Free text
 
 
 def read_text(stream, payload):
@@ -96,7 +96,7 @@ def main(bundle, key_file):
     identity = age_identity(bytes.fromhex(re.search(r"^seed (\w+)", key_file.read_text(), re.MULTILINE)[1]))
     workspace, records, listed = open_bundle(bundle.read_bytes(), identity)
     verify_bundle(workspace, records, listed)
-    print(*sorted(read_text(*it) for it in payloads(records, all_keys(workspace, records, identity), WORDS)))
+    print(*sorted(read_text(*it) for it in payloads(records, all_keys(workspace, records, identity), FREE_TEXT)))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-//! Second implementation of the rules: orders to erase words.
+//! Second implementation of the rules: orders to erase free text.
 
 use muster_model::control::op::Role;
 
@@ -7,7 +7,7 @@ use crate::history::{DEVICES, Device, OpIndex};
 
 impl ReferenceFold<'_> {
     /// Withdraws a text. Below owner, that holds only if the author wrote it, or recorded it for `whose`.
-    pub(super) fn withdraw_words(
+    pub(super) fn withdraw_free_text(
         &mut self,
         index: OpIndex,
         review: OpIndex,

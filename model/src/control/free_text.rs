@@ -1,4 +1,4 @@
-//! The streams in which words are stored. Each is erased as a whole.
+//! The streams in which free text is stored. Each is erased as a whole.
 
 use muster_base::ids::{AssessmentId, MemberId, ReviewId, StreamId};
 use serde::{Deserialize, Serialize};
@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 /// The name of an erased member. From the second on, a number follows.
 pub const ERASED_NAME: &str = "Former participant";
 
-/// The occasion of words, which decides their [readers](crate::control::fold::ControlState::reads_words).
+/// The occasion of free text, which decides its [readers](crate::control::fold::ControlState::reads_free_text).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum WordsScope {
-    /// The words of a respondent's answers.
+pub enum FreeTextScope {
+    /// The free text of a respondent's answers.
     Answers(ReviewId),
     /// Notes of interviews, addresses, and unclear lines of replies.
     Confidential(ReviewId),
@@ -19,29 +19,29 @@ pub enum WordsScope {
     Plan(AssessmentId),
 }
 
-impl WordsScope {
+impl FreeTextScope {
     /// Returns all scopes of `review`.
     pub fn of_review(review: ReviewId) -> [Self; 3] {
         [Self::Answers(review), Self::Confidential(review), Self::Discussion(review)]
     }
 
-    /// Returns the words of `member` in this scope.
-    pub fn of(self, member: MemberId) -> WordsStream {
-        WordsStream { scope: self, member }
+    /// Returns the free text of `member` in this scope.
+    pub fn of(self, member: MemberId) -> FreeTextStream {
+        FreeTextStream { scope: self, member }
     }
 }
 
-/// The words of one member in one scope.
+/// The free text of one member in one scope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct WordsStream {
-    pub scope: WordsScope,
-    /// The person whose words they are, also if a facilitator wrote them down.
+pub struct FreeTextStream {
+    pub scope: FreeTextScope,
+    /// The person whose free text it is, also if a facilitator wrote it down.
     pub member: MemberId,
 }
 
-impl WordsStream {
+impl FreeTextStream {
     /// Returns the id in the headers of its envelopes.
     pub fn id(self) -> StreamId {
-        StreamId::words(&postcard::to_stdvec(&self.scope).unwrap_or_default(), self.member)
+        StreamId::free_text(&postcard::to_stdvec(&self.scope).unwrap_or_default(), self.member)
     }
 }
