@@ -3,8 +3,8 @@
 pub mod action;
 pub mod agreement;
 pub mod edit;
-pub mod retrospect;
+pub mod free_text;
 pub mod patch;
+pub mod retrospect;
 pub mod splice;
 pub mod summary;
-pub mod free_text;

@@ -2,18 +2,18 @@
 //! them ([`fold`]), and their description for people ([`history_event`]).
 
 pub mod fold;
+mod free_text;
 pub mod history_event;
 mod member;
 pub mod op;
 mod review;
-mod free_text;
 
 pub use self::{
     fold::{Claimant, ControlState, JoinClaim, fold_history},
+    free_text::{ERASED_NAME, FreeTextScope, FreeTextStream},
     member::{Invite, JoinRequest, Member, WaitReason},
     review::{
         Amendment, AmendmentKind, Assessment, Correction, FixedNames, MAX_NOTE, ReviewAlarm,
         ReviewState, Visibility,
     },
-    free_text::{ERASED_NAME, FreeTextScope, FreeTextStream},
 };

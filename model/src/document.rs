@@ -23,7 +23,7 @@ pub use self::{
     answer_free_text::AnswerFreeText,
     dossier::{Dossier, DossierEdit, SettingsPage},
     dossier_view::{
-        DossierView, ConflictContent, ConflictingAgreements, ConflictingValue, LateDecision,
+        ConflictContent, ConflictingAgreements, ConflictingValue, DossierView, LateDecision,
     },
     edit::{DocumentEdit, EditError, InvalidEdit},
     export::{ExportedValue, export_document},

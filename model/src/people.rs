@@ -17,5 +17,5 @@ pub use self::{
     change_member::{RemoveMember, SetRole},
     erase::{EraseMember, EraseNotes},
     hand_over::MakeOwner,
-    invite::{CreateTicket, DecideRequest, Invitee, InvitationTerms, RevokeInvitation},
+    invite::{CreateTicket, DecideRequest, InvitationTerms, Invitee, RevokeInvitation},
 };

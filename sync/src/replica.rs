@@ -89,7 +89,7 @@ use crate::{
         keys::{KeysPayload, PersonalKeyPayload, identity::Identity},
         ticket,
     },
-    store::{EnvelopeStore, StoreError, LogRecord},
+    store::{EnvelopeStore, LogRecord, StoreError},
 };
 
 /// Number of records that are read from the log at once.

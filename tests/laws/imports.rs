@@ -56,7 +56,8 @@ fn import(framework: &Arc<Framework>, tables: Vec<ImportedContent>) -> (Brief, u
         let (assessment, day) = (ReviewedAssessment::Existing(id), Date::new(year, 1, 1).unwrap());
         let intent = ImportReview { assessment, title: year.to_string(), day, content };
         let workspace = &world.snapshot(FACILITATOR);
-        let changeset = intent.prepare(&IntentContext { workspace, now: NOW, today: NOW.date() }).unwrap();
+        let changeset =
+            intent.prepare(&IntentContext { workspace, now: NOW, today: NOW.date() }).unwrap();
         world.device(FACILITATOR).replica.commit_edits(changeset.into_edits(), NOW).unwrap();
     }
     let workspace = world.snapshot(FACILITATOR);

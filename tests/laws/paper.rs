@@ -65,7 +65,8 @@ pub(crate) fn check_fit(workspace: &Workspace, review: ReviewId, today: Date) ->
 
 fn commit(world: &mut World, intent: &impl Intent) {
     let workspace = &world.snapshot(FACILITATOR);
-    let changeset = intent.prepare(&IntentContext { workspace, now: NOW, today: NOW.date() }).unwrap();
+    let changeset =
+        intent.prepare(&IntentContext { workspace, now: NOW, today: NOW.date() }).unwrap();
     world.device(FACILITATOR).replica.commit_edits(changeset.into_edits(), NOW).unwrap();
 }
 

@@ -308,7 +308,11 @@ impl Series {
             let reason = (!self.ledger.left_out.remove(&id)).then(|| "Outsourced".to_owned());
             let intent = LeaveOut { review, questions: [id.clone()].into(), reason };
             let workspace = &self.snapshot();
-            match intent.prepare(&IntentContext { workspace, now: self.now, today: self.ledger.day }) {
+            match intent.prepare(&IntentContext {
+                workspace,
+                now: self.now,
+                today: self.ledger.day,
+            }) {
                 Err(Refusal::Setting(_)) => continue,
                 changeset => self.write(changeset.unwrap().into_edits()),
             };

@@ -85,7 +85,8 @@ impl DemoDevice {
     ) -> Result<(), DemoError> {
         let (workspace, now) = (self.workspace(id)?, clock::now());
         let failed = |err| DemoError::Command(self.person.name.to_owned(), err);
-        let changeset = intent.prepare(&IntentContext { workspace: &workspace, now, today: now.date() });
+        let changeset =
+            intent.prepare(&IntentContext { workspace: &workspace, now, today: now.date() });
         let changeset = changeset.map_err(|it| failed(CommandError::Refused(it)))?;
         self.node.commit(id, changeset).await.map(drop).map_err(failed)
     }

@@ -30,7 +30,7 @@ use muster_scoring::{
 };
 use muster_sync::{
     format::request_book::{
-        AskedMember, FormPart, FormOutline, FormTool, RequestBook, RequestSettings,
+        AskedMember, FormOutline, FormPart, FormTool, RequestBook, RequestSettings,
     },
     node::NodeHandle,
 };
@@ -249,7 +249,8 @@ impl WriteForm {
 
     fn compose(&self) -> Result<(FormOutline, Vec<u8>), Advice> {
         let framework = &self.framework.in_language(self.language.code());
-        let (outline, names) = (self.to_outline(framework), question_text::question_names(framework));
+        let (outline, names) =
+            (self.to_outline(framework), question_text::question_names(framework));
         if outline.parts.is_empty() {
             return Err(Advice::new(tr!("ask-form-nobody"), ""));
         }

@@ -245,7 +245,11 @@ impl<'a, D> PageContext<'a, D> {
     }
 
     /// Prepares an intent in `workspace`, which needn't be the one shown.
-    pub fn prepare_in(&self, workspace: &Workspace, intent: &dyn Intent) -> Result<Changeset, String> {
+    pub fn prepare_in(
+        &self,
+        workspace: &Workspace,
+        intent: &dyn Intent,
+    ) -> Result<Changeset, String> {
         intent.prepare(&self.intent_context(workspace)).map_err(|it| refusal::headline(&it))
     }
 

@@ -19,8 +19,8 @@ use muster_scoring::answer::{
 use super::{
     action::{ActionEntry, FollowUpEntry},
     agreement::Agreement,
-    patch::Patch,
     free_text::FreeTextEdit,
+    patch::Patch,
 };
 use crate::control::op::{RenameTarget, Role, Secrecy, WorkDecision};
 
@@ -259,7 +259,9 @@ impl Edit {
             | GuestEdit::AnswerByName { review, .. }
             | GuestEdit::Submit { review, .. },
         )
-        | Self::FreeText(FreeTextEdit::Note { review, .. } | FreeTextEdit::Withdraw { review, .. })
+        | Self::FreeText(
+            FreeTextEdit::Note { review, .. } | FreeTextEdit::Withdraw { review, .. },
+        )
         | Self::Agree { review, .. }
         | Self::Comment { review, .. }
         | Self::Submit(review)

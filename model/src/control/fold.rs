@@ -20,18 +20,18 @@ mod causal_index;
 mod descriptions;
 mod disputes;
 mod erasures;
+mod exemptions;
 mod finishes;
+mod free_text;
 mod invitations;
 mod keys;
 mod listed;
 mod marks;
 mod order;
-mod exemptions;
 mod recoveries;
 mod revocations;
 mod rules;
 mod state;
-mod free_text;
 
 #[cfg(test)]
 pub(crate) mod tests;
@@ -46,8 +46,8 @@ use muster_base::{
 pub(crate) use self::disputes::Standpoint;
 use self::{
     causal_index::CausalIndex,
-    order::OperationQueue,
     exemptions::Exemptions,
+    order::OperationQueue,
     revocations::{Revocation, Revocations},
     rules::PendingOperation,
 };
@@ -55,15 +55,15 @@ pub use self::{
     disputes::{Claim, Dispute, DisputeState},
     erasures::{ErasureOrder, WithdrawnTexts},
     finishes::{FoldedFinish, FoldedSignature},
+    free_text::FoldedErasures,
     keys::NamedKeys,
     marks::{DeviceMark, MarkReason},
     recoveries::{RecoveryCode, RecoveryCodeStatus, SuspendedRecovery},
     rules::RejectReason,
     state::{
-        ControlState, FolderSwitch, FormerDevice, FoldedLane, LaneSubmission, FoldedReview,
+        ControlState, FoldedLane, FoldedReview, FolderSwitch, FormerDevice, LaneSubmission,
         RoleChange, RoleHistory,
     },
-    free_text::FoldedErasures,
 };
 use super::history_event::HistoryLine;
 use crate::control::op::{ControlEntry, DeviceCard};

@@ -24,10 +24,12 @@ use muster_scoring::answer::{
     setting::{Setting, SettingKey},
 };
 
-use self::entry::{DossierKey, RequestsId, entry_text, from_json, read_setting, read_status_report};
+use self::entry::{
+    DossierKey, RequestsId, entry_text, from_json, read_setting, read_status_report,
+};
 pub(crate) use self::parts::DossierPart;
 use super::{
-    AuthoredValue, DossierView, ConflictContent, ConflictingValue, DocumentEdit, InvalidEdit,
+    AuthoredValue, ConflictContent, ConflictingValue, DocumentEdit, DossierView, InvalidEdit,
     LateDecision, PastValue, shared_document::SharedDocument,
 };
 use crate::content::{

@@ -4,7 +4,7 @@ use muster_scoring::answer::evidence::{Evidence, EvidenceContent};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Dossier, DocumentEdit, DocumentKind, Lane};
+use super::{DocumentEdit, DocumentKind, Dossier, Lane};
 
 impl DocumentKind {
     /// Returns the number of entries in `edit` with an unknown key, field or variant.

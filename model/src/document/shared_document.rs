@@ -31,7 +31,7 @@ use muster_base::{
 };
 
 use super::{
-    AuthoredValue, Dossier, DocumentEdit, EditError, InvalidEdit, PastValue,
+    AuthoredValue, DocumentEdit, Dossier, EditError, InvalidEdit, PastValue,
     edit::{EditContent, MAX_PARENTS, TextBase, TextEdit, count_operations, lowest_start},
 };
 

@@ -26,7 +26,8 @@ impl Intent for EraseMember {
         }
         let mut cautions = vec![Caution::Erases(self.0)];
         if member.removed.is_none() {
-            cautions.extend_from_slice(RemoveMember::KeepAnswers(self.0).prepare(context)?.cautions());
+            cautions
+                .extend_from_slice(RemoveMember::KeepAnswers(self.0).prepare(context)?.cautions());
             cautions.retain(|it| !matches!(it, Caution::AnswersStay { .. } | Caution::Clock(_)));
         }
         Ok(Changeset::new(context, vec![Edit::FreeText(FreeTextEdit::Erase(self.0))])

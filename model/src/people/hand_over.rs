@@ -50,7 +50,8 @@ impl Intent for MakeOwner {
             context.workspace.has_interview_notes_for(Role::Owner).then_some(of_notes),
         );
         match self.to {
-            Some(member) if (SetRole { member, role: Role::Owner }).prepare(context)?.is_empty() => {}
+            Some(member)
+                if (SetRole { member, role: Role::Owner }).prepare(context)?.is_empty() => {}
             Some(member) => {
                 edits.push(Edit::SetRole { member, role: Role::Owner });
                 cautions.push(Caution::NewOwner(member));

@@ -249,7 +249,8 @@ mod tests {
 
     #[test]
     fn observers_and_devices_get_no_dimensions() {
-        let is_asked = |invitee| !prepare(Role::Owner, invitee, "Ida").unwrap().dimensions.is_empty();
+        let is_asked =
+            |invitee| !prepare(Role::Owner, invitee, "Ida").unwrap().dimensions.is_empty();
         assert!(is_asked(Invitee::DEFAULT));
         assert!(!is_asked(Invitee::NewMember(Role::Observer)));
         assert!(!is_asked(Invitee::DeviceOf(member(0))));

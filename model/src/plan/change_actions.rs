@@ -209,7 +209,8 @@ mod tests {
     #[test]
     fn a_new_action_is_trimmed_has_no_empty_fields_and_names_its_review() {
         let title = |text: &str| ActionEntry::Title(text.to_owned());
-        let changeset = add(Role::Facilitator, &[title(" Rehearse "), ActionEntry::Due(None)]).unwrap();
+        let changeset =
+            add(Role::Facilitator, &[title(" Rehearse "), ActionEntry::Due(None)]).unwrap();
         let entries =
             vec![(ACTION, title("Rehearse")), (ACTION, ActionEntry::Review(Some(REVIEW)))];
         assert_eq!(changeset.edits(), [Edit::Plan { assessment: ASSESSMENT, entries }]);

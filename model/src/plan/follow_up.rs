@@ -53,7 +53,8 @@ impl Intent for CompleteRoutine {
             return Ok(Changeset::default());
         }
         let value = FollowUpValue::Completion { figure: self.figure.clone() };
-        let changeset = prepare_follow_up(context, assessment, FollowUpKey::Completion(id, day), Some(value));
+        let changeset =
+            prepare_follow_up(context, assessment, FollowUpKey::Completion(id, day), Some(value));
         if days.last() >= Some(&day) {
             return Ok(changeset);
         }
@@ -78,7 +79,8 @@ impl Intent for WithdrawCompletion {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { assessment, routine: id, day } = *self;
         let (routine, days) = find_routine(context.workspace, assessment, id)?;
-        let changeset = prepare_follow_up(context, assessment, FollowUpKey::Completion(id, day), None);
+        let changeset =
+            prepare_follow_up(context, assessment, FollowUpKey::Completion(id, day), None);
         let (action, next) =
             (context.workspace.action(assessment, id)?, Some(routine.next_after(day)));
         let due = match days.as_slice() {
@@ -91,7 +93,8 @@ impl Intent for WithdrawCompletion {
             }
         };
         Ok(changeset.then(
-            ChangeActions { assessment, review: None, entries: vec![(id, due)] }.prepare(context)?,
+            ChangeActions { assessment, review: None, entries: vec![(id, due)] }
+                .prepare(context)?,
         ))
     }
 }
@@ -145,8 +148,8 @@ impl Intent for SetFindingStatus {
             let response = (!response.is_empty()).then_some(response);
             let change =
                 Some(FindingChange { status: Some(status), response, ..FindingChange::default() });
-            let changeset =
-                ChangeFindings { review: review.id, id: self.id.clone(), change }.prepare(context)?;
+            let changeset = ChangeFindings { review: review.id, id: self.id.clone(), change }
+                .prepare(context)?;
             return Ok(changeset.then(prepare_follow_up(context, review.assessment, key, None)));
         }
         let stored =

@@ -11,7 +11,7 @@ use super::RecordAnswers;
 use crate::{
     content::{
         edit::{Edit, GuestEdit},
-        free_text::{UnclearLine, FreeTextEdit},
+        free_text::{FreeTextEdit, UnclearLine},
     },
     intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},

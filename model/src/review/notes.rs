@@ -63,7 +63,9 @@ impl Intent for WithdrawFreeText {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let (Self { review, guest, question }, workspace) = (self.clone(), context.workspace);
         workspace.may(Permission::WithdrawFreeText(review, guest))?;
-        let edit = FreeTextEdit::Withdraw { review, member: workspace.respondent(guest)?, question };
-        Ok(Changeset::new(context, vec![Edit::FreeText(edit)]).with_cautions([Caution::WithdrawsFreeText]))
+        let edit =
+            FreeTextEdit::Withdraw { review, member: workspace.respondent(guest)?, question };
+        Ok(Changeset::new(context, vec![Edit::FreeText(edit)])
+            .with_cautions([Caution::WithdrawsFreeText]))
     }
 }

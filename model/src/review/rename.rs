@@ -77,7 +77,10 @@ mod tests {
         assert!(it.prepare(&rename(me, "Mara ")).unwrap().is_empty());
         assert!(matches!(it.prepare(&rename(me, "jonas")), Err(Refusal::NameTaken { .. })));
         for of in [other, RenameTarget::Workspace] {
-            assert_eq!(it.prepare(&rename(of, "")), Err(Refusal::RoleTooLow(Permission::Rename(of))));
+            assert_eq!(
+                it.prepare(&rename(of, "")),
+                Err(Refusal::RoleTooLow(Permission::Rename(of)))
+            );
         }
     }
 

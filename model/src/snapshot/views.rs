@@ -14,6 +14,7 @@ mod batch;
 mod documents;
 mod expired;
 mod fingerprint;
+mod free_text;
 mod lane;
 mod late_work;
 mod log_order;
@@ -23,7 +24,6 @@ mod sign_off;
 mod snapshot;
 mod unread;
 mod unreadable;
-mod free_text;
 
 #[cfg(test)]
 mod tests;
@@ -45,8 +45,8 @@ use muster_scoring::framework::Framework;
 
 pub(crate) use self::fingerprint::fingerprint_text;
 use self::{
-    documents::DocumentStore, lane::pinned_edits, log_order::LogOrder, review::ReviewCache,
-    sign_off::CheckedSignature, unread::UnreadReviews, free_text::FreeTextStore,
+    documents::DocumentStore, free_text::FreeTextStore, lane::pinned_edits, log_order::LogOrder,
+    review::ReviewCache, sign_off::CheckedSignature, unread::UnreadReviews,
 };
 pub use self::{
     documents::{DocumentSource, DocumentSummary},
@@ -58,11 +58,11 @@ use super::{GuestHistory, QuestionHistory};
 use crate::{
     control::{
         Visibility,
-        fold::{ControlState, JoinClaim, RejectReason, FoldedReview, Standpoint, fold_history},
+        fold::{ControlState, FoldedReview, JoinClaim, RejectReason, Standpoint, fold_history},
         history_event::HistoryLine,
         op::ControlEntry,
     },
-    document::{Dossier, DocumentEdit, EditError, Lane, SharedDocument},
+    document::{DocumentEdit, Dossier, EditError, Lane, SharedDocument},
 };
 
 /// Returns whether the holder of the key and the device signed a claim. The cryptography lives elsewhere.

@@ -12,11 +12,11 @@ mod authors;
 mod corrections;
 mod disputes;
 mod finishes;
+mod free_text;
 mod joining;
 mod recovery;
 mod reviews;
 mod rights;
-mod free_text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -385,7 +385,9 @@ impl<'a> ReferenceFold<'a> {
     fn next(&self, unread: &BTreeSet<OpIndex>) -> Option<OpIndex> {
         let ready = unread.iter().copied().filter(|index| {
             let parents = self.entries[*index].parents.iter().copied();
-            parents.chain(self.assumed.exemptions.read_before(*index)).all(|it| !unread.contains(&it))
+            parents
+                .chain(self.assumed.exemptions.read_before(*index))
+                .all(|it| !unread.contains(&it))
         });
         ready.min_by_key(|index| {
             let entry = &self.entries[*index];

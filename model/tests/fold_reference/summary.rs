@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId};
 use muster_model::control::{
     ControlState, Member, ReviewState,
-    fold::{FoldedLane, MarkReason, FoldedReview},
+    fold::{FoldedLane, FoldedReview, MarkReason},
     op::{LogCutoff, Role, SyncSwitch},
 };
 

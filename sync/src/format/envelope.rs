@@ -263,8 +263,10 @@ impl VerifiedEnvelope {
 
     /// Returns whether it holds edits or free text.
     pub(crate) fn has_content(&self) -> bool {
-        matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::Dossier | EnvelopeKind::FreeText)
-            && !self.is_bare()
+        matches!(
+            self.header().kind,
+            EnvelopeKind::Lane | EnvelopeKind::Dossier | EnvelopeKind::FreeText
+        ) && !self.is_bare()
     }
 
     /// Returns the envelope without its content, or unchanged if its kind can't lose it.

@@ -167,7 +167,8 @@ impl Turn<'_> {
 
     async fn write(&mut self, root: &Path, urgency: Urgency) -> Result<(), TurnError> {
         for _ in 0..MAX_STEPS {
-            let actions = self.step(move |open, path| open.next_folder_batch(path, urgency)).await?;
+            let actions =
+                self.step(move |open, path| open.next_folder_batch(path, urgency)).await?;
             if actions.is_empty() {
                 break;
             }

@@ -35,7 +35,7 @@ use crate::{
         keys::{KeyRing, identity::Identity},
     },
     store::{
-        EnvelopeStore, StoreError, LogRecord,
+        EnvelopeStore, LogRecord, StoreError,
         documents::{DocumentFolder, DocumentHeader},
     },
 };
@@ -95,7 +95,8 @@ impl StreamReader {
         let open = |record: &LogRecord| {
             let envelope = record.verify(self.workspace, &self.folder.key).ok()?;
             let EnvelopeHeader { kind, stream: found, .. } = *envelope.header();
-            let payload = if kind == EnvelopeKind::FreeText { None } else { self.decrypt(&envelope) };
+            let payload =
+                if kind == EnvelopeKind::FreeText { None } else { self.decrypt(&envelope) };
             let changes = payload.map(|it| edit_list::decode(&envelope, &it));
             (found == stream).then_some((envelope, changes))
         };

@@ -32,6 +32,7 @@ use crate::{
 mod bundles;
 mod erasure;
 mod folders;
+mod free_text;
 mod gaps;
 mod guest_requests;
 mod guests;
@@ -46,7 +47,6 @@ mod stored_documents;
 mod unread;
 mod unsent;
 mod versions;
-mod free_text;
 
 const NOW: Timestamp = Timestamp(1_795_000_000_000);
 

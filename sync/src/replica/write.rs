@@ -6,9 +6,10 @@
 //! be called within one.
 
 pub(super) mod amendments;
-mod dossier;
 mod continuation;
+mod dossier;
 pub(super) mod founding;
+pub(super) mod free_text;
 mod guest_batches;
 mod guest_requests;
 pub(super) mod guests;
@@ -20,7 +21,6 @@ mod removal;
 mod sign_off;
 pub(super) mod submission;
 pub(super) mod unsent;
-pub(super) mod free_text;
 
 use std::collections::BTreeSet;
 
@@ -32,10 +32,10 @@ use muster_model::{
     content::{
         action,
         edit::{Edit, GuestEdit},
-        free_text::{Subject, FreeTextEdit},
+        free_text::{FreeTextEdit, Subject},
     },
     control::{
-        ReviewState, FreeTextScope,
+        FreeTextScope, ReviewState,
         fold::RejectReason,
         op::{ControlBody, ControlEntry, ControlOp as Op, RevealedLane, ReviewDate},
     },

@@ -12,7 +12,7 @@ use std::{
 use muster_base::ids::EnvelopeId;
 use rusqlite::{Connection, OptionalExtension as _, params};
 
-use super::{EnvelopeStore, StoreError, LogRecord};
+use super::{EnvelopeStore, LogRecord, StoreError};
 use crate::format::{
     envelope::{MAX_RECORD, VerifiedEnvelope, is_intact},
     keys::LocalKey,

@@ -111,6 +111,10 @@ impl Device {
         let changeset =
             self.prepare(&FinishReview { review: self.review().id, note: String::new() }).unwrap();
         let workspace = &self.snapshot().workspace;
-        changeset.cautions().iter().map(|it| describe_caution(workspace, it).headline + "\n").collect()
+        changeset
+            .cautions()
+            .iter()
+            .map(|it| describe_caution(workspace, it).headline + "\n")
+            .collect()
     }
 }

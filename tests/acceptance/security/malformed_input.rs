@@ -12,7 +12,7 @@ use muster_formats::answers::sheet;
 use muster_model::{
     content::agreement::Agreement,
     control::op::{ControlBody, WrappedKey},
-    document::{Dossier, DossierEdit, DocumentEdit, DocumentKind, Lane, SharedDocument},
+    document::{DocumentEdit, DocumentKind, Dossier, DossierEdit, Lane, SharedDocument},
 };
 use muster_scoring::{
     answer::{Answer, AnswerValue, judgement::Decision},

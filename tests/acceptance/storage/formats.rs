@@ -88,7 +88,7 @@ fn every_format_has_a_test_that_fixes_its_bytes() {
         ("sync/src/format/keys/identity/tests.rs", "the_recovery_code_format_is_stable"),
         ("model/src/control/op/tests.rs", "the_bytes_of_other_operations_stay_the_same"),
         ("model/src/control/op/tests.rs", "the_bytes_of_signatures_stay_the_same"),
-        ("model/src/control/op/tests.rs", "the_bytes_of_operations_on_words_stay_the_same"),
+        ("model/src/control/op/tests.rs", "the_bytes_of_operations_on_free_text_stay_the_same"),
         ("model/src/control/op/tests.rs", "the_bytes_of_corrections_stay_the_same"),
     ];
     for (file, test) in tests {

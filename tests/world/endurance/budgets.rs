@@ -122,7 +122,10 @@ fn a_decision_in_the_tenth_review_costs_what_it_did_in_the_second() {
     });
     assert_eq!((tenth.reviews_computed, tenth.folds), (1, 0));
     assert!(second.dossier_keys_parsed > 0);
-    assert!(tenth.dossier_keys_parsed * 10 <= second.dossier_keys_parsed * 12, "{second:?}, {tenth:?}");
+    assert!(
+        tenth.dossier_keys_parsed * 10 <= second.dossier_keys_parsed * 12,
+        "{second:?}, {tenth:?}"
+    );
 }
 
 /// Returns a facilitator's device with an open review, and the edits that import `count` guests.

@@ -85,7 +85,8 @@ impl Story {
         let change = Some(FindingChange { title, status, ..FindingChange::default() });
         let context =
             IntentContext { workspace: &self.world.snapshot("ana"), now: NOW, today: NOW.date() };
-        let changeset = ChangeFindings { review, id: "gate".parse().unwrap(), change }.prepare(&context);
+        let changeset =
+            ChangeFindings { review, id: "gate".parse().unwrap(), change }.prepare(&context);
         for edit in changeset.unwrap().into_edits() {
             self.edit(edit);
         }

@@ -87,7 +87,8 @@ impl Backup {
         sync.take_in(replica, read.collect()).expect("memory works");
         for _ in 0..10 {
             while replica.write_due_operations(now).expect("memory works") {}
-            let actions = sync.next_batch(replica, attachments, Urgency::Now, now).expect("it has a batch");
+            let actions =
+                sync.next_batch(replica, attachments, Urgency::Now, now).expect("it has a batch");
             if actions.is_empty() {
                 let is_current = sync.is_current(replica, attachments.here.len());
                 return if is_current { Ok(()) } else { Err("it stays behind".to_owned()) };

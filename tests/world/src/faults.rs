@@ -17,7 +17,7 @@ use muster_base::ids::EnvelopeId;
 use muster_sync::{
     format::envelope::VerifiedEnvelope,
     replica::ReadRows,
-    store::{EnvelopeStore, StoreError, LogRecord},
+    store::{EnvelopeStore, LogRecord, StoreError},
 };
 
 /// Kind of failure.

@@ -434,7 +434,10 @@ impl Team {
         for _ in 0..10 {
             let (now, attachments) = (self.now(name), self.attachments_of(&client.attachments));
             let replica = &mut self.world.device(name).replica;
-            let actions = client.sync.next_batch(replica, &attachments, urgency, now).expect("it has a batch");
+            let actions = client
+                .sync
+                .next_batch(replica, &attachments, urgency, now)
+                .expect("it has a batch");
             drop(attachments);
             if actions.is_empty() {
                 *self.client(name) = client;

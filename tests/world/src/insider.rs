@@ -18,7 +18,7 @@ use muster_model::{
         ControlBody, ControlOp as Op, DeviceCard, Endorsement, RenameTarget, Role, SignedState,
         WrappedKey,
     },
-    document::{Dossier, DossierEdit, DocumentKind, Lane, SharedDocument},
+    document::{DocumentKind, Dossier, DossierEdit, Lane, SharedDocument},
     snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
@@ -260,7 +260,8 @@ impl Insider {
                 self.forge_edit(Kind::Lane, own_lane, &key, &edit_bytes)
             }
             Attack::Nonsense => {
-                let kinds = [Kind::Control, Kind::Lane, Kind::Dossier, Kind::Pack, Kind::Other(200)];
+                let kinds =
+                    [Kind::Control, Kind::Lane, Kind::Dossier, Kind::Pack, Kind::Other(200)];
                 let kind = *self.rng.one_of(&kinds).unwrap_or(&Kind::Control);
                 let len = self.rng.below(2_000);
                 let payload = self.rng.bytes(len);
@@ -324,13 +325,19 @@ impl Insider {
 
     /// Returns `edit` as written in an empty dossier.
     fn first_dossier_edit(&self, edit: &DossierEdit) -> Vec<u8> {
-        let (empty, author) = (SharedDocument::new(DocumentKind::Dossier), self.identity.device_id());
-        let prepared = Dossier(&empty).prepare_edit(author, Timestamp(1), std::slice::from_ref(edit));
+        let (empty, author) =
+            (SharedDocument::new(DocumentKind::Dossier), self.identity.device_id());
+        let prepared =
+            Dossier(&empty).prepare_edit(author, Timestamp(1), std::slice::from_ref(edit));
         prepared.unwrap_or_default()
     }
 
     /// Returns an envelope with `edit` in the dossier of `assessment`, written as if the dossier were empty.
-    pub fn forge_dossier_edit(&mut self, assessment: AssessmentId, edit: &DossierEdit) -> Vec<Vec<u8>> {
+    pub fn forge_dossier_edit(
+        &mut self,
+        assessment: AssessmentId,
+        edit: &DossierEdit,
+    ) -> Vec<Vec<u8>> {
         let Some(control_key) = self.control_key.clone() else { return Vec::new() };
         let edit_bytes = self.first_dossier_edit(edit);
         self.forge_edit(Kind::Dossier, StreamId::dossier(assessment), &control_key, &edit_bytes)

@@ -210,7 +210,7 @@ impl Series {
 
     /// Gives the other devices the records that they need to answer.
     fn share_history(&mut self) {
-        use EnvelopeKind::{Dossier, Lane, FreeText};
+        use EnvelopeKind::{Dossier, FreeText, Lane};
 
         self.update_log();
         let is_needed = |record: &&Vec<u8>| {

@@ -8,10 +8,11 @@
 //! Ana founds the workspace and owns it; her first device is number 0, called `ana`. Other devices are `p1`, `p2` and
 //! so on.
 
-mod dossier;
 mod check;
+mod dossier;
 mod erasure;
 mod events;
+mod free_text;
 mod identities;
 mod network;
 mod pack;
@@ -19,7 +20,6 @@ mod scenario;
 mod shrink;
 mod texts;
 mod unsent;
-mod free_text;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -38,7 +38,8 @@ use muster_base::ids::{EnvelopeId, ReviewId};
 use muster_model::control::op::{Role, Secrecy};
 
 use self::{
-    identities::WrittenAnswer, network::SimulatedNetwork, unsent::WaitingEdit, free_text::FreeTextOrders,
+    free_text::FreeTextOrders, identities::WrittenAnswer, network::SimulatedNetwork,
+    unsent::WaitingEdit,
 };
 pub use self::{
     pack::small_framework,

@@ -81,8 +81,11 @@ pub(super) async fn run(
         role: args.role.map(Into::into),
         dimensions: find_dimensions(workspace, &args.dimensions)?,
     };
-    let (terms, edits) =
-        person.prepare(&IntentContext { workspace, now: clock::now(), today: local_time::today() })?;
+    let (terms, edits) = person.prepare(&IntentContext {
+        workspace,
+        now: clock::now(),
+        today: local_time::today(),
+    })?;
     if terms.member.is_some()
         && (person.role.is_some_and(|it| it != terms.role) || person.dimensions.is_some())
     {

@@ -146,7 +146,8 @@ impl<'a> AskedQuestion<'a> {
             name: labels::lane_name(workspace, review, member),
             author,
             answer,
-            text: answer.map_or_else(|| tr!("labels-taken-back").to_owned(), |it| self.describe(it)),
+            text: answer
+                .map_or_else(|| tr!("labels-taken-back").to_owned(), |it| self.describe(it)),
         }
     }
 }

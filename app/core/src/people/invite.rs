@@ -5,7 +5,7 @@ use muster_model::{
     control::{Invite, op::Role},
     intent::{Changeset, Intent as _, IntentContext},
     people::{
-        CreateTicket, Invitee, InvitationTerms, RevokeInvitation,
+        CreateTicket, InvitationTerms, Invitee, RevokeInvitation,
         sharing::{Answering, Newcomer},
     },
     rights::{Permission, refusal::Refusal},

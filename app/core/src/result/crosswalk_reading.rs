@@ -231,8 +231,12 @@ impl AnswerReader<'_> {
             QuestionValue::NotApplicable | QuestionValue::Blank => None,
         });
         let level = value.map(|it| self.own.as_level_number(&question.id, it));
-        let answers: Vec<&Answer> =
-            self.review.answers_with_free_text(&question.id).into_iter().map(|(_, it)| it).collect();
+        let answers: Vec<&Answer> = self
+            .review
+            .answers_with_free_text(&question.id)
+            .into_iter()
+            .map(|(_, it)| it)
+            .collect();
         let documented = answers.iter().filter(|it| it.basis != AnswerBasis::Claimed).count();
         let evidence: BTreeSet<AnswerEvidence> =
             answers.iter().flat_map(|it| self.answer_evidence(question, it)).collect();

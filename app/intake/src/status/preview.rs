@@ -371,7 +371,9 @@ impl StatusPreview {
             changes.entry(assessment).or_default().extend(entries.into_iter().map(|it| (id, it)));
         }
         for (assessment, entries) in changes {
-            changeset = context.prepare(&ChangeActions { assessment, review: None, entries })?.then(changeset);
+            changeset = context
+                .prepare(&ChangeActions { assessment, review: None, entries })?
+                .then(changeset);
         }
         Ok(changeset)
     }

@@ -181,8 +181,10 @@ pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
         }
     }
     let lanes = review.lanes.values().flat_map(|it| it.answers.keys().chain(it.counted.keys()));
-    let dossier = review.dossier.agreed.keys().chain(review.dossier.comments.iter().map(|it| &it.0));
-    let dropped: BTreeSet<&NodeId> = lanes.chain(dossier).filter(|it| !known.contains(*it)).collect();
+    let dossier =
+        review.dossier.agreed.keys().chain(review.dossier.comments.iter().map(|it| &it.0));
+    let dropped: BTreeSet<&NodeId> =
+        lanes.chain(dossier).filter(|it| !known.contains(*it)).collect();
     let dropped = dropped.into_iter().map(|it| reader.question_facts(it, None));
     out.extend(dropped.filter(has_content));
     out

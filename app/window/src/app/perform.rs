@@ -30,7 +30,9 @@ impl App {
         let now = ctx.input(|it| it.time);
         match effect {
             Effect::Commit(changeset) => self.commit(changeset, None, now),
-            Effect::CommitAndRespond(changeset, responder) => self.commit(changeset, Some(responder), now),
+            Effect::CommitAndRespond(changeset, responder) => {
+                self.commit(changeset, Some(responder), now)
+            }
             Effect::CommitIn(workspace, changeset) => {
                 self.send_changeset(workspace, changeset, ChangeOrigin::Page(None, None));
             }

@@ -72,7 +72,8 @@ fn draw_end_dialog(
         }
         match &changeset {
             Ok(changeset) => {
-                warnings.extend(changeset.cautions().iter().map(|it| describe_caution(workspace, it)));
+                warnings
+                    .extend(changeset.cautions().iter().map(|it| describe_caution(workspace, it)));
             }
             Err(reason) => drop(text::small(ui, reason)),
         }
@@ -84,7 +85,9 @@ fn draw_end_dialog(
     });
     match (result, changeset) {
         (DialogResult::Open, _) => CollectDialog::End,
-        (DialogResult::With(true), Ok(changeset)) => CollectDialog::Ending(cx.commit_task(changeset)),
+        (DialogResult::With(true), Ok(changeset)) => {
+            CollectDialog::Ending(cx.commit_task(changeset))
+        }
         (DialogResult::With(_) | DialogResult::Dismissed, _) => CollectDialog::Closed,
     }
 }

@@ -176,7 +176,8 @@ fn request_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let changeset = std::mem::take(&mut cx.drafts.invite.with);
     let invitations = wanted.iter().map(|it| it.terms.clone()).collect();
     cx.drafts.invite.making = wanted;
-    cx.drafts.invite.tickets = cx.call(MakeTickets { workspace: workspace.id, changeset, invitations });
+    cx.drafts.invite.tickets =
+        cx.call(MakeTickets { workspace: workspace.id, changeset, invitations });
 }
 
 fn receive_tickets(cx: &mut PageContext<'_, Drafts>) {

@@ -13,7 +13,7 @@ use muster_model::{
     control::op::Role,
     intent::{Caution, Changeset, Intent},
     people::{
-        CreateTicket, Invitee, MakeOwner, InvitationTerms, RemoveMember, RevokeDevice, SetRole,
+        CreateTicket, InvitationTerms, Invitee, MakeOwner, RemoveMember, RevokeDevice, SetRole,
     },
     snapshot::Workspace,
 };
@@ -81,7 +81,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     open.takes_answers_out &= texts.answer_choice.is_some();
     let request = open.prepare(cx, workspace);
     let cautions = match &request {
-        Ok(MemberRequest::Commit(changeset) | MemberRequest::MakeOwner(_, changeset)) => changeset.cautions(),
+        Ok(MemberRequest::Commit(changeset) | MemberRequest::MakeOwner(_, changeset)) => {
+            changeset.cautions()
+        }
         Ok(MemberRequest::Erase(_, preview)) => {
             texts.details.extend(preview.doubts.iter().map(|it| it.advice.headline.clone()));
             preview.changeset.cautions()

@@ -75,7 +75,8 @@ fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &Discuss
     for (question, texts) in &page.quotable {
         text::caption(ui, framework.node(question).map_or("", |it| framework.short_title(it)));
         for (text, was_quoted) in texts {
-            if let Some(is_quoted) = field::tick(ui, &tr!("labels-quoted", text = text), *was_quoted)
+            if let Some(is_quoted) =
+                field::tick(ui, &tr!("labels-quoted", text = text), *was_quoted)
             {
                 cx.commit(&PickQuotation {
                     review: review.id,

@@ -40,7 +40,9 @@ pub(crate) fn draw_doubts(
 
 /// Draws the dialog while a changeset waits.
 pub(crate) fn ui<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
-    let Some((workspace, changeset)) = cx.workspace().zip(cx.shared.cautions.0.take()) else { return };
+    let Some((workspace, changeset)) = cx.workspace().zip(cx.shared.cautions.0.take()) else {
+        return;
+    };
     let erases = |it: &Caution| matches!(it, Caution::ErasesNotes(_) | Caution::WithdrawsFreeText);
     let (title, label) = if changeset.cautions().iter().any(erases) {
         (tr!("notes-erase-question"), tr!("notes-erase-button"))

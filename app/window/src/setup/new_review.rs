@@ -177,7 +177,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             } else {
                 draw_summary(ui, cx.drafts.new_review.form(workspace), &page);
             }
-            cautions::draw_lines(ui, workspace, changeset.as_ref().map_or(&[], Changeset::cautions));
+            cautions::draw_lines(
+                ui,
+                workspace,
+                changeset.as_ref().map_or(&[], Changeset::cautions),
+            );
             if shows_more {
                 return choices::ui(ui, cx, workspace, &page);
             }

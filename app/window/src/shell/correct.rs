@@ -119,7 +119,8 @@ fn draw_name_dialog(
         dialog::head(ui, title, "");
         field::field(ui, tr!("correct-name"), "", &mut form.typed);
         if is_taken {
-            changeset = Err(refusal::headline(&Refusal::name_taken(NamedItem::Workspace, &form.typed)));
+            changeset =
+                Err(refusal::headline(&Refusal::name_taken(NamedItem::Workspace, &form.typed)));
         } else if let Some(rename) = form.rename() {
             changeset = cx.prepare_in(&synced.workspace, &rename);
         }

@@ -9,8 +9,8 @@ use muster_model::{
         action::{ActionEntry, ActionField, ActionPlan},
         agreement::Agreement,
         edit::{Edit, GuestEdit},
+        free_text::{FreeTextEdit, LineTopic},
         patch::Patch,
-        free_text::{LineTopic, FreeTextEdit},
     },
     control::op::RenameTarget,
     document::DossierView,
@@ -315,7 +315,9 @@ impl UndoHistory {
             matches!(
                 it,
                 Edit::FreeText(
-                    FreeTextEdit::Withdraw { .. } | FreeTextEdit::Erase(_) | FreeTextEdit::EraseNotes(_)
+                    FreeTextEdit::Withdraw { .. }
+                        | FreeTextEdit::Erase(_)
+                        | FreeTextEdit::EraseNotes(_)
                 )
             )
         }) {

@@ -248,8 +248,7 @@ fn collect_choices(
     let values = sorted_values(&choices);
     let extremes = values.first().cloned().zip(values.last().cloned());
     let range = if values.len() > 1 { extremes } else { None };
-    let dimension =
-        scheme.flat.flat_node(node_index).and_then(|it| scheme.flat.id(it.dimension));
+    let dimension = scheme.flat.flat_node(node_index).and_then(|it| scheme.flat.id(it.dimension));
     Some(Disagreement {
         question: node.id.clone(),
         dimension: dimension.unwrap_or_else(|| node.id.clone()),

@@ -217,13 +217,8 @@ impl<'a> MeasureContext<'a> {
                 let value = match self.items.get(position).map(|it| &it.state) {
                     Some(QuestionState::Value(combined)) => {
                         let target = self.target_value(input.origin);
-                        let number = answer_number(
-                            self.scheme,
-                            measure,
-                            input.origin,
-                            combined,
-                            target,
-                        );
+                        let number =
+                            answer_number(self.scheme, measure, input.origin, combined, target);
                         number.map_or(InputValue::Blank, InputValue::Number)
                     }
                     Some(QuestionState::NotApplicable(why)) => {
@@ -428,11 +423,9 @@ pub(crate) fn input_name(scheme: &ScoringScheme<'_>, origin: InputOrigin) -> Str
             .questions
             .get(position)
             .map_or_else(String::new, |node_index| scheme.flat.title_at(*node_index)),
-        InputOrigin::Measure(index, node_index) if node_index == scheme.flat.root() => {
-            scheme
-                .measure_at(index)
-                .map_or_else(String::new, |it| measure_title(scheme.flat.pack, it))
-        }
+        InputOrigin::Measure(index, node_index) if node_index == scheme.flat.root() => scheme
+            .measure_at(index)
+            .map_or_else(String::new, |it| measure_title(scheme.flat.pack, it)),
         InputOrigin::Measure(_, node_index) => scheme.flat.title_at(node_index),
     }
 }

@@ -220,8 +220,7 @@ impl OutcomeBuilder<'_> {
         node_index: usize,
     ) -> MeasureOutcome {
         let EvaluationContext { scheme, ranges, .. } = self.context;
-        let measure_context =
-            MeasureContext { scheme, items: &self.evaluation.items, ranges };
+        let measure_context = MeasureContext { scheme, items: &self.evaluation.items, ranges };
         let computed =
             measure_context.compute_measure(index, node_index, &self.evaluation.measure_values);
         let name = |from: &InputOrigin| measure::input_name(scheme, *from);

@@ -203,10 +203,7 @@ impl RangeContext<'_> {
         if has_no_value {
             ValueRange { range: None, may_not_apply: false, may_be_missing: true }
         } else {
-            ValueRange {
-                may_be_missing,
-                ..range_of_spans(self.context.scheme, measure, &spans)
-            }
+            ValueRange { may_be_missing, ..range_of_spans(self.context.scheme, measure, &spans) }
         }
     }
 
@@ -293,8 +290,7 @@ impl RangeContext<'_> {
         match &item.state {
             QuestionState::Value(combined) => {
                 let origin = InputOrigin::Question(position);
-                let number =
-                    answer_number(self.context.scheme, measure, origin, combined, target);
+                let number = answer_number(self.context.scheme, measure, origin, combined, target);
                 let may_be_missing = number.is_none();
                 PossibleInput {
                     range: number.map(|it| (it.clone(), it)),

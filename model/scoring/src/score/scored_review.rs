@@ -58,8 +58,7 @@ impl ScoredReview {
 
     fn new(framework: &Framework, inputs: &Arc<ScoringInputs>) -> Self {
         let scheme = ScoringScheme::new(framework.pack(), inputs);
-        let LiveScoring { scheme, ranges, evaluation, people } =
-            LiveScoring::new(scheme, inputs);
+        let LiveScoring { scheme, ranges, evaluation, people } = LiveScoring::new(scheme, inputs);
         let people = people.unwrap_or_default();
         let context = EvaluationContext { scheme: &scheme, ranges: &ranges, inputs };
         let provisional = ProvisionalRange::new(context, &evaluation);

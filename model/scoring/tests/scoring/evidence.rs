@@ -50,11 +50,7 @@ fn plain_text_and_evidence_of_newer_versions_are_kept() {
     for text in
         ["minutes in the safe", "", "muster-evidence/1 {}", "muster-evidence/1 {\"file\":7}"]
     {
-        assert_eq!(
-            Evidence::new(text).content(),
-            EvidenceContent::Text(text.to_owned()),
-            "{text}"
-        );
+        assert_eq!(Evidence::new(text).content(), EvidenceContent::Text(text.to_owned()), "{text}");
         assert_eq!(Evidence::new(text).stored_text(), text);
     }
     let newer = Evidence::new("muster-evidence/2 {\"film\":1}");

@@ -75,7 +75,8 @@ impl ActionPlan {
     /// Returns the completions of `routine`, oldest first.
     pub fn completions(&self, routine: ActionId) -> Vec<Completion> {
         let read = |follow_up: (&FollowUpKey, &FollowUpValue)| {
-            let (FollowUpKey::Completion(id, day), FollowUpValue::Completion { figure }) = follow_up
+            let (FollowUpKey::Completion(id, day), FollowUpValue::Completion { figure }) =
+                follow_up
             else {
                 return None;
             };

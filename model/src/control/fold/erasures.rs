@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId};
 
 use super::state::ControlState;
-use crate::control::{ReviewState, FreeTextScope, op::DeviceCard};
+use crate::control::{FreeTextScope, ReviewState, op::DeviceCard};
 
 /// The subject of an effective operation that erases free text.
 #[derive(Debug, Clone, PartialEq, Eq)]

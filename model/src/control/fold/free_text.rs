@@ -6,7 +6,7 @@ use muster_base::ids::{DeviceId, MemberId, ReviewId};
 
 use super::state::ControlState;
 use crate::control::{
-    ERASED_NAME, Invite, Member, FreeTextScope, FreeTextStream,
+    ERASED_NAME, FreeTextScope, FreeTextStream, Invite, Member,
     op::{RenameTarget, Role},
 };
 
@@ -28,7 +28,9 @@ impl ControlState {
         match stream.scope {
             FreeTextScope::Plan(assessment) => self.assessments.contains_key(&assessment),
             FreeTextScope::Confidential(id) => is_facilitator && self.reviews.contains_key(&id),
-            FreeTextScope::Answers(id) => (is_own || is_facilitator) && self.reviews.contains_key(&id),
+            FreeTextScope::Answers(id) => {
+                (is_own || is_facilitator) && self.reviews.contains_key(&id)
+            }
             FreeTextScope::Discussion(id) => self.reviews.contains_key(&id),
         }
     }

@@ -8,7 +8,7 @@ use muster_base::{
 
 use super::{
     RejectReason,
-    state::{ControlState, LaneSubmission, FoldedReview},
+    state::{ControlState, FoldedReview, LaneSubmission},
 };
 use crate::control::{
     Invite, WaitReason,

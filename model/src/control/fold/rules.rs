@@ -10,12 +10,12 @@ mod corrections;
 mod endings;
 mod finishes;
 mod fixed_names;
+mod free_text;
 mod joining;
 mod late_work;
 mod recovery;
 mod reviews;
 mod rights;
-mod free_text;
 
 use std::collections::BTreeMap;
 

@@ -21,12 +21,12 @@ use crate::control::{
         causal_index::CausalIndex,
         disputes::Dispute,
         finishes::{FoldedFinish, Reopening},
+        free_text::FoldedErasures,
         invitations::LastingInvite,
         marks::DeviceMark,
         recoveries::{RecoveryCode, SuspendedRecovery},
         revocations::RevocationKind,
         rules::RejectReason,
-        free_text::FoldedErasures,
     },
     history_event::HistoryLine,
     op::{

@@ -5,10 +5,10 @@ mod corrections;
 mod finishes;
 mod laws;
 mod recovery;
-mod versions;
 mod rights;
 mod stories;
 mod submit;
+mod versions;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -23,7 +23,7 @@ use muster_base::{
     time::Timestamp,
 };
 
-use super::{ControlState, JoinClaim, FoldedLane, causal_index::CausalIndex, fold_history};
+use super::{ControlState, FoldedLane, JoinClaim, causal_index::CausalIndex, fold_history};
 use crate::control::{
     Member, ReviewState,
     history_event::{EventKind, HistoryEvent},

@@ -103,7 +103,8 @@ impl Dossier<'_> {
     ) -> Result<Vec<u8>, InvalidEdit> {
         let (entries, mut draft) = (&self.settings_and_fields(review, None), Draft::default());
         for it in patches {
-            Part { dossier: self, review, key: &it.key, heads: None, entries }.apply_patch(it, &mut draft);
+            Part { dossier: self, review, key: &it.key, heads: None, entries }
+                .apply_patch(it, &mut draft);
         }
         let last = self.0.last_edit_of(author);
         let replaced = draft.entries.keys().flat_map(|key| self.0.unseen_by(last, key));
@@ -248,10 +249,7 @@ impl Part<'_> {
         };
         let is_stale = current != patch.before;
         // Neither a move nor an undo overrules a removal that has arrived meanwhile.
-        if is_stale
-            && !has_fields(&current)
-            && (patch.is_incidental || !has_fields(&patch.after))
-        {
+        if is_stale && !has_fields(&current) && (patch.is_incidental || !has_fields(&patch.after)) {
             return;
         }
         let is_removal = patch.after == Some(JudgementValue::Removed);

@@ -112,7 +112,8 @@ impl Dossier<'_> {
     fn was_assigned(self, action: ActionId, member: Option<MemberId>) -> bool {
         let field = ActionField::Owner.name();
         let assigned = member.map(|it| ActionEntry::Owner(Some(ActionAssignee::Member(it))));
-        let assignees = self.0.history(&DossierKey::Action(action, field.to_owned()).to_text(), None);
+        let assignees =
+            self.0.history(&DossierKey::Action(action, field.to_owned()).to_text(), None);
         let mut assignees = assignees.iter().map(|it| read_action_entry(field, &it.written.value));
         assigned.is_some() && assignees.any(|it| it == assigned)
     }

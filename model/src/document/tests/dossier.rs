@@ -28,7 +28,10 @@ fn agree(reason: &str, id: &str) -> DossierEdit {
 }
 
 fn requests(sealed: &str) -> DossierEdit {
-    DossierEdit::Requests { key: muster_base::ids::KeyId::from_bytes([1; 32]), sealed: sealed.into() }
+    DossierEdit::Requests {
+        key: muster_base::ids::KeyId::from_bytes([1; 32]),
+        sealed: sealed.into(),
+    }
 }
 
 fn plan(entry: ActionEntry) -> DossierEdit {
@@ -192,7 +195,10 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
     write(&mut dossier, A, &[plan(ActionEntry::Removed)]);
     assert_eq!(actions_of(&dossier), BTreeMap::new());
     write(&mut dossier, A, &[plan(entries[0].clone())]);
-    assert_eq!(actions_of(&dossier)[&ACTION].history.last().unwrap().before, [ActionEntry::Removed]);
+    assert_eq!(
+        actions_of(&dossier)[&ACTION].history.last().unwrap().before,
+        [ActionEntry::Removed]
+    );
     assert_eq!(Dossier(&dossier).actions(), [ACTION].into());
 }
 

@@ -175,7 +175,8 @@ fn hostile_splice(
     bases: &mut Vec<TextBase>,
 ) -> Vec<u8> {
     let honest = texts::patch(dossier, |it| it.observation = format!("Tür {} is open.", random.0));
-    let bytes = Dossier(dossier).prepare_patches(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
+    let bytes =
+        Dossier(dossier).prepare_patches(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
     let (mut edit, mut texts): (EditContent, Vec<TextEdit>) = postcard::from_bytes(&bytes).unwrap();
     bases.push(texts[0].base.clone());
     for _ in 0..=random.roll(2) {

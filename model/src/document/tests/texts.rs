@@ -59,11 +59,7 @@ fn adding(dossier: &SharedDocument, sentence: &str) -> Patch {
     })
 }
 
-pub(super) fn write(
-    patch: Patch,
-    dossier: &mut SharedDocument,
-    author: DeviceId,
-) -> DocumentEdit {
+pub(super) fn write(patch: Patch, dossier: &mut SharedDocument, author: DeviceId) -> DocumentEdit {
     let bytes = Dossier(dossier).prepare_patches(author, Timestamp(1), REVIEW, &[patch]);
     let edit = decode(author, &bytes.unwrap());
     assert_eq!(dossier.apply_edits([&edit]), BTreeMap::new());
@@ -96,12 +92,13 @@ fn merge(dossier: &SharedDocument, of_a: Patch, of_b: Patch) -> SharedDocument {
 fn two_people_who_begin_with_the_same_wording_keep_their_sentences_and_fields() {
     let (mut old, mut cleared) = (new_dossier(), new_dossier());
     write_whole(&mut old, WORDING);
-    let first =
-        patch(&cleared, |it| (it.observation, it.response) = ("No.".into(), "No.".into()));
+    let first = patch(&cleared, |it| (it.observation, it.response) = ("No.".into(), "No.".into()));
     write(first.clone(), &mut cleared, A);
     write(first.inverse(), &mut cleared, A);
     assert_eq!(versions(&cleared, None), [None]);
-    for (dossier, carried) in [(new_dossier(), ""), (new_dossier(), WORDING), (old, ""), (cleared, "")] {
+    for (dossier, carried) in
+        [(new_dossier(), ""), (new_dossier(), WORDING), (old, ""), (cleared, "")]
+    {
         let of_a = patch(&dossier, |it| {
             it.observation = WORDING.replace("offen.", "zu. Seit Mai.");
             it.severity = Some(Severity::High);

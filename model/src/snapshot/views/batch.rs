@@ -9,7 +9,7 @@ use muster_base::ids::EnvelopeId;
 
 use super::WorkspaceViews;
 use crate::control::{
-    fold::{RejectReason, FoldedReview},
+    fold::{FoldedReview, RejectReason},
     op::{ControlEntry, ControlOp},
 };
 

@@ -26,7 +26,7 @@ use super::{
 use crate::{
     content::action::ActionPlan,
     control::fold::{ControlState, FoldedReview},
-    document::{Dossier, DossierPart, DocumentKind, EditError, Lane, SharedDocument},
+    document::{DocumentKind, Dossier, DossierPart, EditError, Lane, SharedDocument},
     snapshot::warning::ChangeRefusal,
 };
 

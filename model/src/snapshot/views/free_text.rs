@@ -265,14 +265,22 @@ impl WorkspaceViews {
 
     /// Returns whether `text` has arrived in an envelope.
     pub fn is_sealed_text(&self, text: &Text) -> bool {
-        let mut received =
-            self.free_text.received.get(&text.content.stream).into_iter().flat_map(BTreeMap::values);
+        let mut received = self
+            .free_text
+            .received
+            .get(&text.content.stream)
+            .into_iter()
+            .flat_map(BTreeMap::values);
         received.any(|it| it.key.is_some() && it.text.id == text.id)
     }
 
     /// Returns every decrypted text with its envelope, whether it counts or not.
     pub fn received_texts(&self) -> impl Iterator<Item = (EnvelopeId, &TextContent)> {
-        self.free_text.received.values().flatten().map(|(envelope, it)| (*envelope, &it.text.content))
+        self.free_text
+            .received
+            .values()
+            .flatten()
+            .map(|(envelope, it)| (*envelope, &it.text.content))
     }
 
     /// Returns the operations that erase notes of `member` which were first recorded for another guest, and then replaced.
@@ -282,7 +290,8 @@ impl WorkspaceViews {
         let mut notes: BTreeMap<_, Vec<(EnvelopeId, &Text)>> = BTreeMap::new();
         for (envelope, it) in self.free_text.received.values().flatten() {
             let TextContent { stream, subject, .. } = &it.text.content;
-            if let FreeTextScope::Answers(review) | FreeTextScope::Confidential(review) = stream.scope
+            if let FreeTextScope::Answers(review) | FreeTextScope::Confidential(review) =
+                stream.scope
                 && let Subject::Answer(question, AnswerField::Note) = subject
             {
                 notes

@@ -83,7 +83,9 @@ impl LaneCacheKey {
     }
 
     fn has_same_answers(&self, other: &Self) -> bool {
-        self.revision == other.revision && self.access == other.access && self.free_text == other.free_text
+        self.revision == other.revision
+            && self.access == other.access
+            && self.free_text == other.free_text
     }
 }
 

@@ -118,8 +118,9 @@ impl WorkspaceViews {
         let mut streams: BTreeSet<StreamId> =
             control.assessments.keys().map(|it| StreamId::dossier(*it)).collect();
         for member in control.members.keys().copied() {
-            streams
-                .extend(control.assessments.keys().map(|it| FreeTextScope::Plan(*it).of(member).id()));
+            streams.extend(
+                control.assessments.keys().map(|it| FreeTextScope::Plan(*it).of(member).id()),
+            );
             for review in control
                 .reviews
                 .values()

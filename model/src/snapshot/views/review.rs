@@ -28,9 +28,9 @@ use super::{
     HasLaneKey,
     documents::DocumentStore,
     fingerprint::{FingerprintInputs, fingerprint_text},
+    free_text::ShownFreeText,
     lane::CachedLane,
     settings,
-    free_text::ShownFreeText,
 };
 use crate::{
     content::agreement::SharedDecision,

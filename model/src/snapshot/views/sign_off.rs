@@ -14,7 +14,7 @@ use muster_base::ids::{EditId, EnvelopeId, MemberId, ReviewId, StreamId};
 
 use super::{
     HasLaneKey, WorkspaceViews,
-    free_text::{ShownFreeText, FreeTextStore},
+    free_text::{FreeTextStore, ShownFreeText},
 };
 use crate::{
     control::{
@@ -65,7 +65,9 @@ impl WorkspaceViews {
         let (folded, stream) =
             (self.control().review(review.id)?, StreamId::dossier(review.assessment));
         let mut dossier = self.documents.heads(stream);
-        if let Some(listed) = folded.finish().map(|it| &it.state.dossier).filter(|it| **it != dossier) {
+        if let Some(listed) =
+            folded.finish().map(|it| &it.state.dossier).filter(|it| **it != dossier)
+        {
             self.document(stream).filter(|it| it.has_edits(listed))?;
             dossier.clone_from(listed);
         }

@@ -27,7 +27,7 @@ use crate::{
         fold::tests::{Story, device, is_proof_valid, member, op, workspace},
         op::ControlOp,
     },
-    document::{DossierEdit, DocumentKind},
+    document::{DocumentKind, DossierEdit},
     snapshot::{
         LaneView, Review, Workspace,
         warning::{ChangeRefusal, Warning},
@@ -181,7 +181,8 @@ impl World {
 
     /// Writes `edit` in the dossier.
     fn write_in_dossier(&mut self, who: &str, edit: DossierEdit) -> &mut Self {
-        let payload = Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap();
+        let payload =
+            Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap();
         self.add_envelope(device(who), StreamId::dossier(assessment_id()), &payload)
     }
 

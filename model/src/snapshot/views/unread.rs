@@ -229,7 +229,8 @@ impl FrozenHistory {
     /// Computes the review `id`. This device has the keys of the lanes of `readable`.
     fn load_review(&self, id: ReviewId, readable: &BTreeSet<MemberId>) -> LoadedReview {
         let mut views = self.views.without_documents();
-        if let Some(dossier) = views.control().review(id).map(|it| StreamId::dossier(it.assessment)) {
+        if let Some(dossier) = views.control().review(id).map(|it| StreamId::dossier(it.assessment))
+        {
             views.documents.copy_from(&self.views.documents, dossier);
             views.process_pending();
             // The dossier is read first, so that the loader can report a failure.

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 
 use muster_model::control::op::Role;
 
-use super::{Author, Person, PersonIndex, Rank, Exemptions, ReferenceFold};
+use super::{Author, Exemptions, Person, PersonIndex, Rank, ReferenceFold};
 use crate::history::{Device, OpIndex, Operation};
 
 /// Reason why an operation has no author with rights.

@@ -121,7 +121,9 @@ fn the_encoding_is_stable() {
         05057a861bad5937df089d367abbf0106c37f861af3c17e8d8364962dd377177
         1056040404040404040404040404040404040404040404040404
     "]]
-    .assert_eq(&describe_bytes(&second_envelope(EnvelopeKind::FreeText, b"a note").without_payload()));
+    .assert_eq(&describe_bytes(
+        &second_envelope(EnvelopeKind::FreeText, b"a note").without_payload(),
+    ));
 }
 
 #[test]

@@ -17,7 +17,7 @@ use muster_base::{
 };
 use muster_model::{
     control::{
-        Member, FreeTextScope,
+        FreeTextScope, Member,
         fold::{MarkReason, RecoveryCodeStatus},
         op::ControlOp,
     },
@@ -203,7 +203,8 @@ impl Replica {
         }
         // The keys of another side of a dispute aren't passed on.
         for (stream, key) in self.state.views.free_text_keys() {
-            if let FreeTextScope::Answers(review) | FreeTextScope::Confidential(review) = stream.scope
+            if let FreeTextScope::Answers(review) | FreeTextScope::Confidential(review) =
+                stream.scope
                 && control.dispute.is_some()
                 && is_closed(key)
             {

@@ -529,7 +529,10 @@ impl Replica {
         for (question, text) in lane.notes.clone() {
             let has_note = own.is_some_and(|it| it.notes.contains_key(&question));
             if !has_note && answered_at(&question).is_none() {
-                self.edit_free_text(FreeTextEdit::Note { review, member: me, question, text }, now)?;
+                self.edit_free_text(
+                    FreeTextEdit::Note { review, member: me, question, text },
+                    now,
+                )?;
             }
         }
         let given = lane

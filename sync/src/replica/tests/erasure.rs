@@ -45,7 +45,8 @@ fn count_missing_contents(replica: &mut Replica) -> usize {
 
 /// Returns the number of records of free text that still have their content.
 pub(super) fn content_count(replica: &mut Replica) -> usize {
-    let is_free_text = |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
+    let is_free_text =
+        |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
     all_records(replica).iter().filter(|it| is_free_text(it) && it.len() != BARE_RECORD).count()
 }
 

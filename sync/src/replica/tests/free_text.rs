@@ -6,7 +6,7 @@ use muster_model::{
     content::{
         agreement::Agreement,
         edit::GuestEdit,
-        free_text::{AnswerField, Subject, TextContent, FreeTextEdit},
+        free_text::{AnswerField, FreeTextEdit, Subject, TextContent},
     },
     control::{FreeTextScope, op::ControlOp},
     snapshot::signing::SignatureStatus,
@@ -388,7 +388,8 @@ fn a_facilitator_erases_only_what_they_recorded_and_an_owner_anything() {
             text: text.to_owned(),
         })
     };
-    let withdraw = |at| Edit::FreeText(FreeTextEdit::Withdraw { review, member, question: question(at) });
+    let withdraw =
+        |at| Edit::FreeText(FreeTextEdit::Withdraw { review, member, question: question(at) });
     ana.commit_edit(note(0, "said:first"), NOW).unwrap();
     sync(&mut ana, &mut cleo);
     cleo.commit_edits(vec![note(1, "said:second"), note(2, "said:third")], NOW).unwrap();

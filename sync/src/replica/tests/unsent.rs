@@ -178,8 +178,12 @@ fn an_erasure_deletes_unsent_notes_from_the_file() {
     let folder = tempfile::tempdir().unwrap();
     let log = folder.path().join("log.sqlite");
     let mut ben = open_at(&log, &mut ben);
-    let note =
-        FreeTextEdit::Note { review, member, question: free_text::question(0), text: "frank".to_owned() };
+    let note = FreeTextEdit::Note {
+        review,
+        member,
+        question: free_text::question(0),
+        text: "frank".to_owned(),
+    };
     ben.commit_edit(Edit::FreeText(note), NOW).unwrap();
     let unsent = ben.unsent_records().unwrap();
     assert!(unsent.len() == 1 && salvage_log(&log).unwrap().unsent == unsent);

@@ -22,7 +22,7 @@ use muster_model::{
         Member,
         op::{ControlOp, RenameTarget, ReviewDate, Role},
     },
-    document::{DossierEdit, DocumentKind, Lane, SharedDocument},
+    document::{DocumentKind, DossierEdit, Lane, SharedDocument},
     rights::refusal::Refusal,
     snapshot::{Review, Workspace},
 };

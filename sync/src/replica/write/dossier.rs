@@ -10,11 +10,11 @@ use muster_model::{
     content::{
         action::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
         agreement::Agreement,
-        patch::Patch,
         free_text::Subject,
+        patch::Patch,
     },
-    control::{ReviewState, FreeTextScope, op::Role},
-    document::{Dossier, DossierEdit, DocumentKind, InvalidEdit, SharedDocument},
+    control::{FreeTextScope, ReviewState, op::Role},
+    document::{DocumentKind, Dossier, DossierEdit, InvalidEdit, SharedDocument},
     rights::{Permission, refusal::Refusal},
 };
 use muster_scoring::answer::{Answer, setting::Setting};
@@ -110,11 +110,11 @@ impl Replica {
         self.check_settings(assessment, Some(review), &settings)?;
         let empty = SharedDocument::new(DocumentKind::Dossier);
         let dossier = self.state.views.dossier(assessment).unwrap_or(Dossier(&empty));
-        let payload =
-            match dossier.prepare_patches(self.identity.device_id(), now, review, patches) {
-                Err(InvalidEdit::Empty) => return Ok(Vec::new()),
-                prepared => prepared.map_err(Refusal::from)?,
-            };
+        let payload = match dossier.prepare_patches(self.identity.device_id(), now, review, patches)
+        {
+            Err(InvalidEdit::Empty) => return Ok(Vec::new()),
+            prepared => prepared.map_err(Refusal::from)?,
+        };
         let target = EditTarget {
             review: None,
             stream: StreamId::dossier(assessment),
@@ -173,7 +173,8 @@ impl Replica {
         let dossier = self.state.views.dossier(assessment);
         let framework = self.assessment_framework(assessment)?;
         // An entry must belong to an existing action, or to a new one that gets its title in this edit.
-        let mut titled_actions: BTreeSet<ActionId> = dossier.map(Dossier::actions).unwrap_or_default();
+        let mut titled_actions: BTreeSet<ActionId> =
+            dossier.map(Dossier::actions).unwrap_or_default();
         titled_actions.extend(entries.iter().filter(|(_, entry)| entry.is_title()).map(|it| it.0));
         for (action, entry) in entries {
             if !titled_actions.contains(action) {

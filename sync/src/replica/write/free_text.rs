@@ -7,10 +7,10 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    content::free_text::{AnswerField, LineTopic, Subject, TextContent, UnclearLine, FreeTextEdit},
+    content::free_text::{AnswerField, FreeTextEdit, LineTopic, Subject, TextContent, UnclearLine},
     control::{
         FreeTextScope, FreeTextStream,
-        fold::{RejectReason, FoldedReview},
+        fold::{FoldedReview, RejectReason},
         op::{ControlOp, Role},
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
@@ -254,7 +254,9 @@ impl Replica {
             let of_review = match text.stream.scope {
                 FreeTextScope::Confidential(it) => it,
                 FreeTextScope::Answers(it) if is_guest || self.me() == Some(member) => it,
-                FreeTextScope::Answers(_) | FreeTextScope::Discussion(_) | FreeTextScope::Plan(_) => {
+                FreeTextScope::Answers(_)
+                | FreeTextScope::Discussion(_)
+                | FreeTextScope::Plan(_) => {
                     continue;
                 }
             };

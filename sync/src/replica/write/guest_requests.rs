@@ -94,7 +94,8 @@ impl Replica {
         let asked = asked.chain(contacts.iter().map(|it| (it.review, it.member)));
         self.read_free_text(asked.map(|(review, it)| FreeTextScope::Confidential(review).of(it)));
         for request in &mut requests {
-            let stream = request.member.map(|it| FreeTextScope::Confidential(request.review).of(it));
+            let stream =
+                request.member.map(|it| FreeTextScope::Confidential(request.review).of(it));
             let subject = Subject::Address(request.code());
             if let Some(address) = stream.and_then(|it| self.state.views.latest_text(it, &subject))
             {
@@ -253,7 +254,12 @@ impl Replica {
             let Some(member) = request.member else { continue };
             let (subject, address) =
                 (Subject::Address(request.code()), std::mem::take(&mut request.address));
-            self.append_text(FreeTextScope::Confidential(review).of(member), subject, address, now)?;
+            self.append_text(
+                FreeTextScope::Confidential(review).of(member),
+                subject,
+                address,
+                now,
+            )?;
         }
         for note in batch.contacts.iter().filter(|it| !it.entry.words.is_empty()) {
             let stream = FreeTextScope::Confidential(review).of(note.member);

@@ -15,7 +15,7 @@ use muster_base::{
 use muster_model::{
     control::{
         ReviewState,
-        fold::{LaneSubmission, FoldedReview},
+        fold::{FoldedReview, LaneSubmission},
         op::{ControlOp as Op, Role},
     },
     rights::refusal::Refusal,

@@ -40,7 +40,7 @@ use crate::{
         DerivedState, Replica, WriteError,
         keys::rule::{Audience, SealingKey},
     },
-    store::{SalvagedLog, SqliteStore, StoreError, LogRecord},
+    store::{LogRecord, SalvagedLog, SqliteStore, StoreError},
 };
 
 /// Longest edit that waits, in bytes. A longer one gains little by it. [`MAX_EDITS`] of these fit into an envelope.
@@ -341,7 +341,8 @@ impl Replica {
         stream: FreeTextStream,
         text: &EditToSend,
     ) -> Result<EnvelopeId, WriteError> {
-        let key = or_key_at_writing(self.sealing_key(Audience::of_free_text(stream), text.at), text)?;
+        let key =
+            or_key_at_writing(self.sealing_key(Audience::of_free_text(stream), text.at), text)?;
         self.write_envelope(EnvelopeKind::FreeText, stream.id(), &key, &text.bytes)
     }
 

@@ -5,7 +5,7 @@ use rusqlite::Connection;
 
 use crate::{
     format::envelope::{is_intact, unsent::record_id},
-    store::{StoreError, LogRecord},
+    store::{LogRecord, StoreError},
 };
 
 const TABLES: [&str; 2] = ["unsent", "unsent_copy"];

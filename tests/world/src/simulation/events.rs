@@ -26,7 +26,9 @@ impl Simulation {
     pub(super) fn apply_event(&mut self, event: &SimulationEvent) -> Result<(), String> {
         self.note_erased_envelopes();
         match *event {
-            SimulationEvent::FreeText { who, question, seed } => self.edit_free_text(who, question, seed),
+            SimulationEvent::FreeText { who, question, seed } => {
+                self.edit_free_text(who, question, seed)
+            }
             SimulationEvent::Answer { who, question, level } => self.answer(who, question, level),
             SimulationEvent::Withdraw { who, question } => {
                 let answers = vec![(self.question(question), None)];

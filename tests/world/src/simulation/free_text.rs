@@ -6,7 +6,7 @@ use muster_base::ids::{EnvelopeId, MemberId, NodeId};
 use muster_model::{
     content::{
         edit::Edit,
-        free_text::{Text, TextContent, FreeTextEdit},
+        free_text::{FreeTextEdit, Text, TextContent},
     },
     control::{FreeTextScope, op::Role},
     snapshot::Workspace,
@@ -146,7 +146,9 @@ impl Simulation {
                     | EnvelopeKind::PersonalKey
             )
         });
-        of_free_text.filter_map(|it| it.verify_with(&**self.world.crypto(), workspace).ok()).collect()
+        of_free_text
+            .filter_map(|it| it.verify_with(&**self.world.crypto(), workspace).ok())
+            .collect()
     }
 
     /// Decrypts all that the device's secret leads to, as a modified program would.

@@ -90,8 +90,10 @@ fn prepare_edits(
     let mut changesets = Vec::new();
     if !settings.is_empty() {
         let assessment = context.review.assessment;
-        changesets
-            .push(prepare(workspace, &ChangeSettings { assessment, review: Some(review), settings })?);
+        changesets.push(prepare(
+            workspace,
+            &ChangeSettings { assessment, review: Some(review), settings },
+        )?);
     }
     if let Some(to) = args.title {
         changesets.push(prepare(workspace, &Rename { of: RenameTarget::Review(review), to })?);

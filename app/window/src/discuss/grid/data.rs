@@ -192,7 +192,9 @@ fn sort_questions(shown: &mut [&Disagreement], order: RowOrder<GridColumn>, fram
 fn agreement(review: &Review, question: &Node) -> Option<Decision> {
     match agreement_state(review, question) {
         AgreementState::Settled(decision) => Some(decision),
-        AgreementState::Carried => Some(review.dossier.agreed.get(&question.id)?.first()?.0.decision),
+        AgreementState::Carried => {
+            Some(review.dossier.agreed.get(&question.id)?.first()?.0.decision)
+        }
         AgreementState::Checked => Some(Decision::Facilitator),
         AgreementState::Open | AgreementState::Outdated(_) | AgreementState::Conflicting(_) => None,
     }

@@ -52,7 +52,9 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
         Remedy::AllQuestions => match cx.review() {
             Some(shown) if shown.can_be_amended() => {
                 match cx.prepare(&ChangeSettings::all_questions(shown)) {
-                    Ok(changeset) => CorrectionDialog::Showing(cx.commit_task(changeset), Some(review)),
+                    Ok(changeset) => {
+                        CorrectionDialog::Showing(cx.commit_task(changeset), Some(review))
+                    }
                     Err(reason) => return cx.show_warning(tr!("shell-no-change"), &reason),
                 }
             }
@@ -124,8 +126,9 @@ fn confirm_changeset(
     if let (Some(workspace), Ok(changeset)) = (cx.workspace(), &changeset) {
         cautions::draw_lines(ui, workspace, changeset.cautions());
     }
-    let button =
-        Button::primary(label).ignores_enter().why_not(changeset.as_ref().err().map(String::as_str));
+    let button = Button::primary(label)
+        .ignores_enter()
+        .why_not(changeset.as_ref().err().map(String::as_str));
     if dialog::confirm(ui, button)? { changeset.ok() } else { Some(Changeset::default()) }
 }
 

@@ -323,10 +323,9 @@ impl RungRangeFinder<'_> {
 
     fn evaluate_each(&self, it: &EachCondition) -> PossibleResult {
         let scheme = self.range_context.context.scheme;
-        let measure =
-            scheme.index_of(it.measure.as_str()).and_then(|it| scheme.measure_at(it));
-        let places = measure
-            .map_or_else(Vec::new, |it| scheme.flat.nearest_below(&it.at, self.node_index));
+        let measure = scheme.index_of(it.measure.as_str()).and_then(|it| scheme.measure_at(it));
+        let places =
+            measure.map_or_else(Vec::new, |it| scheme.flat.nearest_below(&it.at, self.node_index));
         let (mut surely_below, mut maybe_below) = (0, 0);
         // “Empty” means that the measure applies at none of the nodes.
         let (mut may_be_empty, mut is_empty) = (true, true);

@@ -17,7 +17,7 @@ use crate::control::{
     Assessment, ReviewState,
     fold::{
         Claimant, JoinClaim,
-        state::{LaneSubmission, FoldedReview},
+        state::{FoldedReview, LaneSubmission},
     },
     op::{ControlOp, Role},
 };

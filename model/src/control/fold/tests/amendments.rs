@@ -3,7 +3,7 @@
 use super::*;
 use crate::control::{
     AmendmentKind,
-    fold::{RejectReason, FoldedReview},
+    fold::{FoldedReview, RejectReason},
 };
 
 /// Ana founds, Fay facilitates, Ben and Cleo answer. Fay reveals `r` without having seen Ben's submission `sb`.

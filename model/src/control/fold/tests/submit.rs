@@ -95,7 +95,11 @@ fn a_submission_concurrent_with_a_removal_counts_if_it_was_accepted_or_pinned() 
         let unseen = format!("s ben <p submits r late\n {removal}\n");
         assert_eq!(submissions(&unseen), 0, "{removal}");
         for exemption in ["ana keeps ben s", "fay <s reveals r ben=late"] {
-            assert_eq!(submissions(&format!("{unseen} c {exemption}")), 1, "{removal}, {exemption}");
+            assert_eq!(
+                submissions(&format!("{unseen} c {exemption}")),
+                1,
+                "{removal}, {exemption}"
+            );
         }
         // Fay knew of the removal, or had not received the submission.
         for other in ["fay reveals r ben=late", "fay <p reveals r"] {

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use proptest::{prelude::*, sample::Index};
 
 use super::*;
-use crate::control::fold::{RejectReason, FoldedReview};
+use crate::control::fold::{FoldedReview, RejectReason};
 
 /// Ana owns, Fay and Gus facilitate, Ben and Cleo answer.
 const TEAM: &str = "

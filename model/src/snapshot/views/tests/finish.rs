@@ -9,7 +9,11 @@ use crate::{
 fn cautions(world: &World, label: &str) -> Vec<Caution> {
     let (workspace, now) = (&world.views("ana").snapshot(&has_every_key), Timestamp(1_000_000));
     let finish = FinishReview { review: review_id(label), note: String::new() };
-    finish.prepare(&IntentContext { workspace, now, today: now.date() }).unwrap().cautions().to_vec()
+    finish
+        .prepare(&IntentContext { workspace, now, today: now.date() })
+        .unwrap()
+        .cautions()
+        .to_vec()
 }
 
 /// The group agrees on an answer to `question`, based on all answers given so far.

@@ -8,7 +8,7 @@ use crate::{
     replica::tests::{
         all_records,
         erasure::{closed_review, content_count, erase_notes, promote_to_owner},
-        send_records, free_text,
+        free_text, send_records,
     },
     transport::folder::{TrialRestore, pending_erasures},
 };
