@@ -191,7 +191,9 @@ impl AnswerTable {
                 ActionColumn::Closed => {
                     is_plan
                         || found.contains_key(&ActionColumn::Status)
-                            && self.cells(column).all(|it| crate::parse_day(it).is_some())
+                            && self
+                                .cells(column)
+                                .all(|it| crate::table::day::parse_day(it).is_some())
                 }
                 ActionColumn::Description
                 | ActionColumn::Resolution
