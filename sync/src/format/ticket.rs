@@ -15,14 +15,10 @@ use std::{fmt, str::FromStr, sync::Arc};
 use data_encoding::BASE32_NOPAD;
 use muster_base::{
     ids::{InviteId, WorkspaceId},
-    names::is_same_name,
     time::Timestamp,
     version::{FORMAT, OtherFormat},
 };
-use muster_model::{
-    control::op::{DeviceCard, Role},
-    snapshot::Workspace,
-};
+use muster_model::control::op::DeviceCard;
 use serde::{Deserialize, Serialize};
 
 use crate::format::{
@@ -132,16 +128,6 @@ impl Ticket {
     /// Returns the questionnaire, if this program can show its questions before the holder is admitted.
     pub fn answerable_questionnaire(&self) -> Option<&Questionnaire> {
         self.questionnaire.as_deref().filter(|it| it.is_answerable())
-    }
-
-    /// Returns whether it invites a respondent or observer of `workspace` as a new person, and is missing from their history.
-    /// Their admission has then become void, which a device without the new keys can't see.
-    pub fn invites_user_again(&self, workspace: &Workspace) -> bool {
-        !self.heading.is_known
-            && !workspace.invites.contains_key(&self.invite_id())
-            && workspace.own_member().is_some_and(|me| {
-                me.role <= Role::Respondent && is_same_name(&me.name, &self.heading.invitee)
-            })
     }
 
     /// Returns the id of the invitation, which all members know.

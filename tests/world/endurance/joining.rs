@@ -405,29 +405,3 @@ async fn answers_that_have_a_route_count_and_each_status_is_true() {
     println!("\n{promises} promises were kept");
     assert!(seed_count < 4 || promises > 0 && taken == STEPS.into(), "a case never occurred");
 }
-
-#[tokio::test]
-async fn a_new_invitation_follows_a_void_admission_by_a_connection() {
-    let mut team = Team::new(0).await;
-    let (ana, fay) = (Device::start(&team.leads[0]).await, Device::start(&team.leads[1]).await);
-    let (role, home) = (Role::Respondent, team.new_path());
-    ana.commit(Edit::SetRole { member: fay.workspace().me.unwrap(), role }).await;
-    fay.admit(invitation("Ben", role, None), &home).await.stop().await;
-    assert!(fay.send_file(&ana).await);
-    ana.stop().await;
-    fay.stop().await;
-
-    let (ana, ben) =
-        (Device::start_online(&team.leads[0]).await, Device::start_online(&home).await);
-    let member = ben.workspace().me.unwrap();
-    assert!(!ana.workspace().members.contains_key(&member));
-    let ticket = ana.node.make_ticket(ana.id(), invitation("Ben", role, None)).await.unwrap();
-    ben.node.join(ticket, "Ben".into(), "laptop".into()).await.unwrap();
-    ben.wait_for_admission().await;
-    let (question, mut levels) = question();
-    ben.commit(Edit::Answer { review: team.review, answers: vec![(question, levels.pop())] }).await;
-    ben.commit(Edit::Submit(team.review)).await;
-    ben.deliver_to(&ana, team.review).await;
-    ben.stop().await;
-    ana.stop().await;
-}

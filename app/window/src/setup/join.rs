@@ -93,10 +93,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         ui.add_space(above);
         let here = cx.node_state.workspaces.get(&ticket.workspace).map(|it| &it.workspace);
         match here.filter(|it| {
-            it.me.is_some()
-                && !it.is_provisional
-                && !ticket.invites_user_again(it)
-                && !cx.drafts.join.joining.is_running()
+            it.me.is_some() && !it.is_provisional && !cx.drafts.join.joining.is_running()
         }) {
             Some(workspace) => {
                 feedback::note_card(

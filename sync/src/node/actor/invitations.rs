@@ -53,17 +53,14 @@ impl NodeActor {
         open.follow_ticket(ticket)
     }
 
-    /// Refuses a ticket to a workspace that this device is in or was removed from, and an expired one that it didn't open in time.
+    /// Refuses a ticket to a workspace that this device is or was in, and an expired one that it didn't open in time.
     fn check_ticket(&self, ticket: &Ticket) -> Result<(), CommandError> {
         if let Some(open) = self.open_workspaces.get(&ticket.workspace) {
-            let is_outsider =
-                open.workspace.me.is_none() || ticket.invites_user_again(&open.workspace);
             match open.replica.pending_sitting() {
-                None if is_outsider && !open.replica.is_device_removed() => {}
                 _ if open.is_removed() => return Err(Refusal::DeviceWasRemoved.into()),
                 Some(sitting) if sitting.request.invite == ticket.invite_id() => return Ok(()),
-                None => return Err(Refusal::MemberAlready.into()),
-                Some(_) => {}
+                None if open.workspace.me.is_some() => return Err(Refusal::MemberAlready.into()),
+                Some(_) | None => {}
             }
         }
         match ticket.expires {

@@ -103,10 +103,6 @@ impl OpenWorkspace {
 
     /// Adopts the hosts of `ticket`, and its way to reach them.
     pub(in crate::node) fn follow_ticket(&mut self, ticket: &Ticket) -> Result<(), CommandError> {
-        // Peers report a void admission as a removal.
-        for endpoint in self.disconnects.clone().into_keys() {
-            self.note_disconnect_reason(endpoint, None);
-        }
         ticket.hosts.iter().try_for_each(|host| self.add_address(host.clone()))?;
         let mode = self
             .context

@@ -180,9 +180,8 @@ impl OpenWorkspace {
         }
         // A new device doesn't know the members yet, and keeps in touch with the devices that its ticket names.
         let is_newcomer = self.workspace.me.is_none();
-        let is_provisional = self.replica.is_provisional();
         let is_expected = |it: &[u8; 32]| match &hosts {
-            Some(hosts) => hosts.contains(it) || !is_provisional && members.contains_key(it),
+            Some(hosts) => hosts.contains(it),
             None => is_newcomer || members.contains_key(it),
         };
         let known: BTreeSet<[u8; 32]> = network.peers.endpoints().copied().collect();

@@ -56,8 +56,6 @@ pub struct Sitting {
     pub(in crate::replica) questionnaire: Option<Questionnaire>,
     pub(crate) request: JoinRequest,
     began: Timestamp,
-    /// Whether the history already had an admission of this device (see [`Ticket::invites_user_again`]).
-    was_admitted: bool,
     /// The latest one comes last.
     pub(in crate::replica) submissions: Vec<ReplyClaim>,
 }
@@ -67,14 +65,7 @@ impl Sitting {
     pub fn new(ticket: &Ticket, request: JoinRequest, now: Timestamp) -> Self {
         let questionnaire = ticket.answerable_questionnaire().and_then(Questionnaire::with_pack);
         let ticket = Ticket { questionnaire: None, ..ticket.clone() };
-        Self {
-            ticket,
-            questionnaire,
-            request,
-            began: now,
-            was_admitted: false,
-            submissions: Vec::new(),
-        }
+        Self { ticket, questionnaire, request, began: now, submissions: Vec::new() }
     }
 
     /// Takes over the answers of an `earlier` sitting. They go to other readers only when the user submits them again.
@@ -323,11 +314,7 @@ impl Replica {
     /// Returns the sitting until this device has received its admission.
     pub(crate) fn pending_sitting(&self) -> Option<&Sitting> {
         let is_unknown = !self.is_known(&self.own_identity.device_id());
-        self.state.sitting.as_deref().filter(|it| {
-            let is_outdated =
-                it.was_admitted && !self.control().invites.contains_key(&it.request.invite);
-            self.is_provisional() || is_unknown || is_outdated
-        })
+        self.state.sitting.as_deref().filter(|_| self.is_provisional() || is_unknown)
     }
 
     /// Returns whether this device has opened an invitation, and hasn't received its admission.
@@ -351,10 +338,6 @@ impl Replica {
 
     /// Opens an invitation. The answers to an earlier one stay.
     pub fn begin_sitting(&mut self, mut sitting: Sitting) -> Result<(), WriteError> {
-        if self.me().is_some() && !self.is_provisional() {
-            sitting.was_admitted = true;
-            sitting.questionnaire = None;
-        }
         self.in_transaction(|it| {
             if let Some(earlier) = &it.state.sitting
                 && it.own_envelopes() > 0
@@ -453,9 +436,6 @@ impl Replica {
         let Some((sitting, me)) = self.state.sitting.as_ref().zip(self.me()) else {
             return Ok(false);
         };
-        if self.is_joining() {
-            return Ok(false);
-        }
         let answered = sitting.review().filter(|_| self.own_envelopes() > 0);
         if let Some(review) = answered
             && (self.my_role() < Some(Role::Respondent)

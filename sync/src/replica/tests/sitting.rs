@@ -313,36 +313,6 @@ fn a_replaced_invitation_keeps_the_answers() {
 }
 
 #[test]
-fn after_a_void_admission_a_new_invitation_keeps_the_device_and_its_answers() {
-    let mut it = Invited::new(Secrecy::Blind);
-    let cleo = member_id(&mut it.cleo);
-    it.commit(Edit::SetRole { member: cleo, role: Role::Facilitator });
-    sync(&mut it.ana, &mut it.cleo);
-    it.commit(Edit::SetRole { member: cleo, role: Role::Respondent });
-    it.cleo.commit_edit(Edit::RevokeInvite(it.ticket.invite_id()), NOW).unwrap();
-    it.ticket = invite_to_answer(&mut it.cleo, 10);
-    let mut ben = it.answered("Ben", 2);
-    assert!(receive(&mut it.cleo, &pack(&mut ben)));
-    sync(&mut it.cleo, &mut ben);
-    sync(&mut it.ana, &mut it.cleo);
-    assert!(!it.ana.is_known(&ben.identity().device_id()));
-
-    let second = invite_to_answer(&mut it.ana, 11);
-    assert!(second.invites_user_again(&ben.snapshot()));
-    assert!(!second.invites_user_again(&it.cleo.snapshot()));
-    assert!(!it.ticket.invites_user_again(&ben.snapshot()));
-    open_again(&mut ben, &second);
-    ben.write_due_operations(NOW).unwrap();
-    ben = restart(ben);
-    assert!(ben.is_joining() && receive(&mut it.ana, &pack(&mut ben)));
-    sync(&mut it.ana, &mut ben);
-    assert!(!ben.is_joining());
-    let lane = lane(&mut it.ana, member_id(&mut ben));
-    assert_eq!(lane.counted[&question(0)].now.answer.as_deref(), Some(&answer(1, "said:note")));
-    assert!(lane.submitted.is_some());
-}
-
-#[test]
 fn an_invitation_to_another_review_keeps_the_answers() {
     let mut it = Invited::new(Secrecy::Open);
     let mut ben = it.answered("Ben", 2);

@@ -48,25 +48,16 @@ fn hide_command(shared: &SharedWorkspace, command: &[&str]) {
 }
 
 #[test]
-fn a_person_whose_admission_is_void_reads_nothing_new_until_they_are_invited_again() {
+fn a_person_whose_admission_is_void_reads_nothing_new() {
     let (shared, fred, cem) = with_fred_and_cem();
     let (ana, xia) = (&shared.ana, shared.device("Xia"));
     hide_command(&shared, &["member", "edit", "Fred", "--role", "respondent", "--yes"]);
     let ticket = fred.ok(&["invite", "Xia", "--out=-"]);
     xia.ok(&["join", ticket.trim(), "--me", "Xia", "--folder", &shared.folder]);
-    sync(&[&fred, &xia]);
-    xia.ok(&["answer", "S2", "1", "--note", "Before the return"]);
-    sync(&[&xia, ana, &fred, &cem, ana, &xia]);
+    sync(&[&fred, &xia, ana, &fred, &cem, ana]);
     ana.ok(&["review", "edit", "--title", "Without Xia"]);
     assert!(decrypts(&xia, ana, "2026 H1"));
     assert_eq!([&cem, &xia].map(|it| decrypts(it, ana, "Without Xia")), [true, false]);
-
-    let ticket = ana.ok(&["invite", "Xia", "--out=-"]);
-    xia.ok(&["join", ticket.trim()]);
-    sync(&[ana, &xia]);
-    xia.ok(&["--review", "Without Xia", "send"]);
-    sync(&[ana]);
-    assert!(decrypts(ana, ana, "Before the return"));
 }
 
 #[test]

@@ -99,12 +99,6 @@ impl Device {
         }
     }
 
-    pub(super) async fn wait_for_admission(&self) {
-        let (id, mut state) = (self.id(), self.node.watch_state());
-        let admitted = state.wait_for(|it| it.workspaces[&id].sync.joining.is_none());
-        assert!(tokio::time::timeout(PATIENCE, admitted).await.is_ok(), "{:?}", self.synced().sync);
-    }
-
     /// Connects to `host`, and waits until it has this device's submission.
     pub(super) async fn deliver_to(&self, host: &Self, review: ReviewId) {
         let (id, mut state) = (self.id(), self.node.watch_state());
