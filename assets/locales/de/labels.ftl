@@ -122,18 +122,6 @@ labels-day-examples = Zum Beispiel 15. Januar { $year } oder in 2 Wochen
 labels-day-wrong = Geben Sie ein Datum wie 1. März 2027 ein
 labels-day-which = Welcher Tag?
 
-labels-span-days = { $n ->
-    [one] { $n } Tag
-   *[other] { $n } Tage
-}
-labels-span-months = { $n ->
-    [one] { $n } Monat
-   *[other] { $n } Monate
-}
-labels-span-years = { $n ->
-    [one] { $n } Jahr
-   *[other] { $n } Jahre
-}
 labels-every-months = { $n ->
     [one] jeden Monat
    *[other] alle { $n } Monate

@@ -87,18 +87,6 @@ labels-day-examples = For example 15 January { $year }, or in 2 weeks
 labels-day-wrong = Enter a date like 1 March 2027
 labels-day-which = Which date?
 
-labels-span-days = { $n ->
-    [one] { $n } day
-   *[other] { $n } days
-}
-labels-span-months = { $n ->
-    [one] { $n } month
-   *[other] { $n } months
-}
-labels-span-years = { $n ->
-    [one] { $n } year
-   *[other] { $n } years
-}
 labels-every-months = { $n ->
     [one] every month
    *[other] every { $n } months

@@ -1,4 +1,4 @@
-//! Timestamps, calendar days and spans. They are claimed by authors, so events are never ordered by them.
+//! Timestamps and calendar days. They are claimed by authors, so events are never ordered by them.
 
 use std::{fmt, str::FromStr};
 
@@ -45,44 +45,6 @@ impl fmt::Display for Timestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let minutes = self.0 % DAY_MS / 60_000;
         write!(f, "{} {:02}:{:02} UTC", self.date(), minutes / 60, minutes % 60)
-    }
-}
-
-/// A length of time in the unit that people use for it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum CalendarSpan {
-    Days(u32),
-    Months(u32),
-    Years(u32),
-}
-
-impl CalendarSpan {
-    /// Returns `days` as whole months or years if that is exact to one day: 183 days are 6 months. Multiples of ten,
-    /// such as 90, stay days unless they make whole years.
-    pub fn from_days(days: u32) -> Self {
-        // An average month has 487 / 16 days. Adding 243, half of 487, rounds to the nearest month.
-        let months = days.saturating_mul(16).saturating_add(243) / 487;
-        let is_whole = (months.saturating_mul(487) / 16).abs_diff(days) <= 1;
-        let is_years = months.is_multiple_of(12);
-        if months < 2 || !is_whole || (days.is_multiple_of(10) && !is_years) {
-            Self::Days(days)
-        } else if is_years {
-            Self::Years(months / 12)
-        } else {
-            Self::Months(months)
-        }
-    }
-}
-
-impl fmt::Display for CalendarSpan {
-    /// Writes `6 months`.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (n, unit) = match self {
-            Self::Days(n) => (n, "day"),
-            Self::Months(n) => (n, "month"),
-            Self::Years(n) => (n, "year"),
-        };
-        write!(f, "{n} {unit}{}", if *n == 1 { "" } else { "s" })
     }
 }
 

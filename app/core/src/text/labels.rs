@@ -8,7 +8,7 @@ use muster_base::{
     exact::Exact,
     ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
     names::is_same_name,
-    time::{CalendarSpan, Date, Timestamp},
+    time::{Date, Timestamp},
 };
 use muster_model::{
     content::{
@@ -814,15 +814,6 @@ pub fn format_moment(at: Timestamp) -> String {
     match text.split_once(' ') {
         Some((_, time)) => format!("{} {time}", format_day(local_time::local_day(at))),
         None => text,
-    }
-}
-
-/// Returns a length of time: `6 months`.
-pub fn span(span: CalendarSpan) -> String {
-    match span {
-        CalendarSpan::Days(n) => tr!("labels-span-days", n = n),
-        CalendarSpan::Months(n) => tr!("labels-span-months", n = n),
-        CalendarSpan::Years(n) => tr!("labels-span-years", n = n),
     }
 }
 

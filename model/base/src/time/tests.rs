@@ -26,19 +26,3 @@ fn an_invalid_day_is_refused() {
     }
     assert_eq!("2024-02-29".parse::<Date>().unwrap().to_string(), "2024-02-29");
 }
-
-#[test]
-fn a_span_is_printed_in_its_usual_unit() {
-    for (days, span) in [
-        (1, "1 day"),
-        (30, "30 days"),
-        (90, "90 days"),
-        (92, "3 months"),
-        (183, "6 months"),
-        (365, "1 year"),
-        (400, "400 days"),
-        (730, "2 years"),
-    ] {
-        assert_eq!(CalendarSpan::from_days(days).to_string(), span);
-    }
-}

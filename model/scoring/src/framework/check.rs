@@ -305,11 +305,6 @@ impl<'a> PackChecker<'a, '_, '_> {
     }
 }
 
-/// Returns whether `key` is a key of a node, or a misspelled one.
-pub fn is_node_key(key: &str) -> bool {
-    NODE_KEYS.iter().any(|it| is_misspelled(key, it))
-}
-
 /// Returns whether `key` is a misspelled `known`: with other case or separators, or with one letter wrong, missing,
 /// added or swapped.
 fn is_misspelled(key: &str, known: &str) -> bool {

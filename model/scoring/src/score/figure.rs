@@ -6,12 +6,9 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::{
-    exact::Exact,
-    ids::{MeasureId, NodeId},
-};
+use muster_base::{exact::Exact, ids::MeasureId};
 
-use super::{ConditionOutcome, ReviewOutcome, explanation::ConditionText};
+use super::{ConditionOutcome, explanation::ConditionText};
 use crate::framework::{Condition, ConditionLimit, Framework};
 
 /// Decimal places shown to users.
@@ -146,19 +143,5 @@ impl FigureLimits {
     /// Formats a value of `measure`.
     pub fn measure_figure(&self, measure: &MeasureId, value: &Exact) -> RoundedFigure {
         RoundedFigure::new(value, self.of_measure(measure))
-    }
-
-    /// Formats a value of a dimension's main figure, which is its first measure.
-    pub fn dimension_figure(
-        &self,
-        outcome: &ReviewOutcome,
-        dimension: &NodeId,
-        value: &Exact,
-    ) -> RoundedFigure {
-        let mut measures = outcome.measures.iter().filter(|it| it.node.as_ref() == Some(dimension));
-        match measures.next() {
-            Some(it) => self.measure_figure(&it.measure, value),
-            None => RoundedFigure::new(value, []),
-        }
     }
 }
