@@ -23,7 +23,6 @@ const TRANSLATED: &[&str] = &[
     "report/src/compose",
     "report/src/compose.rs",
     "report/src/facts",
-    "report/src/pseudonyms.rs",
     "window/src/answer",
     "window/src/answer.rs",
     "window/src/app",
