@@ -4,7 +4,7 @@
 //! review of a series fills its list up with other weak subjects, so that work shortens the list.
 //!
 //! **Invariant:** a finding stays until it is resolved: by a facilitator, by new checks, or, if it is unchecked and in
-//! Muster's words, by better answers from the same people. A critic who leaves neither resolves it nor keeps it open.
+//! Muster's words, by the very people who rated it lowest. A critic who leaves resolves nothing.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -255,20 +255,22 @@ impl Review {
     }
 
     /// Returns whether the question of a `carried` finding is unchecked, and has reached its goal in the eyes of all
-    /// who rated it lowest, among those who answered both times.
+    /// who rated it lowest.
     fn has_recovered(&self, it: &QuestionStanding<'_>, carried: &Carried) -> bool {
         let id = &it.question.id;
         if it.falls_short() || self.check_of(id).is_some() {
             return false;
         }
         let position = |level: Option<&Name>| it.position_of(level?);
-        let now = self.chosen_levels(id);
-        let moves = carried.answers.iter().filter_map(|(member, earlier)| {
-            Some((position(earlier.as_ref())?, position(now.get(member)?.as_ref())))
-        });
-        let Some(lowest) = moves.clone().map(|(from, _)| from).min() else { return false };
+        let Some(lowest) = carried.answers.values().filter_map(|it| position(it.as_ref())).min()
+        else {
+            return false;
+        };
         let needed = position(it.goal().map(|it| &it.id)).max(Some(lowest + 1));
-        moves.filter(|(from, _)| *from == lowest).all(|(_, to)| to >= needed)
+        let now = self.chosen_levels(id);
+        let mut critics =
+            carried.answers.iter().filter(|it| position(it.1.as_ref()) == Some(lowest));
+        critics.all(|(member, _)| now.get(member).and_then(|it| position(it.as_ref())) >= needed)
     }
 
     /// Returns the questions that become findings besides the `listed` ones, the most important first.

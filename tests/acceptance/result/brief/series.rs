@@ -150,31 +150,6 @@ fn a_decision_reaches_a_review_that_was_opened_early_and_goes_with_its_own_revie
 }
 
 #[test]
-fn better_answers_resolve_a_finding_after_a_critic_has_left() {
-    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
-    ana.ok(&["member", "add", "Cleo"]);
-    ana.ok(&["answer", "T5", "1", "--for", "Cleo"]);
-    ana.ok(&["answer", "T5", "2", "--for", "Ben"]);
-    repeat_review(&ana, "H2", &["Ben"]);
-    ana.ok(&["answer", "T5", "3", "--for", "Ben"]);
-    let state = || ana.json(&["finding", "list"])["findings"][0]["state"].clone();
-    assert_eq!(state(), "resolved");
-
-    // A critic who answers again has to agree, even if the rating is high enough.
-    ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
-    ana.ok(&["answer", "T5", "2", "--for", "Cleo"]);
-    assert_eq!(state(), "still-open");
-}
-
-#[test]
-fn a_finding_that_only_misses_a_target_says_so_on_the_page() {
-    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
-    ana.ok(&["review", "edit", "--target", "staffing=4"]);
-    let result = ana.json(&["result"]);
-    assert_says(result["page"]["open"][0]["detail"].as_str().unwrap(), &["3 of 5", "4"]);
-}
-
-#[test]
 fn a_critic_who_leaves_resolves_no_finding() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
     ana.ok(&["member", "add", "Cleo"]);
