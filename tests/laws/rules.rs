@@ -193,8 +193,8 @@ pub(crate) fn the_plan_remembers(workspace: &Workspace, rounds: &[Round], ledger
         assert_eq!(it.first_due, first.due.filter(|it| *it != task.due), "law 9");
         assert_eq!(it.first_cost, first.cost.filter(|it| Some(it) != task.cost.as_ref()), "law 9");
     }
-    let open = ledger.tasks.iter().filter(|it| it.state.closed_on().is_none());
-    assert_eq!(view.cost(), CostTotal::new(open.map(|it| it.cost.as_ref())), "law 9");
+    let kept = ledger.tasks.iter().filter(|it| !matches!(it.state, ActionState::Dropped(_)));
+    assert_eq!(view.cost(), CostTotal::new(kept.map(|it| it.cost.as_ref())), "law 9");
 
     let all =
         rounds.iter().filter(|it| !it.ledger.is_imported).flat_map(|it| findings(workspace, it));

@@ -204,7 +204,7 @@ fn the_page_says_what_is_open_and_what_the_total_leaves_out() {
     let (window, _) = open_page(test_review.node_state());
     assert!(shows_text(&window, "5 of 5 findings open"));
     assert!(shows(&window, "6 actions: 1 done, 1 overdue, 3 without a date, 1 dropped"));
-    assert!(shows(&window, "Remaining CHF 500 + €1,234,567.50, with 2 actions not costed"));
+    assert!(shows(&window, "Total CHF 500 + €1,234,567.50, with 3 actions not costed"));
 }
 
 #[test]

@@ -312,14 +312,14 @@ impl PlanView {
         ActionCounts::new(self.actions())
     }
 
-    /// Adds up the costs of the open actions.
+    /// Adds up the costs of the actions that weren't dropped.
     pub fn cost(&self) -> CostTotal {
-        CostTotal::new(self.actions().filter(|it| it.is_open()).map(|it| it.cost.as_ref()))
+        CostTotal::new(self.actions().filter(|it| !it.is_dropped()).map(|it| it.cost.as_ref()))
     }
 
     /// Returns the actions that are missing from [`Self::cost`] because no cost was entered.
     pub fn without_cost(&self) -> impl Iterator<Item = &PlanAction> + Clone {
-        self.actions().filter(|it| it.is_open() && it.cost.is_none())
+        self.actions().filter(|it| !it.is_dropped() && it.cost.is_none())
     }
 }
 

@@ -102,8 +102,7 @@ impl PrintedPage {
         let (listed, rest) = page.open.split_at(limits.rows.min(page.open.len()));
         let (scores, chart) = print_scores(page, limits);
         let remarks = [&page.worse, &page.accepted, &page.measured, &page.overdue_routines];
-        let has_total =
-            !page.total.is_empty() && page.open.iter().filter(|it| !it.cost.is_empty()).count() > 1;
+        let has_total = page.open.iter().filter(|it| !it.cost.is_empty()).count() > 1;
         let heading = match page.open.first() {
             None => "",
             Some(it) if it.finding.is_some() => tr!("board-open"),

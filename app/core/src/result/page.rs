@@ -25,7 +25,7 @@ pub use self::{
 use super::brief::{Brief, BriefFinding, ScoreTable, Statement};
 use crate::{
     plan::{PlanRoutine, PlanView, follow_plan},
-    text::{day::format_month, i18n::tr, money::format_sums},
+    text::{day::format_month, i18n::tr},
 };
 
 /// Room for the facilitator's summary on the printed page.
@@ -55,7 +55,7 @@ pub struct BoardSummary {
     pub essentials: Vec<PageEntry>,
     /// The open findings, and then the open actions that belong to none of them.
     pub open: Vec<OpenItem>,
-    /// Cost of the open actions.
+    /// Sum of the costs in `open`.
     pub total: String,
     /// Steps towards the next tier, if no finding is open.
     pub steps: PageList,
@@ -148,7 +148,7 @@ impl BoardSummary {
             findings,
             has_checks: !brief.checks.is_empty(),
         };
-        let previous = source.previous_name();
+        let ((open, total), previous) = (open::list_open(&source), source.previous_name());
         let accepted = source.findings.iter().filter(|it| it.state == FindingState::RiskAccepted);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
         Self {
@@ -165,8 +165,8 @@ impl BoardSummary {
             standing: Standing::new(brief, &previous),
             scores: ScoreTable { previous_title: previous, ..brief.scores.clone().best_first() },
             essentials: source.essentials(),
-            open: open::list_open(&source),
-            total: format_sums(&plan.cost()),
+            open,
+            total,
             steps: source.steps(),
             fixed: source.fixed(),
             strengths: source.strengths(),

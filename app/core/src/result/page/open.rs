@@ -68,7 +68,7 @@ impl OpenItem {
             Reverse((it.is_open(), it.is_overdue(), postponed_from(it).is_some(), it.due))
         };
         let Some(lead) = actions.iter().min_by_key(urgency) else { return Self::default() };
-        let cost = CostTotal::new(actions.iter().map(|it| it.cost.as_ref()));
+        let cost = add_costs(actions);
         let first =
             CostTotal::new(actions.iter().map(|it| it.first_cost.as_ref().or(it.cost.as_ref())));
         let has_risen = cost.sums.iter().any(|now| {
@@ -108,8 +108,8 @@ impl OpenItem {
     }
 }
 
-/// Returns the open findings, then the other open actions with the delayed and the costliest first.
-pub(super) fn list_open(source: &PageSource<'_>) -> Vec<OpenItem> {
+/// Returns the open findings, then the other open actions with the delayed and the costliest first; and the cost of all.
+pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
     let (plan, mut items, mut counted) = (source.plan, Vec::new(), Vec::new());
     for finding in source.open_findings() {
         let planned = plan.findings.iter().find(|it| it.finding.id == finding.id);
@@ -143,7 +143,8 @@ pub(super) fn list_open(source: &PageSource<'_>) -> Vec<OpenItem> {
         (is_on_time, Reverse(it.cost.as_ref().map(|cost| cost.cents)))
     });
     items.extend(others.iter().map(|it| OpenItem::of_action(it, plan.day)));
-    items
+    counted.extend(others);
+    (items, format_sums(&add_costs(&counted)))
 }
 
 fn describe_detail(finding: &BriefFinding) -> &str {
@@ -165,6 +166,10 @@ fn describe_detail(finding: &BriefFinding) -> &str {
 
 fn member_id(owner: Option<&ActionAssignee>) -> Option<MemberId> {
     if let ActionAssignee::Member(id) = owner? { Some(*id) } else { None }
+}
+
+fn add_costs(actions: &[&PlanAction]) -> CostTotal {
+    CostTotal::new(actions.iter().map(|it| it.cost.as_ref()))
 }
 
 /// Returns the first date of an open action that now has a later one, or none.
