@@ -136,8 +136,13 @@ pub(crate) fn mentions_date(text: &str) -> bool {
         .any(|word| MONTHS.split(' ').chain(VAGUE_DATES.split(' ')).any(|it| it == word))
 }
 
+/// Returns whether `word`, in lower case, is the full name of a month. “May” is more often the verb.
+pub(crate) fn is_full_month(word: &str) -> bool {
+    word != "may" && MONTHS.split(' ').any(|it| it == word)
+}
+
 /// Returns whether `word`, in lower case, is the name of a month or short for it.
-pub(crate) fn is_month(word: &str) -> bool {
+fn is_month(word: &str) -> bool {
     word.chars().count() >= 3 && MONTHS.split(' ').any(|it| it.starts_with(word))
 }
 

@@ -7,7 +7,7 @@ use super::{
     AnswerForm, AskedLevel, AskedQuestion, as_last_time,
     line_text::{LineText, words_of},
 };
-use crate::{response::AnswerDoubt, status::statement::is_month};
+use crate::{response::AnswerDoubt, status::statement::is_full_month};
 
 /// An answer as a guest typed it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -182,13 +182,13 @@ fn continues_number(rest: LineText<'_>) -> bool {
         word.parse::<u8>().is_ok() || is_numeral(word) || matches!(word, "ten" | "zehn")
     };
     let is_date =
-        rest.normalized().starts_with('.') && words.first().is_some_and(|it| is_month(it));
+        rest.normalized().starts_with('.') && words.first().is_some_and(|it| is_full_month(it));
     let is_range = matches!(words[..], [.., low, link, high] if is_numeral(low) && RANGE.contains(&link) && is_numeral(high));
-    let is_share =
-        matches!(words[..], ["out", "of", top, ..] | ["of" | "von", top, ..] if is_number(top));
-    let names_scale = words.iter().any(|it| matches!(*it, "scale" | "skala"))
-        && words.iter().any(|it| is_number(it));
-    is_date || is_range || is_share || names_scale
+    let names_scale = matches!(words[..], ["of" | "von", top, ..] | ["max", top] | [top, "being", ..] if is_number(top))
+        || words.windows(3).any(|it| {
+            matches!(*it, ["out" | "scale" | "skala", "of" | "from" | "to" | "von" | "bis", end] if is_number(end))
+        });
+    is_date || is_range || names_scale
 }
 
 /// Returns whether a note has the number of `level`: in digits, but not as in “2FA”, or as in “maybe three”.

@@ -219,10 +219,10 @@ fn a_line_that_begins_with_a_name_is_an_answer_or_unclear() {
 
 #[test]
 fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
-    let unclear =
-        "out of 10|von zehn Punkten|on a scale of 10|zwei bis drei|two or three, it varies";
-    let reasons =
-        "out of date|von 2019|two or three people know|a team of 12|since March|Marketing does it";
+    let unclear = "out of 10|von zehn Punkten|on a scale of 10|zwei bis drei|two or three, it varies|\
+        max 10|10 being best|that is out of 10";
+    let reasons = "out of date|von 2019|two or three people know|a team of 12|since March|Marketing does it|\
+        Jan does it alone|Marc left|May need a refresh|one large-scale exercise";
     for level in 1..=3 {
         for gap in [", ", " - ", ". ", "; "] {
             for words in unclear.split('|').map(|it| format!("{level}{gap}{it}")) {
