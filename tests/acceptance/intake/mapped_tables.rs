@@ -39,8 +39,11 @@ fn a_gap_analysis_gives_questions_ratings_and_actions_at_once() {
     assert!(!pack.contains("lamp") && !pack.contains("hush"), "{pack}");
 
     let copy = format!("{table}.yaml");
-    for command in [&["framework", "export", "ours", &copy][..], &["config", "frameworks", "ours"]]
-    {
+    for command in [
+        &["framework", "export", "ours", &copy][..],
+        &["config", "frameworks", "ours"],
+        &["init", "Other", "--me", "Ana", "--framework", "ours"],
+    ] {
         let refused = ana.run(command);
         assert!(refused.code == 1 && refused.err.contains("stays in this"), "{refused:?}");
     }

@@ -1,6 +1,11 @@
 //! `muster init`.
 
-use muster_core::setup::defaults::{self, QuestionSet};
+use std::path::Path;
+
+use muster_core::setup::{
+    defaults::{self, QuestionSet},
+    library,
+};
 use muster_model::{
     control::op::Secrecy,
     rights::{checked_name, refusal::NamedItem},
@@ -53,6 +58,9 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     // All that can refuse the review is checked before the organisation exists.
     let framework = find_framework(session, &args.framework)?;
+    if !Path::new(&args.framework).is_file() {
+        library::check_shareable(&framework).map_err(Failure::Failed)?;
+    }
     CreateAssessment::check_framework(&framework)?;
     let title = session.review_name().map(|it| checked_name(it, NamedItem::Review)).transpose()?;
     let (me, device) = (own_name(session, args.me)?, args.device.unwrap_or_else(device_name));
