@@ -5,6 +5,7 @@ use std::sync::Arc;
 use egui::{Key, Modifiers};
 use muster_core::{navigation::screen::Screen, text::advice::Advice};
 use muster_model::snapshot::{Workspace, visible::Visible};
+use muster_scoring::framework::Framework;
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{NodeEvent, NodeState, UnopenedWorkspace},
@@ -95,4 +96,21 @@ fn the_window_starts_on_home_if_another_workspace_is_locked() {
     let (window, _) = open(node_state);
     let state = window.state().state();
     assert_eq!((state.screen, state.workspace), (Screen::Home, None));
+}
+
+#[test]
+fn a_confidential_framework_is_listed_only_in_its_workspace() {
+    let mut owner = blind_review();
+    let mut pack = owner.framework.pack().clone();
+    pack.confidential = true;
+    let framework = Arc::new(Framework::from_pack(pack).unwrap());
+    owner.workspace.frameworks.insert(framework.hash(), framework);
+    let mut node_state = two_workspaces(blind_review());
+    node_state.workspaces.extend(owner.node_state().workspaces);
+    let (mut window, _) = open(node_state);
+    for (workspace, is_listed) in [(1, true), (2, false)] {
+        open_workspace(&mut window, workspace);
+        go_to(&mut window, Screen::Frameworks);
+        assert_eq!(shows_text(&window, "stays in this organisation"), is_listed);
+    }
 }

@@ -70,7 +70,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 /// Computes the cards again if a framework, its use or the language changed.
 fn update_cards(cx: &mut PageContext<'_, Drafts>) {
-    let frameworks = data::all_frameworks(&cx.shared.packs, cx.node_state);
+    let frameworks = data::all_frameworks(&cx.shared.packs, cx.node_state, cx.state.workspace);
     let key = (frameworks, i18n::current_locale());
     let draft = &mut cx.drafts.frameworks;
     if draft.cards_key != key {

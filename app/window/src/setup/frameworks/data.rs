@@ -69,13 +69,21 @@ impl PartialEq for FrameworkUse {
     }
 }
 
-/// Returns the frameworks in `packs` and in all workspaces, each once.
-pub fn all_frameworks(packs: &FrameworkPacks, node_state: &NodeState) -> Vec<FrameworkUse> {
+/// Returns the frameworks in `packs` and in all workspaces, each once. Confidential ones are taken only from the
+/// workspace that is `shown`.
+pub fn all_frameworks(
+    packs: &FrameworkPacks,
+    node_state: &NodeState,
+    shown: Option<WorkspaceId>,
+) -> Vec<FrameworkUse> {
     let workspaces = || node_state.workspaces.values().map(|it| &*it.workspace);
     let mut frameworks = packs.all();
-    for framework in workspaces().flat_map(|it| it.frameworks.values()) {
-        if !frameworks.iter().any(|it| it.hash() == framework.hash()) {
-            frameworks.push(Arc::clone(framework));
+    for workspace in workspaces() {
+        for framework in workspace.frameworks.values() {
+            let is_visible = shown == Some(workspace.id) || !framework.pack().confidential;
+            if is_visible && !frameworks.iter().any(|it| it.hash() == framework.hash()) {
+                frameworks.push(Arc::clone(framework));
+            }
         }
     }
     let describe_use = |framework: Arc<Framework>| {
