@@ -261,13 +261,14 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
     (list, Some(draw_scores(&chart, if page.essentials.is_empty() { wide } else { narrow })))
 }
 
-/// Lists up to `count` essentials. If there are more, those that fall short come first, and the heading has the tally.
+/// Lists up to `count` essentials. If there are more, those that fall short come first, and the heading has the tally
+/// unless none is rated.
 pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     if all.is_empty() {
         return PrintedList::default();
     }
     let mut list = PageList { heading: tr!("board-essentials").to_owned(), entries: all.to_vec() };
-    if all.len() > count {
+    if all.len() > count && all.iter().any(|it| it.is_met.is_some()) {
         let met = all.iter().filter(|it| it.is_met == Some(true)).count();
         list.heading = tr!("board-essentials-met", n = met, of = all.len());
         list.entries.rotate_left(met);
@@ -325,6 +326,14 @@ fn print_remark(list: &PageList, limits: Limits) -> Option<[String; 2]> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn essentials_have_no_tally_until_one_is_rated() {
+        for (first, heading) in [(None, "Essentials"), (Some(true), "Essentials: 1 of 2 met")] {
+            let all = [first, None].map(|is_met| PageEntry { is_met, ..PageEntry::default() });
+            assert_eq!(print_essentials(&all, 1).heading, heading);
+        }
+    }
 
     #[test]
     fn a_heading_separates_other_actions_from_the_findings() {
