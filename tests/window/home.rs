@@ -14,6 +14,7 @@ use muster_window::bridge::requests::GoOnline;
 use super::{
     fake_node::{self, NO_REQUESTS},
     go_to, open, open_sized, press, press_key, shows,
+    test_review::{MARA, TestReview, level},
 };
 
 #[test]
@@ -182,4 +183,13 @@ fn a_respondent_is_told_of_an_overdue_review_instead_of_nothing_being_due() {
         assert_eq!(super::shows_text(&window, "The next review of Acme is overdue"), is_overdue);
         assert_eq!(shows(&window, "Nothing is due for you."), !is_overdue);
     }
+}
+
+#[test]
+fn findings_are_counted_without_a_rating() {
+    let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
+    let (mut window, _) = open(review.answer(MARA, "leadership.ownership", level(1)).node_state());
+    go_to(&mut window, Screen::Home);
+    assert!(shows(&window, "Not rated yet"));
+    assert!(shows(&window, "1 of 1"));
 }

@@ -139,13 +139,13 @@ fn draw_cell(ui: &mut Ui, column: Column, site: &SiteSummary, notice: &str) {
             text::optional(ui, text::body, &join_parts(&[&it.change, &it.difference]));
             text::optional(ui, text::small, &it.reservation);
         }
-        (Column::Findings, Some(_)) => {
-            text::body(ui, &site.findings);
+        (Column::Findings, _) => {
+            text::optional(ui, text::body, &site.findings);
             if !site.critical.is_empty() {
                 status::chip(ui, icon::CIRCLE_ALERT, &site.critical, theme::colors(ui).bad);
             }
         }
-        (Column::Change | Column::Findings, None) => {}
+        (Column::Change, None) => {}
         (Column::Review, _) => {
             text::body(ui, &site.stage);
             text::optional(ui, text::small, &site.deadline);
