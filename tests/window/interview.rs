@@ -53,14 +53,12 @@ fn a_conversation_is_noted_with_and_without_levels_and_leads_to_a_check() {
     wait_for(&mut window, "Interview: Sue Park");
     press(&mut window, "Interview: Sue Park");
     let ctrl = |key| chord(Modifiers::COMMAND, key);
-    let talk = [
-        keys("2 fitters and 4 vendors"),
-        ctrl(Key::Enter),
-        keys("all 4 "),
-        ctrl(Key::Num3),
-        keys("piers"),
-        ctrl(Key::Enter),
-    ];
+    // A level that was set by mistake is undone, and the note stays.
+    send_in_one_frame(&mut window, [keys("2 fitters and 4 vendors"), ctrl(Key::Num4)].concat());
+    wait_until(&mut window, |it| shows_text(it, "· saved"));
+    send_in_one_frame(&mut window, ctrl(Key::Z));
+    wait_until(&mut window, |it| shows_text(it, "· saved"));
+    let talk = [ctrl(Key::Enter), keys("all 4 "), ctrl(Key::Num3), keys("piers"), ctrl(Key::Enter)];
     send_in_one_frame(&mut window, talk.concat());
     wait_until(&mut window, |it| shows_text(it, "· saved"));
     let lane = guest_lane(&window);

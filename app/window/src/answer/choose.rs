@@ -8,7 +8,9 @@ use muster_system::local_time;
 use super::{
     AnswerDraft, CurrentQuestion, EditorField,
     data::{AnswerFields, SaveTrigger},
-    editor, save_answer,
+    editor,
+    interview::LastChange,
+    save_answer,
 };
 use crate::{command::Effect, page::PageContext, state::toasts::ToastKind};
 
@@ -98,6 +100,9 @@ fn change_answer(
         cx.drafts.typed.remove(question.place);
     } else {
         save_answer(cx, question.place, Some(answer), question.now);
+        if cx.drafts.is_interview() {
+            cx.drafts.interview.last_change = LastChange::Choice;
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! **Invariant:** typed characters go into a field. Only keys with Ctrl set a level or lead on.
 
-use egui::{Context, Event, Key, Ui, UiBuilder};
+use egui::{Context, Event, Key, Modifiers, Ui, UiBuilder};
 use muster_core::{
     collect::interview::{EarlierRating, OtherAnswers, earlier_note},
     text::i18n::tr,
@@ -17,7 +17,7 @@ use super::{
     keys::{self, KeyAction},
 };
 use crate::{
-    command::{KeyShortcut, ShortcutKey},
+    command::{Effect, KeyShortcut, ShortcutKey, WindowCommand},
     page::{
         PageContext, ShownReview,
         keys::{digit_of_key, drop_printed_text},
@@ -44,6 +44,17 @@ pub(super) struct InterviewDraft {
     was_clicked: bool,
     /// Whether the levels of the current question count from 0.
     pub(super) has_level_zero: bool,
+    /// What the user changed last, and Ctrl+Z therefore takes back.
+    pub(super) last_change: LastChange,
+}
+
+/// Kind of the latest input.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub(super) enum LastChange {
+    #[default]
+    Text,
+    /// A level, or another choice that was saved.
+    Choice,
 }
 
 /// Keeps the focus in the note, and performs the keys with Ctrl.
@@ -67,6 +78,9 @@ pub(super) fn handle_input(
     let is_typing = ctx.input(|it| {
         it.events.iter().any(keys::edits_text) && !(has_focus && it.key_pressed(Key::Space))
     });
+    if is_typing || ctx.input(|it| it.events.contains(&Event::Cut)) {
+        draft.interview.last_change = LastChange::Text;
+    }
     let is_new = std::mem::take(&mut draft.awaits_focus);
     if question.read_only.is_none()
         && (is_new || (was_clicked && !has_focus) || (is_typing && !is_in_field))
@@ -85,7 +99,18 @@ pub(super) fn handle_input(
             ctx.input_mut(drop_printed_text);
             keys::perform_action(action, question, cx);
         }
+        None if is_in_field => undo_choice(ctx, cx),
         None => {}
+    }
+}
+
+/// Takes Ctrl+Z from the focused field if nothing was typed since the last choice.
+fn undo_choice(ctx: &Context, cx: &mut PageContext<'_, AnswerDraft>) {
+    if cx.drafts.interview.last_change == LastChange::Choice
+        && ctx.input_mut(|it| !it.modifiers.shift && it.consume_key(Modifiers::COMMAND, Key::Z))
+    {
+        cx.drafts.interview.last_change = LastChange::Text;
+        cx.push_effect(Effect::Run(WindowCommand::Undo));
     }
 }
 
