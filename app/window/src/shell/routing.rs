@@ -53,8 +53,9 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     new_review::continue_opening(&mut cx.for_setup());
     dropped_files::handle_dropped(screen, ui, cx);
     answer_table::finish_tasks(ui.ctx(), &mut cx.for_intake());
-    // Each page has its own scroll position in each workspace.
-    layout::keyed(ui, (screen, cx.state.workspace), |ui| draw_page(screen, ui, cx));
+    // Each page has its own scroll position in each workspace, and Result in each review.
+    let review = cx.review().filter(|_| screen == Screen::Result).map(|it| it.id);
+    layout::keyed(ui, (screen, cx.state.workspace, review), |ui| draw_page(screen, ui, cx));
     if screen != Screen::Plan {
         cx.drafts.plan.page.leave();
         plan::draw_form_above(screen, ui, &mut cx.for_plan());
