@@ -58,7 +58,7 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     // All that can refuse the review is checked before the organisation exists.
     let framework = find_framework(session, &args.framework)?;
-    if !Path::new(&args.framework).is_file() {
+    if !Path::new(&args.framework).is_file() && !session.node_state().workspaces.is_empty() {
         library::check_shareable(&framework).map_err(Failure::Failed)?;
     }
     CreateAssessment::check_framework(&framework)?;
