@@ -195,19 +195,7 @@ pub(crate) fn prepare_questions_with(
         });
         AskedQuestion {
             name: name.to_owned(),
-            titles: translated
-                .iter()
-                .flat_map(|it| [it.short_title(question), it.localized(&question.text)])
-                .map(str::to_owned)
-                .chain(
-                    LANGUAGES
-                        .iter()
-                        .zip(&translated)
-                        .map(|(locale, it)| with_locale(*locale, || prompt_title(it, question))),
-                )
-                .collect::<BTreeSet<String>>()
-                .into_iter()
-                .collect(),
+            titles: titles_of(question, &translated),
             form: answer_form(framework, question, &translated),
             always_applies: framework
                 .scale_of(question)
@@ -247,6 +235,15 @@ pub(crate) fn prepare_questions_with(
     phrases.extend(own_texts.iter().flat_map(|it| it.lines()).map(str::to_owned));
     phrases.extend(titles);
     AskedQuestions::new(asked, &phrases)
+}
+
+/// Returns each title that a request may give `question`, once.
+fn titles_of(question: &Node, translated: &[Arc<Framework>]) -> Vec<String> {
+    let titles = LANGUAGES.iter().zip(translated).flat_map(|(locale, it)| {
+        let prompt = with_locale(*locale, || prompt_title(it, question));
+        [it.short_title(question).to_owned(), it.localized(&question.text).to_owned(), prompt]
+    });
+    titles.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 fn answer_form(

@@ -31,7 +31,7 @@ impl App {
         match effect {
             Effect::Commit(changeset) => self.commit(changeset, None, now),
             Effect::CommitAndRespond(changeset, responder) => {
-                self.commit(changeset, Some(responder), now)
+                self.commit(changeset, Some(responder), now);
             }
             Effect::CommitIn(workspace, changeset) => {
                 self.send_changeset(workspace, changeset, ChangeOrigin::Page(None, None));

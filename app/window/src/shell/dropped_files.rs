@@ -52,7 +52,7 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
         _ if content.is_own() => open_file(ui.ctx(), cx, path),
         (Screen::Home, _) => open_file(ui.ctx(), cx, path),
         (Screen::Welcome, _) if is_table(&path) => {
-            welcome::begin_with_table(&mut cx.for_setup(), path)
+            welcome::begin_with_table(&mut cx.for_setup(), path);
         }
         (Screen::NewReview, _) if is_table(&path) => read_answers(ui.ctx(), cx, path),
         (Screen::Frameworks | Screen::NewReview, _) => import_framework(ui.ctx(), cx, path),
@@ -109,7 +109,7 @@ pub fn open_file(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) 
             ask::open_reply(ctx, &mut cx.for_collect(), path);
         }
         OpenedFile::Table if cx.state.screen == Screen::Welcome => {
-            welcome::begin_with_table(&mut cx.for_setup(), path)
+            welcome::begin_with_table(&mut cx.for_setup(), path);
         }
         OpenedFile::Table if is_in_review => read_answers(ctx, cx, path),
         OpenedFile::Table if rights::may_import_review(cx) => {
