@@ -124,7 +124,14 @@ impl<'a> AnswerContext<'a> {
 
     /// Returns the respondent's saved note on a `question` without an answer; empty for none.
     pub fn note(&self, question: &NodeId) -> &'a str {
-        self.lane().and_then(|it| it.notes.get(question)).map_or("", String::as_str)
+        let Some(lane) = self.lane() else { return "" };
+        // The note of an interview stays while its level is being removed.
+        let removed = lane
+            .answers
+            .get(question)
+            .filter(|it| it.now.is_confidential && self.answer(question).is_none());
+        let kept = removed.and_then(|it| it.now.answer.as_deref()).map(|it| &it.note);
+        lane.notes.get(question).or(kept).map_or("", String::as_str)
     }
 
     /// Returns whether the respondent's devices have conflicting answers to `question`, and one can still be chosen.
