@@ -81,7 +81,8 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
         "{request}"
     );
     assert!(request.contains("a percentage from 0 to 100\n"), "{request}");
-    let prompts = request.lines().filter(|it| it.starts_with('S') && it.ends_with(':')).count();
+    let prompts = request.lines().filter(|it| it.starts_with('S') && it.ends_with(':'));
+    let prompts = prompts.filter(|it| !it.contains("optional")).count();
     assert!(draft.contains(&format!(" {prompts} questions")), "{draft}");
     assert!(request.contains("minutes. Please answer by 31 January 2099."), "{request}");
     let reminder = fs::read_to_string(drafts.join("2099-01-31.ics")).unwrap();
