@@ -14,8 +14,8 @@ ask-due = Bitte antworten Sie bis { $day }.
 ask-overdue = Übrigens ist laut unserem Plan bei Ihnen Folgendes überfällig. Bitte sagen Sie mir, wie es darum steht.
 ask-overdue-line = Maßnahme „{ $title }“
 ask-how =
-    Antworten Sie einfach auf diese E-Mail und schreiben Sie hinter jeden Doppelpunkt die Nummer eines Reifegrads, gern mit ein paar
-    Worten. Die vollständigen Fragen stehen weiter unten, mit einer Beschreibung jedes Reifegrads.
+    Antworten Sie einfach auf diese E-Mail und schreiben Sie hinter jeden Doppelpunkt die Nummer eines Reifegrads, gern mit Komma und
+    Begründung. Die vollständigen Fragen stehen weiter unten, mit einer Beschreibung jedes Reifegrads.
 ask-legend = Die Reifegrade: { $levels }
 ask-else =
     Wenn Sie es nicht wissen, schreiben Sie „weiß nicht“. Wenn eine Frage auf Sie nicht zutrifft, schreiben Sie „entfällt“

@@ -13,7 +13,7 @@ ask-due = Please answer by { $day }.
 ask-overdue = Our plan also lists this work of yours as overdue. Please send me an update.
 ask-overdue-line = Action “{ $title }”
 ask-how =
-    Just reply to this email and put the number of a level after each colon, with a few words if you like. The full questions
+    Just reply to this email and put the number of a level after each colon. You can add a comma and a reason. The full questions
     follow below, with a description of each level.
 ask-legend = The levels: { $levels }
 ask-else = If you don’t know, write “don’t know”. If a question doesn’t apply to you, write “n/a” and the reason.

@@ -72,8 +72,9 @@ const RANGE: &[&str] = &["to", "or", "and", "bis", "oder", "und"];
 const NOT_APPLICABLE: &[&str] = &["n/a", "not applicable", "entfällt", "trifft nicht zu"];
 /// Words that a number can't count, so that a space is enough before them: “1 the alarm failed”, but not “4 people”.
 const UNCOUNTABLE: &[&str] = &[
-    "the", "we", "our", "there", "no", "not", "only", "because", "die", "das", "wir", "es", "kein",
-    "keine", "nicht", "nur", "weil",
+    "the", "we", "our", "there", "no", "not", "only", "because", "they", "this is", "never",
+    "nobody", "nothing", "usually", "mostly", "nie", "niemand", "nichts", "meistens", "die", "das",
+    "wir", "es", "kein", "keine", "nicht", "nur", "weil",
 ];
 
 /// Reads the answer to `question` in `text`.

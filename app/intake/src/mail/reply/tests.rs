@@ -239,6 +239,8 @@ fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
     assert_read(&[
         ("S1: 3 (out of 10)", "S1? 3 (out of 10)"),
         ("S1: 1. March we start", "S1? 1. March we start"),
+        ("S1: 1 never done", "S1=1 (never done)"),
+        ("S1: 2 they ask late", "S1=2 (they ask late)"),
         ("S1: 1, March was bad", "S1=1 (March was bad)"),
     ]);
 }
