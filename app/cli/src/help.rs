@@ -132,6 +132,9 @@ pub(crate) fn explain(muster: &Command, args: &[OsString], err: &clap::Error) ->
     }
     let help = format!("See `muster {path}--help`");
     match unknown {
+        Some(file) if path.is_empty() && std::path::Path::new(&file).is_file() => {
+            Failure::usage("Name only one file, after any options", help)
+        }
         // No command has a dot in its name.
         Some(file) if file.contains('.') => {
             Failure::usage(format!("There is no file {file}"), help)
