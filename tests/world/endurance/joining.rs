@@ -248,6 +248,7 @@ impl Team {
     async fn send_file(&self, person: &mut Person, to: &std::path::Path) {
         let Some(letter) = &person.opened else { return };
         let (device, lead) = (Device::start(&person.home).await, Device::start(to).await);
+        device.submit_if_unsent(self.review).await;
         if lead.workspace().invites.contains_key(&letter.ticket.invite_id())
             && device.send_file(&lead).await
         {
