@@ -1,4 +1,4 @@
-//! Unclear lines that wait for a facilitator. They are stored among their senders' [words](muster_model::content::words), so they are
+//! Unclear lines that wait for a facilitator. They are stored with their senders' [free text](muster_model::content::free_text), so they are
 //! synced, backed up and erased like notes.
 
 use muster_base::{
