@@ -8,7 +8,7 @@ use super::simulation::setting;
 /// In these stories the loser revokes their own rights from an old copy, or the attackers' side splits.
 #[test]
 fn stories_that_once_failed() {
-    for seed in [189, 226, 347, 478, 569, 717, 727] {
+    for seed in [189, 226, 347, 478, 569, 717, 727, 1294] {
         run_story(seed, &mut Cases::new());
     }
 }

@@ -17,7 +17,10 @@ use muster_base::{
 };
 use muster_model::{
     content::edit::Edit,
-    control::op::{Role, Secrecy},
+    control::{
+        fold::DisputeState,
+        op::{Role, Secrecy},
+    },
     snapshot::{LaneAccess, Review, Workspace},
 };
 use muster_scoring::{
@@ -349,10 +352,15 @@ impl World {
     /// Writes the due operations of the device `name`.
     ///
     /// # Panics
-    /// If that fails.
+    /// If that fails, unless the attempt showed that its user has to choose a side first.
     pub fn write_due_operations(&mut self, name: &str) {
-        let _wrote: bool =
-            self.try_write_due_operations(name).expect("due operations can be written");
+        if let Err(err) = self.try_write_due_operations(name) {
+            let state = self.snapshot(name).dispute().map(|it| it.state);
+            assert!(
+                matches!(err, WriteError::Refused(_)) && state == Some(DisputeState::Undecided),
+                "{name} can't write its due operations: {err:?}"
+            );
+        }
     }
 
     /// Writes the due operations of the device `name`. Its disk may fail.
