@@ -44,7 +44,7 @@ pub(super) struct InterviewDraft {
     was_clicked: bool,
     /// Whether the levels of the current question count from 0.
     pub(super) has_level_zero: bool,
-    /// What the user changed last, and Ctrl+Z therefore takes back.
+    /// The latest change, which Ctrl+Z takes back.
     pub(super) last_change: LastChange,
 }
 
