@@ -89,6 +89,7 @@ pub struct EnvelopeIndex {
     /// Envelopes that need no placeholder: they have their payload, or it was erased on purpose.
     complete: BTreeSet<EnvelopeId>,
     placeholders: BTreeSet<EnvelopeId>,
+    control_count: usize,
     /// Cached root digest; cleared by every change.
     root: OnceLock<RootDigest>,
 }
@@ -118,6 +119,7 @@ impl EnvelopeIndex {
         if !self.complete.insert(entry.id) {
             return false;
         }
+        self.control_count = self.control_count.saturating_add(entry.is_control.into());
         let placeholder = placeholder_id(&entry.id);
         let had_placeholder = self.placeholders.remove(&placeholder);
         let bucket = self.reset_digests(&entry);
@@ -175,6 +177,11 @@ impl EnvelopeIndex {
     pub fn count(&self) -> u64 {
         let complete = u64::try_from(self.complete.len()).unwrap_or(u64::MAX);
         complete.saturating_add(self.missing_payloads())
+    }
+
+    /// Returns the number of envelopes that carry the control history or its keys.
+    pub(crate) fn control_count(&self) -> usize {
+        self.control_count
     }
 
     /// Returns how many envelopes there are in a group.

@@ -6,6 +6,12 @@ use muster_world::folder_simulation::run_folder_seeds;
 
 use super::simulation::setting;
 
+/// With this seed, a removal brings an owner's device as many operations and keys as it takes keys away.
+#[test]
+fn files_that_waited_for_a_key_are_read_after_a_removal() {
+    run_folder_seeds(1992..1993, 60);
+}
+
 #[test]
 #[expect(clippy::print_stdout, reason = "the summary shows how much was tested")]
 fn a_team_converges_through_an_unreliable_folder() {

@@ -30,8 +30,10 @@ impl Replica {
             && !self.state.erasures.is_hidden(id)
     }
 
-    /// Returns a number that changes when an operation or a key arrives, so that a file may open which didn't before.
+    /// Returns a number that grows when an operation or a shared key arrives, so that a file may open which didn't before.
+    ///
+    /// It counts stored envelopes, because what is derived from them can shrink: a removal takes keys off the key ring.
     pub(crate) fn control_revision(&self) -> usize {
-        self.state.views.operation_count().saturating_add(self.state.keys.keyring.len())
+        self.state.index.control_count()
     }
 }
