@@ -30,6 +30,13 @@ fn plan(mara: &User) -> PlanView {
     PlanView::new(workspace, workspace.current_review().unwrap(), local_time::today())
 }
 
+fn import_actions(mara: &mut User, list: &Path) {
+    drop_file(&mut mara.window, list);
+    // Until the file is read, Plan's own button for importing is on the screen.
+    mara.sees("What is in this table?");
+    mara.click("Import");
+}
+
 /// Signs a review with a plan, and opens Muster again after three months.
 fn return_to_plan(home: &Path) -> User {
     let mut mara = User::start(home);
@@ -40,8 +47,7 @@ fn return_to_plan(home: &Path) -> User {
     let rows = ACTIONS.map(|(title, owner, days)| format!("{title},{owner},{}\n", in_days(days)));
     let list = home.join("actions.csv");
     fs::write(&list, format!("title,owner,due\n{}", rows.concat())).unwrap();
-    drop_file(&mut mara.window, &list);
-    mara.click("Import");
+    import_actions(&mut mara, &list);
     mara.click("Result");
     mara.click("Finish review");
     mara.give_names();
@@ -173,8 +179,7 @@ fn an_action_that_was_planned_after_signing_counts_as_postponed_too() {
         let due = in_days(10);
         fs::write(&list, format!("title,due\nFence the yard,{due}\n")).unwrap();
         mara.click("Plan");
-        drop_file(&mut mara.window, &list);
-        mara.click("Import");
+        import_actions(&mut mara, &list);
         mara.sees("Share");
         dates.push(due);
     }
@@ -196,8 +201,7 @@ fn pasted_cells_point_to_the_import_which_reads_them_as_they_were_meant() {
     mara.sees("To import actions");
     let list = home.path().join("actions.csv");
     fs::write(&list, table).unwrap();
-    drop_file(&mut mara.window, &list);
-    mara.click("Import");
+    import_actions(&mut mara, &list);
     mara.sees("Actions imported");
     mara.sees("2 actions");
     let plan = plan(&mara);
