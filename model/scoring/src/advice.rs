@@ -165,17 +165,6 @@ pub fn rank_questions<'a>(
     all
 }
 
-/// Returns the questions with a step to advise, the most important first.
-pub fn ranked_gaps<'a>(
-    framework: &'a Framework,
-    inputs: &ScoringInputs,
-    outcome: &'a ReviewOutcome,
-) -> Vec<QuestionStanding<'a>> {
-    let mut all = rank_questions(framework, inputs, outcome);
-    all.retain(QuestionStanding::has_gap);
-    all
-}
-
 /// Returns those of `ranked` that aren't low and have reached their target: the highest first, and among them the
 /// essential ones.
 pub fn strengths<'a, 'b>(ranked: &'b [QuestionStanding<'a>]) -> Vec<&'b QuestionStanding<'a>> {

@@ -55,17 +55,6 @@ impl MatchedBy {
     /// Every reason, the most reliable first.
     pub const ALL: [Self; 5] =
         [Self::Id, Self::Reference, Self::Words, Self::SimilarWords, Self::Crosswalk];
-
-    /// Returns the reason as English text.
-    pub fn reason_text(self) -> &'static str {
-        match self {
-            Self::Id => "the same id",
-            Self::Reference => "the same reference number",
-            Self::Words => "identical words",
-            Self::SimilarWords => "similar words",
-            Self::Crosswalk => "the crosswalk of the new version",
-        }
-    }
 }
 
 /// Pairs of corresponding questions. Each question is in at most one pair.

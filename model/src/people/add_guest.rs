@@ -184,6 +184,6 @@ mod tests {
         let added = GuestEdit::Add { name: "Ida".to_owned(), dimensions: Vec::new() };
         assert_eq!(prepare(" Ida ").unwrap().edits(), [Edit::Guest(added)]);
         assert_eq!(prepare("mara"), Err(Refusal::name_taken(NamedItem::Member, "mara")));
-        assert_eq!(prepare(" "), Err(Refusal::nameless_member()));
+        assert!(matches!(prepare(" "), Err(Refusal::BadName { what: NamedItem::Member, .. })));
     }
 }

@@ -240,7 +240,10 @@ mod tests {
 
     #[test]
     fn an_invitation_names_one_person_who_is_new_or_known() {
-        assert_eq!(prepare(Role::Owner, Invitee::DEFAULT, " "), Err(Refusal::nameless_member()));
+        assert!(matches!(
+            prepare(Role::Owner, Invitee::DEFAULT, " "),
+            Err(Refusal::BadName { what: NamedItem::Member, .. })
+        ));
         assert_eq!(prepare(Role::Owner, Invitee::DeviceOf(member(1)), "").unwrap().name, "Jonas");
         let workspace = TestWorkspace::new(Role::Owner).with_member("Jonas", Role::Respondent).0;
         let named = |name| Invitee::named(&workspace, name, Role::Respondent);

@@ -238,10 +238,6 @@ impl LimitedText {
 }
 
 impl Refusal {
-    pub fn nameless_member() -> Self {
-        Self::BadName { what: NamedItem::Member, most: LONGEST_NAME }
-    }
-
     /// Returns the refusal of a name that another item of the same kind has.
     pub fn name_taken(what: NamedItem, name: &str) -> Self {
         Self::NameTaken { what, name: name.trim().to_owned() }

@@ -9,7 +9,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use super::{Framework, PackProblem};
+use super::Framework;
 
 /// A pack shipped with the program.
 struct ShippedPack {
@@ -57,7 +57,7 @@ impl ShippedPack {
     }
 }
 
-/// Returns the shipped frameworks, the default first. A pack with a problem is left out; see [`check_shipped`].
+/// Returns the shipped frameworks, the default first. A pack with a problem is left out.
 pub fn shipped_frameworks() -> Vec<Arc<Framework>> {
     PACKS.iter().filter_map(ShippedPack::framework).collect()
 }
@@ -67,8 +67,15 @@ pub fn shipped_framework(id: &str) -> Option<Arc<Framework>> {
     PACKS.iter().find(|it| it.id == id)?.framework()
 }
 
-/// Returns the problems of all shipped packs, by file name.
-pub fn check_shipped() -> Vec<(&'static str, Vec<PackProblem>)> {
-    let packs = PACKS.iter();
-    packs.filter_map(|it| Some((it.file, Framework::parse(it.bytes, it.file).err()?))).collect()
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_shipped_pack_is_valid() {
+        for pack in &PACKS {
+            let problems = Framework::parse(pack.bytes, pack.file).err();
+            assert!(problems.is_none(), "{}: {problems:#?}", pack.file);
+        }
+    }
 }

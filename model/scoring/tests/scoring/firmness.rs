@@ -116,7 +116,8 @@ fn advice_skips_no_level_and_begins_with_low_essentials() {
     let framework = shipped_framework("five-dimensions").unwrap();
     for inputs in teams(&framework, 50) {
         let outcome = score_review(&framework, &inputs);
-        let gaps = advice::ranked_gaps(&framework, &inputs, &outcome);
+        let mut gaps = advice::rank_questions(&framework, &inputs, &outcome);
+        gaps.retain(advice::QuestionStanding::has_gap);
         let is_low_essential = |it: &advice::QuestionStanding<'_>| {
             it.question.essential && value(&outcome, &it.question.id).unwrap() < Exact::whole(3)
         };

@@ -10,11 +10,7 @@ use muster_scoring::{
 };
 
 #[test]
-fn every_shipped_pack_is_valid() {
-    let lines = check_shipped()
-        .into_iter()
-        .flat_map(|(name, problems)| problems.into_iter().map(move |it| format!("{name}: {it}")));
-    assert_eq!(lines.collect::<Vec<_>>(), Vec::<String>::new());
+fn every_shipped_pack_is_found_by_its_id() {
     for framework in shipped_frameworks() {
         let id = framework.pack().id.to_string();
         assert_eq!(shipped_framework(&id), Some(framework), "{id} is found by its id");

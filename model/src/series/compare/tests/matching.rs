@@ -37,7 +37,7 @@ fn check_matches(before: &Framework, after: &Framework, expect: &Expect) {
     let mut out = String::new();
     for it in match_questions(before, after) {
         let names = |it: &[Name]| it.iter().map(Name::as_str).collect::<Vec<_>>().join("+");
-        let by = it.by.map_or("", |it| it.reason_text());
+        let by = it.by.map(|it| format!("{it:?}")).unwrap_or_default();
         writeln!(out, "{:?}: {} → {}  {by}", it.change, names(&it.before), names(&it.after))
             .unwrap();
     }
@@ -61,9 +61,9 @@ fn questions_of_a_renumbered_list_are_matched_by_words() {
          A5||Are visitors registered?";
     let expected = expect![[r"
         New:  → A1  
-        Same: A1 → A2  identical words
-        Same: A2 → A3  identical words
-        Reworded: A3 → A4  similar words
+        Same: A1 → A2  Words
+        Same: A2 → A3  Words
+        Reworded: A3 → A4  SimilarWords
         New:  → A5  
         Removed: A4 →   
     "]];
@@ -81,7 +81,7 @@ fn a_new_question_with_an_old_id_is_not_matched() {
         &new,
         &expect![[r"
             New:  → A1  
-            Same: A2 → A2  the same id
+            Same: A2 → A2  Id
             Removed: A1 →   
         "]],
     );
@@ -95,8 +95,8 @@ fn a_reworded_question_is_matched_by_id_in_a_later_version_of_the_pack() {
         &old,
         &new,
         &expect![[r"
-            Reworded: lead.who → lead.who  the same id
-            Same: lead.money → lead.money  the same id
+            Reworded: lead.who → lead.who  Id
+            Same: lead.money → lead.money  Id
         "]],
     );
 }
@@ -121,8 +121,8 @@ fn questions_with_different_ids_are_matched_by_reference_number() {
         &old,
         &new,
         &expect![[r"
-            Reworded: x:2024:gov-01 → x:2025:gov-01  the same reference number
-            Same: x:2024:gov-02 → x:2025:gov-02  the same reference number
+            Reworded: x:2024:gov-01 → x:2025:gov-01  Reference
+            Same: x:2024:gov-02 → x:2025:gov-02  Reference
             New:  → x:2025:gov-03  
             Removed: x:2024:gov-03 →   
         "]],
@@ -169,8 +169,8 @@ fn questions_with_equal_words_are_distinguished_by_their_section() {
         &new,
         &expect![[r"
             New:  → 1.1  
-            Same: 2.1 → 1.2  identical words
-            Same: 1.1 → 2.3  identical words
+            Same: 2.1 → 1.2  Words
+            Same: 1.1 → 2.3  Words
             Removed: 1.2 →   
         "]],
     );
