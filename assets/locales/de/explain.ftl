@@ -363,8 +363,8 @@ explain-warning-own-changes-expired-at = { $n ->
    *[other] { $n } eigene Änderungen in { $place } zählen nicht mehr, weil sie nicht rechtzeitig abgeglichen waren: { $at }
 }
 explain-warning-changes-expired = { $n ->
-    [one] { $n } Änderung von { $by } in { $place } zählt nicht: sie war noch nicht abgeglichen, als die Person oder das Gerät entfernt oder die Rolle geändert wurde
-   *[other] { $n } Änderungen von { $by } in { $place } zählen nicht: sie waren noch nicht abgeglichen, als die Person oder das Gerät entfernt oder die Rolle geändert wurde
+    [one] { $n } Änderung von { $by } in { $place } zählt nicht: erst nach Entfernung oder Rollenwechsel abgeglichen
+   *[other] { $n } Änderungen von { $by } in { $place } zählen nicht: erst nach Entfernung oder Rollenwechsel abgeglichen
 }
 explain-warning-expired-changes-accepted = { $n ->
     [one] { $n } Änderung von { $by } in { $place } kam zu spät und zählt trotzdem, weil andere darauf aufbauten: bitte prüfen

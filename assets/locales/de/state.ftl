@@ -137,4 +137,4 @@ state-silent = { $n ->
    *[other] nichts von { $n } Personen
 }
 state-copy-online = Gerätekopie ist online
-state-copy-online-means = Ein anderer Computer ist mit einer Kopie der Daten dieses Geräts online, und beide unterbrechen einander. Beenden Sie Muster auf einem davon. Gehört die Kopie nicht Ihnen, lassen Sie dieses Gerät von der Leitung entfernen.
+state-copy-online-means = Ein anderer Computer nutzt eine Kopie dieser Gerätedaten. Beenden Sie Muster dort. Ist es nicht Ihrer, lassen Sie dieses Gerät entfernen.

@@ -364,8 +364,8 @@ explain-warning-own-changes-expired-at = { $n ->
    *[other] { $n } of your own changes in { $place } no longer count, because they had not synced in time: { $at }
 }
 explain-warning-changes-expired = { $n ->
-    [one] { $n } of the changes by { $by } in { $place } does not count, because it had not synced when its author or their device was removed, or their role changed
-   *[other] { $n } of the changes by { $by } in { $place } do not count, because they had not synced when their author or their device was removed, or their role changed
+    [one] { $n } of the changes by { $by } in { $place } does not count: it synced after a removal or role change
+   *[other] { $n } of the changes by { $by } in { $place } do not count: they synced after a removal or role change
 }
 explain-warning-expired-changes-accepted = { $n ->
     [one] { $n } of the changes by { $by } in { $place } arrived too late but still counts, because others built on it: please check

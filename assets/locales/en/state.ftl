@@ -137,4 +137,4 @@ state-silent = { $n ->
    *[other] no updates from { $n } people
 }
 state-copy-online = A copy is online too
-state-copy-online-means = Another computer is online with a copy of this device's data, and the two interrupt each other. Quit Muster on one of them. If the copy isn't yours, ask an owner to remove this device.
+state-copy-online-means = Another computer uses a copy of this device's data. Quit Muster there. If it isn't yours, ask an owner to remove this device.
