@@ -150,7 +150,7 @@ fn scores_for_groups_give_a_result_and_a_trend_but_no_progress() {
     assert!(brief.headline.to_string().contains("2.2 of 4"), "{}", brief.headline);
     assert_eq!(brief.scores.rows[0].texts, ["2.2", "", "2.8"]);
     assert!(
-        brief.lead().contains("cover 101 of 106 questions, 5 not asked. Left out: "),
+        brief.lead().contains("cover 101 of 106 questions, 5 questions not asked. Left out: "),
         "{}",
         brief.lead()
     );

@@ -103,7 +103,10 @@ fn the_footnote_counts_what_was_not_rated(page: &BoardSummary, now: &Round) {
     for (n, words) in [
         (counts.not_applicable, "not applicable"),
         (counts.unanswered, "unanswered"),
-        (counts.left_out, "not asked"),
+        (
+            counts.left_out,
+            if counts.left_out == 1 { "question not asked" } else { "questions not asked" },
+        ),
     ] {
         assert_eq!(
             page.footnote.contains(&format!(" {n} {words}")),

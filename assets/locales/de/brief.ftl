@@ -156,7 +156,10 @@ brief-headline-not-applicable = { $headline }; { $n ->
 brief-n-rated = { $n } von { $of } Fragen bewertet
 brief-n-not-applicable = { $n } nicht anwendbar
 brief-n-unanswered = { $n } unbeantwortet oder unbekannt
-brief-n-left-out = { $n } nicht gestellt
+brief-n-left-out = { $n ->
+    [one] 1 Frage nicht gestellt
+   *[other] { $n } Fragen nicht gestellt
+}
 brief-imported = Die Bewertungen wurden aus einer Datei importiert.
 brief-imported-file = Die Bewertungen wurden aus „{ $file }“ importiert.
 brief-imported-scale = Die Bewertungen wurden aus „{ $file }“ importiert und auf einer Skala von { $low } bis { $high } gelesen.

@@ -159,7 +159,10 @@ brief-headline-not-applicable = { $headline }; { $n ->
 brief-n-rated = { $n } of { $of } questions rated
 brief-n-not-applicable = { $n } not applicable
 brief-n-unanswered = { $n } unanswered or not known
-brief-n-left-out = { $n } not asked
+brief-n-left-out = { $n ->
+    [one] 1 question not asked
+   *[other] { $n } questions not asked
+}
 brief-imported = The ratings were imported from a file.
 brief-imported-file = The ratings were imported from “{ $file }”.
 brief-imported-scale = The ratings were imported from “{ $file }”, and read on a scale from { $low } to { $high }.

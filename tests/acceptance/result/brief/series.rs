@@ -360,8 +360,8 @@ fn the_short_form_is_an_estimate_and_ticking_documented_is_no_evidence() {
         &report(&ana, &[]),
         &[
             "Estimate: ",
-            "; 30 not asked.",
-            "30 not asked (Short form)",
+            "; 30 questions not asked.",
+            "30 questions not asked (Short form)",
             "16 of 16 ratings are without evidence",
         ],
     );
