@@ -239,7 +239,11 @@ fn finishing_mentions_unclear_lines_and_leads_to_them() {
     mara.click("Close");
     mara.sees("Not marked as sent");
     mara.paste(&request.replacen(":\n", ": 4\n", 1).replacen(":\n", ": 2 or 3\n", 1));
-    mara.click_each(&["Record 1 answer", "End collecting", "End now"]);
+    mara.click("Record 1 answer");
+    mara.sees("Check 1 unclear line");
+    mara.click("End collecting");
+    mara.sees("Unclear answers from Ida");
+    mara.click("End now");
     mara.wait("the next page", |it| it.state().state().screen != Screen::Collect);
     mara.click_each(&["Result", "Finish review"]);
     mara.sees("1 unclear line in a reply");

@@ -36,6 +36,7 @@ collect-show-answers = Antworten allen zeigen
 collect-show-now = Jetzt zeigen
 collect-are-done = Fertig: { $n } von { $total }.
 collect-missing = Von { $names } liegen nicht alle Antworten vor
+collect-unclear = Unklare Antworten von { $names } zählen erst, wenn Sie sie geprüft haben
 collect-discuss = { $n ->
     [one] 1 Frage besprechen
    *[other] { $n } Fragen besprechen

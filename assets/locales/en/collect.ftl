@@ -36,6 +36,7 @@ collect-show-answers = Show the answers to all
 collect-show-now = Show now
 collect-are-done = Done: { $n } of { $total }.
 collect-missing = Answers are missing from { $names }
+collect-unclear = Unclear answers from { $names } count only once you check them
 collect-discuss = { $n ->
     [one] Discuss 1 question
    *[other] Discuss { $n } questions

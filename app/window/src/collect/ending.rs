@@ -2,6 +2,7 @@
 
 use egui::Ui;
 use muster_core::text::{advice::Advice, caution::describe_caution, i18n::tr, labels};
+use muster_intake::response::waiting;
 use muster_model::{
     control::{ReviewState, op::Secrecy},
     review::Reveal,
@@ -92,13 +93,13 @@ fn draw_end_dialog(
     }
 }
 
-/// Says so if everyone is done. Returns a warning about those whom the cautions of the reveal don't know of.
+/// Says so if everyone is done. Returns warnings about those whom the cautions of the reveal don't know of.
 fn draw_participation(
     ui: &mut Ui,
     cx: &PageContext<'_, Drafts>,
     page: &CollectPage,
     review: &Review,
-) -> Option<Advice> {
+) -> Vec<Advice> {
     let done = page.rows.iter().filter(|it| it.stage == RowStage::Done).count();
     let missing: Vec<_> = page.rows.iter().filter(|it| it.stage.is_missing()).collect();
     if missing.is_empty() {
@@ -113,9 +114,20 @@ fn draw_participation(
     let others = missing.iter().filter(|row| {
         row.member.map_or_else(|| !invited.contains(&row.name), |it| !awaited.contains(&it))
     });
-    let names: Vec<&str> = others.map(|it| it.name.as_str()).collect();
-    (!names.is_empty())
-        .then(|| Advice::new(tr!("collect-missing", names = labels::join_names(&names)), ""))
+    let (mut unclear, mut silent) = (Vec::new(), Vec::new());
+    for row in others {
+        let has_line = cx
+            .workspace()
+            .zip(row.member)
+            .is_some_and(|(workspace, member)| waiting::has_line_of(workspace, review, member));
+        let names = if has_line { &mut unclear } else { &mut silent };
+        names.push(row.name.as_str());
+    }
+    let warnings = [
+        (!silent.is_empty()).then(|| tr!("collect-missing", names = labels::join_names(&silent))),
+        (!unclear.is_empty()).then(|| tr!("collect-unclear", names = labels::join_names(&unclear))),
+    ];
+    warnings.into_iter().flatten().map(|it| Advice::new(it, "")).collect()
 }
 
 fn leave_when_written(
