@@ -255,15 +255,18 @@ fn set_frameworks(session: &CliSession, ids: &str) -> Result<(), Failure> {
     let dir = session.data_dir();
     let wanted = ids.split_terminator(',').map(|id| find_framework(session, id));
     let wanted = wanted.collect::<Result<Vec<_>, _>>()?;
-    wanted.iter().try_for_each(|it| library::check_shareable(it)).map_err(Failure::Failed)?;
+    let shareable: Vec<_> = wanted
+        .iter()
+        .map(|it| library::Shareable::new(it).map_err(Failure::Failed))
+        .collect::<Result<_, _>>()?;
     let mut former = library::read_library(&[library::profile_folder(dir)]).frameworks;
     former.retain(|old| wanted.iter().all(|it| it.hash() != old.hash()));
     let not_written = |err| Failure::file("written", dir, &err);
     for framework in &former {
         library::unshare(dir, framework).map_err(not_written)?;
     }
-    for framework in &wanted {
-        library::share(dir, framework).map_err(not_written)?;
+    for framework in shareable {
+        framework.share(dir).map_err(not_written)?;
     }
     Ok(())
 }

@@ -59,7 +59,7 @@ pub(super) async fn run(
     // All that can refuse the review is checked before the organisation exists.
     let framework = find_framework(session, &args.framework)?;
     if !Path::new(&args.framework).is_file() && !session.node_state().workspaces.is_empty() {
-        library::check_shareable(&framework).map_err(Failure::Failed)?;
+        library::Shareable::new(&framework).map_err(Failure::Failed)?;
     }
     CreateAssessment::check_framework(&framework)?;
     let title = session.review_name().map(|it| checked_name(it, NamedItem::Review)).transpose()?;

@@ -13,7 +13,7 @@ use std::{
     sync::Arc,
 };
 
-use muster_formats::{SourceFile, read_crosswalks};
+use muster_formats::{SourceFile, questions::export, read_crosswalks};
 use muster_model::series::crosswalk::Crosswalk;
 use muster_scoring::framework::Framework;
 use muster_system::input_files;
@@ -52,25 +52,41 @@ pub fn roots(data_dir: &Path, workspace_folder: Option<PathBuf>) -> Vec<PathBuf>
     [profile_folder(data_dir), data_dir.to_owned()].into_iter().chain(workspace_folder).collect()
 }
 
-/// Checks that `framework` may be exported, or offered in other workspaces.
-pub fn check_shareable(framework: &Framework) -> Result<(), Advice> {
-    if framework.pack().confidential {
-        return Err(Advice::new(
-            tr!("frameworks-confidential"),
-            tr!("frameworks-confidential-remedy"),
-        ));
+/// A framework that may leave its workspace. Frameworks are exported and shared only through this type.
+#[derive(Debug, Clone, Copy)]
+pub struct Shareable<'a>(&'a Framework);
+
+impl<'a> Shareable<'a> {
+    /// Refuses a confidential framework.
+    pub fn new(framework: &'a Framework) -> Result<Self, Advice> {
+        if framework.pack().confidential {
+            return Err(Advice::new(
+                tr!("frameworks-confidential"),
+                tr!("frameworks-confidential-remedy"),
+            ));
+        }
+        Ok(Self(framework))
     }
-    Ok(())
+
+    /// Offers the framework in all workspaces.
+    pub fn share(self, data_dir: &Path) -> io::Result<()> {
+        save_framework(&profile_folder(data_dir), self.0).map(drop)
+    }
+
+    /// Returns the framework as a JSON pack.
+    pub fn to_json(self) -> Vec<u8> {
+        export::export_json(self.0)
+    }
+
+    /// Returns the framework as a YAML pack.
+    pub fn to_yaml(self) -> Vec<u8> {
+        export::export_yaml(self.0)
+    }
 }
 
 /// Returns whether `framework` is offered in all workspaces.
 pub fn is_shared(data_dir: &Path, framework: &Framework) -> bool {
     shared_path(data_dir, framework).exists()
-}
-
-/// Offers `framework` in all workspaces.
-pub fn share(data_dir: &Path, framework: &Framework) -> io::Result<()> {
-    save_framework(&profile_folder(data_dir), framework).map(drop)
 }
 
 /// Stops offering `framework` in all workspaces. Those that imported or use it keep their copies.
@@ -132,7 +148,7 @@ fn read_matching(roots: &[PathBuf], is_wanted: impl Fn(&str) -> bool) -> Framewo
         files_in(roots, FRAMEWORK_EXTENSION).into_iter().filter(has_wanted_name).take(MAX_FILES)
     {
         match read_pack(&path) {
-            Ok(it) if it.pack().confidential && path.parent() != own_folder.as_deref() => {}
+            Ok(it) if Shareable::new(&it).is_err() && path.parent() != own_folder.as_deref() => {}
             Ok(copy) if library.frameworks.iter().any(|it| it.hash() == copy.hash()) => {}
             Ok(framework) => library.frameworks.push(Arc::new(framework)),
             Err(why) => library.problems.push(format!("{}: {why}", path.display())),

@@ -2,9 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_core::setup::{framework::FrameworkView, library};
-use muster_formats::questions::export;
-use muster_scoring::framework::Framework;
+use muster_core::setup::{framework::FrameworkView, library::Shareable};
 
 use crate::{
     arguments::files,
@@ -27,20 +25,19 @@ pub(crate) struct Args {
 
 pub(super) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let framework = find_framework(session, &args.framework)?;
-    library::check_shareable(&framework).map_err(Failure::Failed)?;
-    files::write_file(&args.file, &write_framework(&framework, &args.file)?, args.force.into())?;
+    let shareable = Shareable::new(&framework).map_err(Failure::Failed)?;
+    files::write_file(&args.file, &write_framework(shareable, &args.file)?, args.force.into())?;
     let view = FrameworkView::new(&framework);
     out.line(format!("{} is in {}", view.title, args.file.display()))?;
     out.json(view)
 }
 
 /// Converts `framework` to the format that the extension of `file` names.
-fn write_framework(framework: &Framework, file: &Path) -> Result<Vec<u8>, Failure> {
+fn write_framework(framework: Shareable<'_>, file: &Path) -> Result<Vec<u8>, Failure> {
     let extension = file.extension().and_then(|it| it.to_str()).unwrap_or_default();
     match extension.to_ascii_lowercase().as_str() {
-        "json" => Ok(export::export_json(framework)),
-        "yaml" | "yml" => Ok(export::export_yaml(framework)),
-
+        "json" => Ok(framework.to_json()),
+        "yaml" | "yml" => Ok(framework.to_yaml()),
         _ => Err(Failure::usage(
             format!("{} has an unsupported extension", file.display()),
             "Use .yaml or .json",

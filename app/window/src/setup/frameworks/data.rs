@@ -5,6 +5,7 @@ use std::sync::Arc;
 use muster_base::ids::{NodeId, WorkspaceId};
 use muster_core::{
     collect::duration,
+    setup::library::Shareable,
     text::{
         i18n::{self, Locale, tr},
         labels,
@@ -80,7 +81,7 @@ pub fn all_frameworks(
     let mut frameworks = packs.all();
     for workspace in workspaces() {
         for framework in workspace.frameworks.values() {
-            let is_visible = shown == Some(workspace.id) || !framework.pack().confidential;
+            let is_visible = shown == Some(workspace.id) || Shareable::new(framework).is_ok();
             if is_visible && !frameworks.iter().any(|it| it.hash() == framework.hash()) {
                 frameworks.push(Arc::clone(framework));
             }
