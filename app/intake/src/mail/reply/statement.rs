@@ -69,6 +69,23 @@ const NUMERALS: [[&str; 2]; 5] =
     [["one", "eins"], ["two", "zwei"], ["three", "drei"], ["four", "vier"], ["five", "fünf"]];
 /// Words between the ends of a range.
 const RANGE: &[&str] = &["to", "or", "and", "bis", "oder", "und"];
+/// Words after a range that show that it counts nothing: “two to three I think”.
+const HEDGES: &[&str] = &[
+    "i",
+    "maybe",
+    "perhaps",
+    "probably",
+    "roughly",
+    "depending",
+    "ich",
+    "denke",
+    "glaube",
+    "schätze",
+    "würde",
+    "vielleicht",
+    "ungefähr",
+    "je",
+];
 const NOT_APPLICABLE: &[&str] = &["n/a", "not applicable", "entfällt", "trifft nicht zu"];
 /// Words that a number can't count, so that a space is enough before them: “1 the alarm failed”, but not “4 people”.
 const UNCOUNTABLE: &[&str] = &[
@@ -184,7 +201,9 @@ fn continues_number(rest: LineText<'_>) -> bool {
     };
     let is_date =
         rest.normalized().starts_with('.') && words.first().is_some_and(|it| is_full_month(it));
-    let is_range = matches!(words[..], [.., low, link, high] if is_numeral(low) && RANGE.contains(&link) && is_numeral(high));
+    let is_range = words.split(|it| HEDGES.contains(it)).any(|part| {
+        matches!(*part, [.., low, link, high] if is_numeral(low) && RANGE.contains(&link) && is_numeral(high))
+    });
     let names_scale = matches!(words[..], ["of" | "von", top, ..] | ["max", top] | [top, "being", ..] if is_number(top))
         || words.windows(3).any(|it| {
             matches!(*it, ["out" | "scale" | "skala", "of" | "from" | "to" | "von" | "bis", end] if is_number(end))

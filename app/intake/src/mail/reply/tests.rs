@@ -220,7 +220,7 @@ fn a_line_that_begins_with_a_name_is_an_answer_or_unclear() {
 #[test]
 fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
     let unclear = "out of 10|von zehn Punkten|on a scale of 10|zwei bis drei|two or three, it varies|\
-        max 10|10 being best|that is out of 10";
+        max 10|10 being best|that is out of 10|two to three I think|zwei bis drei denke ich";
     let reasons = "out of date|von 2019|two or three people know|a team of 12|since March|Marketing does it|\
         Jan does it alone|Marc left|May need a refresh|one large-scale exercise";
     for level in 1..=3 {
@@ -242,5 +242,22 @@ fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
         ("S1: 1 never done", "S1=1 (never done)"),
         ("S1: 2 they ask late", "S1=2 (they ask late)"),
         ("S1: 1, March was bad", "S1=1 (March was bad)"),
+    ]);
+}
+
+#[test]
+fn a_reason_below_an_answer_is_its_note_but_a_signature_is_not() {
+    let long = "We have had vacancies since May, and nobody is in sight who could";
+    assert_read(&[
+        ("S1 3\nWe are hiring\nS2 1\nBen Adler", "S1=3 (We are hiring); S2=1"),
+        ("S1: 3, just\nwe are hiring\n\nS2: 1", "S1=3 (just, we are hiring); S2=1"),
+        (&format!("S1 3\n{long}\nhelp\nS2 1"), &format!("S1=3 ({long} help); S2=1")),
+        (&edited("S1:", "S1: 3\nWe are hiring"), "S1=3 (We are hiring)"),
+        (&quote(MAIL).replace("S1:", "S1:\n3\nWe are hiring"), "S1=3 (We are hiring)"),
+        ("S1 3\nKind regards\nBen Adler\n\nS2 1", "S1=3; S2=1"),
+        ("S1 3\nBen Adler\nS1 4BT", "S1=3"),
+        ("S1 3\nAwareness\nS2 1", "S1=3; S2=1"),
+        ("S1: 3\nBen Adler\n\n> S1:\n> S2:", "S1=3"),
+        (&format!("S1 3\nSent from my phone\n{HEADER}{MAIL}"), "S1=3"),
     ]);
 }
