@@ -552,8 +552,20 @@ impl Action {
     }
 
     /// Returns the key that sorts actions in the order in which they were added.
-    pub(crate) fn order_as_added(&self) -> (Option<Timestamp>, String, ActionId) {
-        (self.added_at(), self.title.clone(), self.id)
+    pub(crate) fn order_as_added(&self) -> (Option<Timestamp>, Option<u16>, String, ActionId) {
+        let row = match *self.id.as_bytes() {
+            [.., 0, 0, 0, 0, high, low] => Some(u16::from_be_bytes([high, low])),
+            _ => None,
+        };
+        (self.added_at(), row, self.title.clone(), self.id)
+    }
+
+    /// Returns the id for an action in a table: 80 bits of `random`, followed by `row`. The actions of a table are added
+    /// at the same time, so only their ids keep their order.
+    pub fn id_for_row(random: ActionId, row: usize) -> ActionId {
+        let prefix = u128::from_be_bytes(*random.as_bytes()) & (u128::MAX << 48);
+        let row = u16::try_from(row).unwrap_or(u16::MAX);
+        ActionId::from_bytes((prefix | u128::from(row)).to_be_bytes())
     }
 
     /// Returns whether it is open and its due date is before `today`.

@@ -191,3 +191,14 @@ fn a_done_action_without_a_date_gets_that_of_the_earlier_review() {
     let days = ["Oil", "lamp"].map(|it| ana.action(it).status.closed_on().unwrap().to_string());
     assert_eq!(days, ["2020-03-31", "2020-05-04"]);
 }
+
+#[test]
+fn imported_actions_keep_the_order_of_their_table() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let titles: Vec<String> = (0..20).map(|it| format!("Fix door {}", it * 7 % 20)).collect();
+    let table = write(&ana, "plan.csv", format!("Action,Owner\n{},Ana\n", titles.join(",Ana\n")));
+    ana.ok(&["import", &table, "--accept"]);
+    let workspace = &ana.snapshot().workspace;
+    let actions = workspace.plans.values().next().unwrap().actions_as_added();
+    assert_eq!(actions.iter().map(|it| it.title.clone()).collect::<Vec<_>>(), titles);
+}

@@ -110,7 +110,7 @@ impl TargetPlan<'_> {
         let is_from_here = rows
             .iter()
             .any(|row| plan.zip(row.id).is_some_and(|(it, id)| it.actions.contains_key(&id)));
-        for row in rows {
+        for (position, row) in rows.iter().enumerate() {
             let action = row.id.and_then(|it| plan?.actions.get(&it));
             let title = row.entries.iter().find(|it| it.field() == ActionField::Title);
             let title = title.map(|it| self.describe(it)).unwrap_or_default();
@@ -135,7 +135,8 @@ impl TargetPlan<'_> {
                     why = plan_headline(&err)
                 ));
             }
-            let id = row.id.map_or_else(new_action_id, Ok).map_err(|err| err.to_string())?;
+            let new_id = || new_action_id().map(|it| Action::id_for_row(it, position));
+            let id = row.id.map_or_else(new_id, Ok).map_err(|err| err.to_string())?;
             if action.is_none() && row.closed.is_none() {
                 changes.undated.insert(id);
             }
