@@ -96,7 +96,7 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                 && 4 * counts.not_applicable < counts.asked();
             *is_estimate
                 == (ledger.baselines.iter().any(|it| it.as_str() == "short")
-                    || counts.unanswered > counts.rated)
+                    || counts.unanswered.max(ledger.left_out.len()) > counts.rated)
                 && (*not_applicable == counts.not_applicable || (may_hide && *not_applicable == 0))
                 && (!ledger.framework.has_tier_headline()
                     || (result.contains(&tier.unwrap().name) && 4 * counts.rated > counts.asked()))

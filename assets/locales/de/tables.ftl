@@ -70,6 +70,10 @@ tables-needs-numbers = Wählen Sie, was jede Zahl bedeutet
 tables-doubt-numbers = Was bedeuten die Zahlen?
 tables-doubt-proposed = Prüfen Sie, was als Vorschlag markiert ist.
 tables-alone = { $headline } (nur diese Tabelle)
+tables-partial = Die Tabelle enthält { $n } von { $of } Fragen, zu wenige für ein Ergebnis.
+tables-narrow = Nur diese bewerten
+tables-narrowed = Das Ergebnis umfasst nur { $n } von { $of } Fragen.
+tables-widen = Alle bewerten
 tables-no-result = Diese Bewertungen ergeben kein Gesamtergebnis
 tables-with-actions = { $ratings }, { $n ->
     [one] 1 Maßnahme

@@ -70,6 +70,10 @@ tables-needs-numbers = Choose what each number means
 tables-doubt-numbers = What do the numbers mean?
 tables-doubt-proposed = Check the choices that are marked as proposed.
 tables-alone = { $headline } (this table alone)
+tables-partial = The table has { $n } of { $of } questions, too few for a result.
+tables-narrow = Assess only these
+tables-narrowed = The result covers only { $n } of { $of } questions.
+tables-widen = Assess all
 tables-no-result = These ratings give no overall result
 tables-with-actions = { $ratings }, { $n ->
     [one] 1 action

@@ -315,12 +315,14 @@ pub struct ImportedContent {
     pub numbers: Option<SourceNumbers>,
     /// Questions or groups that the file marks as out of scope.
     pub out_of_scope: BTreeSet<NodeId>,
+    /// Questions that are left out from this review on, each with the reason; `None` asks one again.
+    pub left_out: BTreeMap<NodeId, Option<String>>,
     /// Changes to the plan. An action with a title is new, and results from this review.
     pub actions: Vec<(ActionId, ActionEntry)>,
 }
 
 impl ImportedContent {
-    /// Returns the targets and the source as settings.
+    /// Returns the targets, the source and the scope as settings.
     pub fn settings(&self) -> Vec<Setting> {
         let to_setting = |(node, level): (&NodeId, &OptionId)| Setting::Target {
             node: node.clone(),
@@ -341,7 +343,11 @@ impl ImportedContent {
             ));
         }
         let parts = parts.into_iter().map(|(key, it)| Setting::Judgement { key, value: Some(it) });
-        self.targets.iter().map(to_setting).chain(parts).collect()
+        let left_out = self.left_out.iter().map(|(id, reason)| Setting::Judgement {
+            key: JudgementKey::LeftOut(id.clone()),
+            value: reason.clone().map(JudgementValue::Text),
+        });
+        self.targets.iter().map(to_setting).chain(parts).chain(left_out).collect()
     }
 }
 

@@ -6,7 +6,7 @@ use muster_base::ids::{NodeId, ReviewId};
 use muster_scoring::{
     answer::{
         judgement::{JudgementKey, JudgementValue},
-        setting::{Setting, supported::SettingError},
+        setting::{ReviewSettings, Setting, supported::SettingError},
     },
     framework::{self, Framework, NaPolicy},
 };
@@ -16,7 +16,6 @@ use crate::{
     intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     series::ChangeSettings,
-    snapshot::Review,
 };
 
 /// Leaves questions out from this review on, or asks them again. Answers to them are kept, and don't count meanwhile.
@@ -36,12 +35,13 @@ pub struct LeaveOut {
 }
 
 impl LeaveOut {
-    fn check_dispensable(
-        &self,
+    /// Checks that a review with `settings` can do without the questions or groups `ids`.
+    pub fn check_dispensable(
         framework: &Framework,
-        review: &Review,
+        settings: &ReviewSettings,
+        ids: &BTreeSet<NodeId>,
     ) -> Result<(), SettingError> {
-        let questions = framework.assigned_questions(&self.questions);
+        let questions = framework.assigned_questions(ids);
         for question in &questions {
             if framework.scale_of(question).is_some_and(|it| it.na == framework::Permission::Deny) {
                 return Err(SettingError::Indispensable(
@@ -54,7 +54,7 @@ impl LeaveOut {
         }
         for dimension in framework.dimensions() {
             let all = framework.assigned_questions(&[dimension.id.clone()].into());
-            let mut scored = review.settings.asked_among(framework, all);
+            let mut scored = settings.asked_among(framework, all);
             scored.retain(|it| it.scale.is_some());
             if !scored.is_empty() && scored.iter().all(|it| questions.contains(it)) {
                 return Err(SettingError::EmptyDimension(
@@ -73,7 +73,7 @@ impl Intent for LeaveOut {
         let framework = context.workspace.planning_framework(review.assessment)?;
         let reason = self.reason.as_deref().map(one_line).transpose()?;
         if let Some(reason) = &reason {
-            self.check_dispensable(framework, review)?;
+            Self::check_dispensable(framework, &review.settings, &self.questions)?;
             if reason.is_empty() {
                 return Err(SettingError::NoReason.into());
             }

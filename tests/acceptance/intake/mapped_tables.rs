@@ -202,3 +202,43 @@ fn imported_actions_keep_the_order_of_their_table() {
     let actions = workspace.plans.values().next().unwrap().actions_as_added();
     assert_eq!(actions.iter().map(|it| it.title.clone()).collect::<Vec<_>>(), titles);
 }
+
+/// Writes a table that rates every `step`th question of NIST CSF.
+fn write_csf_table(device: &Device, step: usize) -> String {
+    let mut table = "ID,Level\n".to_owned();
+    for question in shipped_framework("nist-csf-2.0").unwrap().questions().iter().step_by(step) {
+        writeln!(table, "{},Repeatable", question.id).unwrap();
+    }
+    write(device, "csf.csv", table)
+}
+
+/// Returns the number of questions that each review leaves out, the oldest first.
+fn count_left_out(device: &Device) -> Vec<usize> {
+    let workspace = &device.snapshot().workspace;
+    let mut reviews: Vec<_> = workspace.reviews.values().collect();
+    reviews.sort_by_key(|it| it.ordinal);
+    reviews.iter().map(|it| it.settings.left_out().len()).collect()
+}
+
+#[test]
+fn a_partial_table_can_set_the_scope_until_a_full_one_follows() {
+    let (_folder, ana) = start_review("nist-csf-2.0");
+    let table = write_csf_table(&ana, 6);
+    let shown = ana.ok(&as_review(&table, &["--dry-run"]));
+    assert!(shown.contains("no overall result") && shown.contains("18 of 106"), "{shown}");
+    ana.ok(&as_review(&table, &["--accept", "--map", "Assess only these"]));
+    let result = ana.ok(&["result", "--review", "2020 H1"]);
+    assert!(result.contains("Estimate: ") && result.contains("3.0 of 4"), "{result}");
+    assert_eq!(count_left_out(&ana), [88, 88]);
+
+    ana.ok(&["review", "import", &write_csf_table(&ana, 1), "--date", "2021-03-31", "--accept"]);
+    assert_eq!(count_left_out(&ana), [88, 0, 0]);
+}
+
+#[test]
+fn a_partial_table_takes_no_question_from_a_review_with_answers() {
+    let (_folder, ana) = start_review("nist-csf-2.0");
+    ana.ok(&["answer", "GV.OC-02", "2"]);
+    ana.ok(&as_review(&write_csf_table(&ana, 6), &["--accept", "--map", "Assess only these"]));
+    assert_eq!(count_left_out(&ana), [88, 0]);
+}

@@ -5,6 +5,7 @@ mod doubts;
 mod plan_changes;
 mod proposal;
 mod recording;
+mod scope;
 mod selectors;
 mod sentences;
 
@@ -113,6 +114,8 @@ pub struct TableImport {
     pub plan_changes: Result<Arc<PlanChanges>, String>,
     /// The user's decision on recorded answers that differ from the table.
     replaces: Option<bool>,
+    /// Whether the user leaves out the questions that the table lacks.
+    is_narrowed: bool,
     /// The way and the day of answering, if the user has named them.
     given: Option<(AnswerRoute, Date)>,
     changes: Arc<Vec<PersonChanges>>,
@@ -204,6 +207,7 @@ impl TableImport {
             older: OlderValues::List,
             plan_changes: Ok(Arc::default()),
             replaces: None,
+            is_narrowed: false,
             given: None,
             changes: Arc::default(),
         };
@@ -429,7 +433,7 @@ impl TableImport {
         let content = ImportedContent {
             file: self.file_name.clone(),
             actions,
-            ..self.reading.content.clone()
+            ..self.scoped_content(workspace)
         };
         ImportReview { assessment, title, day, content }
     }

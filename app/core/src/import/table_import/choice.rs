@@ -49,6 +49,8 @@ pub enum TableChoice {
     KeepFirstSubmission(bool),
     /// Whether recorded answers that differ are replaced.
     Replace(bool),
+    /// Whether an earlier review leaves out the questions that the table lacks.
+    Narrow(bool),
     /// The way and the day on which the answers were given.
     Given(AnswerRoute, Date),
     Cell(CellPosition, CellEdit),
@@ -128,6 +130,7 @@ impl TableImport {
                 self.settled.insert(TableDoubt::Resubmitted);
             }
             TableChoice::Replace(is_on) => self.replaces = Some(is_on),
+            TableChoice::Narrow(is_on) => self.is_narrowed = is_on,
             TableChoice::Given(route, day) => self.given = Some((route, day)),
             TableChoice::Cell(cell, edit) => mapping.edits.extend([(cell, edit)]),
             TableChoice::Confirm(doubt) => self.settled.extend([doubt]),

@@ -150,6 +150,7 @@ impl TableImport {
                 .filter(|it| self.has_doubt(**it))
                 .flat_map(|it| self.describe_doubt(*it)),
         );
+        all.extend(self.scope_doubt());
         if self.reading.lost_gaps > 0 && self.purpose == TableUse::EarlierReview {
             all.push(doubt(
                 DoubtKind::Loss,

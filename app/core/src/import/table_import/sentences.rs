@@ -102,6 +102,7 @@ impl TableImport {
             return None;
         }
         let mut content = self.reading.content.clone();
+        content.out_of_scope.extend(self.left_out_questions());
         // A running review keeps whole levels only.
         content.numbers.take_if(|_| self.purpose == TableUse::Answers);
         let headline = preview_headline(

@@ -58,7 +58,7 @@ pub(super) fn qualified_headline(now: ScoredReview<'_>) -> Statement {
     Statement::Headline {
         result,
         is_estimate: defaults::is_short_form(&now.inputs.baselines)
-            || counts.unanswered > counts.rated + counts.in_groups,
+            || counts.unanswered.max(now.inputs.left_out.len()) > counts.rated + counts.in_groups,
         not_applicable: if hides_some { counts.not_applicable } else { 0 },
     }
 }
