@@ -241,7 +241,9 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
         in_menu.push((DiscussTab::InWords, tr!("agree-in-their-words")));
     }
     let current = &mut cx.drafts.page.tab;
-    tabs.extend(in_menu.iter().copied().find(|it| it.0 == *current));
+    let is_shown =
+        |tab: DiscussTab| tab == *current || (tab == DiscussTab::Checks && page.has_checks);
+    tabs.extend(in_menu.iter().copied().filter(|it| is_shown(it.0)));
     let mut is_chosen = picker::one_of(ui, tr!("agree-which"), current, tabs);
     let more = Button::icon_only(icon::ELLIPSIS, tr!("collect-more")).ui(ui);
     Popup::menu(&more).show(|ui| {

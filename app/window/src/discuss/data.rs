@@ -34,6 +34,8 @@ pub struct DiscussPage {
     pub remark: String,
     /// Number of questions that are left to decide.
     pub undecided: usize,
+    /// Whether any question has a check.
+    pub has_checks: bool,
     /// The answered questions that have no levels.
     pub in_words: Vec<GridCard>,
     /// The texts that the report can quote, by question, each with whether it does.
@@ -60,6 +62,10 @@ impl DiscussPage {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
             undecided: undecided_count(review),
+            has_checks: review
+                .questions(framework)
+                .iter()
+                .any(|it| review.check_of(&it.id).is_some()),
             in_words: cards.filter(|it| !it.answers.is_empty()).collect(),
         }
     }
