@@ -80,7 +80,7 @@ pub struct PrintedRow {
     pub title: String,
     pub is_bold: bool,
     pub detail: String,
-    /// Action and owner.
+    /// Action or next step, and owner.
     pub work: String,
     /// The date, and a warning below it.
     pub due: [String; 2],
@@ -305,9 +305,23 @@ fn print_row(item: &OpenItem, nth: usize, limits: Limits) -> PrintedRow {
         title: starred_title(item, length),
         is_bold: item.severity.is_some(),
         detail: if nth < limits.details { one_line(&item.detail, length) } else { String::new() },
-        work: join_filled(&[&shorten(&item.action, length), &shorten(&item.owner, 32)], " · "),
+        work: join_filled(
+            &[&one_line(&describe_work(item), length), &shorten(&item.owner, 32)],
+            " · ",
+        ),
         due: [item.due.clone(), warning.to_owned()],
         cost: [item.cost.clone(), item.overrun.clone()],
+    }
+}
+
+/// Returns the action. If there is none, or it only repeats the title, the facilitator's next step takes its place.
+fn describe_work(item: &OpenItem) -> String {
+    if !item.lacks_action() && item.action != tr!("brief-close-gap", subject = &item.title) {
+        item.action.clone()
+    } else if item.next_step.is_empty() {
+        String::new()
+    } else {
+        tr!("brief-next-step-is", text = &item.next_step)
     }
 }
 
@@ -333,6 +347,13 @@ mod tests {
             let all = [first, None].map(|is_met| PageEntry { is_met, ..PageEntry::default() });
             assert_eq!(print_essentials(&all, 1).heading, heading);
         }
+    }
+
+    #[test]
+    fn an_action_that_repeats_the_title_is_left_out() {
+        let [title, action, owner] = ["Backups", "Improve: Backups", "Ana"].map(str::to_owned);
+        let item = OpenItem { title, action, owner, ..OpenItem::default() };
+        assert_eq!(print_row(&item, 0, Limits::widest(|_| true)).work, "Ana");
     }
 
     #[test]

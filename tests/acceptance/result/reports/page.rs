@@ -37,6 +37,16 @@ fn the_rating_is_signed_and_the_plan_is_todays() {
 }
 
 #[test]
+fn the_facilitators_next_step_shows_until_an_action_is_planned() {
+    let (_folder, ana) = review_with_a_critic();
+    assert_lacks(&ana.page(), &["Next step:"]);
+    ana.change_finding(1, crate::result::brief::next_step("Lock the gate"));
+    assert_has(&ana.page(), &["Next step: Lock the gate"]);
+    ana.ok(&["action", "add", "--finding", "1", "Buy a lock"]);
+    assert_lacks(&ana.page(), &["Next step:"]);
+}
+
+#[test]
 fn a_fixed_finding_is_named_without_its_complaint_and_a_correction_says_so() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["finding", "edit", "1", "--title", "The gate is open"]);

@@ -72,6 +72,9 @@ pub struct BriefFinding {
     /// Whether its first question is at a sufficient level, so that it can only fall short of a target.
     #[serde(skip)]
     pub(crate) is_sufficient: bool,
+    /// The next step if a facilitator wrote it; empty if it is the framework's advice.
+    #[serde(skip)]
+    pub(crate) own_next_step: String,
     /// The level that an action for it aims at.
     #[serde(skip)]
     aim: Option<OptionId>,
@@ -307,6 +310,7 @@ pub(super) fn describe_finding(
         consequence: finding.consequence.clone(),
         severity: it.severity,
         next_step: own_or(&finding.next_step, short.map(|it| next_step(framework, it))),
+        own_next_step: finding.next_step.clone(),
         response: finding.response.clone(),
         questions: finding.questions.clone(),
         subjects: nodes.iter().map(|it| labels::question_subject(framework, it)).collect(),

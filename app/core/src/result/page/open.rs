@@ -36,6 +36,9 @@ pub struct OpenItem {
     pub detail: String,
     /// The finding's action that is most delayed, or else due last, and the number of its other open ones.
     pub action: String,
+    /// The next step that a facilitator wrote for the finding.
+    #[serde(skip)]
+    pub next_step: String,
     pub owner: String,
     #[serde(skip)]
     pub owner_id: Option<MemberId>,
@@ -133,6 +136,7 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
                 && finding.seen.is_none()
                 && !finding.questions.is_empty(),
             detail: describe_detail(finding).to_owned(),
+            next_step: finding.own_next_step.clone(),
             ..work
         });
     }
