@@ -158,6 +158,11 @@ impl SlideArea {
             .all(|it| it.1.as_ref().is_some_and(|it| !it.is_shortened && !it.breaks_word))
     }
 
+    /// Returns as much of `text` as fits.
+    pub(super) fn clip(self, text: SlideText<'_>) -> String {
+        self.fit(&[text]).into_iter().filter_map(|it| it.1).map(|it| it.text).collect()
+    }
+
     /// Fits the `texts` that aren't empty below each other. Those for which no line is left get `None`.
     fn fit<'a>(self, texts: &[SlideText<'a>]) -> Vec<(SlideText<'a>, Option<FittedText>)> {
         let mut left = self.height;

@@ -168,12 +168,15 @@ pub(super) fn draw_plan(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
             canvas.rect(area(x, top, width, bottom - top), Ink::Grey(4));
         }
     }
+    // A title leaves one line for the owner.
+    let room = area(0.0, 0.0, TIME.left - 14.0, height - 14.0);
+    let clipped: Vec<_> =
+        slide.rows.iter().map(|it| room.clip(Small.text(&it.title).bold())).collect();
     let mut titles = Vec::new();
-    for (nth, row) in slide.rows.iter().enumerate() {
+    for (nth, (row, title)) in slide.rows.iter().zip(&clipped).enumerate() {
         let y = top + height * to_float(nth);
         canvas.rule(0.0, y, WIDTH);
-        let texts =
-            [Body.text(&row.title).bold(), Small.text(&row.owner).ink(Ink::Muted).below(1.0)];
+        let texts = [Body.text(title).bold(), Small.text(&row.owner).ink(Ink::Muted).below(1.0)];
         titles.push((area(0.0, y, TIME.left - 14.0, height).middle(), texts));
         draw_due(canvas, row, y + height / 2.0);
         canvas.text(

@@ -112,6 +112,25 @@ fn a_text_that_is_too_long_for_a_slide_is_complete_in_its_notes() {
 }
 
 #[test]
+fn an_action_is_shortened_only_to_leave_room_for_its_owner() {
+    let title = format!("Replace a lamp{}", " and another".repeat(12));
+    for (count, is_whole) in [(4, true), (6, false)] {
+        let mut sample = SampleReview::new(Secrecy::Open);
+        let assessment = sample.snapshot(FOUNDER).reviews[&sample.review].assessment;
+        let entries = (10..10 + count).flat_map(|id| {
+            let owner = Some(ActionAssignee::Named("Lamp keepers".to_owned()));
+            let entries = [ActionEntry::Title(title.clone()), ActionEntry::Owner(owner)];
+            entries.map(|it| (ActionId::from_bytes([id; 16]), it))
+        });
+        sample.edit(FOUNDER, Edit::Plan { assessment, entries: entries.collect() });
+        let files = presentation(&mut sample, &ReportOptions::default());
+        let (slide, notes) = slide_with(&files, "Plan and cost");
+        assert_eq!(slide.contains(&title), is_whole, "{slide}");
+        assert!(slide.contains("Lamp keepers") && notes.contains(&title), "{slide}");
+    }
+}
+
+#[test]
 fn slides_are_translated() {
     let mut sample = full_review();
     let options = ReportOptions { language: Locale::German, ..ReportOptions::default() };

@@ -9,7 +9,7 @@ use muster_core::{
 
 use crate::{
     compose::join_filled,
-    document::{shorten, to_float},
+    document::to_float,
     slides::deck::{PlanSlide, Slide, SlideContent, TimelineRow},
 };
 
@@ -18,8 +18,6 @@ const MAX_ROWS: usize = 6;
 /// Maximum number of months on the axis, and of longer periods, whose labels need more room.
 const MAX_MONTHS: usize = 9;
 const MAX_PERIODS: usize = 6;
-/// Longest title that leaves room for the owner, in characters.
-const MAX_TITLE: usize = 90;
 
 /// Composes the slide; `None` if no action is open.
 pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
@@ -33,7 +31,7 @@ pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
         let item = OpenItem::of_action(it, plan.day);
         let due = if item.due.is_empty() { tr!("brief-undated") } else { &item.due };
         TimelineRow {
-            title: shorten(&it.title, MAX_TITLE),
+            title: it.title.clone(),
             due: join_filled(&[due, &item.delay], ", "),
             end: it.due.map(|it| axis.share(it)),
             is_delayed: !item.delay.is_empty(),
