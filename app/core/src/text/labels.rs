@@ -799,12 +799,13 @@ pub fn count(n: usize, one: &str, many: &str) -> String {
     if n == 1 { format!("1 {one}") } else { format!("{n} {many}") }
 }
 
-/// Joins names to a list: `Mara, Jonas and Li`.
+/// Joins names to a list: `Mara, Jonas and Li`. A list of names like `Berg, Ida` gets semicolons.
 pub fn join_names(names: &[&str]) -> String {
+    let separator = if names.iter().all(|it| it.contains(", ")) { "; " } else { ", " };
     match names {
         [] => tr!("labels-nobody").to_owned(),
         [one] => (*one).to_owned(),
-        [rest @ .., last] => tr!("labels-and", names = rest.join(", "), last = *last),
+        [rest @ .., last] => tr!("labels-and", names = rest.join(separator), last = *last),
     }
 }
 
@@ -853,6 +854,12 @@ pub fn join_filled(parts: &[&str], separator: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn names_with_the_surname_first_stay_apart() {
+        assert_eq!(join_names(&["Ida", "Jo", "Li"]), "Ida, Jo and Li");
+        assert_eq!(join_names(&["Berg, Ida", "Ek, Jo", "Wu, Li"]), "Berg, Ida; Ek, Jo and Wu, Li");
+    }
 
     #[test]
     fn a_target_has_the_number_that_the_scale_gives_its_level() {
