@@ -292,6 +292,15 @@ fn answers_are_not_delivered_before_their_attached_files() {
 }
 
 #[test]
+fn a_backup_does_not_replace_the_shared_folder_before_the_invited_have_joined() {
+    let shared = SharedWorkspace::new();
+    shared.ana.ok(&["invite", "Ben", "--out=-"]);
+    let kept = shared.ana.ok(&["folder", "add", &shared.folder, "--backup"]);
+    assert!(kept.contains("stays a shared folder"), "{kept}");
+    assert!(shared.ana.ok(&["folder"]).contains("Shared folder"));
+}
+
+#[test]
 fn the_shared_folder_and_the_code_replace_the_owners_laptop() {
     let shared = SharedWorkspace::new();
     let (ana, ben) = (&shared.ana, shared.admit("Ben"));

@@ -59,12 +59,24 @@ pub struct FolderSetup {
     not_removed: Option<CommandError>,
 }
 
+impl AddFolder {
+    /// Returns whether invited people rely on this folder. The node only knows of those who have already used it.
+    fn is_named_in_invitations(&self, node: &NodeHandle) -> bool {
+        let synced = node.watch_state().borrow().workspaces.get(&self.workspace).cloned();
+        let Some(synced) = synced else { return false };
+        !synced.workspace.invites.is_empty()
+            && folder::shared_folder(&synced.sync)
+                .is_some_and(|it| is_same_place(&it.path, &self.path))
+    }
+}
+
 impl UseCase for AddFolder {
     type Done = FolderSetup;
     type Facts = FolderAdded;
 
     async fn run(&self, node: &NodeHandle) -> Result<Self::Done, CaseError> {
-        let summary = node.add_folder(self.workspace, self.path.clone(), self.kind).await?;
+        let kind = if self.is_named_in_invitations(node) { FolderKind::Shared } else { self.kind };
+        let summary = node.add_folder(self.workspace, self.path.clone(), kind).await?;
         let synced = node.watch_state().borrow().workspaces.get(&self.workspace).cloned();
         let mut folders = synced.iter().flat_map(|it| &it.sync.folders);
         let status = folders.rfind(|it| is_same_place(&it.path, &self.path)).cloned();
