@@ -47,8 +47,8 @@ impl FileKind {
     }
 }
 
-/// Returns a file name that is valid on every system, such as `northwind-report-2026-h2.pdf`. The first of `parts` is the
-/// name of the organisation.
+/// Returns a file name that is valid on every system, such as `northwind-report-2026-h2.pdf`. The `parts` should name the
+/// organisation or the recipient.
 pub fn client_file_name(parts: &[&str], extension: &str) -> String {
     /// Maximum length of a part, in bytes. Four parts stay within the limit of file systems.
     const MAX_PART: usize = 50;

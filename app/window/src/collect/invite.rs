@@ -12,7 +12,7 @@ use std::{
 use egui::{Context, Ui};
 use muster_base::ids::{InviteId, NodeId};
 use muster_core::{
-    import::file_kind::FileKind,
+    import::file_kind::{FileKind, client_file_name},
     people::{assignment, invitation, invite::InvitePerson, members::why_unusable},
     text::{advice::Advice, i18n::tr, refusal},
 };
@@ -290,7 +290,8 @@ fn draw_ticket_buttons(
     let (save, copy, write) =
         (tr!("shell-recovery-save"), tr!("shell-copy"), tr!("invite-write-mail"));
     if Button::icon_only(icon::DOWNLOAD, &name(save)).ui(ui).clicked() {
-        let file = FileKind::Ticket.file_name(tr!("files-name-ticket"));
+        let parts = [tr!("files-name-ticket"), ticket.heading.invitee.as_str()];
+        let file = client_file_name(&parts, FileKind::Ticket.extension());
         cx.drafts.invite.saving =
             files::save_bytes(ui.ctx(), &file, invitation::file_text(ticket).into_bytes());
     }
