@@ -13,7 +13,7 @@ use muster_sync::{
         address::NetworkMode,
         direct_sync::{Consent, DirectSync},
     },
-    node::state::{NodeState, SyncSwitches},
+    node::state::{NodeEvent, NodeState, SyncSwitches},
     transport::net::{RelayProblem, RelayStatus},
 };
 use muster_window::app::App;
@@ -153,4 +153,16 @@ fn a_proxy_can_be_set_before_there_is_a_workspace() {
     press(&mut window, "Use this proxy");
     let expected = "SetProxy { proxy: Some(Proxy(http://proxy.example.org:8080)) }";
     assert_eq!(fake_node.requested(), [expected]);
+}
+
+#[test]
+fn being_offline_raises_no_warning_but_a_faulty_relay_does() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    let workspace = fake_node::workspace_id(1);
+    for (problem, warnings) in [(RelayProblem::Name, 0), (RelayProblem::Certificate, 1)] {
+        let status = RelayStatus::Failed(problem);
+        fake_node.state_mut().events.push(NodeEvent::Relay { workspace, status });
+        window.step();
+        assert_eq!(window.state().state().toasts.all().count(), warnings);
+    }
 }

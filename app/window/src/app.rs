@@ -25,7 +25,10 @@ use std::{
     time::Duration,
 };
 
-use muster_sync::node::state::{NodeEvent, NodeState};
+use muster_sync::{
+    node::state::{NodeEvent, NodeState},
+    transport::net::RelayProblem,
+};
 
 pub use self::closing::close_without_asking;
 use muster_core::{
@@ -449,7 +452,9 @@ impl App {
                 self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
             }
             NodeEvent::Relay { workspace, status } => {
-                if let Some(text) = status.problem().map(advice::on_relay_problem) {
+                // An offline computer resolves no names. That is ordinary, so the status line is enough.
+                let problem = status.problem().filter(|it| *it != RelayProblem::Name);
+                if let Some(text) = problem.map(advice::on_relay_problem) {
                     self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
                 }
             }
