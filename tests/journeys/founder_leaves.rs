@@ -89,7 +89,7 @@ fn signed_team() -> Team {
 fn handed_over_team() -> Team {
     let team = signed_team();
     let mut mara = team.start("Mara");
-    mara.click_each(&["Collect", "More for Ben", "Change role", "Make owner…", "Make owner"]);
+    mara.click_each(&["Collect", "More for Ben", "Make owner…", "Make owner"]);
     mara.sees("Ben is now an owner");
     assert_eq!(shown_code(&mara.window), None);
     drop(mara);
@@ -162,7 +162,7 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     sign(&mut mara);
     mara.click("Collect");
     mara.click("More for Mara");
-    mara.click("Make someone else owner");
+    mara.click("Hand over by file");
     let file = mara.save("Make owner");
     let code = note_code(&mut mara);
 

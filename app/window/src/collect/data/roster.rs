@@ -135,18 +135,21 @@ pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offe
     {
         menu.push(Offer::new(tr!("collect-add-again"), CollectAction::AddAgain(id)));
     }
+    let may_hand_over = workspace.may(Permission::ReplaceRecoveryCode).is_ok();
+    let is_owner = workspace.owners().any(|it| it.id == id);
     for (action, applies) in [
         (MemberAction::ChangeRole(id), is_present && !member.guest),
+        (
+            MemberAction::MakeOwner(Some(id)),
+            may_hand_over && is_present && !member.guest && !is_owner,
+        ),
         (MemberAction::InviteBack(id), !is_me && !member.is_erased),
         (MemberAction::Remove(id), is_present),
         (
             MemberAction::TakeAnswersOut(id),
             !is_present && !workspace.reviews_to_exclude_from(id).is_empty(),
         ),
-        (
-            MemberAction::MakeOwner(None),
-            is_me && workspace.may(Permission::ReplaceRecoveryCode).is_ok(),
-        ),
+        (MemberAction::MakeOwner(None), may_hand_over && is_me),
         (MemberAction::Erase(id), !is_present && !is_me && !member.is_erased),
     ] {
         if applies && !workspace.is_alone() {
