@@ -295,6 +295,21 @@ fn the_only_owner_can_neither_leave_nor_step_down() {
 }
 
 #[test]
+fn an_owner_is_warned_against_leaving_before_the_successor_has_the_handover() {
+    for (online, lacks, is_warned) in [(false, 1, true), (true, 1, false), (false, 0, false)] {
+        let mut workspace = workspace();
+        let jonas = person(&workspace, JONAS);
+        workspace.members.get_mut(&jonas).unwrap().role = Role::Owner;
+        let (mut window, _) = open_page(node_state(workspace, NetworkMode::Lan, |sync| {
+            let peer = sync.peers.values_mut().find(|it| it.member == jonas).unwrap();
+            (peer.online, peer.lacks) = (online, lacks);
+        }));
+        choose_for(&mut window, "Mara Okafor", "Leave");
+        assert_eq!(shows_text(&window, "Jonas Weber may not have your latest changes"), is_warned);
+    }
+}
+
+#[test]
 fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
     for (people, is_advised) in [(&PEOPLE[..2], false), (&PEOPLE[..], true)] {
         let workspace = fake_node::workspace(1, "Northwind Hospitals", people);

@@ -388,7 +388,8 @@ fn a_successor_discards_a_correction_and_inherits_no_author_line() {
         "Silva Consulting",
     );
     ana.ok(&["--offline", "review", "finish", "--yes"]);
-    ana.ok(&["--offline", "member", "hand-over", "Ben", "--yes"]);
+    let done = ana.ok(&["--offline", "member", "hand-over", "Ben", "--yes"]);
+    assert!(done.contains("Ben becomes an owner at the next sync"), "{done}");
     send_bundle(ana, ben);
     ben.ok(&["--offline", "review", "correct", "--reason", "Just looking"]);
     ben.ok(&["--offline", "answer", QUESTION, "4", "--for", "Dora"]);

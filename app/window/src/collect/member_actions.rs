@@ -94,6 +94,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let may_lack_changes = unsynced.is_some() || cautions.contains(&Caution::ChangesMissing);
     let folder_warning = open.action.folder_warning(synced);
     texts.details.extend(unsynced);
+    texts.warning = texts.warning.or_else(|| open.action.leaving_warning(synced));
     texts.add_cautions(workspace, cautions);
     texts.details.extend(folder_warning.clone());
     let syncing = open.exchange.is_running().then_some(tr!("people-syncing-first"));

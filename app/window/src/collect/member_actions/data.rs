@@ -2,6 +2,7 @@
 
 use muster_base::ids::{DeviceId, MemberId};
 use muster_core::{
+    people::make_owner,
     setup::folder,
     text::{
         advice::{Advice, RemovedAuthor},
@@ -98,6 +99,14 @@ impl MemberAction {
             (_, _) => return None,
         };
         folder::advise_withdrawing_access(&synced.sync, &removed)
+    }
+
+    /// Returns the warning for an owner who leaves before a successor has their changes.
+    pub fn leaving_warning(self, synced: &SyncedWorkspace) -> Option<Advice> {
+        if self != Self::Remove(synced.workspace.me?) {
+            return None;
+        }
+        make_owner::warn_before_leaving(synced)
     }
 
     /// Returns the author whose changes the action cuts off, if it removes a member or a device.
