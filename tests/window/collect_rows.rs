@@ -419,6 +419,19 @@ fn an_invitation_by_a_removed_member_can_be_made_again() {
 }
 
 #[test]
+fn an_invitation_that_was_used_under_another_name_is_not_listed_as_withdrawn() {
+    let (mut workspace, device) = with_join_request(Role::Respondent);
+    workspace.requests.clear();
+    for invite in workspace.invites.values_mut() {
+        let op = EnvelopeId::from_bytes([9; 32]);
+        invite.joined.push((device, AuthoredOperation { op, at: NOW, by: invite.by }));
+        invite.revoked = true;
+    }
+    let (window, _) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
+    assert!(shows_text(&window, "Jonas Weber") && !shows_text(&window, "Removed or withdrawn"));
+}
+
+#[test]
 fn a_device_that_another_member_admitted_for_the_user_is_offered_for_approval() {
     let mut workspace = workspace();
     let me = workspace.me.unwrap();

@@ -52,7 +52,8 @@ pub(super) fn former_rows(
     let withdrawn = workspace
         .invites
         .values()
-        .filter(|it| it.revoked && it.member.is_none() && is_left_out(&it.name));
+        .filter(|it| it.revoked && it.joined.is_empty())
+        .filter(|it| it.member.is_none() && is_left_out(&it.name));
     let invites = withdrawn.map(|it| (&it.name, it)).collect::<BTreeMap<_, _>>().into_values();
     sort(
         members
