@@ -73,10 +73,10 @@ fn a_finished_result_is_offered_as_a_file_for_those_who_have_no_other_way() {
     answer_offline(&devices, LAPTOP, "level2");
     let mut mara = devices.open_window();
     go_to(&mut mara, Screen::Result);
-    assert!(!shows_text(&mara, "only by file"));
+    assert!(!shows_text(&mara, "may need"));
     press(&mut mara, "Finish review");
     press(&mut mara, "Sign and finish");
-    wait_for(&mut mara, "Jonas gets the result only by file.");
+    wait_for(&mut mara, "Jonas may need the result as a file.");
     let result = save_file(&mut mara, "Save file for Jonas", &devices.data_dir("to Jonas"));
 
     let mut jonas = devices.open_window_on(PAD);
@@ -84,7 +84,7 @@ fn a_finished_result_is_offered_as_a_file_for_those_who_have_no_other_way() {
     press(&mut jonas, "Close");
     go_to(&mut jonas, Screen::Result);
     wait_until(&mut jonas, |it| shows_text(it, "Signed on"));
-    assert!(!shows_text(&jonas, "only by file"));
+    assert!(!shows_text(&jonas, "may need"));
 }
 
 async fn export_to(node: &NodeHandle, workspace: WorkspaceId, path: &Path) {

@@ -27,14 +27,8 @@ delivery-save-again = Datei erneut speichern
 delivery-import = Erhaltene Datei importieren
 delivery-ask-first = Zuerst um Freigaben bitten
 delivery-save-for-all = Eine Datei für alle speichern
-delivery-result = { $n ->
-    [one] { $names } erhält das Ergebnis nur per Datei
-   *[other] { $names } erhalten das Ergebnis nur per Datei
-}
-delivery-signature = { $n ->
-    [one] { $names } erhält Ihre Freigabe nur per Datei
-   *[other] { $names } erhalten Ihre Freigabe nur per Datei
-}
+delivery-result = Das Ergebnis erreicht { $names } womöglich nur per Datei
+delivery-signature = Ihre Freigabe erreicht { $names } womöglich nur per Datei
 delivery-result-means = Senden Sie die Datei, falls noch nicht geschehen.
 delivery-confirm = { $name } weiß vielleicht nicht, dass die Antworten angekommen sind
 delivery-confirm-means = Senden Sie zur Bestätigung eine kleine Datei zurück.

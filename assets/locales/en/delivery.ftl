@@ -27,14 +27,8 @@ delivery-save-again = Save file again
 delivery-import = Import a colleague's file
 delivery-ask-first = Ask for signatures first
 delivery-save-for-all = Save one file for all
-delivery-result = { $n ->
-    [one] { $names } gets the result only by file
-   *[other] { $names } get the result only by file
-}
-delivery-signature = { $n ->
-    [one] { $names } gets your signature only by file
-   *[other] { $names } get your signature only by file
-}
+delivery-result = { $names } may need the result as a file
+delivery-signature = { $names } may need your signature as a file
 delivery-result-means = Send it if you haven't yet.
 delivery-confirm = { $name } may not know that the answers have arrived
 delivery-confirm-means = Send a small file back to confirm it.

@@ -119,23 +119,23 @@ fn a_result_and_a_signature_by_file_are_named_until_they_have_arrived() {
     let (_folder, ana, ben) = ana_and_ben();
     answer_and_submit(&ben);
     ana.ok(&["import", &export_for(&ben, "Ana")]);
-    assert!(!ana.ok(&["status"]).contains("only by file"));
+    assert!(!ana.ok(&["status"]).contains("may need"));
     let finished = ana.run(&["review", "finish", "--yes"]);
-    assert!(finished.err.contains("Ben gets the result only by file"), "{finished:?}");
+    assert!(finished.err.contains("Ben may need the result as a file"), "{finished:?}");
     assert!(finished.err.contains("`muster export result.muster-bundle --for Ben`"));
 
     assert!(
-        ana.run(&["review", "sign", "--ask", "Ben"]).err.contains("only by file"),
+        ana.run(&["review", "sign", "--ask", "Ben"]).err.contains("may need"),
         "a new file is due"
     );
     ben.ok(&["import", &export_for(&ana, "Ben")]);
-    assert!(!ben.ok(&["status"]).contains("only by file"));
+    assert!(!ben.ok(&["status"]).contains("may need"));
     // A network that never reached Ana doesn't bring her the signature.
     let signed = ben.run(&["--bind", "127.0.0.1", "review", "sign"]);
-    assert!(signed.err.contains("Ana gets your signature only by file"), "{signed:?}");
+    assert!(signed.err.contains("Ana may need your signature as a file"), "{signed:?}");
 
     ana.ok(&["import", &export_for(&ben, "Ana")]);
-    assert!(!ana.ok(&["status"]).contains("only by file"));
+    assert!(!ana.ok(&["status"]).contains("may need"));
 }
 
 #[test]

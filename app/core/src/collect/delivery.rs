@@ -278,10 +278,10 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
         _ => OfferedFile { recipient: None, label: tr!("delivery-save-for-all").to_owned() },
     };
     let names: Vec<&str> = behind.iter().map(|it| it.name.as_str()).collect();
-    let (n, names) = (names.len(), labels::join_names(&names));
+    let names = labels::join_names(&names);
     let headline = match part {
-        ResultPart::Result => tr!("delivery-result", names = names, n = n),
-        ResultPart::Signature => tr!("delivery-signature", names = names, n = n),
+        ResultPart::Result => tr!("delivery-result", names = names),
+        ResultPart::Signature => tr!("delivery-signature", names = names),
     };
     Some(DeliveryNote {
         headline,
