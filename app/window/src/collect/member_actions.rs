@@ -114,23 +114,27 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     match (result, request) {
         (DialogResult::Open, _) => cx.drafts.member_dialog = Some(open),
         (DialogResult::With(true), Ok(request)) => {
-            match request {
-                MemberRequest::Commit(changeset) => cx.commit_confirmed(changeset),
-                MemberRequest::Erase(case, _) => drop(cx.run(case)),
-                MemberRequest::MakeOwner(case, _) if case.to.is_none() => {
-                    cx.drafts.handover = cx.run(case);
-                }
-                MemberRequest::MakeOwner(case, _) => drop(cx.run(case)),
-                MemberRequest::Ticket(terms) => {
-                    invite::begin(cx, vec![WantedInvitation::for_device(terms)]);
-                }
-            }
+            send_request(cx, request);
             if let Some(sentence) = folder_warning {
                 let headline = tr!("people-step-left").to_owned();
                 cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, sentence));
             }
         }
         (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
+    }
+}
+
+fn send_request(cx: &mut PageContext<'_, Drafts>, request: MemberRequest) {
+    match request {
+        MemberRequest::Commit(changeset) => cx.commit_confirmed(changeset),
+        MemberRequest::Erase(case, _) => drop(cx.run(case)),
+        MemberRequest::MakeOwner(case, _) if case.to.is_none() => {
+            cx.drafts.handover = cx.run(case);
+        }
+        MemberRequest::MakeOwner(case, _) => drop(cx.run(case)),
+        MemberRequest::Ticket(terms) => {
+            invite::begin(cx, vec![WantedInvitation::for_device(terms)]);
+        }
     }
 }
 
