@@ -244,6 +244,15 @@ fn an_ambiguous_amount_or_day_stays_in_its_cell_with_the_reason() {
 }
 
 #[test]
+fn a_title_has_more_room_than_its_status_in_a_new_window() {
+    let (mut window, _fake_node) =
+        open_page_sized(test_review().node_state(), egui::vec2(1180.0, 780.0));
+    wait_until(&mut window, |it| shows(it, "Title: Name an owner"));
+    let left = |cell| window.get_by_label(&format!("{cell}: Name an owner")).rect().left();
+    assert!(left("Owner") - left("Title") > 230.0);
+}
+
+#[test]
 fn an_action_is_moved_to_a_finding_and_keeps_its_title() {
     let (mut window, fake_node) = open_page(test_review().node_state());
     press_anywhere(&mut window, "More for Rehearse the alarm");

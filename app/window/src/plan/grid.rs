@@ -10,6 +10,10 @@ use crate::{
 
 /// Width from which a row fits on one line.
 const MIN_ONE_LINE: f32 = 880.0;
+/// Width below which the status gives up room to the title.
+const MIN_ROOMY: f32 = 990.0;
+/// Least width of the status. A finding's longest status fits.
+const MIN_STATE: f32 = 150.0;
 /// Width of the column with each row's menu.
 pub(super) const MENU_WIDTH: f32 = 36.0;
 /// Columns after the title, with their widths.
@@ -111,9 +115,13 @@ fn cells(ui: &mut Ui, spanned: usize, mut cell: impl FnMut(&mut Ui, Column)) {
             });
         table::set_role(&shown.response, Role::Cell);
     };
-    let (width, columns) = (ui.available_width(), COLUMNS.into_iter().skip(spanned));
-    let rest: f32 = columns.clone().map(|it| it.1).sum();
+    let width = ui.available_width();
     let is_narrow = width < MIN_ONE_LINE;
+    let shortfall = if is_narrow { 0.0 } else { (MIN_ROOMY - width).max(0.0) };
+    let columns = COLUMNS.into_iter().skip(spanned).map(|(column, full)| {
+        (column, if column == Column::State { (full - shortfall).max(MIN_STATE) } else { full })
+    });
+    let rest: f32 = columns.clone().map(|it| it.1).sum();
     if is_narrow {
         draw(ui, Column::Title, width);
     }
