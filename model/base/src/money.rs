@@ -93,6 +93,29 @@ impl Money {
         };
         Ok(Self { cents, currency })
     }
+
+    /// Like [`Self::parse`], but also takes what people type: `8k`, `500,- Euro`, and `12.000 €` in any language.
+    pub fn parse_informal(
+        text: &str,
+        group_mark: char,
+        default: Option<&Currency>,
+    ) -> Result<Self, AmountError> {
+        let text = text.replace("Euro", "EUR").replace("euros", "EUR").replace("euro", "EUR");
+        let number = text.trim_end_matches(|it: char| !it.is_ascii_digit());
+        let rest = text.strip_prefix(number).unwrap_or_default();
+        let rest = rest.strip_prefix(",-").unwrap_or(rest);
+        if let Some(unit) = rest.strip_prefix(['k', 'K'])
+            && Currency::parse(rest.trim()).is_none()
+        {
+            let Self { cents, currency } = Self::parse(&format!("{number}{unit}"), None, default)?;
+            // A hundredth of a thousand is ten units.
+            let cents = parse_cents(&format!("{cents}0"), None)?;
+            return Ok(Self { cents, currency });
+        }
+        let is_continental = number.contains('.') && rest.trim() == "€";
+        let group_mark = if is_continental { '.' } else { group_mark };
+        Self::parse(&format!("{number}{rest}"), Some(group_mark), default)
+    }
 }
 
 fn parse_cents(number: &str, group_mark: Option<char>) -> Result<u64, AmountError> {
@@ -179,6 +202,27 @@ mod tests {
         for text in ["€1,234.50", "1.234,5 €", "eur 1 234,50", " 1'234.5EUR "] {
             assert_eq!(text.parse::<Money>().unwrap().to_string(), "1234.50 EUR", "{text}");
         }
+    }
+
+    #[test]
+    fn an_informal_amount_is_read_unless_it_is_doubtful() {
+        let pound = Currency::parse("£");
+        for mark in [',', '.'] {
+            let read = |text| Money::parse_informal(text, mark, pound.as_ref()).ok();
+            for (text, amount) in [
+                ("4k", "4000 GBP"),
+                ("4,5K €", "4500 EUR"),
+                ("4KES", "4 KES"),
+                ("12.000 €", "12000 EUR"),
+                ("12.50 EUR", "12.50 EUR"),
+            ] {
+                assert_eq!(read(text), Some(amount.parse().unwrap()), "{text}");
+            }
+            for text in ["k", "4kr", "1.250k", "1,250k", "3-4k", "999999999999k"] {
+                assert_eq!(read(text), None, "{text}");
+            }
+        }
+        assert_eq!(Money::parse_informal("£3.000", ',', None), Err(AmountError::Ambiguous));
     }
 
     #[test]

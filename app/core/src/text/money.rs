@@ -49,11 +49,7 @@ pub fn parse_typed_money(text: &str, default: Option<&Currency>) -> Result<Optio
     if text.is_empty() {
         return Ok(None);
     }
-    // Not translated: amounts are accepted in every language.
-    let plain = text.replace("Euro", "EUR").replace("euros", "EUR").replace("euro", "EUR");
-    let whole = plain.split_once(",-").filter(|it| !it.1.contains(char::is_numeric));
-    let plain = whole.map_or_else(|| plain.clone(), |(number, rest)| format!("{number}{rest}"));
-    Money::parse(&plain, Some(marks().0), default).map(Some).map_err(|err| match err {
+    Money::parse_informal(text, marks().0, default).map(Some).map_err(|err| match err {
         AmountError::Unreadable => tr!("plan-amount-unreadable", text = text),
         AmountError::Ambiguous => tr!("plan-amount-ambiguous", text = text),
         AmountError::NoCurrency => tr!("plan-amount-no-currency", text = text),

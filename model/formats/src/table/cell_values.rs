@@ -118,14 +118,8 @@ fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = T>) -> Option<T> {
 
 /// Reads an amount such as `£12,000`, `12.000 €` or `8k`.
 fn parse_cost(text: &str, default: Option<&Currency>) -> Option<Money> {
-    let group_mark = Some(if text.ends_with('€') { '.' } else { ',' });
-    Money::parse(text, group_mark, default).ok().or_else(|| {
-        let (number, rest) =
-            text.split_at_checked(text.rfind(|it: char| it.is_ascii_digit())? + 1)?;
-        let plain = format!("{number}{}", rest.strip_prefix(['k', 'K'])?);
-        let Money { cents, currency } = Money::parse(&plain, None, default).ok()?;
-        Some(Money { cents: cents.checked_mul(1000)?, currency })
-    })
+    let group_mark = if text.ends_with('€') { '.' } else { ',' };
+    Money::parse_informal(text, group_mark, default).ok()
 }
 
 /// Shortens the text of a cell for an error message.
