@@ -140,9 +140,9 @@ impl ReceivedAnswer {
     }
 
     fn named_levels(&self, scale: Option<&Scale>) -> Vec<AnswerValue> {
-        let words = || self.words.split(|it: char| !it.is_alphanumeric());
+        let numbers = named_numbers(&self.words);
         let levels = scale.into_iter().flat_map(Scale::numbered_levels);
-        let named = levels.filter(|(number, _)| words().any(|it| it.parse() == Ok(*number)));
+        let named = levels.filter(|(number, _)| numbers.contains(number));
         named.map(|it| AnswerValue::Option(it.1.id.clone())).collect()
     }
 
@@ -179,5 +179,34 @@ impl ReceivedAnswer {
             *reason = note.unwrap_or_else(|| self.words.clone());
         }
         self.entry.value = Some(value);
+    }
+}
+
+/// Returns the whole numbers in `words`. A half, such as “2,5”, stands for the two numbers around it.
+fn named_numbers(words: &str) -> Vec<usize> {
+    const MARKS: [char; 2] = [',', '.'];
+    let mut numbers = Vec::new();
+    for word in words.split(|it: char| !it.is_alphanumeric() && !MARKS.contains(&it)) {
+        if let Some((whole, "5")) = word.trim_matches(MARKS).split_once(MARKS)
+            && let Ok(below) = whole.parse::<usize>()
+        {
+            numbers.extend([below, below.saturating_add(1)]);
+        } else {
+            numbers.extend(word.split(MARKS).filter_map(|it| it.parse::<usize>().ok()));
+        }
+    }
+    numbers
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_half_names_the_levels_around_it() {
+        for words in ["2,5", "about 2.5.", "2,3", "2-3"] {
+            assert_eq!(named_numbers(words), [2, 3], "{words}");
+        }
+        assert_eq!(named_numbers("2, 5"), [2, 5]);
     }
 }
