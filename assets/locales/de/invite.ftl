@@ -30,6 +30,6 @@ invite-awaiting-admission = Beitritt angefragt, möglicherweise mit Antworten: {
 invite-outstanding = Eingeladen, aber noch nicht beigetreten: { $names }
 invite-share-folder = Geben Sie ihnen auch den Ordner „{ $name }“ frei.
 invite-reply-by-file = Der Abgleich ist aus, daher kommt die Antwort als Datei.
-invite-draft-opened = Entwurf geöffnet
+invite-draft-created = Entwurf erstellt
 invite-compare = Vor der Aufnahme vergleichen Sie sechs Wörter.
 invite-own-device = Öffnen Sie sie auf Ihrem anderen Gerät. Wer sie hat, kann in Ihrem Namen handeln.

@@ -30,6 +30,6 @@ invite-awaiting-admission = Waiting to be accepted, possibly with answers: { $na
 invite-outstanding = Invited, but not joined yet: { $names }
 invite-share-folder = Share the folder “{ $name }” with them too.
 invite-reply-by-file = Sync is off, so they reply with a file.
-invite-draft-opened = Draft opened
+invite-draft-created = Draft created
 invite-compare = You compare six words before you accept them.
 invite-own-device = Open it on your other device. Anyone who has it can act as you.

@@ -64,7 +64,7 @@ pub struct InviteDraft {
     /// Those of them that the dialog lists.
     shown: Vec<InviteId>,
     failure: Option<Advice>,
-    /// Those for which a draft was opened.
+    /// Those for which a draft was created.
     mailed: BTreeSet<InviteId>,
     /// A ticket file that is being saved.
     saving: Task<PathBuf, String>,
@@ -301,7 +301,7 @@ fn draw_ticket_buttons(
     let style = if next == Some(id) { Button::primary } else { Button::secondary };
     if cx.drafts.invite.mailed.contains(&id) {
         text::icon_in(ui, icon::CHECK, 14.0, theme::colors(ui).good.ink);
-        text::small(ui, tr!("invite-draft-opened"));
+        text::small(ui, tr!("invite-draft-created"));
     } else if style(write).name(&name(write)).ui(ui).clicked() {
         write_mail(ui.ctx(), cx, id);
     }
