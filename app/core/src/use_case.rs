@@ -222,7 +222,11 @@ impl<F> Outcome<F> {
     /// Returns the warnings and the details as one paragraph.
     pub fn paragraph(&self) -> String {
         let sentences = self.warnings.iter().chain(&self.details);
-        sentences.map(|it| format!("{}.", it.trim_end_matches('.'))).collect::<Vec<_>>().join(" ")
+        let end = |it: &str| if it.ends_with(['?', '!']) { "" } else { "." };
+        sentences
+            .map(|it| format!("{}{}", it.trim_end_matches('.'), end(it)))
+            .collect::<Vec<_>>()
+            .join(" ")
     }
 }
 
@@ -266,5 +270,16 @@ impl From<Refusal> for CaseError {
 impl From<Advice> for CaseError {
     fn from(advice: Advice) -> Self {
         Self::Other(advice)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_sentence_of_a_paragraph_ends_with_one_mark() {
+        let details = ["One", "Two.", "Three?"].map(str::to_owned).to_vec();
+        assert_eq!(Outcome { details, ..Outcome::new((), "") }.paragraph(), "One. Two. Three?");
     }
 }
