@@ -142,7 +142,8 @@ impl OpenWorkspace {
         // members yet, so it trusts the devices that it dials, which its ticket names.
         let is_ticket_host = by == DialledBy::Us && self.workspace.me.is_none();
         if !self.is_member_endpoint(&endpoint) && !is_ticket_host {
-            self.warn("a device that is no member's tried to connect and was turned away");
+            // The listener refuses strangers, so this device lost its access while it was connecting.
+            tracing::debug!("a device without access was turned away");
             // Finishing the stream makes sure that the peer learns the reason, so that it can introduce itself.
             if let Some(network) = &mut self.network {
                 network.tasks.spawn(async move {
