@@ -74,6 +74,8 @@ fn restore_from_colleague(window: &mut Harness<'_, App>) -> String {
 fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     let (mut window, fake_node) = open(NodeState::default());
     press(&mut window, "Use the recovery code");
+    let field = window.get_by_role_and_label(egui::accesskit::Role::TextInput, "Recovery code");
+    assert!(field.accesskit_node().is_focused());
     let code = restore_from_colleague(&mut window);
     assert!(fake_node.requested()[0].starts_with("Restore"), "{:?}", fake_node.requested());
 

@@ -154,10 +154,13 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             dialog::head(ui, tr!("welcome-restore"), tr!("safety-keychain-enter-about"));
         } else {
             dialog::head(ui, tr!("welcome-restore"), tr!("welcome-restore-about"));
-            draw_source(ui, draft);
         }
         field::field(ui, tr!("people-code"), tr!("people-code-hint"), &mut draft.code);
         if !is_here {
+            if !draft.is_locked {
+                ui.add_space(theme::XS);
+                draw_source(ui, draft);
+            }
             let hint = tr!("welcome-restore-owner-hint");
             field::field(ui, tr!("welcome-restore-owner"), hint, &mut draft.owner);
         } else if Button::link(tr!("continue-no-code")).ui(ui).clicked() {
