@@ -297,3 +297,18 @@ fn the_editor_says_when_a_summary_is_too_long_for_the_page() {
         assert_eq!(shows_text(&window, "The page has room for"), is_too_long);
     }
 }
+
+#[test]
+fn a_finding_whose_rating_has_recovered_is_confirmed_as_fixed() {
+    for state in [ReviewState::Revealed, ReviewState::Closed] {
+        let rated = |level| {
+            let review = TestReview::begin(Secrecy::Open, state).answer_all(level);
+            review.carry_finding("technology.backup").node_state()
+        };
+        assert!(!shows_text(&open_page(rated(2)), "Confirm fix"));
+        let (mut window, fake_node) = open(rated(3));
+        open_workspace_on(&mut window, Screen::Result);
+        press_anywhere(&mut window, "Confirm fix: Backup and restore");
+        assert!(fake_node.requested()[0].contains("Resolved"));
+    }
+}

@@ -14,7 +14,10 @@ use muster_scoring::{
     advice::disagreement,
     answer::{
         Answer, AnswerState, AnswerValue, AnswerVersion,
-        judgement::{Check, CheckMethod},
+        judgement::{
+            Carried, CarriedContent, CarriedKey, Check, CheckMethod, Finding, JudgementKey,
+            JudgementValue, Severity,
+        },
         setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
     },
     framework::{Framework, shipped_frameworks},
@@ -165,6 +168,27 @@ impl TestReview {
             since: Some(self.review.id),
         };
         self.review.settings.targets.insert(node_id(node), setting);
+        self
+    }
+
+    /// Takes over an open finding about `question` from an earlier review.
+    pub(super) fn carry_finding(mut self, question: &str) -> Self {
+        let content = CarriedContent::Finding {
+            number: 1,
+            finding: Finding { questions: vec![node_id(question)], ..Finding::default() },
+            severity: Severity::High,
+            failed_checks: [].into(),
+            level: Some(1),
+        };
+        let carried = Carried { since: "2026 H1".to_owned(), answers: [].into(), content };
+        let value = Some(JudgementValue::Carried(carried.into()));
+        let setting = EffectiveSetting {
+            now: AuthoredSetting { value, by: None, at: NOW },
+            conflicting_values: Vec::new(),
+            since: Some(self.review.id),
+        };
+        let key = JudgementKey::Carried(CarriedKey::Finding(node_id(question)));
+        self.review.settings.judgement.insert(key, setting);
         self
     }
 

@@ -28,6 +28,7 @@ board-total = Gesamt
 board-was = zuvor { $value }
 board-overdue = überfällig
 board-no-action = nichts geplant
+board-unconfirmed = Jetzt { $level }, aber nicht als behoben bestätigt.
 board-action-done = als erledigt gemeldet
 board-more = und { $n } weitere im Bericht
 board-more-late = und { $n } weitere im Bericht, { $late } verzögert

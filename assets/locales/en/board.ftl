@@ -28,6 +28,7 @@ board-total = Total
 board-was = was { $value }
 board-overdue = overdue
 board-no-action = no action
+board-unconfirmed = Now { $level }, but not confirmed as fixed.
 board-action-done = reported as done
 board-more = and { $n } more in the report
 board-more-late = and { $n } more in the report, { $late } delayed

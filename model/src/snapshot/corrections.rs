@@ -23,7 +23,7 @@ impl Workspace {
     }
 
     /// Returns the review that follows `review` in its series.
-    pub(crate) fn review_after(&self, review: &Review) -> Option<&Review> {
+    pub fn review_after(&self, review: &Review) -> Option<&Review> {
         let later =
             self.reviews.values().map(AsRef::as_ref).filter(|it| it.ordinal > review.ordinal);
         later.filter(|it| self.is_in_series(review, it.assessment)).min_by_key(|it| it.ordinal)

@@ -9,8 +9,8 @@ use muster_core::{
     },
     text::{advice::Advice, i18n::tr, labels},
 };
-use muster_model::rights::Permission;
-use muster_scoring::answer::judgement::Severity;
+use muster_model::{plan::SetFindingStatus, rights::Permission};
+use muster_scoring::answer::judgement::{FindingStatus, Severity};
 
 use super::{Drafts, ResultPage, ShownReview, cards, editor};
 use crate::{
@@ -251,12 +251,33 @@ fn draw_plan_button(
     if cx.why_not(Permission::WriteFindings(shown.review.id)).is_some() {
         return draw_warned(ui, "", tr!("board-no-action"), Align::Min);
     }
-    let name = tr!("results-findings-plan-name", title = &finding.title);
     ui.add_space(theme::XS);
+    if finding.recovered_to.is_some() && shown.workspace.review_after(shown.review).is_none() {
+        return draw_confirm_button(ui, cx, shown, finding);
+    }
+    let name = tr!("results-findings-plan-name", title = &finding.title);
     if Button::secondary(tr!("compare-act")).name(&name).ui(ui).clicked() {
         match AddAction::for_finding(shown.review, finding, Vec::new()) {
             Ok(case) => drop(cx.run(case)),
             Err(err) => cx.show_failure(case_advice(err)),
         }
+    }
+}
+
+fn draw_confirm_button(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    finding: &BriefFinding,
+) {
+    let name = tr!("results-findings-confirm-name", title = &finding.title);
+    if Button::secondary(tr!("results-findings-confirm")).name(&name).ui(ui).clicked() {
+        let intent = SetFindingStatus {
+            review: shown.review.id,
+            id: finding.id.clone(),
+            status: FindingStatus::Resolved,
+            response: String::new(),
+        };
+        cx.commit_undoable(&intent, tr!("results-findings-resolved"));
     }
 }

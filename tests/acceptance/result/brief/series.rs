@@ -160,6 +160,7 @@ fn a_critic_who_leaves_resolves_no_finding() {
         &report(&ana, &[]),
         &["Fewer people answered: 1, down from 2.", "- Backup and restore: finding open"],
     );
+    assert_says(&ana.page(), &["Now level 4 of 5, but not confirmed as fixed."]);
     let strengths = brief(&ana)["strengths"].to_string();
     assert!(strengths.contains("level 4") && !strengths.contains("Backup"), "{strengths}");
     let accept = ["finding", "edit", "1", "--state", "risk-accepted"];

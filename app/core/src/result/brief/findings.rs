@@ -75,6 +75,9 @@ pub struct BriefFinding {
     /// The next step if a facilitator wrote it; empty if it is the framework's advice.
     #[serde(skip)]
     pub(crate) own_next_step: String,
+    /// The level of its question, if that fell short in an earlier review and no longer does.
+    #[serde(skip)]
+    pub recovered_to: Option<String>,
     /// The level that an action for it aims at.
     #[serde(skip)]
     aim: Option<OptionId>,
@@ -311,6 +314,9 @@ pub(super) fn describe_finding(
         severity: it.severity,
         next_step: own_or(&finding.next_step, short.map(|it| next_step(framework, it))),
         own_next_step: finding.next_step.clone(),
+        recovered_to: standing
+            .filter(|_| it.since.is_some() && is_past_shortfall(ranked, it))
+            .map(|it| describe_level(source.now, it)),
         response: finding.response.clone(),
         questions: finding.questions.clone(),
         subjects: nodes.iter().map(|it| labels::question_subject(framework, it)).collect(),

@@ -32,7 +32,7 @@ pub struct OpenItem {
     pub title: String,
     /// Whether it rests on answers alone, while other subjects were checked.
     pub is_unchecked: bool,
-    /// The consequence, or else what is missing.
+    /// The consequence, or else what is missing; once the rating has recovered, that this isn't confirmed.
     pub detail: String,
     /// The finding's action that is most delayed, or else due last, and the number of its other open ones.
     pub action: String,
@@ -135,7 +135,10 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
             is_unchecked: source.has_checks
                 && finding.seen.is_none()
                 && !finding.questions.is_empty(),
-            detail: describe_detail(finding).to_owned(),
+            detail: match &finding.recovered_to {
+                Some(level) => tr!("board-unconfirmed", level = level),
+                None => describe_detail(finding).to_owned(),
+            },
             next_step: finding.own_next_step.clone(),
             ..work
         });
