@@ -312,3 +312,10 @@ fn a_finding_whose_rating_has_recovered_is_confirmed_as_fixed() {
         assert!(fake_node.requested()[0].contains("Resolved"));
     }
 }
+
+#[test]
+fn actions_without_an_open_finding_have_a_heading() {
+    let review = super::plan::test_review().answer_all(3);
+    let window = open_page(review.carry_finding("technology.backup").node_state());
+    assert_eq!(window.query_all_by_label("Other actions").count(), 1);
+}

@@ -222,6 +222,7 @@ results-findings-check-stays = Die Prüfung behält ihren eigenen Text. Er läss
 results-findings-state = Stand
 results-findings-open = Offen
 results-findings-resolved = Behoben
+results-findings-closed = Nicht mehr offen
 results-findings-accepted = Risiko akzeptiert
 results-coverage-imported = { $answered } der { $of } zutreffenden, in einem importierten Durchgang
 results-findings-summary-hint = Wo Sie stehen, in ein oder zwei Sätzen

@@ -216,6 +216,7 @@ results-findings-check-stays = The check keeps its own text. Change that in Disc
 results-findings-state = State
 results-findings-open = Open
 results-findings-resolved = Resolved
+results-findings-closed = No longer open
 results-findings-accepted = Risk accepted
 results-coverage-imported = { $answered } of the { $of } that apply, in an imported review
 results-findings-summary-hint = Where you stand, in one or two sentences

@@ -113,7 +113,7 @@ fn draw_list(
             ..OpenItem::default()
         })
         .collect();
-    let mut hidden = 0;
+    let (findings, mut hidden) = (view.open_findings().count(), 0);
     for (index, item) in view.open.iter().chain(&closed).enumerate() {
         let (draft, id) = (&cx.drafts.page, item.finding.as_ref());
         let is_edited = id.is_some() && draft.editors.is_open(shown.review.id, id);
@@ -122,6 +122,11 @@ fn draw_list(
             continue;
         }
         layout::rule(ui);
+        if id.is_none() && index == findings {
+            text::strong(ui, tr!("plan-other-actions"));
+        } else if index == view.open.len() && index > findings {
+            text::strong(ui, tr!("results-findings-closed"));
+        }
         if is_edited {
             editor::draw_if_open(ui, cx, shown, brief, id);
         } else {
