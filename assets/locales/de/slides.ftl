@@ -15,5 +15,9 @@ slides-without-cost = { $n } { $n ->
    *[other] Maßnahmen
 } ohne Schätzung
 slides-change = Was sich geändert hat
+slides-moved = { $higher ->
+    [one] Eine Frage ist
+   *[other] { $higher } Fragen sind
+} höher bewertet, { $lower } niedriger
 slides-scores = Wo wir stehen
 slides-some-dimensions = Das Diagramm zeigt die schwächsten { $n } von { $of } Dimensionen.

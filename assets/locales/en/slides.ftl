@@ -15,5 +15,9 @@ slides-without-cost = { $n } { $n ->
    *[other] actions have
 } no estimate
 slides-change = What changed
+slides-moved = { $higher ->
+    [one] One question is
+   *[other] { $higher } questions are
+} rated higher, { $lower } lower
 slides-scores = Where we stand
 slides-some-dimensions = The chart shows the weakest { $n } of { $of } dimensions.

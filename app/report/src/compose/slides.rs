@@ -5,7 +5,7 @@ mod plan;
 
 use muster_core::{
     result::{
-        brief::{Brief, to_lines},
+        brief::{Brief, Statement, to_lines},
         page::{BoardSummary, OpenItem},
     },
     text::{
@@ -150,7 +150,14 @@ fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
         [&page.fixed, &page.worse, &page.measured].into_iter().filter(|it| !it.entries.is_empty());
     let mut lists: Vec<_> = lists.map(|it| PrintedList::new(it, MAX_LINES, MAX_LINE)).collect();
     let first = lists.first_mut()?;
-    let title = if page.fixed.entries.is_empty() {
+    // Only the subjects that fell are listed, so the title counts those that rose too.
+    let balance = brief.since.iter().find_map(|it| {
+        let Statement::QuestionsMoved { higher: higher @ 1.., lower, .. } = it else { return None };
+        Some(tr!("slides-moved", higher = *higher, lower = *lower))
+    });
+    let title = if let Some(balance) = balance.filter(|_| !page.worse.entries.is_empty()) {
+        balance
+    } else if page.fixed.entries.is_empty() {
         tr!("brief-since").to_owned()
     } else {
         std::mem::replace(&mut first.heading, tr!("board-fixed").to_owned())

@@ -534,3 +534,13 @@ fn a_subject_that_most_do_not_know_is_no_strength() {
     let strengths = brief(&ana)["strengths"].clone();
     assert!(strengths.as_array().unwrap().iter().all(|it| it["question"] != best), "{strengths}");
 }
+
+#[test]
+fn a_slide_that_names_what_fell_counts_what_rose() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    repeat_review(&ana, "H2", &["Ben"]);
+    for (question, level) in [("T5", "2"), ("L1", "4"), ("L2", "4")] {
+        ana.ok(&["answer", question, level, "--for", "Ben"]);
+    }
+    assert_says(&export(&ana, "pptx", &[]), &["2 questions are rated higher, 1 lower"]);
+}
