@@ -1,5 +1,7 @@
 //! Tests of the page Results: the tier, its rules, and steps to the next tier.
 
+use std::sync::Arc;
+
 use egui::accesskit::Role;
 use egui_kittest::{
     Harness,
@@ -12,6 +14,10 @@ use muster_model::{
         op::{self, Secrecy},
     },
     snapshot::LaneAccess,
+};
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::shipped_frameworks,
 };
 use muster_sync::node::state::NodeState;
 use muster_window::{app::App, bridge::requests::Commit};
@@ -318,4 +324,22 @@ fn actions_without_an_open_finding_have_a_heading() {
     let review = super::plan::test_review().answer_all(3);
     let window = open_page(review.carry_finding("technology.backup").node_state());
     assert_eq!(window.query_all_by_label("Other actions").count(), 1);
+}
+
+#[test]
+fn a_score_in_the_headline_is_not_repeated() {
+    let mut review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
+    let samm = shipped_frameworks()
+        .into_iter()
+        .find(|it| it.pack().id.as_str() == "owasp-samm-2")
+        .unwrap();
+    review.workspace.frameworks.insert(review.framework.hash(), Arc::clone(&samm));
+    review.framework = Arc::clone(&samm);
+    for question in samm.questions().into_iter().filter(|it| it.scale.is_some()) {
+        let best = samm.scale_of(question).unwrap().levels().last().unwrap().id.clone();
+        review = review.answer(MARA, question.id.as_str(), Answer::new(AnswerValue::Option(best)));
+    }
+    let window = open_page(review.node_state());
+    assert!(shows_text(&window, "Software assurance scores 3"));
+    assert!(!shows(&window, "3.0 of 3") && !shows(&window, "3.00 of 3"));
 }

@@ -85,7 +85,8 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
         .widget_info(|| WidgetInfo::labeled(Role::Heading, true, &view.headline));
     ui.spacing_mut().interact_size.y = 24.0;
     ui.horizontal_wrapped(|ui| {
-        if !standing.score.is_empty() {
+        let is_stated = standing.tier.is_empty() && page.brief.overall.is_in_headline;
+        if !standing.score.is_empty() && !is_stated {
             label(ui, &standing.score, theme::strong_font(19.0), Color32::WHITE);
         }
         if !standing.change.is_empty() {
