@@ -141,6 +141,8 @@ fn more_people_can_be_asked_after_a_team_has_finished() {
         level(3),
     );
     let (mut window, fake_node) = open_page(finished.node_state(), Screen::Result);
+    assert!(!shows(&window, "Ask more people"));
+    super::press_anywhere(&mut window, "Review menu");
     super::press_anywhere(&mut window, "Ask more people");
     assert!(fake_node.requested()[0].contains("ExtendReview"));
 }

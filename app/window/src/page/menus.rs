@@ -91,7 +91,7 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
             cx.route(Route::EditReview);
         }
         // Edit review and Result offer these.
-        let elsewhere = [Remedy::ChangeFramework, Remedy::AllQuestions, Remedy::AskOthers];
+        let elsewhere = [Remedy::ChangeFramework, Remedy::AllQuestions];
         for it in remedies::offers(cx).into_iter().filter(|it| !elsewhere.contains(&it.remedy)) {
             if it.why_not.is_none() && picker::list_entry(ui, false, &it.label).clicked() {
                 cx.route(Route::Remedy(it.remedy, it.review));

@@ -50,9 +50,9 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
             };
             offer(Remedy::AllQuestions, id, tr!("correct-full"), needed);
         }
-        let is_own = review.respondents().iter().all(|it| workspace.me == Some(it.member));
         if workspace.can_extend(review, local_time::local_day(cx.now)) {
-            let label = if is_own { tr!("correct-ask-others") } else { tr!("correct-ask-more") };
+            let label =
+                if is_own_review(cx) { tr!("correct-ask-others") } else { tr!("correct-ask-more") };
             offer(Remedy::AskOthers, id, label, Permission::OpenReview);
         }
         offer(
@@ -80,6 +80,13 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
         }
     }
     all
+}
+
+/// Returns whether only the user has answered the review shown.
+pub fn is_own_review<D>(cx: &PageContext<'_, D>) -> bool {
+    cx.workspace().zip(cx.review()).is_some_and(|(workspace, review)| {
+        review.respondents().iter().all(|it| workspace.me == Some(it.member))
+    })
 }
 
 /// Draws a link for each of the `wanted` remedies that the user can use.

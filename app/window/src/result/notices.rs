@@ -48,11 +48,9 @@ pub(super) fn ui(
     for sentence in &page.corrections {
         text::muted(ui, sentence);
     }
-    remedies::draw_links(
-        ui,
-        cx,
-        &[Remedy::DiscardCorrection, Remedy::AllQuestions, Remedy::AskOthers],
-    );
+    let mut wanted = vec![Remedy::DiscardCorrection, Remedy::AllQuestions];
+    wanted.extend(remedies::is_own_review(cx).then_some(Remedy::AskOthers));
+    remedies::draw_links(ui, cx, &wanted);
     if let Some(notice) = &page.sealed_notice {
         ui.horizontal_wrapped(|ui| {
             status::chip(ui, icon::EYE_OFF, &notice.headline, theme::colors(ui).warn);
