@@ -343,3 +343,14 @@ fn a_score_in_the_headline_is_not_repeated() {
     assert!(shows_text(&window, "Software assurance scores 3"));
     assert!(!shows(&window, "3.0 of 3") && !shows(&window, "3.00 of 3"));
 }
+
+#[test]
+fn finishing_counts_all_undecided_questions() {
+    let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed)
+        .answer_all(4)
+        .answer(JONAS, "leadership.ownership", level(1))
+        .answer(JONAS, "technology.backup", level(1));
+    let mut window = open_page(review.node_state());
+    press_anywhere(&mut window, "Finish review");
+    assert!(shows_text(&window, "People still disagree about 2 questions"));
+}

@@ -11,6 +11,7 @@ caution-unapproved = { $name } hat ein Gerät nicht bestätigt, das in diesem Na
 caution-needs-check = Ein Test widerspricht der Bewertung von { $subject }
 caution-decision-outdated = Antworten zu { $subject } haben sich seit der Entscheidung geändert
 caution-disagreement = Zu { $subject } gehen die Antworten noch auseinander
+caution-disagreements = Bei { $n } Fragen gehen die Antworten noch auseinander
 caution-unsubmitted = Nicht gesendet oder nicht angekommen: { $names }
 caution-unsubmitted-guests = Von { $names } liegen keine Antworten vor
 caution-unsubmitted-count = Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Antworten zählen nur, wenn die Moderation sie annimmt.

@@ -11,6 +11,7 @@ caution-unapproved = { $name } hasn't approved a device that answered in their n
 caution-needs-check = A test contradicts the rating of { $subject }
 caution-decision-outdated = Answers to { $subject } have changed since it was decided
 caution-disagreement = People still disagree about { $subject }
+caution-disagreements = People still disagree about { $n } questions
 caution-unsubmitted = Not sent or not delivered: { $names }
 caution-unsubmitted-guests = No answers yet from { $names }
 caution-unsubmitted-count = Their answers count if they have reached this device. Later ones count only if a facilitator accepts them.

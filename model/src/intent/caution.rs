@@ -39,8 +39,8 @@ pub enum Caution {
     LateSubmissions(Vec<MemberId>),
     /// These questions have two agreed answers. The one that counts now stays.
     ConflictingAgreements(ReviewId, Vec<NodeId>),
-    /// People disagree about this question, and it has neither a decision nor a check.
-    Disagreement(ReviewId, NodeId),
+    /// People disagree about this question and that many others, which have neither a decision nor a check.
+    Disagreement(ReviewId, NodeId, usize),
     /// Answers to this question have changed since it was decided.
     DecisionOutdated(ReviewId, NodeId),
     /// Tests of this question contradict each other, or its rating.

@@ -77,20 +77,20 @@ impl Intent for FinishReview {
 /// Returns a caution about the question that most needs another look.
 fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution> {
     let agreed = &review.dossier.agreed;
-    let disputed = review.disagreements.iter().find(|it| {
+    let mut disputed = review.disagreements.iter().filter(|it| {
         review.stake_of(it).is_some()
             && !agreed.contains_key(&it.question)
             && review.check_of(&it.question).is_none()
     });
     if review.hides_answers() {
-        return disputed.map(|_| Caution::SkipsDiscussion);
+        return disputed.next().map(|_| Caution::SkipsDiscussion);
     }
     let mut doubted = review.doubted_checks(framework).into_iter();
     if let Some((question, _)) = doubted.find(|it| it.1 <= CheckReason::OutvotedTest) {
         return Some(Caution::NeedsCheck(review.id, question));
     }
-    if let Some(it) = disputed {
-        return Some(Caution::Disagreement(review.id, it.question.clone()));
+    if let Some(it) = disputed.next() {
+        return Some(Caution::Disagreement(review.id, it.question.clone(), disputed.count()));
     }
     let (question, _) = agreed.iter().find(|(question, all)| {
         review.check_of(question).is_none()

@@ -58,8 +58,11 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             tr!("caution-two-agreed", questions = list_questions(workspace, *review, questions)),
             tr!("caution-two-agreed-means"),
         ),
-        Caution::Disagreement(review, id) => {
+        Caution::Disagreement(review, id, 0) => {
             Advice::new(tr!("caution-disagreement", subject = subject(review, id)), "")
+        }
+        Caution::Disagreement(_, _, others) => {
+            Advice::new(tr!("caution-disagreements", n = others + 1), "")
         }
         Caution::DecisionOutdated(review, id) => {
             Advice::new(tr!("caution-decision-outdated", subject = subject(review, id)), "")

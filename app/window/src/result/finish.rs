@@ -224,7 +224,7 @@ fn show_cause(cx: &mut PageContext<'_, Drafts>, caution: Option<&Caution>) {
     match caution {
         _ if cx.drafts.page.has_unsaved_check => cx.route(Route::Checks),
         Some(Caution::NeedsCheck(..)) => cx.route(Route::Checks),
-        Some(Caution::Disagreement(_, question) | Caution::DecisionOutdated(_, question)) => {
+        Some(Caution::Disagreement(_, question, _) | Caution::DecisionOutdated(_, question)) => {
             cx.effects.extend([
                 Effect::ShowQuestion(Some(question.clone())),
                 Effect::Go(Screen::Discuss),

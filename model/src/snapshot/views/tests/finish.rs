@@ -33,7 +33,7 @@ fn agrees_on(world: &mut World, label: &str, question: &str, option: &str) {
 #[test]
 fn an_agreed_answer_settles_a_disagreement_until_an_answer_changes() {
     let (mut world, review) = (revealed_world(), review_id("r"));
-    assert_eq!(cautions(&world, "r"), [Caution::Disagreement(review, node("restore"))]);
+    assert_eq!(cautions(&world, "r"), [Caution::Disagreement(review, node("restore"), 0)]);
     agrees_on(&mut world, "r", "restore", "2");
     assert_eq!(cautions(&world, "r"), [], "single and untested answers are ordinary");
     world.answers("ben r restore=2");
