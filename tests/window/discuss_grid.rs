@@ -88,3 +88,12 @@ fn agreed_questions_are_marked_and_listed_last() {
     press(&mut window, "Discuss this question");
     assert!(shows(&window, "Leave undecided"));
 }
+
+#[test]
+fn a_checked_question_shows_the_level_that_was_found() {
+    let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(4).check_all();
+    let (mut window, _) = open(review.node_state());
+    open_workspace_on(&mut window, Screen::Discuss);
+    press(&mut window, "All questions");
+    assert!(shows(&window, "Checked: 2"));
+}

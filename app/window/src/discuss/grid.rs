@@ -212,7 +212,6 @@ fn draw_headings(ui: &mut Ui, page: &GridPage, title_width: f32, order: &mut Row
 fn draw_row(ui: &mut Ui, row: &GridRow, title_width: f32, current: ToggleState) -> bool {
     let is_current = current.is_on();
     let colors = theme::colors(ui);
-    let mut pressed = false;
     let size = Vec2::new(ui.available_width(), ROW_HEIGHT);
     let (rect, response) = ui.allocate_exact_size(size, egui::Sense::click());
     let fill = match (is_current, response.hovered()) {
@@ -235,16 +234,17 @@ fn draw_row(ui: &mut Ui, row: &GridRow, title_width: f32, current: ToggleState) 
         } else {
             tr!("compare-row", question = question, n = row.n, median = median)
         };
-        match row.agreement {
-            Some(decision) => format!("{name}, {}", labels::decision(decision)),
-            None => name,
+        match (&row.check, row.agreement) {
+            (Some(check), _) => format!("{name}, {check}"),
+            (None, Some(decision)) => format!("{name}, {}", labels::decision(decision)),
+            (None, None) => name,
         }
     };
     response.widget_info(|| {
         egui::WidgetInfo::selected(egui::Role::Button, true, is_current, describe())
     });
     text::offer_copy(&response, question);
-    pressed |= response.clicked();
+    let mut pressed = response.clicked();
     let layout = Layout::left_to_right(Align::Center);
     let mut inner = ui.new_child(egui::UiBuilder::new().max_rect(rect).layout(layout));
     let ui = &mut inner;
@@ -287,13 +287,16 @@ fn visible_columns(ui: &Ui, all: usize) -> (usize, usize) {
     (hidden_left, until - hidden_left)
 }
 
-/// Draws the text of a question, with the agreed answer or a note that its answers decide a tier.
+/// Draws the text of a question, with its check, the agreed answer or a note that its answers decide a tier.
 fn draw_title(ui: &mut Ui, row: &GridRow, width: f32) {
     let colors = theme::colors(ui);
     ui.set_width(width);
     ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
         ui.add_space(theme::M);
-        if let Some(decision) = row.agreement {
+        if let Some(check) = &row.check {
+            text::small(ui, check);
+            ui.add_space(theme::S);
+        } else if let Some(decision) = row.agreement {
             match decision {
                 Decision::LeftOpen => text::caption(ui, labels::decision(decision)),
                 Decision::Agreed | Decision::Majority | Decision::Facilitator => {

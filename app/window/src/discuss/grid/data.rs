@@ -90,6 +90,8 @@ pub struct GridRow {
     pub splits_tier: bool,
     /// Decision of the group, if no answer has changed since.
     pub agreement: Option<Decision>,
+    /// States the level that a check found, which counts instead of the answers.
+    pub check: Option<String>,
 }
 
 /// Answer of one person to one question.
@@ -264,6 +266,13 @@ impl GridRow {
             range,
             splits_tier: disagreement.splits_tier,
             agreement: agreement(review, node),
+            check: review.check_of(&node.id).map(|it| {
+                let number = labels::level_number(framework, node, &it.level);
+                number.map_or_else(
+                    || tr!("agree-state-checked").to_owned(),
+                    |n| tr!("compare-checked", n = n),
+                )
+            }),
         })
     }
 }
