@@ -255,7 +255,7 @@ fn set_frameworks(session: &CliSession, ids: &str) -> Result<(), Failure> {
     let dir = session.data_dir();
     let wanted = ids.split_terminator(',').map(|id| find_framework(session, id));
     let wanted = wanted.collect::<Result<Vec<_>, _>>()?;
-    let shareable: Vec<_> = wanted
+    let allowed: Vec<_> = wanted
         .iter()
         .map(|it| library::Shareable::new(it).map_err(Failure::Failed))
         .collect::<Result<_, _>>()?;
@@ -265,7 +265,7 @@ fn set_frameworks(session: &CliSession, ids: &str) -> Result<(), Failure> {
     for framework in &former {
         library::unshare(dir, framework).map_err(not_written)?;
     }
-    for framework in shareable {
+    for framework in allowed {
         framework.share(dir).map_err(not_written)?;
     }
     Ok(())

@@ -162,7 +162,7 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, card: &FrameworkCard
 
 /// Draws the choice whether the other workspaces on this device are offered `framework`.
 fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, framework: &Framework) {
-    let shareable = match library::Shareable::new(framework) {
+    let allowed = match library::Shareable::new(framework) {
         Ok(it) => it,
         Err(advice) => {
             text::small(ui, &format!("{}. {}.", advice.headline, advice.remedy));
@@ -172,7 +172,7 @@ fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, framework: &Frame
     let Some(dir) = &cx.state.data_dir else { return };
     let changed = match field::tick(ui, tr!("frameworks-share"), library::is_shared(dir, framework))
     {
-        Some(true) => shareable.share(dir).inspect(|()| cx.shared.packs.read_again()),
+        Some(true) => allowed.share(dir).inspect(|()| cx.shared.packs.read_again()),
         // The card stays until the library is read again, so a mistaken click can be taken back.
         Some(false) => library::unshare(dir, framework),
         None => return,

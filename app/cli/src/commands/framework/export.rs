@@ -25,8 +25,8 @@ pub(crate) struct Args {
 
 pub(super) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let framework = find_framework(session, &args.framework)?;
-    let shareable = Shareable::new(&framework).map_err(Failure::Failed)?;
-    files::write_file(&args.file, &write_framework(shareable, &args.file)?, args.force.into())?;
+    let allowed = Shareable::new(&framework).map_err(Failure::Failed)?;
+    files::write_file(&args.file, &write_framework(allowed, &args.file)?, args.force.into())?;
     let view = FrameworkView::new(&framework);
     out.line(format!("{} is in {}", view.title, args.file.display()))?;
     out.json(view)
