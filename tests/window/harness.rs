@@ -203,7 +203,7 @@ pub fn choose_in_table(window: &mut Harness<'_, App>, list: &str, entry: &str) {
 pub fn wait_for_table(window: &mut Harness<'_, App>) {
     window.run_steps(2);
     wait_until(window, |it| {
-        shows(it, "What is in this table?") && !shows(it, "Reading the table…")
+        shows(it, "What is in this table?") && !shows_text(it, "Reading the table…")
     });
     window.run();
 }
