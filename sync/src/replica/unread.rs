@@ -71,7 +71,8 @@ impl UnreadStreams {
         if !std::mem::take(&mut self.may_have_due) {
             return BTreeSet::new();
         }
-        let due = self.skipped.extract_if(.., |it| !self.streams.contains_key(it)).collect();
+        let due: BTreeSet<_> =
+            self.skipped.extract_if(.., |it| !self.streams.contains_key(it)).collect();
         self.opened.extend(&due);
         due
     }
