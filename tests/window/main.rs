@@ -160,8 +160,6 @@ fn show_detail(window: &mut Harness<'_, App>, link: &str) {
         button.click_accesskit();
     }
     window.run_steps(4);
-    // The path moves what is below it when it arrives, and a click in that frame would be lost.
-    wait_until(window, |it| !shows(it, "Finding a path to the next tier"));
 }
 
 /// Goes to Result, and opens the formats and options of the dialog Share.
