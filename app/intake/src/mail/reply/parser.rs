@@ -375,12 +375,11 @@ impl ReplyParser<'_> {
     /// Adds a line to the note of the answer above it, if it reads like a reason. Returns whether it did.
     fn take_note(&mut self, line: &ClassifiedLine<'_>) -> bool {
         let text = line.source.line.text();
-        // A single word may be a name or a heading, and one with a digit a mistyped question.
-        let is_phrase = text.typed().split_once(' ').is_some_and(|(first, rest)| {
-            !first.contains(char::is_numeric)
-                && !rest.ends_with(':')
-                && rest.contains(char::is_alphabetic)
-        });
+        // A single word may be a name or a heading, and a line with a digit the answer to another question.
+        let is_phrase = !text.typed().contains(char::is_numeric)
+            && text.typed().split_once(' ').is_some_and(|(_, rest)| {
+                !rest.ends_with(':') && rest.contains(char::is_alphabetic)
+            });
         if !matches!(line.role, LineRole::Other)
             || !is_phrase
             || self.wrapped.is_some()

@@ -256,6 +256,7 @@ fn a_reason_below_an_answer_is_its_note_but_a_signature_is_not() {
         (&quote(MAIL).replace("S1:", "S1:\n3\nWe are hiring"), "S1=3 (We are hiring)"),
         ("S1 3\nKind regards\nBen Adler\n\nS2 1", "S1=3; S2=1"),
         ("S1 3\nBen Adler\nS1 4BT", "S1=3"),
+        ("S1 3\ncopies - 3, they run nightly\nS2 1", "S1=3; S2=1"),
         ("S1 3\nAwareness\nS2 1", "S1=3; S2=1"),
         ("S1: 3\nBen Adler\n\n> S1:\n> S2:", "S1=3"),
         (&format!("S1 3\nSent from my phone\n{HEADER}{MAIL}"), "S1=3"),
