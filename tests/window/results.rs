@@ -320,6 +320,13 @@ fn a_finding_whose_rating_has_recovered_is_confirmed_as_fixed() {
 }
 
 #[test]
+fn a_recovered_finding_with_an_action_can_be_confirmed_too() {
+    let review = super::plan::test_review().answer_all(3);
+    let window = open_page(review.carry_finding("leadership.ownership").node_state());
+    assert!(shows_text(&window, "Name an owner") && shows_text(&window, "Confirm fix"));
+}
+
+#[test]
 fn actions_without_an_open_finding_have_a_heading() {
     let review = super::plan::test_review().answer_all(3);
     let window = open_page(review.carry_finding("technology.backup").node_state());

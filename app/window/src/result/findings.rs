@@ -155,10 +155,14 @@ fn draw_row(
     let mut draw_cell = |ui: &mut Ui, column: usize| match column {
         0 => draw_severity(ui, item.severity),
         1 => draw_statement(ui, cx, shown, item, finding),
-        2 => match finding.filter(|_| item.lacks_action() && item.severity.is_some()) {
-            Some(finding) => draw_plan_button(ui, cx, shown, finding),
-            None => draw_action(ui, shown, item),
-        },
+        2 => {
+            if !item.lacks_action() {
+                draw_action(ui, shown, item);
+            }
+            if let Some(finding) = finding.filter(|_| item.severity.is_some()) {
+                draw_next_step(ui, cx, shown, item, finding);
+            }
+        }
         3 => draw_warned(ui, &item.due, &item.delay, Align::Min),
         _ => draw_warned(ui, &item.cost, &item.overrun, Align::Max),
     };
@@ -247,19 +251,32 @@ fn draw_warned(ui: &mut Ui, value: &str, warning: &str, align: Align) {
     });
 }
 
+/// Offers to confirm a finding whose rating has recovered, or to plan one that has no action.
+fn draw_next_step(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    item: &OpenItem,
+    finding: &BriefFinding,
+) {
+    let may_write = cx.why_not(Permission::WriteFindings(shown.review.id)).is_none();
+    let is_latest = shown.workspace.review_after(shown.review).is_none();
+    if may_write && is_latest && finding.recovered_to.is_some() {
+        draw_confirm_button(ui, cx, shown, finding);
+    } else if may_write && item.lacks_action() {
+        draw_plan_button(ui, cx, shown, finding);
+    } else if item.lacks_action() {
+        draw_warned(ui, "", tr!("board-no-action"), Align::Min);
+    }
+}
+
 fn draw_plan_button(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     finding: &BriefFinding,
 ) {
-    if cx.why_not(Permission::WriteFindings(shown.review.id)).is_some() {
-        return draw_warned(ui, "", tr!("board-no-action"), Align::Min);
-    }
     ui.add_space(theme::XS);
-    if finding.recovered_to.is_some() && shown.workspace.review_after(shown.review).is_none() {
-        return draw_confirm_button(ui, cx, shown, finding);
-    }
     let name = tr!("results-findings-plan-name", title = &finding.title);
     if Button::secondary(tr!("compare-act")).name(&name).ui(ui).clicked() {
         match AddAction::for_finding(shown.review, finding, Vec::new()) {
@@ -275,6 +292,7 @@ fn draw_confirm_button(
     shown: ShownReview<'_>,
     finding: &BriefFinding,
 ) {
+    ui.add_space(theme::XS);
     let name = tr!("results-findings-confirm-name", title = &finding.title);
     if Button::secondary(tr!("results-findings-confirm")).name(&name).ui(ui).clicked() {
         let intent = SetFindingStatus {
