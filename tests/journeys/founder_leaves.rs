@@ -127,6 +127,25 @@ fn a_successor_signs_the_next_review_and_the_only_new_code_restores_both() {
 }
 
 #[test]
+fn after_the_founder_has_left_the_successor_is_led_to_a_code_that_restores() {
+    let team = handed_over_team();
+    let mut mara = team.start("Mara");
+    mara.click_each(&["Collect", "More for Mara", "Leave", "Leave now"]);
+    mara.wait("her departure", |it| {
+        let app = it.state();
+        app.state().workspace(app.node_state()).is_some_and(|it| it.owners().count() == 1)
+    });
+    drop(mara);
+    let mut ben = team.start("Ben");
+    ben.click("Status: Set up a backup");
+    let code = note_code(&mut ben);
+    drop(ben);
+    let mut spare = team.start("Spare laptop");
+    restore(&mut spare, &team.shared_folder(), &code, "Ben");
+    assert_eq!(signers(&spare), ["Mara Okonjo"]);
+}
+
+#[test]
 fn a_removed_founder_who_demotes_her_successor_changes_nothing_for_him() {
     let team = handed_over_team();
     ben_goes_on(&team);

@@ -3,7 +3,11 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
+use muster_model::{
+    control::ReviewState,
+    rights::Permission,
+    snapshot::{Workspace, warning::Warning},
+};
 use muster_sync::{
     node::state::{FolderStatus, SafetyStep, SyncedWorkspace},
     replica::CodeAccess,
@@ -223,6 +227,11 @@ impl WorkspaceSafety<'_> {
         let sync = &self.synced.sync;
         self.is_at_stake()
             && (sync.safety.keeps_recovery_code || self.needs_backup() && sync.folders.is_empty())
+    }
+
+    /// Returns whether the user has to create a recovery code, because the maker of the last one is no longer an owner.
+    pub fn lacks_code(&self) -> bool {
+        self.synced.workspace.warnings.contains(&Warning::NoRecoveryCode)
     }
 
     /// Returns whether the user could restore from a backup, as an owner with the recovery code, and has no folder

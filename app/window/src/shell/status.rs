@@ -3,7 +3,6 @@
 use egui::Ui;
 use muster_core::{
     people::devices::DeviceAgreement,
-    setup::safety::WorkspaceSafety,
     text::{i18n::tr, labels},
 };
 
@@ -11,6 +10,7 @@ use super::{devices, drafts::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
     page::rights::shown_safety,
+    route::Route,
     setup::{exchange, safety},
     state::sync_status::{StatusEntry, Urgency},
     theme::icon,
@@ -45,9 +45,11 @@ fn draw_entry(ui: &mut Ui, cx: &mut ShellContext<'_>, entry: &StatusEntry, width
     }
 }
 
-/// Offers the backup as a next step, in a line of its own.
+/// Offers the backup as a next step, in a line of its own. It begins with a new recovery code if no owner has one.
 pub(super) fn draw_backup_step(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
-    let Some(shown) = shown_safety(cx).filter(WorkspaceSafety::suggests_backup) else { return };
+    let Some(shown) = shown_safety(cx).filter(|it| it.lacks_code() || it.suggests_backup()) else {
+        return;
+    };
     let item = StatusItem {
         icon: icon::HARD_DRIVE,
         label: tr!("safety-title"),
@@ -55,6 +57,10 @@ pub(super) fn draw_backup_step(ui: &mut Ui, cx: &mut ShellContext<'_>, width: Si
         narrow: width == SidebarWidth::Narrow,
     };
     if sidebar_item::status(ui, &item).clicked() {
-        safety::open(ui.ctx(), &mut cx.for_setup(), safety::Subject::Backup);
+        if shown.lacks_code() {
+            cx.route(Route::ReplaceRecoveryCode(shown.synced.workspace.id));
+        } else {
+            safety::open(ui.ctx(), &mut cx.for_setup(), safety::Subject::Backup);
+        }
     }
 }
