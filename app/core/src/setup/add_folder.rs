@@ -143,7 +143,7 @@ impl UseCase for AddFolder {
         let missing = status.and_then(|it| folder::describe_missing_users(&synced.workspace, it));
         outcome.details.extend(missing.map(|[sentence, _]| sentence));
         if kind != self.kind {
-            outcome.warnings.push(tr!("folder-stays-shared-means").to_owned());
+            outcome.details.push(tr!("folder-stays-shared-means").to_owned());
         }
         if let Some(err) = &done.not_removed {
             outcome
