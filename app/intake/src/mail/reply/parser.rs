@@ -54,10 +54,6 @@ struct ClassifiedLine<'a> {
 }
 
 impl ClassifiedLine<'_> {
-    fn may_be_wrapped(&self) -> bool {
-        WRAPPED.contains(&self.source.line.text().typed().chars().count())
-    }
-
     fn is_prompt(&self) -> bool {
         matches!(&self.role, LineRole::Named(it) if it.parts.iter().any(|it| it.is_prompt))
     }
@@ -94,14 +90,8 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str) -> ParsedReply {
             is_next_prompt = line.is_prompt();
         }
     }
-    let mut found_before = 0;
     for (index, (line, precedes_prompt)) in lines.iter().zip(precedes_prompt).enumerate() {
-        let below = lines.get(index + 1..).unwrap_or_default();
-        let follows_answer = parser.found.len() == found_before + 1;
-        found_before = parser.found.len();
-        if !(follows_answer && parser.is_between_answers(line, below) && parser.take_note(line)) {
-            parser.take_line(line, LinePosition { index, precedes_prompt });
-        }
+        parser.take_line(line, LinePosition { index, precedes_prompt });
     }
     parser.finish()
 }
@@ -316,7 +306,7 @@ impl ReplyParser<'_> {
             {
                 self.reply.remarks.push(whole.to_owned());
             }
-        } else if is_alone && self.found.len() > first && line.may_be_wrapped() {
+        } else if is_alone && self.found.len() > first && WRAPPED.contains(&whole.chars().count()) {
             self.wrapped = Some(source.marks);
         }
     }
@@ -355,49 +345,6 @@ impl ReplyParser<'_> {
         depth <= 1 && self.request_depths.contains(&depth)
     }
 
-    /// Returns whether the list of answers goes on after `line` and its wrapped rest. Otherwise it may be a signature.
-    fn is_between_answers(&self, line: &ClassifiedLine<'_>, below: &[ClassifiedLine<'_>]) -> bool {
-        let mut pairs = std::iter::once(line).chain(below).zip(below);
-        let next = pairs.find(|(above, it)| {
-            let is_rest = matches!(it.role, LineRole::Other) && above.may_be_wrapped();
-            !is_rest && !matches!(it.role, LineRole::Empty)
-        });
-        let Some((_, next)) = next else { return false };
-        let LineRole::Named(named) = &next.role else { return false };
-        if next.is_own {
-            line.is_own && named.is_alone() && !named.parts.iter().any(NamedPart::is_bare)
-        } else {
-            next.is_prompt()
-                && self.place.is_some_and(|it| it.is_prompt && it.depth == next.source.depth)
-        }
-    }
-
-    /// Adds a line to the note of the answer above it, if it reads like a reason. Returns whether it did.
-    fn take_note(&mut self, line: &ClassifiedLine<'_>) -> bool {
-        let text = line.source.line.text();
-        // A single word may be a name or a heading, and a line with a digit the answer to another question.
-        let is_phrase = !text.typed().contains(char::is_numeric)
-            && text.typed().split_once(' ').is_some_and(|(_, rest)| {
-                !rest.ends_with(':') && rest.contains(char::is_alphabetic)
-            });
-        if !matches!(line.role, LineRole::Other)
-            || !is_phrase
-            || self.wrapped.is_some()
-            || as_last_time::parse_general(text).is_some()
-        {
-            return false;
-        }
-        let Some(FoundAnswer { answer, .. }) = self.found.last_mut() else { return false };
-        let words = format!("{}, {}", answer.words.trim_end_matches([',', '.']), text.typed());
-        let Some(whole) = self.asked.parse_answer(answer.question, &words) else { return false };
-        if answer.doubt.or(whole.doubt).is_some() || !whole.states_same_as(answer) {
-            return false;
-        }
-        *answer = whole;
-        self.wrapped = line.may_be_wrapped().then_some(line.source.marks);
-        true
-    }
-
     /// Adds a line to the wrapped answer above it.
     fn continue_answer(&mut self, line: &ClassifiedLine<'_>) {
         let Some(FoundAnswer { answer, .. }) = self.found.last_mut() else { return };
@@ -406,7 +353,7 @@ impl ReplyParser<'_> {
         if let Some(whole) = self.asked.parse_answer(answer.question, &words) {
             *answer = ReplyAnswer { doubt: answer.doubt.or(whole.doubt), ..whole };
         }
-        if line.may_be_wrapped() && words.len() < MAX_WRAPPED {
+        if WRAPPED.contains(&text.chars().count()) && words.len() < MAX_WRAPPED {
             self.wrapped = Some(line.source.marks);
         }
     }

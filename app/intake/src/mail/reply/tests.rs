@@ -244,21 +244,3 @@ fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
         ("S1: 1, March was bad", "S1=1 (March was bad)"),
     ]);
 }
-
-#[test]
-fn a_reason_below_an_answer_is_its_note_but_a_signature_is_not() {
-    let long = "We have had vacancies since May, and nobody is in sight who could";
-    assert_read(&[
-        ("S1 3\nWe are hiring\nS2 1\nBen Adler", "S1=3 (We are hiring); S2=1"),
-        ("S1: 3, just\nwe are hiring\n\nS2: 1", "S1=3 (just, we are hiring); S2=1"),
-        (&format!("S1 3\n{long}\nhelp\nS2 1"), &format!("S1=3 ({long} help); S2=1")),
-        (&edited("S1:", "S1: 3\nWe are hiring"), "S1=3 (We are hiring)"),
-        (&quote(MAIL).replace("S1:", "S1:\n3\nWe are hiring"), "S1=3 (We are hiring)"),
-        ("S1 3\nKind regards\nBen Adler\n\nS2 1", "S1=3; S2=1"),
-        ("S1 3\nBen Adler\nS1 4BT", "S1=3"),
-        ("S1 3\ncopies - 3, they run nightly\nS2 1", "S1=3; S2=1"),
-        ("S1 3\nAwareness\nS2 1", "S1=3; S2=1"),
-        ("S1: 3\nBen Adler\n\n> S1:\n> S2:", "S1=3"),
-        (&format!("S1 3\nSent from my phone\n{HEADER}{MAIL}"), "S1=3"),
-    ]);
-}
