@@ -236,6 +236,21 @@ fn a_partial_table_can_set_the_scope_until_a_full_one_follows() {
 }
 
 #[test]
+fn scores_of_groups_count_in_full_after_a_partial_table() {
+    let (_folder, ana) = start_review("nist-csf-2.0");
+    ana.ok(&as_review(&write_csf_table(&ana, 6), &["--accept", "--map", "Assess only these"]));
+    let mut table = "ID,Level\n".to_owned();
+    for function in shipped_framework("nist-csf-2.0").unwrap().dimensions() {
+        for category in &function.children {
+            writeln!(table, "{},3", category.id).unwrap();
+        }
+    }
+    let table = write(&ana, "categories.csv", table);
+    ana.ok(&["review", "import", &table, "--date", "2021-03-31", "--accept"]);
+    assert_eq!(count_left_out(&ana), [88, 0, 0]);
+}
+
+#[test]
 fn a_partial_table_takes_no_question_from_a_review_with_answers() {
     let (_folder, ana) = start_review("nist-csf-2.0");
     ana.ok(&["answer", "GV.OC-02", "2"]);

@@ -71,8 +71,11 @@ impl TableImport {
         let (mut content, assessment) = (self.reading.content.clone(), self.assessment());
         let reviews = || workspace.reviews.values().filter(|it| Some(it.assessment) == assessment);
         let imported = reviews().filter(|it| it.is_imported());
+        let answered = content.answers.values().flat_map(|it| it.keys());
+        let scored = content.numbers.iter().flat_map(|it| it.scores.keys());
+        let rated = self.framework.assigned_questions(&answered.chain(scored).cloned().collect());
         for (question, reason) in imported.flat_map(|it| it.settings.left_out()) {
-            if reason.is_some() && content.answers.values().any(|it| it.contains_key(question)) {
+            if reason.is_some() && rated.iter().any(|it| it.id == *question) {
                 content.left_out.insert(question.clone(), None);
             }
         }
