@@ -232,7 +232,7 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
         }
         for other in [at_once, backwards] {
             assert_eq!(changes(&other), changes(&dossier));
-            assert_eq!(texts::finding(&other), texts::finding(&dossier));
+            assert_eq!(texts::versions(&other, None), texts::versions(&dossier, None));
         }
         texts::write(
             texts::patch(&dossier, |it| it.observation = "Repaired.".into()),

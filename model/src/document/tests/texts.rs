@@ -21,7 +21,10 @@ fn key() -> JudgementKey {
 }
 
 /// Returns the distinct values of the finding, the one that counts first.
-fn versions(dossier: &SharedDocument, heads: Option<&[EditId]>) -> Vec<Option<JudgementValue>> {
+pub(super) fn versions(
+    dossier: &SharedDocument,
+    heads: Option<&[EditId]>,
+) -> Vec<Option<JudgementValue>> {
     let mut page = Dossier(dossier).settings(Some(REVIEW), heads);
     let mut values = Vec::new();
     for it in page.remove(&(Some(REVIEW), SettingKey::Judgement(key()))).unwrap_or_default() {
