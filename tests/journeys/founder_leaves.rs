@@ -77,6 +77,7 @@ fn signed_team() -> Team {
     drop(ben);
 
     let mut mara = team.start("Mara");
+    mara.sees("Done · ");
     mara.click("Answer: Mara");
     mara.answer_all(2);
     mara.click("Finish");

@@ -51,6 +51,7 @@ fn the_teams_answers_keep_arriving_after_a_restore() {
     drop(ben);
 
     let mut mara = team.start("New laptop");
+    mara.sees("Done · ");
     mara.click("Answer: Mara");
     mara.answer_all(2);
     mara.click_each(&["Finish", "End collecting", "End now"]);
