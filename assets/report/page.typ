@@ -55,7 +55,7 @@
       pad(right: 8pt, {
         line-of(row.title, weight: if row.is_bold { 600 } else { 400 })
         line-of(row.detail)
-        line-of(row.work, size: 9pt, fill: muted)
+        for work in row.work { line-of(work, size: 9pt, fill: muted) }
       }),
       warned(row.due),
       warned(row.cost),

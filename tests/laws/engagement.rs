@@ -104,7 +104,7 @@ fn first_plan(nora: &mut Consultant) {
     nora.add_routine("Restore", "2027-06-01");
     nora.ask_for("Release £160,000 for this year's seven actions.");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
-    nora.assert_page(&["Early-Stage", "£160,000", "£64,000"]);
+    nora.assert_page(&["Five dimensions", "Early-Stage", "£160,000", "£64,000"]);
 
     nora.go_to("2027-04-19");
     nora.mark_done(&["backup", "phone lists"]);

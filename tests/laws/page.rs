@@ -151,6 +151,7 @@ fn dates_and_costs_are_those_entered(page: &BoardSummary, today: &Ledger) {
         let tasks = kept.clone().filter(|it| row.finding.as_ref() == Some(&it.finding));
         assert_eq!(row.cost, add_up(tasks.clone().collect()), "law 5: {row:?}");
         let mut open = tasks.filter(is_open).peekable();
+        assert_eq!(row.other_actions.len(), open.clone().skip(1).count(), "law 9: {row:?}");
         assert_eq!(
             row.delay.contains("overdue"),
             open.clone().any(|it| it.due < today.day),

@@ -57,7 +57,8 @@ fn write_row(out: &mut String, row: &PrintedRow) {
     let severity = row.severity.map(labels::severity).unwrap_or_default();
     let [due, cost] =
         [&row.due, &row.cost].map(|[value, warning]| labels::join_filled(&[value, warning], ", "));
-    let [title, detail, work] = [&row.title, &row.detail, &row.work].map(|it| escape_markdown(it));
+    let [title, detail, work] =
+        [&row.title, &row.detail, &row.work.join("; ")].map(|it| escape_markdown(it));
     write_line(out, &format!("| {severity} | **{title}** {detail} | {work} | {due} | {cost} |"));
 }
 

@@ -23,6 +23,8 @@ use crate::document::shorten;
 
 /// Maximum number of words on the page. Numbers count as words.
 pub const MAX_WORDS: usize = 300;
+/// Maximum number of actions below a finding's first one.
+const MAX_OTHER_ACTIONS: usize = 2;
 /// Width of the chart in pixels: beside the essentials, and without them.
 const CHART_WIDTHS: [f32; 2] = [410.0, 640.0];
 
@@ -33,7 +35,7 @@ pub struct PageFrame {
     pub head: [String; 2],
     /// Says that the page is a draft or incomplete; may be empty.
     pub notice: String,
-    /// Signers, correction and fingerprint.
+    /// Framework, signers, correction and fingerprint.
     pub signature: String,
     pub has_logo: bool,
 }
@@ -80,8 +82,8 @@ pub struct PrintedRow {
     pub title: String,
     pub is_bold: bool,
     pub detail: String,
-    /// Action or next step, and owner.
-    pub work: String,
+    /// A line for each action or the next step, with its owner.
+    pub work: Vec<String>,
     /// The date, and a warning below it.
     pub due: [String; 2],
     /// The cost, and a warning below it.
@@ -146,8 +148,9 @@ impl PrintedPage {
         for it in &self.rows {
             out.extend(it.severity.map(labels::severity));
             out.extend(
-                [&it.title, &it.detail, &it.work]
+                [&it.title, &it.detail]
                     .into_iter()
+                    .chain(&it.work)
                     .chain(&it.due)
                     .chain(&it.cost)
                     .map(String::as_str),
@@ -262,16 +265,18 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
 }
 
 /// Lists up to `count` essentials. If there are more, those that fall short come first, and the heading has the tally
-/// unless none is rated.
+/// if each is either met or not.
 pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     if all.is_empty() {
         return PrintedList::default();
     }
     let mut list = PageList { heading: tr!("board-essentials").to_owned(), entries: all.to_vec() };
-    if all.len() > count && all.iter().any(|it| it.is_met.is_some()) {
+    if all.len() > count {
         let met = all.iter().filter(|it| it.is_met == Some(true)).count();
-        list.heading = tr!("board-essentials-met", n = met, of = all.len());
-        list.entries.rotate_left(met);
+        list.entries.sort_by_key(|it| (it.is_met.is_none(), it.is_met));
+        if all.iter().all(|it| it.is_met.is_some()) {
+            list.heading = tr!("board-essentials-met", n = met, of = all.len());
+        }
     }
     PrintedList::new(&list, count, 70)
 }
@@ -305,13 +310,25 @@ fn print_row(item: &OpenItem, nth: usize, limits: Limits) -> PrintedRow {
         title: starred_title(item, length),
         is_bold: item.severity.is_some(),
         detail: if nth < limits.details { one_line(&item.detail, length) } else { String::new() },
-        work: join_filled(
-            &[&one_line(&describe_work(item), length), &shorten(&item.owner, 32)],
-            " · ",
-        ),
+        work: print_work(item, if nth < limits.details { MAX_OTHER_ACTIONS } else { 0 }, length),
         due: [item.due.clone(), warning.to_owned()],
         cost: [item.cost.clone(), item.overrun.clone()],
     }
+}
+
+/// Lists the action whose date the row shows, and then up to `count` others with their own dates.
+fn print_work(item: &OpenItem, count: usize, characters: usize) -> Vec<String> {
+    let line = |text: &str, owner: &str, date: &str| {
+        join_filled(&[&one_line(text, characters), &shorten(owner, 32), date], " · ")
+    };
+    let others = item
+        .other_actions
+        .iter()
+        .take(count)
+        .map(|it| line(&it.title, &it.owner, &join_filled(&[&it.due, &it.delay], ", ")));
+    let first = line(&describe_work(item), &item.owner, "");
+    let more = count_more(item.other_actions.len().saturating_sub(count));
+    [first].into_iter().chain(others).chain([more]).filter(|it| !it.is_empty()).collect()
 }
 
 /// Returns the action. If there is none, or it only repeats the title, the facilitator's next step takes its place.
@@ -342,9 +359,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn essentials_have_no_tally_until_one_is_rated() {
+    fn essentials_have_no_tally_until_all_are_rated() {
         for (first, heading) in [(None, "Essentials"), (Some(true), "Essentials: 1 of 2 met")] {
-            let all = [first, None].map(|is_met| PageEntry { is_met, ..PageEntry::default() });
+            let all =
+                [first, Some(false)].map(|is_met| PageEntry { is_met, ..PageEntry::default() });
             assert_eq!(print_essentials(&all, 1).heading, heading);
         }
     }
@@ -353,7 +371,17 @@ mod tests {
     fn an_action_that_repeats_the_title_is_left_out() {
         let [title, action, owner] = ["Backups", "Improve: Backups", "Ana"].map(str::to_owned);
         let item = OpenItem { title, action, owner, ..OpenItem::default() };
-        assert_eq!(print_row(&item, 0, Limits::widest(|_| true)).work, "Ana");
+        assert_eq!(print_row(&item, 0, Limits::widest(|_| true)).work, ["Ana"]);
+    }
+
+    #[test]
+    fn every_action_of_a_finding_is_listed_or_counted() {
+        let [title, owner, due] = ["Restore", "Ben", "8 January"].map(str::to_owned);
+        let other_actions = vec![OpenItem { title, owner, due, ..OpenItem::default() }; 2];
+        let item = OpenItem { action: "Back up".to_owned(), other_actions, ..OpenItem::default() };
+        let other = "Restore · Ben · 8 January";
+        assert_eq!(print_row(&item, 0, Limits::widest(|_| true)).work, ["Back up", other, other]);
+        assert_eq!(print_work(&item, 1, 40), ["Back up", other, "and 1 more in the report"]);
     }
 
     #[test]

@@ -22,6 +22,8 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
     } else {
         &facts.assessment.scope
     };
+    let framework =
+        format!("{}: {}", tr!("reports-framework"), shorten(&facts.framework.title, 60));
     let frame = PageFrame {
         head: [
             join_filled(&[&shorten(&facts.workspace, 60), &shorten(subject, 60)], " · "),
@@ -31,7 +33,10 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
             ),
         ],
         notice: join_filled(&[&draft_notice(facts).unwrap_or_default(), sealed], " · "),
-        signature: join_filled(&[&describe_signatures(facts), &facts.review.fingerprint], " · "),
+        signature: join_filled(
+            &[&framework, &describe_signatures(facts), &facts.review.fingerprint],
+            " · ",
+        ),
         has_logo: options.logo.is_some(),
     };
     match &facts.page {

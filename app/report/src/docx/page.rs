@@ -106,11 +106,11 @@ impl DocxWriter {
 
     fn open_row(&mut self, row: &PrintedRow) -> TableRow {
         let severity = self.line(SMALL, row.severity.map(severity_run));
-        let texts = [
+        let mut texts = vec![
             self.text(BODY, &row.title, if row.is_bold { bold } else { text_run }),
             self.text(BODY, &row.detail, text_run),
-            self.text(SMALL, &row.work, muted),
         ];
+        texts.extend(row.work.iter().map(|it| self.text(SMALL, it, muted)));
         let [due, cost] = [&row.due, &row.cost].map(|[value, warning]| {
             let alert = |it: &str| text_run(it).color(color_code(ALERT));
             [self.text(BODY, value, text_run), self.text(BODY, warning, alert)]

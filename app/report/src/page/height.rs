@@ -45,7 +45,7 @@ fn list_height(list: &PrintedList, width: f32) -> f32 {
 fn row_height(row: &PrintedRow) -> f32 {
     let text = bold(&row.title, 9.5, 248.0)
         + regular(&row.detail, 9.5, 248.0)
-        + regular(&row.work, 9.5, 248.0);
+        + row.work.iter().map(|it| regular(it, 9.5, 248.0)).sum::<f32>();
     let cell = |lines: &[String; 2], width| lines.iter().map(|it| regular(it, 9.5, width)).sum();
     text.max(cell(&row.due, 98.0)).max(cell(&row.cost, 76.0)) + 10.0
 }

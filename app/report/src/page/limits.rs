@@ -5,7 +5,7 @@
 pub(super) struct Limits {
     /// Open findings and actions.
     pub rows: usize,
-    /// Rows that have their second line.
+    /// Rows that have their second line, and more than one action.
     pub details: usize,
     /// Lines of a list.
     pub lines: usize,

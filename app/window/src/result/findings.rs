@@ -230,7 +230,7 @@ fn draw_action(ui: &mut Ui, shown: ShownReview<'_>, item: &OpenItem) {
         text::optional(
             ui,
             text::body_line,
-            if item.finding.is_some() { &item.action } else { &item.owner },
+            &if item.finding.is_some() { item.action_with_count() } else { item.owner.clone() },
         );
     });
 }

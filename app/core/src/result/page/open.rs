@@ -34,8 +34,10 @@ pub struct OpenItem {
     pub is_unchecked: bool,
     /// The consequence, or else what is missing; once the rating has recovered, that this isn't confirmed.
     pub detail: String,
-    /// The finding's action that is most delayed, or else due last, and the number of its other open ones.
+    /// The finding's action that is most delayed, or else due last.
     pub action: String,
+    /// The finding's other open actions, in the order of the plan.
+    pub other_actions: Vec<OpenItem>,
     /// The next step that a facilitator wrote for the finding.
     #[serde(skip)]
     pub next_step: String,
@@ -66,11 +68,20 @@ impl OpenItem {
         self.finding.is_some() && self.action.is_empty()
     }
 
+    /// Returns the action with the number of the other open ones, for a place that has room for only one.
+    pub fn action_with_count(&self) -> String {
+        match self.other_actions.len() {
+            0 => self.action.clone(),
+            n => format!("{} (+{n})", self.action),
+        }
+    }
+
     fn of_actions(actions: &[&PlanAction], today: Date) -> Self {
         let urgency = |it: &&&PlanAction| {
             Reverse((it.is_open(), it.is_overdue(), postponed_from(it).is_some(), it.due))
         };
         let Some(lead) = actions.iter().min_by_key(urgency) else { return Self::default() };
+        let others = actions.iter().filter(|it| it.is_open() && it.id != lead.id);
         let cost = add_costs(actions);
         let first =
             CostTotal::new(actions.iter().map(|it| it.first_cost.as_ref().or(it.cost.as_ref())));
@@ -78,10 +89,8 @@ impl OpenItem {
             first.sums.iter().all(|it| it.currency != now.currency || it.cents < now.cents)
         });
         Self {
-            action: match actions.iter().filter(|it| it.is_open()).count() {
-                0 | 1 => lead.title.clone(),
-                n => format!("{} (+{})", lead.title, n - 1),
-            },
+            action: lead.title.clone(),
+            other_actions: others.map(|it| Self::of_action(it, today)).collect(),
             owner: lead.owner_name.clone(),
             owner_id: member_id(lead.owner.as_ref()),
             due: if lead.is_open() {
