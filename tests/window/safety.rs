@@ -221,6 +221,24 @@ fn the_status_line_says_backed_up_only_of_a_current_folder() {
 }
 
 #[test]
+fn a_shared_folder_counts_as_a_backup_if_it_is_current_and_the_user_has_the_code() {
+    for (is_current, code_access, keeps_code, is_backed_up) in [
+        (true, CodeAccess::Known, false, true),
+        (false, CodeAccess::Known, false, false),
+        (true, CodeAccess::NotEntered, false, false),
+        (true, CodeAccess::Known, true, false),
+    ] {
+        let (mut window, _) = open(lone_user(ReviewState::Closed, |sync| {
+            (sync.safety.code_access, sync.safety.keeps_recovery_code) = (code_access, keeps_code);
+            sync.folders.push(FolderStatus { is_current, ..super::folders::shared_folder() });
+        }));
+        assert_eq!(shows(&window, "Status: Backed up"), is_backed_up);
+        super::open_sync_dialog(&mut window);
+        assert!(!shows_text(&window, "None yet") && shows(&window, "Add another backup"));
+    }
+}
+
+#[test]
 fn a_locked_keychain_is_named_and_can_be_tried_again() {
     let unopened = UnopenedWorkspace {
         path: "/home/mara/muster/0707".into(),

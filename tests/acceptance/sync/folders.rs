@@ -344,6 +344,7 @@ fn a_backup_keeps_erased_evidence_until_its_user_agrees() {
     attach(ana, "minutes.pdf", &vec![7; 30_000]);
     ana.ok(&["review", "finish", "--yes"]);
     let (stick, result) = (crate::storage::backup::add_backup(&ben), ana.json(&["result"]));
+    assert!(ana.ok(&["status"]).contains("is backed up in"), "the shared folder counts");
     assert!(ben.ok(&["status"]).contains("needs the current recovery code"));
     assert_eq!(ben.run_with_input(&shared.recovery_code, &["restore"]).code, 0);
     assert!(ben.ok(&["status"]).contains("is backed up in"));

@@ -44,7 +44,7 @@ pub enum SafetyFinding {
     BackupPartial(PathBuf, Vec<String>),
     /// The user is no owner, and so has no code for the backup folder.
     BackupForOwner(PathBuf),
-    /// The backup folder holds everything, and the user's recovery code brings it back.
+    /// The backup or shared folder holds everything, and the user's recovery code brings it back.
     BackedUp(PathBuf),
     /// The data folder is synchronised by the cloud service with this name.
     InCloud(&'static str),
@@ -156,6 +156,20 @@ pub fn has_something_to_lose(workspace: &Workspace) -> bool {
         || lanes.map(|it| it.answers.len()).sum::<usize>() >= MANY_ANSWERS
 }
 
+/// Returns the folders to restore from: the backup folders, or else the shared folders that are in use.
+pub fn backup_folders(synced: &SyncedWorkspace) -> impl Iterator<Item = &FolderStatus> {
+    let folders = &synced.sync.folders;
+    let has_backup = folders.iter().any(|it| it.kind == FolderKind::Backup);
+    folders
+        .iter()
+        .filter(move |it| it.kind == FolderKind::Backup || (!has_backup && it.notice.is_none()))
+}
+
+/// Returns whether `folder` is up to date, and the user's recovery code restores it.
+pub fn is_backed_up_in(synced: &SyncedWorkspace, folder: &FolderStatus) -> bool {
+    matches!(SafetyFinding::of_backup(synced, folder), Some(SafetyFinding::BackedUp(_)))
+}
+
 /// A workspace with the place of its data folder.
 #[derive(Debug, Clone, Copy)]
 pub struct WorkspaceSafety<'a> {
@@ -170,8 +184,9 @@ impl WorkspaceSafety<'_> {
         let is_in_shared_folder = sync.folders.iter().any(|it| it.problem.is_none());
         let is_only_here =
             workspace.is_only_on_this_device() && !self.has_backup_folder() && !is_in_shared_folder;
-        let backups = sync.folders.iter().filter(|it| it.kind == FolderKind::Backup);
-        let (failed, working): (Vec<_>, Vec<_>) = backups
+        // The other states of a shared folder are reported as part of syncing.
+        let (failed, working): (Vec<_>, Vec<_>) = backup_folders(self.synced)
+            .filter(|it| it.kind == FolderKind::Backup || is_backed_up_in(self.synced, it))
             .filter_map(|it| SafetyFinding::of_backup(self.synced, it))
             .partition(SafetyFinding::is_warning);
         let mut findings = Vec::from_iter(is_only_here.then_some(SafetyFinding::OnlyHere));

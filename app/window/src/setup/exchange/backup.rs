@@ -1,7 +1,13 @@
 //! The rows for the backup and the recovery code in Sync and backup.
 
 use egui::Ui;
-use muster_core::{setup::folder, text::i18n::tr};
+use muster_core::{
+    setup::{
+        folder,
+        safety::{backup_folders, is_backed_up_in},
+    },
+    text::i18n::tr,
+};
 use muster_model::rights::Permission;
 use muster_sync::{
     node::state::SyncedWorkspace, replica::CodeAccess, transport::folder::FolderKind,
@@ -49,25 +55,26 @@ fn draw_row(ui: &mut Ui, symbol: Icon, title: &str, state: impl FnOnce(&mut Ui) 
 
 /// Returns whether a backup has everything.
 fn draw_backup(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> bool {
-    let backups = synced.sync.folders.iter().filter(|it| it.kind == FolderKind::Backup);
-    let Some(latest) = backups.max_by_key(|it| it.written) else {
-        draw_state(ui, tr!("safety-no-backup"), |ui| {
-            let link = Button::link(tr!("safety-set-up")).why_not(cx.read_only());
-            if shown_safety(cx).is_some() && link.ui(ui).clicked() {
+    let latest = backup_folders(synced).max_by_key(|it| it.written);
+    let mut state = vec![
+        latest.map_or_else(|| tr!("safety-no-backup").to_owned(), |it| folder::name(&it.path)),
+    ];
+    state.extend(latest.and_then(|it| it.written).map(|it| format_ago(it, cx.now)));
+    draw_state(ui, &state.join(", "), |ui| {
+        if latest.is_some_and(|it| it.kind == FolderKind::Backup) {
+            let change = Button::link(tr!("state-direct-change")).name(tr!("safety-change-backup"));
+            if change.ui(ui).clicked() {
+                cx.drafts.exchange.step = Some(Step::Folders(FolderKind::Backup));
+            }
+        } else if shown_safety(cx).is_some() {
+            let label =
+                if latest.is_some() { tr!("safety-add-backup") } else { tr!("safety-set-up") };
+            if Button::link(label).why_not(cx.read_only()).ui(ui).clicked() {
                 safety::open(ui.ctx(), cx, safety::Subject::Backup);
             }
-        });
-        return false;
-    };
-    let mut state = vec![folder::name(&latest.path)];
-    state.extend(latest.written.map(|it| format_ago(it, cx.now)));
-    draw_state(ui, &state.join(", "), |ui| {
-        let change = Button::link(tr!("state-direct-change")).name(tr!("safety-change-backup"));
-        if change.ui(ui).clicked() {
-            cx.drafts.exchange.step = Some(Step::Folders(FolderKind::Backup));
         }
     });
-    latest.is_current && latest.problem.is_none()
+    latest.is_some_and(|it| is_backed_up_in(synced, it))
 }
 
 /// Returns whether the user has the current code.
