@@ -52,6 +52,16 @@ pub(super) fn end_answering(window: &mut Harness<'_, App>) {
 }
 
 #[test]
+fn a_facilitator_is_not_asked_to_finish_answering_in_a_finished_review() {
+    let (mut window, fake_node) = open_blind_review();
+    press_done(&mut window);
+    assert!(shows_text(&window, "Finish"));
+    fake_node.set_node_state(TestReview::begin(Secrecy::Blind, ReviewState::Closed).node_state());
+    window.run();
+    assert!(!shows_text(&window, "Finish") && shows(&window, "See the result"));
+}
+
+#[test]
 fn nine_questions_are_answered_without_touching_the_mouse() {
     let (mut window, fake_node) = open_blind_review();
     for level in [Key::Num3, Key::Num1, Key::Num5, Key::Num2, Key::Num4] {

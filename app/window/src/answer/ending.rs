@@ -119,12 +119,11 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         form::begin(ui, "ending");
         let is_respondent =
             cx.workspace().is_some_and(|it| UserPart::of(it) == UserPart::TakesPart);
-        let has_no_more_to_send = page.is_submitted || page.why_not.is_some();
         if let Some(question) = cx.drafts.unsaveable.keys().next().cloned() {
             draw_unsaveable(ui, cx, question);
         } else if cx.state.saving > 0 {
             feedback::waiting(ui, tr!("answer-standing-saving"));
-        } else if is_respondent && has_no_more_to_send {
+        } else if page.why_not.is_some() || (is_respondent && page.is_submitted) {
             draw_delivery(ui, cx, page);
         } else {
             draw_missing(ui, cx, page);
@@ -223,7 +222,7 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     });
 }
 
-/// Draws where a respondent's answers are, with the button that saves them in a file if that helps.
+/// Draws where the user's answers are, with the button that saves them in a file if that helps.
 fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let note = delivery::describe_live_delivery(synced, review, cx.now);
