@@ -189,8 +189,11 @@ fn a_request_in_the_folder_waits_for_an_owner_after_a_wrong_folder_was_refused()
     choose_folder(&mut window, choose, elsewhere.path());
     let wrong =
         muster_sync::transport::folder::FolderError::NotThisWorkspace(elsewhere.path().to_owned());
-    wait_for(&mut window, &window_advice(&CommandError::Folder(wrong)).headline);
+    let refusal = window_advice(&CommandError::Folder(wrong)).headline;
+    wait_for(&mut window, &refusal);
     choose_folder(&mut window, choose, &shared);
+    wait_for_text(&mut window, "now syncs through");
+    assert!(!shows(&window, &refusal) && !shows_text(&window, "may not have added"));
     let status = |it: &Harness<'_, App>| {
         it.state().node_state().workspaces.values().next()?.sync.joining.clone()
     };
@@ -305,7 +308,7 @@ fn open_folder_dialog(folder: FolderStatus) -> (Harness<'static, App>, FakeNode)
 #[test]
 fn members_who_lack_the_shared_folder_can_be_told_how_to_add_it() {
     let (mut window, _) = open_folder_dialog(shared_folder());
-    assert!(shows_text(&window, "Not yet added by Li Na."));
+    assert!(shows_text(&window, "Li Na may not have added it yet."));
     let message = super::invite::copy_with(&mut window, "Copy instructions for them");
     assert!(
         message.contains("“Northwind” through the shared folder “Security review”"),
@@ -315,7 +318,7 @@ fn members_who_lack_the_shared_folder_can_be_told_how_to_add_it() {
     let devices = vec![fake_node::device_id(1, 1), fake_node::device_id(1, 2)];
     let folder = FolderStatus { devices, ..shared_folder() };
     let (window, _) = open_folder_dialog(folder);
-    assert!(!shows_text(&window, "Not yet added"));
+    assert!(!shows_text(&window, "may not have added"));
 }
 
 #[test]

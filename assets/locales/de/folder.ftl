@@ -27,7 +27,7 @@ folder-not-replaced = Der bisherige Ordner steht noch in der Liste. { $why }
 folder-behind = Änderungen stehen aus
 folder-written = zuletzt geschrieben: { $when }
 folder-unused = noch kein anderes Gerät verwendet ihn
-folder-not-used-by = Noch nicht hinzugefügt von { $names }.
+folder-not-used-by = Bei { $names } ist er womöglich noch nicht eingerichtet.
 folder-how-to-add =
     Ab jetzt tauschen wir „{ $workspace }“ über den geteilten Ordner „{ $name }“ aus. Er muss auf Ihren Computer synchronisiert sein.
     Klicken Sie in Muster auf den Namen der Organisation, dann auf „{ $page }“ und „{ $button }“, und wählen Sie diesen Ordner. Das ist nur einmal nötig.

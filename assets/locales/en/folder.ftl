@@ -27,7 +27,7 @@ folder-not-replaced = The earlier folder is still listed. { $why }
 folder-behind = Changes are waiting to be written
 folder-written = last written { $when }
 folder-unused = no other device uses it yet
-folder-not-used-by = Not yet added by { $names }.
+folder-not-used-by = { $names } may not have added it yet.
 folder-how-to-add =
     We now sync “{ $workspace }” through the shared folder “{ $name }”. It has to be synced to your computer.
     In Muster, click the organisation's name, then “{ $page }” and “{ $button }”, and choose that folder. You do this only once.

@@ -140,9 +140,11 @@ impl UseCase for AddFolder {
         {
             outcome.warnings.push(tr!("folder-replaced-invitations").to_owned());
         }
-        let missing = status.and_then(|it| folder::describe_missing_users(&synced.workspace, it));
-        outcome.details.extend(missing.map(|[sentence, _]| sentence));
-        if kind != self.kind {
+        if kind == self.kind {
+            let missing =
+                status.and_then(|it| folder::describe_missing_users(&synced.workspace, it));
+            outcome.details.extend(missing.map(|[sentence, _]| sentence));
+        } else {
             outcome.details.push(tr!("folder-stays-shared-means").to_owned());
         }
         if let Some(err) = &done.not_removed {

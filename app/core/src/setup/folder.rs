@@ -92,9 +92,13 @@ fn uses_folder(member: &Member, status: &FolderStatus) -> bool {
     member.devices.iter().any(|it| status.devices.contains(&it.device))
 }
 
-/// Returns a sentence that names the members who don't use a shared folder yet, and a message that tells them how.
+/// Returns a sentence that names the members not yet seen in a shared folder, and a message that tells them how.
 /// `None` if there are no such members.
 pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> Option<[String; 2]> {
+    // A device that is still joining can't read who uses the folder.
+    if workspace.is_provisional {
+        return None;
+    }
     let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
     let names: Vec<&str> = others
         .filter(|it| it.removed.is_none() && it.own_devices().next().is_some())

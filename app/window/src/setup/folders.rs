@@ -45,6 +45,8 @@ const MAX_SKIPPED: usize = 20;
 #[derive(Debug, Default)]
 pub struct FoldersDraft {
     new_folder: Option<NewFolder>,
+    /// Headline of the error about the last folder that was refused. The next attempt closes it.
+    refusal: Option<String>,
     /// The exchange with all folders that the user began.
     exchange: Task<FolderSummary>,
 }
@@ -131,6 +133,7 @@ fn continue_adding(
                 return Some(new_folder);
             }
             let path = choosing.take()?.ok()?;
+            close_refusal(cx);
             let replaces = new_folder.replaces.take();
             let task = cx.run(AddFolder { workspace, path: path.clone(), kind, replaces });
             Some(NewFolder { step: AddStep::Adding(path, task), ..new_folder })
@@ -139,10 +142,18 @@ fn continue_adding(
             if task.poll().is_running() {
                 return Some(new_folder);
             }
-            cx.show_failure(task.take()?.err()?);
+            let failure = task.take()?.err()?;
+            cx.drafts.folders.refusal = Some(failure.headline.clone());
+            cx.show_failure(failure);
             None
         }
     }
+}
+
+fn close_refusal(cx: &mut PageContext<'_, Drafts>) {
+    let Some(headline) = cx.drafts.folders.refusal.take() else { return };
+    let id = cx.state.toasts.all().find(|it| it.headline == headline).map(|it| it.id);
+    cx.effects.extend(id.map(Effect::CloseToast));
 }
 
 /// Shows the problem of each folder, and the numbers of changes if any folder works.
