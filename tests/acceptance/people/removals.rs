@@ -1,5 +1,6 @@
 //! Removals, reveals and closings by devices that haven't synced: nothing that they missed is lost.
 
+use muster_core::plan::dates::{DueStep, own_dates};
 use serde_json::{Value, json};
 
 use crate::support::devices::{Device, Team};
@@ -375,6 +376,17 @@ fn a_restore_with_a_replaced_code_can_be_repeated_with_the_current_one() {
     ana.restore_beside("laptop", &code, &[&old]);
     let (code, new) = (ana.new_recovery_code(), ana.export_bundle("new"));
     submit_answer(&ana.restore_beside("laptop", &code, &[&new]), "2");
+}
+
+#[test]
+fn the_action_of_a_former_member_needs_an_owner_instead_of_a_status() {
+    let Team { ana, .. } = &Team::new(&["--open"]);
+    let today = muster_system::local_time::today();
+    ana.ok(&["--offline", "action", "add", "Hire", "--owner", "Ben", "--due", &today.to_string()]);
+    let step = || own_dates([&*ana.snapshot().workspace], today)[0].step;
+    assert!(matches!(step(), Some(DueStep::AskForStatus(_))));
+    ana.ok(&["--offline", "member", "remove", "Ben", "--yes"]);
+    assert_eq!(step(), Some(DueStep::ChooseOwner));
 }
 
 #[test]

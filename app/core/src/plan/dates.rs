@@ -7,7 +7,7 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    content::action::Action,
+    content::action::{Action, ActionAssignee},
     control::ReviewState,
     snapshot::{Review, Workspace},
 };
@@ -202,9 +202,11 @@ fn action_step(workspace: &Workspace, action: &Action) -> Option<DueStep> {
     if !is_own && !workspace.is_facilitating() {
         return None;
     }
+    let has_left = |id| workspace.members.get(id).is_some_and(|it| it.removed.is_some());
     Some(match (&action.routine, &action.owner) {
         (Some(_), _) => DueStep::CompleteRoutine(action.id),
         (None, _) if is_own => DueStep::MarkDone(action.id),
+        (None, Some(ActionAssignee::Member(id))) if has_left(id) => DueStep::ChooseOwner,
         (None, Some(_)) => DueStep::AskForStatus(action.id),
         (None, None) => DueStep::ChooseOwner,
     })
