@@ -34,6 +34,7 @@ use muster_sync::{
 use muster_window::{
     app::App,
     bridge::requests::Commit,
+    collect::data::{CollectContext, CollectPage},
     command::{Effect, WindowCommand},
 };
 
@@ -95,6 +96,23 @@ fn a_leader_is_led_to_their_own_questions() {
         open_page(blind().answer(MARA, "leadership.ownership", level(3)).node_state());
     press(&mut window, "Continue answering");
     assert_eq!(window.state().state().screen, Screen::Answer);
+}
+
+#[test]
+fn the_last_member_of_a_team_is_led_to_end_collecting_after_answering() {
+    let mut test_review = with_submissions(answer_everything(blind()), &[MARA]);
+    let mara = person(&test_review.workspace, MARA);
+    test_review.review.lanes.retain(|member, _| *member == mara);
+    for member in test_review.workspace.members.values_mut().filter(|it| it.id != mara) {
+        member.removed = Some(super::collect_rows::removal_by(mara));
+    }
+    let node_state = test_review.node_state();
+    let synced = node_state.workspaces.values().next().unwrap();
+    let workspace = &synced.workspace;
+    let review = workspace.current_review().unwrap();
+    let framework = workspace.framework_of(review).unwrap();
+    let context = CollectContext { synced, workspace, review, framework, book: None, now: NOW };
+    assert_eq!(CollectPage::new(&context).next.unwrap().label, "End collecting");
 }
 
 #[test]

@@ -381,7 +381,7 @@ fn a_member_without_devices_is_invited_back_with_the_same_identity() {
     assert!(shows(&window, "Preparing the invitation"));
 }
 
-fn removal_by(by: MemberId) -> AuthoredOperation {
+pub(super) fn removal_by(by: MemberId) -> AuthoredOperation {
     AuthoredOperation { op: EnvelopeId::from_bytes([9; 32]), at: NOW, by }
 }
 

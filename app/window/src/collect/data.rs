@@ -306,7 +306,8 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
     if !context.may(Permission::Reveal(context.review.id)) {
         return own;
     }
-    if rows.iter().all(|it| it.is_me) {
+    let has_answers = rows.iter().any(|it| it.stage == RowStage::Done);
+    if rows.iter().all(|it| it.is_me) && (!has_answers || context.workspace.is_alone()) {
         return Some(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
     }
     if let Some(request) = first_request(rows) {
@@ -326,7 +327,6 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
     if rows.iter().any(|it| !it.is_me && it.stage.is_missing()) {
         return if context.is_overdue() { reminder(rows) } else { None };
     }
-    let has_answers = rows.iter().any(|it| it.stage == RowStage::Done);
     has_answers.then(|| Offer::new(tr!("collect-end"), CollectAction::EndCollecting))
 }
 
