@@ -390,6 +390,19 @@ fn the_action_of_a_former_member_needs_an_owner_instead_of_a_status() {
 }
 
 #[test]
+fn an_owner_who_leaves_before_the_handover_arrives_is_warned_and_can_still_send_it() {
+    let Team { ana, ben, .. } = &Team::new(&["--open"]);
+    submit_answer(ana, "2");
+    ana.ok(&["--offline", "member", "hand-over", "Ben", "--yes"]);
+    let asked = ana.run(&["--offline", "member", "remove", "me"]);
+    assert!(asked.code == 3 && asked.err.contains("Ben may not have your latest"), "{asked:?}");
+    ana.ok(&["--offline", "member", "remove", "me", "--yes"]);
+    send_bundle(ana, ben);
+    assert!(ben.snapshot().workspace.owners().map(|it| &it.name).eq(["Ben"]));
+    assert_eq!(counted_value(ben), json!("2"));
+}
+
+#[test]
 fn a_successor_discards_a_correction_and_inherits_no_author_line() {
     let Team { ana, ben, .. } = &Team::new(&["--open"]);
     ana.ok(&["--offline", "member", "add", "Dora", "--dimensions", "all"]);

@@ -1,7 +1,7 @@
 //! `muster member remove`.
 
 use muster_base::ids::MemberId;
-use muster_core::text::advice::RemovedAuthor;
+use muster_core::{people::make_owner::warn_before_leaving, text::advice::RemovedAuthor};
 use muster_model::{
     people::{RemoveMember, RevokeDevice},
     rights::Permission,
@@ -69,6 +69,9 @@ async fn remove_member(
     // The exchange may have changed the member.
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
+    if is_me && let Some(warning) = warn_before_leaving(&synced) {
+        out.note(format!("{}. {}", warning.headline, warning.remedy))?;
+    }
     let new_code = session.commit(workspace, &intent, consent).await?.recovery_code;
     out.line(if is_me {
         format!("You left “{}”", workspace.name)
