@@ -182,7 +182,12 @@ fn an_invitation_says_who_invites_and_where_to_get_muster() {
 #[test]
 fn an_invitation_is_also_a_file_and_is_shown_again() {
     let (mut window, fake_node) = invite_tom(online(with_invitation(|_| {})), ticket());
-    assert!(shows(&window, "Save as file: Tom"));
+    let folder = tempfile::tempdir().unwrap();
+    muster_window::files::save_into(&window.ctx, folder.path());
+    press(&mut window, "Save as file: Tom");
+    super::wait_until(&mut window, |it| {
+        it.state().state().toasts.all().any(|it| it.headline.contains("invitation-tom."))
+    });
     press(&mut window, "Done");
     assert!(!shows(&window, LIST) && shows(&window, "Invited · valid until 28 November 2026"));
     press(&mut window, "Invite again: Tom");

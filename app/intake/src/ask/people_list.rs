@@ -128,6 +128,9 @@ mod tests {
             ("Ida Berg, CFO", Job::Finance),
             ("Ida Berg\tHead of IT\tida@x.org", Job::It),
             ("Ida Berg, Head of Legal", Job::Other),
+            ("Ida Berg, Logistics", Job::Other),
+            ("Ida Berg, Communications", Job::Other),
+            ("Ida Berg, Coordinator", Job::Other),
         ] {
             let [person] = parse(line).try_into().unwrap();
             assert_eq!((person.contact.name.as_str(), person.job), ("Ida Berg", Some(job)));
