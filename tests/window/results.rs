@@ -320,10 +320,17 @@ fn a_finding_whose_rating_has_recovered_is_confirmed_as_fixed() {
 }
 
 #[test]
-fn a_recovered_finding_with_an_action_can_be_confirmed_too() {
+fn confirming_a_fix_completes_its_action_in_the_same_change() {
     let review = super::plan::test_review().answer_all(3);
-    let window = open_page(review.carry_finding("leadership.ownership").node_state());
-    assert!(shows_text(&window, "Name an owner") && shows_text(&window, "Confirm fix"));
+    let review = review.carry_finding("leadership.ownership").carry_finding("technology.backup");
+    let (mut window, fake_node) = open(review.node_state());
+    open_workspace_on(&mut window, Screen::Result);
+    super::wait_until(&mut window, |it| shows_text(it, "Name an owner"));
+    let left = |name| window.get_by_label_contains(name).rect().left();
+    assert!((left("Confirm fix: Accountab") - left("Confirm fix: Backup")).abs() < 1.0);
+    press_anywhere(&mut window, "Confirm fix: Accountab");
+    let request = &fake_node.requested()[0];
+    assert!(request.contains("Resolved") && request.matches("Done(").count() == 1, "{request}");
 }
 
 #[test]

@@ -5,6 +5,7 @@
 
 pub mod action_title;
 pub mod add_action;
+pub mod confirm_fix;
 pub mod dates;
 mod routines;
 

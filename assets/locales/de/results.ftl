@@ -17,6 +17,11 @@ results-findings-add = Feststellung hinzufügen
 results-findings-edit = Feststellung bearbeiten: { $title }
 results-findings-plan-name = Einplanen: { $title }
 results-findings-confirm = Bestätigen
+results-findings-confirmed = { $n ->
+    [0] Behoben
+    [one] Behoben, Maßnahme als erledigt markiert
+   *[other] Behoben, { $n } Maßnahmen als erledigt markiert
+}
 results-findings-confirm-name = Behebung bestätigen: { $title }
 results-findings-unsaved = Speichern oder verwerfen Sie zuerst Ihren Text
 results-findings-author-hint = Name, mit Funktion oder Firma

@@ -17,6 +17,11 @@ results-findings-add = Add a finding
 results-findings-edit = Edit the finding: { $title }
 results-findings-plan-name = Add to plan: { $title }
 results-findings-confirm = Confirm fix
+results-findings-confirmed = { $n ->
+    [0] Resolved
+    [one] Resolved, and its action marked as done
+   *[other] Resolved, and { $n } actions marked as done
+}
 results-findings-confirm-name = Confirm fix: { $title }
 results-findings-unsaved = Save or cancel your text first
 results-findings-author-hint = Name, with job title or firm

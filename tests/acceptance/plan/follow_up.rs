@@ -1,7 +1,7 @@
 //! Costs, routines and verdicts between two reviews.
 
 use muster_base::time::Timestamp;
-use muster_core::setup::defaults;
+use muster_core::{plan::confirm_fix::ConfirmFix, setup::defaults};
 use muster_model::{
     content::action::PlanError,
     plan::{CompleteRoutine, WithdrawCompletion},
@@ -170,4 +170,22 @@ fn the_interval_sets_the_day_of_the_next_review_and_lasts() {
         let then = Timestamp(u64::try_from(due.days_since_epoch()).unwrap() * 86_400_000);
         assert_eq!(ana.snapshot().workspace.clock_doubt(then), None);
     }
+}
+
+#[test]
+fn a_confirmed_fix_completes_only_the_open_actions_of_its_finding() {
+    let Team { ana, .. } = &Team::new(&[]);
+    for question in ["L1", "L2"] {
+        ana.ok(&["answer", question, "1"]);
+    }
+    for (finding, title) in [("L1", "Appoint"), ("L1", "Outsource"), ("L2", "Budget")] {
+        ana.ok(&["action", "add", "--finding", finding, title]);
+    }
+    ana.ok(&["action", "edit", "Outsource", "--status", "dropped"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let others = || ["Outsource", "Budget"].map(|it| ana.action(it).status);
+    let (before, finding) = (others(), ana.action("Appoint").finding.unwrap().id);
+    ana.commit(&ConfirmFix::new(&ana.snapshot().workspace, &ana.review(), finding));
+    assert!(ana.action("Appoint").is_closed());
+    assert_eq!(others(), before);
 }

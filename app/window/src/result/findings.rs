@@ -2,15 +2,15 @@
 
 use egui::{Align, Label, Layout, RichText, Ui};
 use muster_core::{
-    plan::add_action::AddAction,
+    plan::{add_action::AddAction, confirm_fix::ConfirmFix},
     result::{
         brief::BriefFinding,
         page::{BoardSummary, OpenItem},
     },
     text::{advice::Advice, i18n::tr, labels},
 };
-use muster_model::{plan::SetFindingStatus, rights::Permission};
-use muster_scoring::answer::judgement::{FindingStatus, Severity};
+use muster_model::rights::Permission;
+use muster_scoring::answer::judgement::Severity;
 
 use super::{Drafts, ResultPage, ShownReview, cards, editor};
 use crate::{
@@ -28,7 +28,7 @@ use crate::{
 const MAX_LISTED: usize = 8;
 /// Widths of the columns other than the finding's text: severity, action, date and cost.
 const COLUMNS: [f32; 4] = [84.0, 264.0, 136.0, 104.0];
-/// Width of the button that stands in for the last three.
+/// Width of the button that stands in for date and cost.
 const BUTTON_WIDTH: f32 = 136.0;
 const MIN_TEXT_WIDTH: f32 = 240.0;
 
@@ -152,30 +152,35 @@ fn draw_row(
     finding: Option<&BriefFinding>,
 ) {
     let (width, [severity, action, due, cost]) = (ui.available_width(), COLUMNS);
-    let mut draw_cell = |ui: &mut Ui, column: usize| match column {
-        0 => draw_severity(ui, item.severity),
-        1 => draw_statement(ui, cx, shown, item, finding),
-        2 => {
-            if !item.lacks_action() {
-                draw_action(ui, shown, item);
-            }
-            if let Some(finding) = finding.filter(|_| item.severity.is_some()) {
-                draw_next_step(ui, cx, shown, item, finding);
+    let open = finding.filter(|_| item.severity.is_some());
+    let recovered = open.filter(|it| may_confirm(cx, shown, it));
+    let mut draw_cell = |ui: &mut Ui, column: usize| match (column, recovered) {
+        (0, _) => draw_severity(ui, item.severity),
+        (1, _) => draw_statement(ui, cx, shown, item, finding),
+        (2, _) if !item.lacks_action() => draw_action(ui, shown, item),
+        (_, Some(finding)) => draw_confirm_button(ui, cx, shown, finding),
+        (2, None) => {
+            if let Some(finding) = open {
+                draw_plan_button(ui, cx, shown, finding);
             }
         }
-        3 => draw_warned(ui, &item.due, &item.delay, Align::Min),
-        _ => draw_warned(ui, &item.cost, &item.overrun, Align::Max),
+        (3, None) => draw_warned(ui, &item.due, &item.delay, Align::Min),
+        (_, None) => draw_warned(ui, &item.cost, &item.overrun, Align::Max),
     };
-    let rest = width - COLUMNS.iter().sum::<f32>();
-    if rest >= MIN_TEXT_WIDTH && item.lacks_action() {
-        table::cells(ui, &[severity, width - severity - BUTTON_WIDTH, BUTTON_WIDTH], draw_cell);
-    } else if rest >= MIN_TEXT_WIDTH {
-        table::cells(ui, &[severity, rest, action, due, cost], draw_cell);
+    let (widths, shares): (&[f32], &[f32]) = if item.lacks_action() {
+        (&[BUTTON_WIDTH], &[0.5])
+    } else if recovered.is_some() {
+        (&[action, BUTTON_WIDTH], &[0.5, 0.5])
     } else {
+        (&[action, due, cost], &[0.5, 0.27, 0.23])
+    };
+    if width - COLUMNS.iter().sum::<f32>() >= MIN_TEXT_WIDTH {
+        let rest = width - severity - widths.iter().sum::<f32>();
+        table::cells(ui, &[[severity, rest].as_slice(), widths].concat(), draw_cell);
+    } else {
+        let widths: Vec<f32> = shares.iter().map(|it| it * width).collect();
         table::cells(ui, &[severity, width - severity], &mut draw_cell);
-        table::cells(ui, &[0.5, 0.27, 0.23].map(|it| it * width), |ui, column| {
-            draw_cell(ui, column + 2);
-        });
+        table::cells(ui, &widths, |ui, column| draw_cell(ui, column + 2));
     }
 }
 
@@ -251,31 +256,27 @@ fn draw_warned(ui: &mut Ui, value: &str, warning: &str, align: Align) {
     });
 }
 
-/// Offers to confirm a finding whose rating has recovered, or to plan one that has no action.
-fn draw_next_step(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+/// Returns whether the rating of `finding` has recovered, and the user may confirm the fix.
+fn may_confirm(
+    cx: &PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
-    item: &OpenItem,
     finding: &BriefFinding,
-) {
-    let may_write = cx.why_not(Permission::WriteFindings(shown.review.id)).is_none();
-    let is_latest = shown.workspace.review_after(shown.review).is_none();
-    if may_write && is_latest && finding.recovered_to.is_some() {
-        draw_confirm_button(ui, cx, shown, finding);
-    } else if may_write && item.lacks_action() {
-        draw_plan_button(ui, cx, shown, finding);
-    } else if item.lacks_action() {
-        draw_warned(ui, "", tr!("board-no-action"), Align::Min);
-    }
+) -> bool {
+    finding.recovered_to.is_some()
+        && cx.why_not(Permission::WriteFindings(shown.review.id)).is_none()
+        && shown.workspace.review_after(shown.review).is_none()
 }
 
+/// Offers to plan `finding`, or says that it has no action if the user can't.
 fn draw_plan_button(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     finding: &BriefFinding,
 ) {
+    if cx.why_not(Permission::WriteFindings(shown.review.id)).is_some() {
+        return draw_warned(ui, "", tr!("board-no-action"), Align::Min);
+    }
     ui.add_space(theme::XS);
     let name = tr!("results-findings-plan-name", title = &finding.title);
     if Button::secondary(tr!("compare-act")).name(&name).ui(ui).clicked() {
@@ -295,12 +296,7 @@ fn draw_confirm_button(
     ui.add_space(theme::XS);
     let name = tr!("results-findings-confirm-name", title = &finding.title);
     if Button::secondary(tr!("results-findings-confirm")).name(&name).ui(ui).clicked() {
-        let intent = SetFindingStatus {
-            review: shown.review.id,
-            id: finding.id.clone(),
-            status: FindingStatus::Resolved,
-            response: String::new(),
-        };
-        cx.commit_undoable(&intent, tr!("results-findings-resolved"));
+        let intent = ConfirmFix::new(shown.workspace, shown.review, finding.id.clone());
+        cx.commit_undoable(&intent, &tr!("results-findings-confirmed", n = intent.action_count()));
     }
 }
