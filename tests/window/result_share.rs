@@ -67,8 +67,12 @@ fn the_preview_shows_the_page_for_the_board_and_slides_can_be_saved() {
     press(&mut window, "Back to the preview");
     super::wait_until(&mut window, |it| shows_text(it, "Next steps towards Optimized\n"));
     press(&mut window, "Slides");
+    assert!(!shows_text(&window, "Next steps towards Optimized\n"));
+    let place = window.get_by_label("Save the slides").rect();
     press(&mut window, "Save the slides");
     wait_for(&mut window, "Show in folder");
+    window.run_steps(3);
+    assert_eq!(window.get_by_label("Save the slides").rect(), place);
     assert!(folder.path().join("northwind-hospitals-report-2026-h2.pptx").exists());
 }
 

@@ -8,6 +8,7 @@ report-not-saved = Der Bericht wurde nicht gespeichert
 report-form = Format
 report-form-name = Dateiformat
 report-kind-slides = Folien
+report-preview-none = Keine Vorschau für Folien
 report-preview-waiting = Die Vorschau wird erstellt
 report-logo = Logo
 report-logo-choose = Logo wählen

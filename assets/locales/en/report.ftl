@@ -8,6 +8,7 @@ report-not-saved = The report was not saved
 report-form = Format
 report-form-name = File format
 report-kind-slides = Slides
+report-preview-none = No preview for slides
 report-preview-waiting = Preparing the preview
 report-logo = Logo
 report-logo-choose = Choose a logo

@@ -8,7 +8,7 @@ mod preview;
 
 use std::{path::PathBuf, sync::Arc};
 
-use egui::{ScrollArea, Ui};
+use egui::{Align, Layout, ScrollArea, Ui, UiBuilder, Vec2};
 use muster_base::ids::ReviewId;
 use muster_core::{
     plan::rated_review,
@@ -82,6 +82,8 @@ pub struct ShareDraft {
     running_export: Task<Outcome<ReportSaved>>,
     /// Result of the last export, or the reason why a chosen file can't be used.
     result: Option<Result<Outcome<ReportSaved>, String>>,
+    /// Height of the message about the export when it was last drawn.
+    message_height: f32,
 }
 
 /// Draws the dialog while it is open.
@@ -140,10 +142,11 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
     layout::title_with_controls(ui, tr!("results-share-dialog"), |ui| {
         is_closed = Button::icon_only(icon::X, tr!("results-share-close")).ui(ui).clicked();
     });
+    let is_narrow = ui.available_width() < MIN_TWO_COLUMN_WIDTH;
     dialog::flexible(ui, |ui, height| {
         let height = height.min(520.0);
         let area = || ScrollArea::vertical().max_height(height).min_scrolled_height(height);
-        if ui.available_width() < MIN_TWO_COLUMN_WIDTH {
+        if is_narrow {
             area().id_salt("all").show(ui, |ui| {
                 draw_choices(ui, cx, input);
                 draw_saving(ui, cx);
@@ -152,13 +155,8 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
             return;
         }
         ui.horizontal_top(|ui| {
-            ui.vertical(|ui| {
-                ui.set_width(ui.available_width() - BUTTONS_WIDTH - theme::L);
-                area()
-                    .id_salt("view")
-                    .auto_shrink(false)
-                    .show(ui, |ui| draw_view(ui, &mut cx.drafts.share, input));
-            });
+            let width = ui.available_width() - BUTTONS_WIDTH - theme::L;
+            draw_view_column(ui, cx, input, Vec2::new(width, height));
             ui.add_space(theme::S);
             ui.vertical(|ui| {
                 let height = height - SAVING_HEIGHT;
@@ -168,13 +166,40 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
             });
         });
     });
-    ui.scope(|ui| draw_export_state(ui, &cx.drafts.share, cx.effects));
+    if is_narrow {
+        ui.scope(|ui| draw_export_state(ui, &cx.drafts.share, cx.effects));
+    }
     is_closed.then_some(())
+}
+
+/// Draws the view above the message about the export. They share `size`, so that saving moves no button.
+fn draw_view_column(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    input: &ReportInput,
+    size: Vec2,
+) {
+    let (_, rect) = ui.allocate_space(size);
+    let ui =
+        &mut ui.new_child(UiBuilder::new().max_rect(rect).layout(Layout::top_down(Align::Min)));
+    ScrollArea::vertical()
+        .id_salt("view")
+        .max_height((size.y - cx.drafts.share.message_height).max(0.0))
+        .auto_shrink(false)
+        .show(ui, |ui| draw_view(ui, &mut cx.drafts.share, input));
+    let message = ui.scope(|ui| draw_export_state(ui, &cx.drafts.share, cx.effects));
+    let height = message.response.rect.height();
+    if (height - cx.drafts.share.message_height).abs() > 1.0 {
+        cx.drafts.share.message_height = height;
+        ui.ctx().request_repaint();
+    }
 }
 
 fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
     if draft.view == Some(ShareView::Options) {
         options::ui(ui, draft, input.data_dir.as_deref());
+    } else if draft.options.kind == ReportKind::Slides {
+        layout::empty(ui, icon::MONITOR, tr!("report-preview-none"), None);
     } else {
         draft.preview.ui(ui, input, &draft.options);
     }
