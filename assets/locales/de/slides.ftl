@@ -9,6 +9,7 @@ slides-planned-at-least = { $planned }, für mindestens { $sum }
 slides-planned-by = { $planned }, fällig bis { $day }
 slides-action-and-owner = Maßnahme und Zuständigkeit
 slides-finding = Feststellung { $n }
+slides-about-result = Zum Ergebnis
 slides-conclusion = Zum Schluss
 slides-without-cost = { $n } { $n ->
     [one] Maßnahme

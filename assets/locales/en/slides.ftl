@@ -9,6 +9,7 @@ slides-planned-at-least = { $planned } for at least { $sum }
 slides-planned-by = { $planned }, due by { $day }
 slides-action-and-owner = Action and owner
 slides-finding = finding { $n }
+slides-about-result = About the result
 slides-conclusion = In conclusion
 slides-without-cost = { $n } { $n ->
     [one] action has

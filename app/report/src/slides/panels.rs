@@ -110,7 +110,8 @@ pub(super) fn draw_decision(canvas: &mut Canvas<'_>, slide: &DecisionSlide) {
         &texts.map(|it| it.ink(Ink::WHITE)),
     );
     let (left, mut top) = (REQUEST_WIDTH + 40.0, 34.0);
-    canvas.text(area(left, 0.0, WIDTH - left, 24.0), &[Lead.text(tr!("brief-firmness")).bold()]);
+    canvas
+        .text(area(left, 0.0, WIDTH - left, 24.0), &[Lead.text(tr!("slides-about-result")).bold()]);
     let axis = Axis { left, width: WIDTH - left };
     if let Some((share, label)) = &slide.score {
         axis.draw_bands(canvas, &slide.bands, top, 36.0);

@@ -32,7 +32,10 @@ fn the_rating_is_signed_and_the_plan_is_todays() {
         );
         assert_lacks(&text, &["Draft:"]);
     }
-    assert_has(&export(&ana, "pptx", &[]), &["One action is planned for €3,000"]);
+    assert_has(
+        &export(&ana, "pptx", &[]),
+        &["One action is planned for €3,000", "About the result"],
+    );
     assert!(export(&ana, "md", &[]).starts_with(&ana.page()));
 }
 
