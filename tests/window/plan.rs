@@ -618,3 +618,19 @@ fn undo_right_after_an_edit_reverts_only_that_edit() {
     wait_until(&mut window, |it| has_answer(it, level(2)));
     assert!(has_target(&window), "the target is not undone");
 }
+
+#[test]
+fn the_owner_is_next_after_the_title_of_a_new_action() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_review_with_gap(&folder);
+    window.state_mut().state_mut().go(Screen::Plan);
+    wait_until(&mut window, |it| shows_text(it, "Add an action to “"));
+    for (title, key) in [("Oil the gate", egui::Key::Tab), ("Lock it", egui::Key::Enter)] {
+        edit_cell(&mut window, "Add an action to “", title, key);
+        let owner = format!("Owner: {title}");
+        wait_until(&mut window, |it| {
+            it.query_by_label(&owner).is_some_and(|it| it.accesskit_node().is_focused())
+        });
+    }
+    assert_eq!(stored_plan(&window).actions.len(), 2);
+}

@@ -60,6 +60,8 @@ pub struct Drafts {
 pub struct PlanDraft {
     view: PageMemo<(ReviewId, Date), PlanView>,
     cells: BTreeMap<AssessmentId, cells::CellEdits>,
+    /// The action that was just typed. Its owner gets the focus once its row appears.
+    typed_action: Option<ActionId>,
     risk: Option<findings::RiskForm>,
     completion: Option<routines::CompletionForm>,
     /// The action in the open form, for each workspace.

@@ -214,6 +214,9 @@ impl<'a, 'b> Rows<'a, 'b> {
                 None => self.placeholder(ui, action, tr!("plan-set-owner")),
             };
             if let Some(button) = self.draw_button(ui, &name, &shown, ink) {
+                if self.cx.drafts.page.typed_action.take_if(|it| *it == action.id).is_some() {
+                    button.request_focus();
+                }
                 draw_menu(ui, button, &name, |ui| self.draw_owners(ui, action));
             }
         });
@@ -330,6 +333,11 @@ impl<'a, 'b> Rows<'a, 'b> {
             self.edits().insert(key, edit);
         } else {
             self.save(key, edit);
+            let goes_on =
+                is_entered || ui.input(|it| it.key_pressed(Key::Tab) && !it.modifiers.shift);
+            if is_new && goes_on && !self.edits().contains_key(&key) {
+                self.cx.drafts.page.typed_action = Some(key.0);
+            }
             ui.ctx().request_repaint();
         }
         if (is_entered || is_cancelled) && (!is_new || self.edits().contains_key(&key)) {
