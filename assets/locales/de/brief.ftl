@@ -208,7 +208,7 @@ brief-n-lower = { $n } { $n ->
    *[other] Fragen
 } niedriger
 brief-cause = Ursache
-brief-cause-questions = Andere Fragen zählen
+brief-cause-questions = Veränderte Auswahl bewerteter Fragen
 brief-cause-evidence = Nachweise geändert oder abgelaufen
 brief-cause-people = Veränderter Kreis der Antwortenden
 brief-cause-answers = Dieselben Personen antworten anders

@@ -211,7 +211,7 @@ brief-n-lower = { $n } { $n ->
    *[other] questions
 } lower
 brief-cause = Cause
-brief-cause-questions = Other questions count
+brief-cause-questions = A change in which questions were rated
 brief-cause-evidence = Evidence changed or expired
 brief-cause-people = A change in who answered
 brief-cause-answers = The same people answered differently
