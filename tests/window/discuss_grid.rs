@@ -97,3 +97,13 @@ fn a_checked_question_shows_the_level_that_was_found() {
     press(&mut window, "All questions");
     assert!(shows(&window, "Checked: 2"));
 }
+
+#[test]
+fn a_check_is_begun_from_the_list_of_all_questions() {
+    let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(4);
+    let (mut window, _) = open(review.node_state());
+    open_workspace_on(&mut window, Screen::Discuss);
+    press(&mut window, "All questions");
+    press(&mut window, "Record a check");
+    assert!(shows(&window, "Save check"));
+}

@@ -342,7 +342,10 @@ fn draw_detail(
             text::small(ui, finding);
         }
         if let Some(id) = id {
-            draw_agree_button(ui, cx, id);
+            ui.horizontal_wrapped(|ui| {
+                draw_agree_button(ui, cx, id);
+                draw_check_button(ui, cx, id);
+            });
         }
         draw_answers(ui, card);
         if let Some(id) = id {
@@ -379,6 +382,17 @@ pub(crate) fn draw_answers(ui: &mut Ui, card: &GridCard) {
 fn draw_agree_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
     if Button::secondary(tr!("compare-agree")).icon(icon::HANDSHAKE).ui(ui).clicked() {
         discuss::show_question(cx, question);
+    }
+}
+
+/// Draws the button that records a check, if `question` has levels and the user may check it.
+fn draw_check_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+    let Some(shown) = cx.shown() else { return };
+    if shown.framework.node(question).is_some_and(|it| it.scale.is_some())
+        && discuss::checks::may_judge(cx, shown.review)
+        && Button::secondary(tr!("agree-check-this")).ui(ui).clicked()
+    {
+        discuss::checks::begin(cx, shown.review, question);
     }
 }
 
