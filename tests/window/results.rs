@@ -325,11 +325,11 @@ fn confirming_a_fix_completes_its_action_in_the_same_change() {
     let review = review.carry_finding("leadership.ownership").carry_finding("technology.backup");
     let (mut window, fake_node) = open(review.node_state());
     open_workspace_on(&mut window, Screen::Result);
-    super::wait_until(&mut window, |it| shows_text(it, "Name an owner"));
+    wait_until(&mut window, |it| shows_text(it, "Name an owner"));
     let left = |name| window.get_by_label_contains(name).rect().left();
     assert!((left("Confirm fix: Accountab") - left("Confirm fix: Backup")).abs() < 1.0);
     press_anywhere(&mut window, "Confirm fix: Accountab");
-    let request = &fake_node.requested()[0];
+    let request = format!("{:?}", fake_node.state_mut().changesets[0]);
     assert!(request.contains("Resolved") && request.matches("Done(").count() == 1, "{request}");
 }
 
