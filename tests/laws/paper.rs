@@ -60,6 +60,10 @@ pub(crate) fn check_fit(workspace: &Workspace, review: ReviewId, today: Date) ->
         );
         text
     });
+    if let Some((above, strengths)) = english.split_once("### What works") {
+        let mut ticked = strengths.lines().filter(|it| it.starts_with("- ✓"));
+        assert!(ticked.all(|it| above.lines().all(|line| line != it)), "repeated: {english}");
+    }
     english
 }
 

@@ -103,6 +103,8 @@ impl PrintedPage {
     fn new(page: &BoardSummary, frame: &PageFrame, limits: Limits) -> Self {
         let (listed, rest) = page.open.split_at(limits.rows.min(page.open.len()));
         let (scores, chart) = print_scores(page, limits);
+        let essentials = print_essentials(&page.essentials, limits.essentials);
+        let lists = print_lists(page, &essentials, limits);
         let remarks = [&page.worse, &page.accepted, &page.measured, &page.overdue_routines];
         let has_total = page.open.iter().filter(|it| !it.cost.is_empty()).count() > 1;
         let heading = match page.open.first() {
@@ -117,7 +119,7 @@ impl PrintedPage {
             decision: print_decision(&page.decision),
             scores,
             chart,
-            essentials: print_essentials(&page.essentials, limits.essentials),
+            essentials,
             open_heading: heading.to_owned(),
             total: if has_total {
                 format!("{} {}", tr!("board-total"), page.total)
@@ -126,7 +128,7 @@ impl PrintedPage {
             },
             rows: print_rows(listed, limits),
             more_rows: count_rows(rest),
-            lists: print_lists(page, limits),
+            lists,
             remarks: remarks.into_iter().filter_map(|it| print_remark(it, limits)).collect(),
             footnote: shorten(&page.footnote, 400),
         };
@@ -273,7 +275,7 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     let mut list = PageList { heading: tr!("board-essentials").to_owned(), entries: all.to_vec() };
     if all.len() > count {
         let met = all.iter().filter(|it| it.is_met == Some(true)).count();
-        list.entries.sort_by_key(|it| (it.is_met.is_none(), it.is_met));
+        list.entries.rotate_left(met);
         if all.iter().all(|it| it.is_met.is_some()) {
             list.heading = tr!("board-essentials-met", n = met, of = all.len());
         }
@@ -281,11 +283,13 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     PrintedList::new(&list, count, 70)
 }
 
-/// Steps and strengths are only examples, so those that are left out aren't counted.
-fn print_lists(page: &BoardSummary, limits: Limits) -> Vec<PrintedList> {
+/// Steps and strengths are only examples, so those that are left out aren't counted, and none repeats an essential.
+fn print_lists(page: &BoardSummary, essentials: &PrintedList, limits: Limits) -> Vec<PrintedList> {
     let print = |list| PrintedList::new(list, limits.lines, limits.characters());
     let examples = |list| {
-        Some(PrintedList { more: String::new(), ..print(list) }).filter(|it| !it.lines.is_empty())
+        let mut list = PrintedList { more: String::new(), ..print(list) };
+        list.lines.retain(|it| !essentials.lines.contains(it));
+        (!list.lines.is_empty()).then_some(list)
     };
     let fixed = (!page.fixed.entries.is_empty()).then(|| print(&page.fixed));
     [examples(&page.steps), fixed, examples(&page.strengths)].into_iter().flatten().collect()
