@@ -189,3 +189,19 @@ fn a_confirmed_fix_completes_only_the_open_actions_of_its_finding() {
     assert!(ana.action("Appoint").is_closed());
     assert_eq!(others(), before);
 }
+
+#[test]
+fn an_action_of_two_findings_stays_open_until_both_are_confirmed() {
+    let Team { ana, .. } = &Team::new(&[]);
+    ana.ok(&["answer", "L1", "1"]);
+    ana.ok(&["action", "add", "Appoint", "--about", "L1"]);
+    ana.ok(&["finding", "add", "No deputy", "--about", "L1"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let (snapshot, review) = (ana.snapshot(), ana.review());
+    let mut closed = Vec::new();
+    for finding in review.findings(snapshot.workspace.framework_of(&review).unwrap()) {
+        ana.commit(&ConfirmFix::new(&ana.snapshot().workspace, &review, finding.id));
+        closed.push(ana.action("Appoint").is_closed());
+    }
+    assert_eq!(closed, [false, true]);
+}
