@@ -42,7 +42,8 @@ fn print_status(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     out.line(describe_status(synced, status))?;
-    for file in status.skipped.iter().filter(|it| it.is_overdue(clock::now())) {
+    let skipped = folder::skipped_files(&synced.workspace, status);
+    for file in skipped.into_iter().filter(|it| it.is_overdue(clock::now())) {
         out.line(format!("  {}", folder::describe_skipped(file)))?;
     }
     Ok(())

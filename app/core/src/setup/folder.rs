@@ -190,6 +190,16 @@ pub fn on_error(err: &FolderError) -> Advice {
     }
 }
 
+/// Returns the skipped files to tell the user about. These exclude the locked files of former devices, whose key never
+/// comes: an owner who leaves writes the last file only for the devices of that time, which then write its content again.
+pub fn skipped_files<'a>(workspace: &Workspace, status: &'a FolderStatus) -> Vec<&'a SkippedFile> {
+    let is_from_former = |file: &SkippedFile| {
+        let mut devices = workspace.events.iter().map(|it| it.device);
+        devices.any(|it| file.is_from(it) && workspace.device_of_member(it).is_none())
+    };
+    status.skipped.iter().filter(|it| it.flaw != FileFlaw::NoKey || !is_from_former(it)).collect()
+}
+
 /// Names a skipped file and says why it is skipped, without a full stop.
 pub fn describe_skipped(file: &SkippedFile) -> String {
     let why = match file.flaw {

@@ -22,6 +22,7 @@ use muster_sync::{
 use serde::Serialize;
 
 use crate::{
+    setup::folder::skipped_files,
     text::{advice::Advice, i18n::tr, labels},
     use_case::{CaseContext, CaseError, Outcome, UseCase},
 };
@@ -119,22 +120,13 @@ impl RestoreSummary {
         let answers = lanes.flat_map(|it| it.answers.values());
         let files_here = files.values().filter(|it| it.status == FileStatus::Here).count();
         let mut others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
-        let skipped = || synced.sync.folders.iter().flat_map(|it| &it.skipped);
+        let skipped = || synced.sync.folders.iter().flat_map(|it| skipped_files(workspace, it));
         let may_hold_changes = |it: &SkippedFile| {
             it.path.ends_with(".muster")
                 && it.path.contains('/')
                 && !it.path.starts_with("requests/")
         };
-        // A removed owner may go on writing under a key of their own.
-        let is_from_removed = |file: &SkippedFile| {
-            file.flaw == FileFlaw::NoKey
-                && workspace.events.iter().any(|it| {
-                    file.is_from(it.device) && workspace.device_of_member(it.device).is_none()
-                })
-        };
-        let flaws = || {
-            skipped().filter(|it| may_hold_changes(it) && !is_from_removed(it)).map(|it| it.flaw)
-        };
+        let flaws = || skipped().filter(|it| may_hold_changes(it)).map(|it| it.flaw);
         Self {
             workspace: workspace.id,
             name: workspace.name.clone(),

@@ -311,7 +311,7 @@ fn draw_folder(
         }
         draw_move_link(ui, cx, workspace, status);
     }
-    draw_skipped_files(ui, status);
+    draw_skipped_files(ui, workspace, status);
 }
 
 /// Draws the link that moves a folder. A notice has its own button for that, so the link then keeps the folder.
@@ -336,16 +336,17 @@ fn draw_move_link(
     }
 }
 
-fn draw_skipped_files(ui: &mut Ui, status: &FolderStatus) {
-    if status.skipped.is_empty() {
+fn draw_skipped_files(ui: &mut Ui, workspace: &Workspace, status: &FolderStatus) {
+    let skipped = folder::skipped_files(workspace, status);
+    if skipped.is_empty() {
         return;
     }
     ui.add_space(theme::XS);
-    text::caption(ui, &tr!("people-folder-skipped", n = status.skipped.len()));
-    for file in status.skipped.iter().take(MAX_SKIPPED) {
+    text::caption(ui, &tr!("people-folder-skipped", n = skipped.len()));
+    for file in skipped.iter().take(MAX_SKIPPED) {
         text::small(ui, &folder::describe_skipped(file));
     }
-    let more = status.skipped.len().saturating_sub(MAX_SKIPPED);
+    let more = skipped.len().saturating_sub(MAX_SKIPPED);
     if more > 0 {
         text::small(ui, &tr!("people-folder-skipped-more", n = more));
     }

@@ -167,7 +167,8 @@ fn describe_folder(status: &FolderStatus, silence: Silence<'_>) -> StatusEntry {
     } else {
         (Urgency::Settled, tr!("state-folder-current").to_owned())
     };
-    match status.skipped.iter().filter(|it| it.is_overdue(silence.now)).count() {
+    let skipped = folder::skipped_files(silence.workspace, status);
+    match skipped.iter().filter(|it| it.is_overdue(silence.now)).count() {
         0 => StatusEntry::new(urgency, state),
         n => StatusEntry::new(Urgency::Risk, tr!("state-folder-skipped", state = state, n = n)),
     }

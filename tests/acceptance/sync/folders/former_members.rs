@@ -88,3 +88,20 @@ fn an_invitation_opens_nothing_under_another_name() {
     let waiting = ana.run(&["resolve"]).out;
     assert!(waiting.contains("Eva Roth") && waiting.contains("Dag Moe"), "{waiting}");
 }
+
+#[test]
+fn a_newcomer_does_not_wait_for_the_last_file_of_an_owner_who_left() {
+    let shared = SharedWorkspace::new();
+    let (ana, ben, cem) = (&shared.ana, shared.admit("Ben"), shared.device("Cem"));
+    ana.ok(&["member", "edit", "Ben", "--role", "owner", "--yes"]);
+    sync(&[&ben]);
+    ana.ok(&["member", "remove", "Ana", "--yes"]);
+    sync(&[&ben]);
+    let ticket = ben.ok(&["invite", "Cem", "--out=-"]);
+    cem.ok(&["join", ticket.trim(), "--folder", &shared.folder]);
+    sync(&[&ben, &cem]);
+    assert_ne!(cem.json(&["folder", "list"])["folders"][0]["skipped"], json!([]));
+    assert!(cem.ok(&["member"]).contains("left on"));
+    let said = [cem.ok(&["folder", "list"]), cem.run(&["doctor"]).out].concat();
+    assert!(!said.contains("Skipped"), "{said}");
+}

@@ -43,7 +43,7 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
             if let Some(Advice { headline, remedy }) = explain_notice(workspace, status) {
                 findings.push(bad_finding("folder", headline).with_remedy(remedy));
             }
-            findings.extend(status.skipped.iter().map(|file| {
+            findings.extend(folder::skipped_files(workspace, status).into_iter().map(|file| {
                 let remedy = if status.kind == FolderKind::Backup && file.flaw == FileFlaw::Damaged { "Its disk may be failing: add a backup on another one" } else if file.is_overdue(clock::now()) {
                     "Muster works without it. If changes are missing, ask their author to run `muster sync`"
                 } else {

@@ -28,7 +28,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
         if let Some(problem) = &status.problem {
             out.line(format!("  {}", folder::on_problem(&status.path, problem).remedy))?;
         }
-        for file in &status.skipped {
+        for file in folder::skipped_files(&synced.workspace, status) {
             out.line(format!("  {}", folder::describe_skipped(file)))?;
         }
     }
