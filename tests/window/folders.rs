@@ -56,6 +56,7 @@ pub(super) fn shared_folder() -> FolderStatus {
         problem: None,
         notice: None,
         is_current: true,
+        awaits_colleagues: false,
         checked: Some(Timestamp(NOW.0 - 60_000)),
         written: Some(Timestamp(NOW.0 - 3_600_000)),
         skipped: Vec::new(),

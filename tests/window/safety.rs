@@ -206,6 +206,7 @@ fn the_status_line_says_backed_up_only_of_a_current_folder() {
                 problem,
                 notice: None,
                 is_current,
+                awaits_colleagues: false,
                 checked: None,
                 written: None,
                 skipped: Vec::new(),

@@ -272,6 +272,8 @@ pub struct FolderStatus {
     /// Whether it held, when it was last read, all that this device has to put there now. A stick that is unplugged
     /// stays current until the next change.
     pub is_current: bool,
+    /// Whether it lacks changes of colleagues that this device has, and leaves to them to write.
+    pub awaits_colleagues: bool,
     /// Time at which it was last read; `None` if that hasn't succeeded in this run.
     pub checked: Option<Timestamp>,
     /// Time at which this device last wrote to it.

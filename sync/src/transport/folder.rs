@@ -392,6 +392,11 @@ impl FolderSync {
             && !replica.has_unsent_changes()
     }
 
+    /// Returns whether the folder lacked changes at the last turn that their authors are expected to write.
+    pub fn awaits_colleagues(&self) -> bool {
+        self.lacking_since.is_some()
+    }
+
     /// Returns the number of this device's own envelopes that the folder held at the last turn.
     pub fn own_envelopes(&self) -> u64 {
         self.own_envelopes

@@ -442,3 +442,21 @@ fn a_reply_reaches_a_laptop_that_was_restored_after_the_invitation() {
     laptop.ok(&["member", "accept", "Ben"]);
     assert!(knows_note(&laptop, "in one sitting"));
 }
+
+#[test]
+fn a_shared_folder_is_no_backup_while_it_lacks_the_answer_of_a_colleague() {
+    let shared = SharedWorkspace::new();
+    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    let added = shared.answer(&ben, "Two vacancies");
+    let is_backed_up = || {
+        ana.ok(&["sync"]);
+        ana.ok(&["status"]).contains("is backed up")
+    };
+    assert!(is_backed_up());
+    for path in added {
+        fs::remove_file(path).unwrap();
+    }
+    assert!(!is_backed_up());
+    ben.ok(&["sync"]);
+    assert!(is_backed_up());
+}

@@ -61,7 +61,7 @@ impl SafetyFinding {
         Some(match (&folder.problem, safety.code_access) {
             (Some(problem), _) => Self::BackupFailed(path, problem.clone()),
             (None, CodeAccess::NotEntered) => Self::BackupNeedsCode(path),
-            (None, _) if !folder.is_current => Self::BackupBehind(path),
+            (None, _) if !folder.is_current || folder.awaits_colleagues => Self::BackupBehind(path),
             (None, CodeAccess::OwnersOnly) => Self::BackupForOwner(path),
             (None, CodeAccess::Known) if safety.keeps_recovery_code => return None,
             (None, CodeAccess::Known) if titles.is_empty() => Self::BackedUp(path),

@@ -375,6 +375,7 @@ impl OpenWorkspace {
                     problem: problem.clone(),
                     notice: sync.notice(&self.replica),
                     is_current: sync.is_current(&self.replica, self.files.local_files().len()),
+                    awaits_colleagues: sync.awaits_colleagues(),
                     checked: *checked,
                     written: sync.written(),
                     // A removed device gets no more keys, so it isn't waiting for any.
