@@ -40,6 +40,11 @@ pub(crate) fn check_page(workspace: &Workspace, last: &Round, today: &Ledger) {
         else {
             continue;
         };
+        if let Some(question) = it.finding.questions.first().filter(|it| last.level(it).is_some()) {
+            let framework = &last.ledger.framework;
+            let requirement = framework.localized(&framework.node(question).unwrap().text);
+            assert_ne!(row.title, requirement, "law 4");
+        }
         let has_slipped = it.actions.iter().any(|it| {
             it.is_overdue()
                 || (it.is_open() && it.first_due.is_some_and(|first| Some(first) < it.due))

@@ -337,7 +337,7 @@ fn print_work(item: &OpenItem, count: usize, characters: usize) -> Vec<String> {
 
 /// Returns the action. If there is none, or it only repeats the title, the facilitator's next step takes its place.
 fn describe_work(item: &OpenItem) -> String {
-    if !item.lacks_action() && item.action != tr!("brief-close-gap", subject = &item.title) {
+    if !item.lacks_action() && item.action != tr!("brief-close-gap", subject = &item.subject) {
         item.action.clone()
     } else if item.next_step.is_empty() {
         String::new()
@@ -373,8 +373,8 @@ mod tests {
 
     #[test]
     fn an_action_that_repeats_the_title_is_left_out() {
-        let [title, action, owner] = ["Backups", "Improve: Backups", "Ana"].map(str::to_owned);
-        let item = OpenItem { title, action, owner, ..OpenItem::default() };
+        let [subject, action, owner] = ["Backups", "Improve: Backups", "Ana"].map(str::to_owned);
+        let item = OpenItem { subject, action, owner, ..OpenItem::default() };
         assert_eq!(print_row(&item, 0, Limits::widest(|_| true)).work, ["Ana"]);
     }
 

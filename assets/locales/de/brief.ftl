@@ -9,7 +9,8 @@ brief-headline-too-few = Kein Ergebnis: { $n } von { $of } Fragen { $n ->
    *[other] sind
 } bewertet
 brief-headline-nothing-applies = Es gibt kein Ergebnis, weil keine Frage anwendbar ist
-brief-requirement-at = { $level }: { $text }
+brief-falls-short = Nicht erreicht
+brief-requirement-at = { $level }: „{ $text }“
 brief-levels-first = { $n ->
     [one] steht { $n } auf { $tier }
    *[other] stehen { $n } auf { $tier }

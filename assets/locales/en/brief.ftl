@@ -9,7 +9,8 @@ brief-headline-too-few = No result: { $n } of { $of } questions { $n ->
    *[other] are
 } rated
 brief-headline-nothing-applies = There is no result, because no question applies
-brief-requirement-at = { $level }: { $text }
+brief-falls-short = Falls short
+brief-requirement-at = { $level }: “{ $text }”
 brief-levels-first = { $n ->
     [one] { $n } is at { $tier }
    *[other] { $n } are at { $tier }

@@ -23,7 +23,7 @@ use muster_scoring::{
         AnswerValue,
         judgement::{JudgementKey, JudgementValue, Severity},
     },
-    framework::{Framework, ScaleOption},
+    framework::{Framework, Node, ScaleOption},
     score::explanation::{ValueNote, ValueSource},
 };
 use serde::Serialize;
@@ -47,6 +47,9 @@ pub struct BriefFinding {
     /// Title of the earlier review in which it was raised.
     pub since: Option<String>,
     pub title: String,
+    /// The title without the rating that Muster puts before a requirement.
+    #[serde(skip)]
+    pub(crate) subject: String,
     pub observation: String,
     /// Whether a facilitator wrote the observation in an earlier review.
     pub is_observed_earlier: bool,
@@ -96,7 +99,7 @@ impl BriefFinding {
 
     /// Returns the fields of an action that addresses the finding.
     pub fn action_entries(&self) -> Vec<ActionEntry> {
-        let mut entries = step_entries(&self.title, &self.next_step);
+        let mut entries = step_entries(&self.subject, &self.next_step);
         entries.extend(self.link_entries());
         entries
     }
@@ -277,13 +280,6 @@ pub(super) fn describe_finding(
     let standing = finding.questions.first().and_then(|it| find_standing(ranked, it));
     // For a question that has reached its goal, Muster's wording would describe a strength.
     let short = standing.filter(|it| it.falls_short());
-    let subject = nodes.first().map(|it| match (framework.short_title(it), standing) {
-        // A whole requirement as the title would read as a statement of fact, so its level comes first.
-        (text, Some(it)) if !is_short_title(text) => {
-            tr!("brief-requirement-at", level = reached_label(source.now, it), text = text)
-        }
-        (text, _) => text.to_owned(),
-    });
     let check = standing.and_then(|it| {
         let check = source.now.review.check_of(&it.question.id)?;
         Some(BriefCheck::new(source.workspace, framework, it.question, check).describe())
@@ -307,7 +303,14 @@ pub(super) fn describe_finding(
         number: it.number,
         state: it.state,
         since: it.since.clone(),
-        title: own_or(&finding.title, subject),
+        title: own_or(
+            &finding.title,
+            nodes.first().map(|it| suggest_title(source.now, it, standing)),
+        ),
+        subject: own_or(
+            &finding.title,
+            nodes.first().map(|it| framework.short_title(it).to_owned()),
+        ),
         observation: own_or(&finding.observation, check.or(reported)),
         rating,
         consequence: finding.consequence.clone(),
@@ -328,6 +331,27 @@ pub(super) fn describe_finding(
         is_sufficient: standing.is_some_and(|it| !it.is_low()),
         aim: standing.and_then(QuestionStanding::next_level).map(|it| it.id.clone()),
     }
+}
+
+/// Names a finding after its question. A requirement alone would read as a statement of fact, so its rating comes first.
+fn suggest_title(
+    now: ScoredReview<'_>,
+    question: &Node,
+    standing: Option<&QuestionStanding<'_>>,
+) -> String {
+    let text = now.framework.short_title(question);
+    let has_one_text = [&question.title, &question.text]
+        .into_iter()
+        .any(|it| now.framework.localized(it).is_empty());
+    let Some(it) = standing.filter(|_| has_one_text || !is_short_title(text)) else {
+        return text.to_owned();
+    };
+    let level = if it.falls_short() && level_numbers(now.framework, it, it.level()).is_some() {
+        tr!("brief-falls-short").to_owned()
+    } else {
+        reached_label(now, it)
+    };
+    tr!("brief-requirement-at", level = level, text = text)
 }
 
 /// Returns the facilitator's `text`, or else Muster's suggestion.

@@ -30,6 +30,9 @@ pub struct OpenItem {
     pub finding: Option<Name>,
     pub severity: Option<Severity>,
     pub title: String,
+    /// The words after which a finding's default action is named.
+    #[serde(skip)]
+    pub subject: String,
     /// Whether it rests on answers alone, while other subjects were checked.
     pub is_unchecked: bool,
     /// The consequence, or else what is missing; once the rating has recovered, that this isn't confirmed.
@@ -141,6 +144,7 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
             finding: Some(finding.id.clone()),
             severity: Some(finding.severity),
             title: finding.title.clone(),
+            subject: finding.subject.clone(),
             is_unchecked: source.has_checks
                 && finding.seen.is_none()
                 && !finding.questions.is_empty(),
