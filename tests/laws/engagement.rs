@@ -134,7 +134,7 @@ fn second_review(nora: &mut Consultant) {
     nora.ask_for("Release another £27,000 to isolate the cooling controls.");
     nora.finish("Alarms and recovery work now. The cooling is no safer than in January.");
     nora.assert_state("2.561", "T3 T7 T8", (4, 7));
-    assert_slip(nora, &["improved", "November", "4 of 7", "£27,000"]);
+    assert_slip(nora, &["improved", "controls answered on", "November", "4 of 7", "£27,000"]);
 }
 
 fn correction_and_autumn(nora: &mut Consultant) {

@@ -308,12 +308,18 @@ fn print_rows(items: &[OpenItem], limits: Limits) -> Vec<PrintedRow> {
 
 fn print_row(item: &OpenItem, nth: usize, limits: Limits) -> PrintedRow {
     let length = limits.characters();
+    let evidence =
+        if nth < limits.evidence { one_line(&item.evidence, length) } else { String::new() };
     let warning = if item.lacks_action() { tr!("board-no-action") } else { &item.delay };
     PrintedRow {
         severity: item.severity,
         title: starred_title(item, length),
         is_bold: item.severity.is_some(),
-        detail: if nth < limits.details { one_line(&item.detail, length) } else { String::new() },
+        detail: if nth < limits.details {
+            join_filled(&[&evidence, &one_line(&item.detail, length)], " ")
+        } else {
+            String::new()
+        },
         work: print_work(item, if nth < limits.details { MAX_OTHER_ACTIONS } else { 0 }, length),
         due: [item.due.clone(), warning.to_owned()],
         cost: [item.cost.clone(), item.overrun.clone()],

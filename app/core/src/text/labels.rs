@@ -846,6 +846,12 @@ pub fn describe_next_review(next: NextReview) -> String {
     }
 }
 
+/// Ends a text that a person wrote with a full stop, so that a sentence can follow.
+pub(crate) fn with_full_stop(text: &str) -> String {
+    let is_ended = text.is_empty() || text.ends_with(['.', '?', '!', '”', '“']);
+    if is_ended { text.to_owned() } else { format!("{text}.") }
+}
+
 /// Joins the `parts` that aren't empty.
 pub fn join_filled(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(separator)

@@ -7,6 +7,8 @@ pub(super) struct Limits {
     pub rows: usize,
     /// Rows that have their second line, and more than one action.
     pub details: usize,
+    /// Rows whose second line has the outcome of a check as well as the consequence.
+    pub evidence: usize,
     /// Lines of a list.
     pub lines: usize,
     /// Entries of a list that is set as one line.
@@ -21,6 +23,7 @@ impl Limits {
     const WIDEST: Self = Self {
         rows: 8,
         details: 8,
+        evidence: 8,
         lines: 6,
         names: 4,
         essentials: 12,
@@ -28,14 +31,17 @@ impl Limits {
         length: 12,
     };
 
-    /// Each stage is reached before the next begins, so that no part vanishes while another is long.
-    const STAGES: [Self; 6] = [
-        Self { rows: 5, details: 3, lines: 4, names: 3, essentials: 8, dimensions: 14, length: 10 },
-        Self { rows: 4, details: 2, lines: 3, names: 2, essentials: 5, dimensions: 14, length: 8 },
-        Self { rows: 3, details: 1, lines: 2, names: 1, essentials: 5, dimensions: 10, length: 6 },
-        Self { rows: 3, details: 0, lines: 1, names: 1, essentials: 3, dimensions: 6, length: 3 },
-        Self { rows: 2, details: 0, lines: 1, names: 0, essentials: 2, dimensions: 5, length: 3 },
-        Self { rows: 1, details: 0, lines: 0, names: 0, essentials: 0, dimensions: 1, length: 2 },
+    /// Values of the [parts](Self::parts). Each stage is reached before the next begins, so that no part vanishes while
+    /// another is long.
+    const STAGES: [[usize; 8]; 7] = [
+        // evidence, names, lines, essentials, details, length, rows, dimensions
+        [2, 3, 4, 8, 3, 10, 6, 14],
+        [1, 3, 3, 8, 2, 10, 5, 14],
+        [0, 2, 3, 5, 2, 8, 4, 14],
+        [0, 1, 2, 5, 1, 6, 3, 10],
+        [0, 1, 1, 3, 0, 3, 3, 6],
+        [0, 0, 1, 2, 0, 3, 2, 5],
+        [0, 0, 0, 0, 0, 2, 1, 1],
     ];
 
     /// Tightens the limits until the page `fits`, and then takes back the cuts that gained nothing.
@@ -70,9 +76,9 @@ impl Limits {
 
     /// Lowers one limit by one. Returns `false` if all are at their lowest.
     fn tighten(&mut self) -> bool {
-        for mut stage in Self::STAGES {
+        for stage in Self::STAGES {
             if let Some((limit, _)) =
-                self.parts().into_iter().zip(stage.parts()).find(|(now, lowest)| now > lowest)
+                self.parts().into_iter().zip(stage).find(|(now, lowest)| **now > *lowest)
             {
                 *limit -= 1;
                 return true;
@@ -82,8 +88,8 @@ impl Limits {
     }
 
     /// Returns the limits in the order in which they are lowered within a stage.
-    fn parts(&mut self) -> [&mut usize; 7] {
-        let Self { rows, details, lines, names, essentials, dimensions, length } = self;
-        [names, lines, essentials, details, length, rows, dimensions]
+    fn parts(&mut self) -> [&mut usize; 8] {
+        let Self { rows, details, evidence, lines, names, essentials, dimensions, length } = self;
+        [evidence, names, lines, essentials, details, length, rows, dimensions]
     }
 }

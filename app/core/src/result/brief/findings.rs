@@ -31,7 +31,10 @@ use serde::Serialize;
 use super::{BriefCheck, BriefSource, ScoredReview, is_short_title};
 use crate::{
     result::source_numbers,
-    text::{i18n::tr, labels},
+    text::{
+        i18n::tr,
+        labels::{self, with_full_stop},
+    },
 };
 
 /// Maximum number of strengths.
@@ -166,12 +169,6 @@ impl BriefFinding {
         ];
         lines.into_iter().flatten().collect()
     }
-}
-
-/// Ends a text that a person wrote with a full stop, so that a sentence can follow.
-fn with_full_stop(text: &str) -> String {
-    let is_ended = text.is_empty() || text.ends_with(['.', '?', '!', '”', '“']);
-    if is_ended { text.to_owned() } else { format!("{text}.") }
 }
 
 /// A subject that works. It is displayed with its level.

@@ -18,7 +18,7 @@ use crate::{
     text::{
         day::{format_month, format_near_day},
         i18n::tr,
-        labels::join_filled,
+        labels::{join_filled, with_full_stop},
         money::format_sums,
     },
 };
@@ -37,6 +37,8 @@ pub struct OpenItem {
     pub is_unchecked: bool,
     /// The consequence, or else what is missing; once the rating has recovered, that this isn't confirmed.
     pub detail: String,
+    /// The outcome of its check, if `detail` is the consequence.
+    pub evidence: String,
     /// The finding's action that is most delayed, or else due last.
     pub action: String,
     /// The finding's other open actions, in the order of the plan.
@@ -152,6 +154,7 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
                 Some(level) => tr!("board-unconfirmed", level = level),
                 None => describe_detail(finding).to_owned(),
             },
+            evidence: describe_evidence(finding),
             next_step: finding.own_next_step.clone(),
             ..work
         });
@@ -168,20 +171,30 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
 }
 
 fn describe_detail(finding: &BriefFinding) -> &str {
+    [&finding.consequence, describe_observation(finding)]
+        .into_iter()
+        .find(|it| !it.is_empty())
+        .unwrap_or(&finding.rating)
+}
+
+fn describe_evidence(finding: &BriefFinding) -> String {
+    if finding.seen.is_none() || finding.consequence.is_empty() || finding.is_observed_earlier {
+        return String::new();
+    }
+    with_full_stop(describe_observation(finding))
+}
+
+fn describe_observation(finding: &BriefFinding) -> &str {
     let seen = finding.seen.as_deref().unwrap_or_default();
     // Muster's own observation of a check is what was seen, after the checker's name.
-    let observation = if finding.seen.is_some() && finding.observation.ends_with(seen) {
+    if finding.seen.is_some() && finding.observation.ends_with(seen) {
         seen
     } else if finding.is_reported && finding.is_sufficient {
         // The sentence of that level would read as praise.
         &finding.rating
     } else {
         &finding.observation
-    };
-    [&finding.consequence, observation]
-        .into_iter()
-        .find(|it| !it.is_empty())
-        .unwrap_or(&finding.rating)
+    }
 }
 
 fn member_id(owner: Option<&ActionAssignee>) -> Option<MemberId> {
