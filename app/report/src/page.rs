@@ -115,7 +115,7 @@ impl PrintedPage {
         let mut printed = Self {
             frame: frame.clone(),
             title: page.title(),
-            summary: cut_to(&page.summary, SUMMARY_ROOM),
+            summary: page.dated(&cut_to(&page.summary, SUMMARY_ROOM)),
             decision: print_decision(&page.decision),
             scores,
             chart,
@@ -239,7 +239,7 @@ fn print_decision(text: &str) -> Option<[String; 3]> {
 
 /// Draws the dimensions. If there are too many, the weakest stay.
 fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<ChartScene>) {
-    let mut chart = page.scores.chart();
+    let mut chart = page.chart();
     let all = chart.rows.len();
     if all > limits.dimensions {
         chart.rows.retain(|it| it.now.is_some());

@@ -15,7 +15,8 @@ board-n-critical = { $n ->
     [one] One critical finding is
    *[other] { $n } critical findings are
 } open
-board-score-same = as in { $last }
+board-summary-of = In { $month } we wrote: “{ $text }”
+board-score-same = same as in { $last }
 board-score-up = up from { $before }
 board-score-down = down from { $before }
 board-tier-from = from { $min }

@@ -24,6 +24,7 @@ pub use self::{
 };
 use super::brief::{Brief, BriefFinding, ScoreTable, Statement};
 use crate::{
+    charts::scores::ScoreChart,
     plan::{PlanRoutine, PlanView, follow_plan},
     text::{day::format_month, i18n::tr},
 };
@@ -46,6 +47,8 @@ pub struct BoardSummary {
     pub status: String,
     /// The facilitator's own words.
     pub summary: String,
+    /// Month of the rating and the summary, if the review was finished in an earlier one.
+    pub rated_in: Option<String>,
     /// The decision that the board is asked for.
     pub decision: String,
     pub standing: Standing,
@@ -156,6 +159,8 @@ impl BoardSummary {
             headline: standing::state_headline(brief),
             status: source.count_open(),
             summary: brief.summary.clone(),
+            rated_in: Some(format_month(local_time::judged_on(review), today))
+                .filter(|it| !review.can_be_amended() && *it != format_month(today, today)),
             decision: plan
                 .request
                 .as_ref()
@@ -190,6 +195,25 @@ impl BoardSummary {
             "" => format!("{}.", self.headline),
             status => format!("{}.\n{status}.", self.headline),
         }
+    }
+
+    /// Puts the month before `summary` if that is past, because today's plan may have overtaken it.
+    pub fn dated(&self, summary: &str) -> String {
+        match &self.rated_in {
+            Some(month) if !summary.is_empty() => {
+                tr!("board-summary-of", month = month, text = summary)
+            }
+            Some(_) | None => summary.to_owned(),
+        }
+    }
+
+    /// Returns the chart of the dimensions. Its legend calls the scores of an earlier month by that month.
+    pub fn chart(&self) -> ScoreChart {
+        let mut chart = self.scores.chart();
+        if let Some(month) = &self.rated_in {
+            chart.legend[0].clone_from(month);
+        }
+        chart
     }
 
     /// Returns the items of `open` that are findings.

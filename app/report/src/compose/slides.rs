@@ -114,7 +114,7 @@ fn explain_asterisk<'a>(mut texts: impl Iterator<Item = &'a String>) -> String {
 /// States the result. The notes have the reasons for the tier.
 fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide {
     let sealed = facts.results_page.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
-    let mut chart = page.scores.chart();
+    let mut chart = page.chart();
     let mut notes =
         [vec![brief.lead()], to_lines(&brief.strengths), to_lines(&brief.firmness)].concat();
     notes.extend(brief.reasons.iter().chain(chart.rows.iter().map(|it| &it.description)).cloned());
@@ -130,7 +130,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
         topic: tr!("slides-scores"),
         title: page.headline.clone(),
         content: SlideContent::Scores(Box::new(ScoreSlide {
-            summary: page.summary.clone(),
+            summary: page.dated(&page.summary),
             chart,
             score: page.standing.score.clone(),
             change: page.standing.change.clone(),
