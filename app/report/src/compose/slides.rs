@@ -213,7 +213,13 @@ fn finding_card(brief: &Brief, item: &OpenItem) -> Option<FindingCard> {
         sequel: if item.lacks_action() {
             (tr!("brief-next-step"), finding.next_step.clone())
         } else {
-            (tr!("reports-action"), join_filled(&[&item.action_with_count(), &item.owner], "\n"))
+            (
+                tr!("reports-action"),
+                join_filled(
+                    &[&item.action_with_count(), &join_filled(&[&item.owner, &item.due], " · ")],
+                    "\n",
+                ),
+            )
         },
     })
 }
