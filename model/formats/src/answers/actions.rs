@@ -148,7 +148,7 @@ fn read_heading(heading: &str) -> Option<ActionColumn> {
             ),
         ),
         (ActionColumn::Status, has("status") || is("state stand progress fortschritt")),
-        (ActionColumn::Cost, has("cost")),
+        (ActionColumn::Cost, has("cost costs kosten")),
         (
             ActionColumn::Title,
             has(ACTION) && !has("id priority effort type date phase test taken level tier"),
@@ -335,7 +335,9 @@ impl EntryReader<'_> {
     }
 
     fn notation(&self, part: ActionColumn) -> Notation {
+        let column = self.mapping.column_of(&ColumnMeaning::Action(part));
         Notation::new(self.table.rows.iter().filter_map(|(_, row)| self.part(row, part)))
+            .with_heading(column.map_or("", |it| self.table.heading(it)))
     }
 
     fn find_typo(

@@ -82,6 +82,10 @@ fn swap_day_and_month(date: Date) -> Option<Date> {
     Date::new(year, day, month)
 }
 
+/// Words in a heading above costs that don't affect their unit.
+const COST_WORDS: &str = "cost costs in est estimate estimated approx expected planned indicative total net one-off \
+    action remediation kosten geschätzte geplante netto";
+
 /// The notation on which the clear cells of a column agree. It decides the others.
 #[derive(Debug)]
 pub(crate) struct Notation {
@@ -98,6 +102,17 @@ impl Notation {
         });
         let currencies = cells.filter_map(|it| Some(parse_cost(it, None)?.currency));
         Self { is_day_first: unanimous(orders), currency: unanimous(currencies) }
+    }
+
+    /// Takes the currency from a heading such as `Cost (£)`, unless a word in it may be a factor, as in `Cost (£ 000)`.
+    pub(crate) fn with_heading(self, heading: &str) -> Self {
+        let is_neutral = |word: &str| COST_WORDS.split(' ').any(|it| it == word);
+        let heading = heading.to_lowercase();
+        let words = heading.split(|it: char| it.is_whitespace() || "()[],.:/".contains(it));
+        let currencies = words
+            .filter(|it| !it.is_empty() && !is_neutral(it))
+            .map(|it| Some(parse_cost(&format!("{it} 1"), None)?.currency));
+        Self { currency: unanimous(currencies).flatten().or(self.currency), ..self }
     }
 
     pub(crate) fn day(&self, text: &str) -> Option<Date> {

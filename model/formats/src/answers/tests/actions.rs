@@ -26,6 +26,26 @@ fn a_missing_column_changes_nothing_and_an_empty_cell_removes_the_value() {
 }
 
 #[test]
+fn a_heading_gives_costs_their_currency_unless_it_has_a_factor() {
+    for (heading, cell, cost) in [
+        ("Cost (£)", "6000", "6000 GBP"),
+        ("Est. costs [CHF]", "6000", "6000 CHF"),
+        ("Kosten in Euro", "6000", "6000 EUR"),
+        ("Cost (£)", "€60", "60 EUR"),
+        ("Cost (£k)", "6", ""),
+        ("Cost (£ 000)", "6", ""),
+        ("Kosten in Tsd. €", "6", ""),
+    ] {
+        let row = read_plan(format!("Task;Status;{heading}\nOil the gate;open;{cell}\n"))
+            .actions
+            .remove(0);
+        let expected = cost.parse().ok().map(|it| ActionEntry::Cost(Some(it)));
+        assert_eq!(row.entries.get(1), expected.as_ref(), "{heading}");
+        assert_eq!(row.unread.is_empty(), expected.is_some(), "{heading}");
+    }
+}
+
+#[test]
 fn a_row_of_totals_is_no_action() {
     let rows =
         read_plan("Task,Cost\nTotal rewrite of the plan,£20\nSubtotal,£20\nTotal:,£20\n").actions;
