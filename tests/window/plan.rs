@@ -284,6 +284,17 @@ fn an_owner_is_chosen_from_the_list_or_typed() {
 }
 
 #[test]
+fn an_owner_who_became_a_member_later_is_offered_once() {
+    let mut test_review = test_review();
+    let owner = ActionEntry::Owner(Some(ActionAssignee::Named("Jonas Weber".to_owned())));
+    add_action(&mut test_review, 4, &[title("Oil the gate"), owner]);
+    let (mut window, _) = open_page(test_review.node_state());
+    let before = window.query_all_by_label("Jonas Weber").count();
+    press_anywhere(&mut window, "Owner: Name an owner");
+    assert_eq!(window.query_all_by_label("Jonas Weber").count(), before + 1);
+}
+
+#[test]
 fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);

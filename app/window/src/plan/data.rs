@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_base::{
     ids::{ActionId, MemberId},
+    names::is_same_name,
     time::Date,
 };
 use muster_core::{
@@ -55,8 +56,10 @@ impl<'a> PlanContext<'a> {
             .into_iter()
             .flat_map(|it| it.actions.values())
             .filter_map(|it| it.owner.clone());
-        let others: BTreeSet<_> =
-            owners.filter(|it| matches!(it, ActionAssignee::Named(_))).collect();
+        let is_member = |name: &str| members.iter().any(|it| is_same_name(&it.name, name));
+        let others: BTreeSet<_> = owners
+            .filter(|it| matches!(it, ActionAssignee::Named(name) if !is_member(name)))
+            .collect();
         members.into_iter().map(|it| ActionAssignee::Member(it.id)).chain(others).collect()
     }
 
