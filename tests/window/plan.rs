@@ -295,6 +295,12 @@ fn an_owner_who_became_a_member_later_is_offered_once() {
 }
 
 #[test]
+fn an_action_that_was_done_before_the_review_is_listed_as_well_as_counted() {
+    let (window, _) = open_page(test_review().node_state());
+    assert!(shows_text(&window, "3 actions") && shows(&window, "Done: Buy a second lock"));
+}
+
+#[test]
 fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);

@@ -52,7 +52,7 @@ pub struct PlanView {
     pub findings: Vec<PlanFinding>,
     /// Actions that belong to none of the findings.
     pub other_actions: Vec<PlanAction>,
-    /// Those of them that were closed before the review. They only count in the totals.
+    /// Those of them that were closed before the review.
     pub earlier_actions: Vec<PlanAction>,
     /// All resolved findings of the series, the latest first.
     pub fixed: Vec<FixedFinding>,

@@ -51,14 +51,15 @@ impl Rows<'_, '_> {
                     self.draw_finding(ui, view, review, it);
                 }
             }
-            if !view.findings.is_empty() && !view.other_actions.is_empty() {
+            let mut others = view.other_actions.iter().chain(&view.earlier_actions).peekable();
+            if !view.findings.is_empty() && others.peek().is_some() {
                 grid::group_row(ui, RowKey::OtherActions, |ui, column| {
                     if column == Column::Title {
                         grid::padded(ui, |ui| text::strong(ui, tr!("plan-other-actions")));
                     }
                 });
             }
-            for it in &view.other_actions {
+            for it in others {
                 self.draw_action(ui, view, it);
             }
             grid::wide_row(ui, RowKey::Total, |ui| grid::padded(ui, |ui| draw_totals(ui, view)));
