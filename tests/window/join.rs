@@ -117,6 +117,13 @@ fn one_card_leads_to_a_page_that_follows_the_request_until_the_admission() {
             joining(|sync, _| sync.relay_status = unreachable),
             "The relay can't be reached, so try another network or send a file.",
         ),
+        (
+            joining(|sync, _| {
+                sync.relay_status = RelayStatus::Failed(RelayProblem::Connection);
+                sync.switches.folder = Some("Security".to_owned());
+            }),
+            "Locate your team's shared folder",
+        ),
         (joining(|_, it| it.is_listed = true), "Your request has arrived."),
         (joining(|_, it| it.words = Some("amber canal".to_owned())), "these words: amber canal"),
         (joining(|_, it| it.refusal = Some("it was used".to_owned())), "not accepted: it was used"),

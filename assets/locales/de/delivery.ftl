@@ -49,4 +49,5 @@ delivery-reply-late = Die Antworten kamen nach dem Ende des Sammelns. Sie zähle
 delivery-reply-too-late = Die Antworten kamen nach dem Abschluss und zählen nicht.
 delivery-reply-unread = Dieses Gerät kann die Antworten aus der Datei nicht übernehmen. Senden Sie die Datei zurück und bitten Sie darum, die Antworten erneut zu senden.
 delivery-reply-file = Senden Sie die Datei an { $name }. Nur Leitung und Moderation können die Antworten darin lesen.
+delivery-locate = Wählen Sie den geteilten Ordner Ihres Teams oder senden Sie eine Datei.
 delivery-no-relay = Das Relay ist nicht erreichbar: Versuchen Sie ein anderes Netzwerk oder senden Sie eine Datei.

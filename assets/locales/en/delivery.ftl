@@ -49,4 +49,5 @@ delivery-reply-late = Their answers came after collecting ended. They count once
 delivery-reply-too-late = Their answers came too late for the finished review, and don't count.
 delivery-reply-unread = This device can't import the answers in their file. Send them the file, and ask them to send their answers again.
 delivery-reply-file = Send it to { $name }. Only those who lead the review can read the answers in it.
+delivery-locate = Locate your team's shared folder, or send a file.
 delivery-no-relay = The relay can't be reached, so try another network or send a file.

@@ -12,7 +12,7 @@ use muster_model::{
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{
-        SyncedWorkspace,
+        SyncQuestion, SyncedWorkspace,
         delivery::{Delivery, DeliveryStage, is_facilitator},
     },
     replica::{BundleSummary, ReplyReason},
@@ -87,6 +87,7 @@ pub fn describe_delivery(
         });
     }
     let (headline, sentence, file) = match stage {
+        DeliveryStage::Saved if lacks_folder(synced) => send(tr!("delivery-locate").to_owned()),
         DeliveryStage::Saved if synced.sync.mode == NetworkMode::Off => {
             send(tr!("delivery-send-file").to_owned())
         }
@@ -144,7 +145,7 @@ pub fn describe_joining(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
         (tr!("join-listed"), None)
     } else if status.is_in_folder {
         (tr!("join-in-folder"), None)
-    } else if synced.sync.mode == NetworkMode::Off {
+    } else if synced.sync.mode == NetworkMode::Off && !lacks_folder(synced) {
         (tr!("join-by-file"), file)
     } else {
         (describe_way_on(synced), file)
@@ -163,8 +164,15 @@ pub fn describe_words(synced: &SyncedWorkspace) -> Option<String> {
     Some(tr!("join-words", name = &status.inviter, words = status.words.as_ref()?))
 }
 
+/// Returns whether the team has a shared folder that the user has neither located nor declined.
+fn lacks_folder(synced: &SyncedWorkspace) -> bool {
+    synced.sync_questions().iter().any(|it| matches!(it, SyncQuestion::Folder(_)))
+}
+
 fn describe_way_on(synced: &SyncedWorkspace) -> &'static str {
-    if synced.sync.relay_status.problem().is_some() {
+    if lacks_folder(synced) {
+        tr!("delivery-locate")
+    } else if synced.sync.relay_status.problem().is_some() {
         tr!("delivery-no-relay")
     } else {
         tr!("delivery-offline-means")
