@@ -112,7 +112,7 @@ fn first_plan(nora: &mut Consultant) {
     nora.complete_routine("message", 72);
     nora.ask_for("");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
-    nora.assert_page(&["In January we wrote", "was March", "72"]);
+    nora.assert_page(&["From our review in January", "was March", "72"]);
 }
 
 fn second_review(nora: &mut Consultant) {

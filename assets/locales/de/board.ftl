@@ -15,7 +15,7 @@ board-n-critical = { $n ->
     [one] Eine kritische Feststellung ist
    *[other] { $n } kritische Feststellungen sind
 } offen
-board-summary-of = Unser Fazit im { $month }: „{ $text }“
+board-summary-of = Aus unserer Bewertung im { $month }: „{ $text }“
 board-score-same = unverändert seit { $last }
 board-score-up = gestiegen von { $before }
 board-score-down = gesunken von { $before }

@@ -15,7 +15,7 @@ board-n-critical = { $n ->
     [one] One critical finding is
    *[other] { $n } critical findings are
 } open
-board-summary-of = In { $month } we wrote: “{ $text }”
+board-summary-of = From our review in { $month }: “{ $text }”
 board-score-same = same as in { $last }
 board-score-up = up from { $before }
 board-score-down = down from { $before }
