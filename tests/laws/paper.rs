@@ -6,9 +6,13 @@ use std::{fs, path::Path, sync::Arc};
 
 use muster_base::{
     ids::{ActionId, Name, ReviewId},
+    money::CostTotal,
     time::Date,
 };
-use muster_core::{result::brief::Brief, text::i18n::Locale};
+use muster_core::{
+    result::brief::Brief,
+    text::{i18n::Locale, money::format_sums},
+};
 use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry, AddressedFinding},
@@ -29,6 +33,8 @@ use muster_scoring::{
 use muster_world::{NOW, World};
 
 use crate::series::FACILITATOR;
+
+const COST: &str = "1234567 CHF";
 
 /// Typesets the page of `review`, and counts its words. Returns the English one as Markdown.
 pub(crate) fn check_fit(workspace: &Workspace, review: ReviewId, today: Date) -> String {
@@ -102,7 +108,7 @@ fn crowded_review(framework: &Arc<Framework>, words: &str) -> (Workspace, Review
                 ActionEntry::Title(text(150)),
                 ActionEntry::Owner(Some(ActionAssignee::Named(text(70)))),
                 ActionEntry::Due(Some(NOW.date())),
-                ActionEntry::Cost(Some("1234567 CHF".parse().unwrap())),
+                ActionEntry::Cost(Some(COST.parse().unwrap())),
                 ActionEntry::Finding(Some(AddressedFinding { id, aim: None })),
             ]
             .map(|it| (ActionId::from_bytes([number; 16]), it)),
@@ -135,7 +141,10 @@ fn forty_findings_with_long_names_are_listed_or_counted_on_one_page() {
         let open =
             Brief::new(&workspace, &workspace.reviews[&review]).unwrap().open_findings().count();
         let (listed, late) = (page.matches("| **").count(), page.matches(", overdue").count());
-        let rest = format!("and {} more in the report, {} delayed", open - listed, 40 - late);
+        let cost = COST.parse().unwrap();
+        let cost = format_sums(&CostTotal::new(vec![Some(&cost); 40 - late]));
+        let rest =
+            format!("and {} more in the report, {} delayed · {cost}", open - listed, 40 - late);
         assert!(listed > 0 && page.contains(&rest), "{rest}: {page}");
     }
 }

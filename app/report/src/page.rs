@@ -5,6 +5,7 @@
 mod height;
 mod limits;
 
+use muster_base::money::CostTotal;
 use muster_core::{
     charts::{ChartScene, scores::draw_scores},
     result::page::{
@@ -13,6 +14,7 @@ use muster_core::{
     text::{
         i18n::tr,
         labels::{self, join_filled},
+        money::format_sums,
     },
 };
 use muster_scoring::answer::judgement::Severity;
@@ -57,7 +59,7 @@ pub struct PrintedPage {
     pub open_heading: String,
     pub total: String,
     pub rows: Vec<PrintedRow>,
-    /// Counts the rows that are left out.
+    /// Counts the rows that are left out, with their cost, so that the total adds up.
     pub more_rows: String,
     pub lists: Vec<PrintedList>,
     /// Lists that are set as one line each: label and text.
@@ -127,7 +129,7 @@ impl PrintedPage {
                 String::new()
             },
             rows: print_rows(listed, limits),
-            more_rows: count_rows(rest),
+            more_rows: join_filled(&[&count_rows(rest), &add_costs(rest)], " · "),
             lists,
             remarks: remarks.into_iter().filter_map(|it| print_remark(it, limits)).collect(),
             footnote: shorten(&page.footnote, 400),
@@ -221,6 +223,10 @@ pub(crate) fn count_rows(rest: &[OpenItem]) -> String {
         0 => count_more(rest.len()),
         late => tr!("board-more-late", n = rest.len(), late = late),
     }
+}
+
+fn add_costs(items: &[OpenItem]) -> String {
+    format_sums(&CostTotal::new(items.iter().flat_map(|it| &it.sums).map(Some)))
 }
 
 /// Returns as much of `text` as `room` holds, on one line.

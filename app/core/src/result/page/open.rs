@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use muster_base::{
     ids::{MemberId, Name},
-    money::CostTotal,
+    money::{CostTotal, Money},
     time::Date,
 };
 use muster_model::content::action::ActionAssignee;
@@ -54,6 +54,9 @@ pub struct OpenItem {
     pub delay: String,
     /// Cost of all its actions that weren't dropped.
     pub cost: String,
+    /// The same as a sum for each currency.
+    #[serde(skip)]
+    pub sums: Vec<Money>,
     /// Their first cost, if that was lower.
     pub overrun: String,
 }
@@ -105,6 +108,7 @@ impl OpenItem {
             },
             delay: describe_delay(lead, today),
             cost: format_sums(&cost),
+            sums: cost.sums,
             overrun: if has_risen {
                 tr!("board-was", value = format_sums(&first))
             } else {
