@@ -291,14 +291,17 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
 
 /// Steps and strengths are only examples, so those that are left out aren't counted, and none repeats an essential.
 fn print_lists(page: &BoardSummary, essentials: &PrintedList, limits: Limits) -> Vec<PrintedList> {
-    let print = |list| PrintedList::new(list, limits.lines, limits.characters());
-    let examples = |list| {
-        let mut list = PrintedList { more: String::new(), ..print(list) };
+    let print = |list, count| PrintedList::new(list, count, limits.characters());
+    let examples = |list, count| {
+        let mut list = PrintedList { more: String::new(), ..print(list, count) };
         list.lines.retain(|it| !essentials.lines.contains(it));
         (!list.lines.is_empty()).then_some(list)
     };
-    let fixed = (!page.fixed.entries.is_empty()).then(|| print(&page.fixed));
-    [examples(&page.steps), fixed, examples(&page.strengths)].into_iter().flatten().collect()
+    let fixed = (!page.fixed.entries.is_empty()).then(|| print(&page.fixed, limits.lines));
+    [examples(&page.steps, limits.lines), fixed, examples(&page.strengths, limits.strengths)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Without a heading, the other actions would seem to belong to the last finding.

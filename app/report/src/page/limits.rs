@@ -11,6 +11,8 @@ pub(super) struct Limits {
     pub evidence: usize,
     /// Lines of a list.
     pub lines: usize,
+    /// Lines of the list of strengths.
+    pub strengths: usize,
     /// Entries of a list that is set as one line.
     pub names: usize,
     pub essentials: usize,
@@ -25,6 +27,7 @@ impl Limits {
         details: 8,
         evidence: 8,
         lines: 6,
+        strengths: 3,
         names: 4,
         essentials: 12,
         dimensions: 14,
@@ -33,15 +36,15 @@ impl Limits {
 
     /// Values of the [parts](Self::parts). Each stage is reached before the next begins, so that no part vanishes while
     /// another is long.
-    const STAGES: [[usize; 8]; 7] = [
-        // evidence, names, lines, essentials, details, length, rows, dimensions
-        [2, 3, 4, 8, 3, 10, 6, 14],
-        [1, 3, 3, 8, 2, 10, 5, 14],
-        [0, 2, 3, 5, 2, 8, 4, 14],
-        [0, 1, 2, 5, 1, 6, 3, 10],
-        [0, 1, 1, 3, 0, 3, 3, 6],
-        [0, 0, 1, 2, 0, 3, 2, 5],
-        [0, 0, 0, 0, 0, 2, 1, 1],
+    const STAGES: [[usize; 9]; 7] = [
+        // evidence, strengths, names, lines, essentials, details, length, rows, dimensions
+        [2, 3, 3, 4, 8, 3, 10, 6, 14],
+        [1, 2, 3, 3, 8, 2, 10, 5, 14],
+        [0, 0, 2, 3, 5, 2, 8, 4, 14],
+        [0, 0, 1, 2, 5, 1, 6, 3, 10],
+        [0, 0, 1, 1, 3, 0, 3, 3, 6],
+        [0, 0, 0, 1, 2, 0, 3, 2, 5],
+        [0, 0, 0, 0, 0, 0, 2, 1, 1],
     ];
 
     /// Tightens the limits until the page `fits`, and then takes back the cuts that gained nothing.
@@ -88,8 +91,18 @@ impl Limits {
     }
 
     /// Returns the limits in the order in which they are lowered within a stage.
-    fn parts(&mut self) -> [&mut usize; 8] {
-        let Self { rows, details, evidence, lines, names, essentials, dimensions, length } = self;
-        [evidence, names, lines, essentials, details, length, rows, dimensions]
+    fn parts(&mut self) -> [&mut usize; 9] {
+        let Self {
+            rows,
+            details,
+            evidence,
+            lines,
+            strengths,
+            names,
+            essentials,
+            dimensions,
+            length,
+        } = self;
+        [evidence, strengths, names, lines, essentials, details, length, rows, dimensions]
     }
 }
