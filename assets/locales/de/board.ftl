@@ -43,7 +43,7 @@ board-measured = Gemessen
 board-figure = { $figure } im { $month }
 board-routines = Routinen
 board-overdue-routines = Überfällige Routinen
-board-not-checked = Nicht geprüft.
+board-not-checked = In der Bewertung nicht geprüft.
 board-rated-by = { $people ->
     [one] Eine Person hat
    *[other] { $people } Personen haben
@@ -65,7 +65,7 @@ board-checked-none = Antworten sind Selbstauskünfte.
 board-checked = Wir haben { $n } geprüft.
 board-checked-before = Wir haben { $n } schon früher geprüft.
 board-checked-earlier = Wir haben { $n } geprüft, davon { $earlier } schon früher.
-board-signed-by = Freigegeben von { $names }
+board-signed-by = Bewertung freigegeben von { $names }
 board-corrected = Korrigiert am { $day }
 board-finding-titled = Feststellung { $n }: { $title }
 board-see-finding = Siehe Feststellung { $n }

@@ -43,7 +43,7 @@ board-measured = Measured
 board-figure = { $figure } in { $month }
 board-routines = Routines
 board-overdue-routines = Overdue routines
-board-not-checked = Not checked.
+board-not-checked = Not checked in the review.
 board-rated-by = { $people ->
     [one] One person
    *[other] { $people } people
@@ -65,7 +65,7 @@ board-checked-none = Answers are self-reported.
 board-checked = We checked { $n }.
 board-checked-before = We checked { $n } in an earlier review.
 board-checked-earlier = We checked { $n }, including { $earlier } in an earlier review.
-board-signed-by = Signed by { $names }
+board-signed-by = Review signed by { $names }
 board-corrected = Corrected on { $day }
 board-finding-titled = Finding { $n }: { $title }
 board-see-finding = See finding { $n }

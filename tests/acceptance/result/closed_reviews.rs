@@ -365,7 +365,7 @@ fn concurrent_finishes_are_reported_until_a_correction_replaces_both() {
     ben.ok(&["review", "correct", "--reason", "Finished twice", "--yes"]);
     ben.ok(&["review", "finish", "--yes"]);
     ben.sync_with(ana);
-    assert!(ana.page().contains("Signed by Ben"));
+    assert!(ana.page().contains("Review signed by Ben"));
     assert_eq!(ana.json(&["result"])["coverage"]["people"], 2);
     assert_eq!(ana.json(&["verify"])["report"]["signatures"], 3);
 }

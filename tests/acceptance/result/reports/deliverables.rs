@@ -350,9 +350,12 @@ fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["answer", "M8", "5"]);
     ana.ok(&["answer", "M8", "5", "--for", "Paul"]);
-    assert_lacks(&ana.page(), &["*\n- ", "* Not checked."]);
+    assert_lacks(&ana.page(), &["*\n- ", "* Not checked in the review."]);
     ana.ok(&["check", "L2", "2", "--tested", "No plan."]);
-    assert_has(ana.page().split("What works").nth(1).unwrap(), &["*\n", "* Not checked."]);
+    assert_has(
+        ana.page().split("What works").nth(1).unwrap(),
+        &["*\n", "* Not checked in the review."],
+    );
 }
 
 #[test]
@@ -403,8 +406,8 @@ fn signers_are_named_and_their_notes_stay_in_the_record() {
         "Ana, Eva Lind",
     );
     ana.ok(&["review", "finish", "--yes", "--note", "Paul is too kind"]);
-    assert_has(&page_and_slides(&ana), &["Signed by Ana", "Eva Lind"]);
-    assert_lacks(&ana.page(), &["Signed by Ana, Eva"]);
+    assert_has(&page_and_slides(&ana), &["Review signed by Ana", "Eva Lind"]);
+    assert_lacks(&ana.page(), &["Review signed by Ana, Eva"]);
     let report = export(&ana, "md", &[]);
     assert_has(&report, &["| Ana | signed ", "with a note in the record"]);
     assert_lacks(&sections(&report, &["Signatures"]), &["Paul"]);

@@ -18,7 +18,7 @@ use super::{
 fn the_rating_is_signed_and_the_plan_is_todays() {
     let (_folder, ana) = review_with_a_critic();
     assert_has(&ana.page(), &["Draft:", "no action"]);
-    assert_lacks(&ana.page(), &["Signed by"]);
+    assert_lacks(&ana.page(), &["signed by"]);
     ana.ok(&["review", "finish", "--yes"]);
     let review = ana.review();
     ana.ok(&["action", "add", "--finding", "1", "Buy a lock", "--cost", "3000 EUR"]);
@@ -28,7 +28,7 @@ fn the_rating_is_signed_and_the_plan_is_todays() {
     for text in [ana.page(), export(&ana, "pptx", &[]), export(&ana, "docx", &[])] {
         assert_has(
             &text,
-            &["Buy a lock", "€3,000", "Fund the lock", "Signed by Ana", &review.fingerprint],
+            &["Buy a lock", "€3,000", "Fund the lock", "Review signed by Ana", &review.fingerprint],
         );
         assert_lacks(&text, &["Draft:"]);
     }
