@@ -185,9 +185,12 @@ impl AnswerTable {
                 ActionColumn::Title if is_plan => self.has_words(column),
                 ActionColumn::Title => self.cells(column).any(|it| words(it).nth(2).is_some()),
                 ActionColumn::Owner | ActionColumn::Due | ActionColumn::Cost => true,
-                ActionColumn::Status => {
-                    (is_plan || has_word(heading, ACTION)) && self.has_words(column)
+                ActionColumn::Status if is_plan || has_word(heading, ACTION) => {
+                    self.has_words(column)
                 }
+                ActionColumn::Status => found
+                    .get(&ActionColumn::Title)
+                    .is_some_and(|title| self.is_status_of(column, *title)),
                 ActionColumn::Closed => {
                     is_plan
                         || found.contains_key(&ActionColumn::Status)
@@ -218,11 +221,22 @@ impl AnswerTable {
                 || !self.headings.iter().any(|it| it != "node" && has_word(it, SUBJECT))
                     && find(ActionColumn::Status).or(find(ActionColumn::Due)).is_some()
         });
-        let is_progress = |column: usize| {
-            most(self.cells(column), |it| propose_status(it).status.is_some())
-                && !self.cells(column).any(|it| has_word(it, "implemented compliant met umgesetzt"))
-        };
-        find(ActionColumn::Id).is_some() || is_titled && self.rating_columns().all(is_progress)
+        find(ActionColumn::Id).is_some()
+            || is_titled && self.rating_columns().all(|it| self.is_progress(it))
+    }
+
+    /// Returns whether a column has the words for the progress of work, and none of a rating.
+    fn is_progress(&self, column: usize) -> bool {
+        most(self.cells(column), |it| propose_status(it).status.is_some())
+            && !self.cells(column).any(|it| has_word(it, "implemented compliant met umgesetzt"))
+    }
+
+    /// Returns whether `column` tells the progress of the actions in `title`, rather than that of the questions.
+    fn is_status_of(&self, column: usize, title: usize) -> bool {
+        let filled = self.rows.iter().filter(|it| !it.1.cell(column).trim().is_empty());
+        column > title
+            && self.is_progress(column)
+            && most(filled, |it| !it.1.cell(title).trim().is_empty())
     }
 }
 

@@ -118,3 +118,19 @@ fn too_many_actions_or_questions_are_one_problem() {
     let found = import_questions(&SourceFile { path: "a.csv", bytes: text.as_bytes() });
     assert!(matches!(found, Err(ImportError::TooLarge(_))));
 }
+
+#[test]
+fn a_status_after_an_action_is_its_own_unless_it_rates_the_question() {
+    for (headings, cells, status) in [
+        ("Score,Action,Status", "2,Oil the gate,Done", Some("done")),
+        ("Score,Status,Action", "2,Done,Oil the gate", None),
+        ("Score,Action,Status", "2,Oil the gate,Implemented", None),
+        ("Score,Action,Status", "2,Oil the gate,Done\nGV.RM-02,3,,Done", None),
+        ("Action,Status", "Oil the gate,In progress", None),
+    ] {
+        let text = format!("Ref,{headings}\nGV.RM-01,{cells}\n");
+        let action = read("nist-csf-2.0", &text).actions.remove(0);
+        assert_eq!(action.status.map(ActionState::status_name), status, "{text}");
+        assert!(action.unread.is_empty(), "{text}");
+    }
+}
