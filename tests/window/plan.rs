@@ -651,3 +651,31 @@ fn the_owner_is_next_after_the_title_of_a_new_action() {
     }
     assert_eq!(stored_plan(&window).actions.len(), 2);
 }
+
+#[test]
+fn typing_fills_the_focused_cell() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_review_with_gap(&folder);
+    window.state_mut().state_mut().go(Screen::Plan);
+    wait_until(&mut window, |it| shows_text(it, "Add an action to “"));
+    for (title, owner) in [("Oil the gate", "Marit Bos"), ("Lock it", "Marit")] {
+        edit_cell(&mut window, "Add an action to “", title, egui::Key::Tab);
+        for (field, typed, shown) in
+            [("Owner", owner, "Marit Bos"), ("Due", "15 June 2099", "15 Jun")]
+        {
+            let name = format!("{field}: {title}");
+            wait_until(&mut window, |it| {
+                it.query_by_label(&name).is_some_and(|it| it.accesskit_node().is_focused())
+            });
+            for letter in typed.chars() {
+                window.event(egui::Event::Text(letter.to_string()));
+                window.step();
+            }
+            press_key(&mut window, egui::Key::Tab);
+            wait_until(&mut window, |it| {
+                let cell = it.query_by_role_and_label(Role::Button, &name);
+                cell.and_then(|it| it.value()).is_some_and(|it| it.starts_with(shown))
+            });
+        }
+    }
+}

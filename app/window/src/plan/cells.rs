@@ -39,7 +39,6 @@ pub(super) struct CellEdits(BTreeMap<(ActionId, TypedField), CellEdit>);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum TypedField {
     Title,
-    /// The name of an owner who isn't a member.
     Owner,
     Due,
     Cost,
@@ -100,7 +99,7 @@ impl TypedField {
         Ok(match (self, typed.trim()) {
             (Self::Title, text) => ActionEntry::Title(text.to_owned()),
             (Self::Owner, "") => ActionEntry::Owner(None),
-            (Self::Owner, name) => ActionEntry::Owner(Some(ActionAssignee::Named(name.to_owned()))),
+            (Self::Owner, name) => ActionEntry::Owner(Some(context.owner_named(name))),
             (Self::Due, "") => ActionEntry::Due(None),
             (Self::Due, text) => ActionEntry::Due(Some(
                 parse_due_day(text, context.today).ok_or(tr!("labels-day-wrong"))?,
@@ -151,6 +150,7 @@ impl<'a, 'b> Rows<'a, 'b> {
     /// Draws a title, a due date or a cost, or its editor.
     pub(super) fn draw_value(&mut self, ui: &mut Ui, action: &Action, field: TypedField) {
         let name = format!("{}: {}", field.label(), action.title);
+        self.edit_on_typing(ui, action, field);
         if self.draw_editor(ui, (action.id, field), &name) {
             return;
         }
@@ -198,6 +198,7 @@ impl<'a, 'b> Rows<'a, 'b> {
         let (workspace, name) =
             (self.context.workspace, format!("{}: {}", tr!("plan-owner"), action.title));
         ui.horizontal_top(|ui| {
+            self.edit_on_typing(ui, action, TypedField::Owner);
             if self.draw_editor(ui, (action.id, TypedField::Owner), &name) {
                 return;
             }
@@ -261,6 +262,13 @@ impl<'a, 'b> Rows<'a, 'b> {
         self.edits().values().filter_map(|it| it.new_row.as_ref()).any(|it| it.finding.is_none())
     }
 
+    /// Lets typing replace the value of the focused cell, as in a spreadsheet.
+    fn edit_on_typing(&mut self, ui: &Ui, action: &Action, field: TypedField) {
+        if cell::is_typed_into(ui) && !self.edits().contains_key(&(action.id, field)) {
+            self.begin_edit(action, field);
+        }
+    }
+
     fn begin_edit(&mut self, action: &Action, field: TypedField) {
         let typed = field.text(action);
         self.edits().insert(
@@ -316,7 +324,7 @@ impl<'a, 'b> Rows<'a, 'b> {
         }
         let field = cell::editor(ui, name, key.1.hint(), &mut edit.typed);
         // The click that opened the field was outside of it, and would take its focus away.
-        if has_appeared {
+        if has_appeared && !cell::is_typed_into(ui) {
             cell::focus_editor(ui, &edit.typed);
         }
         edit.problem.take_if(|_| field.changed());

@@ -63,6 +63,20 @@ impl<'a> PlanContext<'a> {
         members.into_iter().map(|it| ActionAssignee::Member(it.id)).chain(others).collect()
     }
 
+    /// Returns the only possible owner with this name or first name, or else somebody new.
+    pub(super) fn owner_named(&self, typed: &str) -> ActionAssignee {
+        let mut owners = self.possible_owners();
+        owners.retain(|it| {
+            let name = labels::action_owner(self.workspace, it);
+            is_same_name(&name, typed)
+                || name.split_once(' ').is_some_and(|it| is_same_name(it.0, typed))
+        });
+        owners
+            .pop()
+            .filter(|_| owners.is_empty())
+            .unwrap_or_else(|| ActionAssignee::Named(typed.to_owned()))
+    }
+
     /// Returns the intent that sets fields of actions in this plan.
     pub fn change_actions(&self, entries: Vec<(ActionId, ActionEntry)>) -> ChangeActions {
         ChangeActions { assessment: self.review.assessment, review: Some(self.review.id), entries }

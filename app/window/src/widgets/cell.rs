@@ -32,6 +32,13 @@ pub fn value(ui: &mut Ui, name: &str, shown: &str, ink: Color32) -> Response {
     response.on_hover_cursor(CursorIcon::PointingHand)
 }
 
+/// Returns whether text is typed while this cell has the focus. A space only presses its [`value`].
+pub fn is_typed_into(ui: &Ui) -> bool {
+    let id = ui.make_persistent_id("cell");
+    let is_text = |it: &egui::Event| matches!(it, egui::Event::Text(text) if text != " ");
+    ui.memory(|it| it.has_focus(id)) && ui.input(|it| it.events.iter().any(is_text))
+}
+
 /// Focuses the [`editor`] of this cell, and selects its text.
 pub fn focus_editor(ui: &Ui, typed: &str) {
     let (id, mut state) = (ui.make_persistent_id("cell"), TextEditState::default());
