@@ -679,3 +679,20 @@ fn typing_fills_the_focused_cell() {
         }
     }
 }
+
+#[test]
+fn an_owner_typed_before_the_new_row_appears_is_kept() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_review_with_gap(&folder);
+    window.state_mut().state_mut().go(Screen::Plan);
+    wait_until(&mut window, |it| shows_text(it, "Add an action to “"));
+    press_anywhere(&mut window, "Add an action to “");
+    window.event(egui::Event::Text("Lock it".to_owned()));
+    window.key_down(egui::Key::Tab);
+    window.event(egui::Event::Text("Marit".to_owned()));
+    wait_until(&mut window, |it| {
+        it.query_by_label("Owner: Lock it")
+            .and_then(|it| it.value())
+            .is_some_and(|it| it == "Marit")
+    });
+}

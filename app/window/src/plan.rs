@@ -60,8 +60,8 @@ pub struct Drafts {
 pub struct PlanDraft {
     view: PageMemo<(ReviewId, Date), PlanView>,
     cells: BTreeMap<AssessmentId, cells::CellEdits>,
-    /// The action that was just typed. Its owner gets the focus once its row appears.
-    typed_action: Option<ActionId>,
+    /// The action that was just typed, and the text typed since. Its owner gets that and the focus once its row appears.
+    typed_action: Option<(ActionId, String)>,
     risk: Option<findings::RiskForm>,
     completion: Option<routines::CompletionForm>,
     /// The action in the open form, for each workspace.
@@ -96,6 +96,21 @@ impl PlanDraft {
     /// Closes the part behind “More”, because another page is shown.
     pub fn leave(&mut self) {
         self.detail = None;
+    }
+
+    /// Keeps the text that is typed before the row of a new action appears.
+    fn keep_early_text(&mut self, ui: &Ui) {
+        let Some((_, early)) = &mut self.typed_action else { return };
+        if ui.ctx().text_edit_focused() {
+            return;
+        }
+        ui.input_mut(|input| {
+            input.events.retain(|event| {
+                let egui::Event::Text(text) = event else { return true };
+                early.push_str(text);
+                false
+            });
+        });
     }
 
     /// Opens the form for an existing action. Plan shows it.
@@ -165,6 +180,7 @@ pub fn ui(
     cx: &mut PageContext<'_, Drafts>,
     draw_replies: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
 ) {
+    cx.drafts.page.keep_early_text(ui);
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let workspace = synced.workspace.as_ref();
     let Some(framework) = workspace.framework_of(review) else {

@@ -198,6 +198,11 @@ impl<'a, 'b> Rows<'a, 'b> {
         let (workspace, name) =
             (self.context.workspace, format!("{}: {}", tr!("plan-owner"), action.title));
         ui.horizontal_top(|ui| {
+            if let Some((_, early)) =
+                self.cx.drafts.page.typed_action.take_if(|it| it.0 == action.id)
+            {
+                cell::type_into(ui, early);
+            }
             self.edit_on_typing(ui, action, TypedField::Owner);
             if self.draw_editor(ui, (action.id, TypedField::Owner), &name) {
                 return;
@@ -215,9 +220,6 @@ impl<'a, 'b> Rows<'a, 'b> {
                 None => self.placeholder(ui, action, tr!("plan-set-owner")),
             };
             if let Some(button) = self.draw_button(ui, &name, &shown, ink) {
-                if self.cx.drafts.page.typed_action.take_if(|it| *it == action.id).is_some() {
-                    button.request_focus();
-                }
                 draw_menu(ui, button, &name, |ui| self.draw_owners(ui, action));
             }
         });
@@ -344,7 +346,7 @@ impl<'a, 'b> Rows<'a, 'b> {
             let goes_on =
                 is_entered || ui.input(|it| it.key_pressed(Key::Tab) && !it.modifiers.shift);
             if is_new && goes_on && !self.edits().contains_key(&key) {
-                self.cx.drafts.page.typed_action = Some(key.0);
+                self.cx.drafts.page.typed_action = Some((key.0, String::new()));
             }
             ui.ctx().request_repaint();
         }

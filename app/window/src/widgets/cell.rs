@@ -39,6 +39,15 @@ pub fn is_typed_into(ui: &Ui) -> bool {
     ui.memory(|it| it.has_focus(id)) && ui.input(|it| it.events.iter().any(is_text))
 }
 
+/// Focuses this cell, and hands it text that was typed before it appeared.
+pub fn type_into(ui: &Ui, typed: String) {
+    let id = ui.make_persistent_id("cell");
+    ui.memory_mut(|it| it.request_focus(id));
+    if !typed.is_empty() {
+        ui.input_mut(|it| it.events.push(egui::Event::Text(typed)));
+    }
+}
+
 /// Focuses the [`editor`] of this cell, and selects its text.
 pub fn focus_editor(ui: &Ui, typed: &str) {
     let (id, mut state) = (ui.make_persistent_id("cell"), TextEditState::default());
