@@ -190,8 +190,10 @@ pub fn on_error(err: &FolderError) -> Advice {
     }
 }
 
-/// Returns the skipped files to tell the user about. These exclude the locked files of former devices, whose key never
-/// comes: an owner who leaves writes the last file only for the devices of that time, which then write its content again.
+/// Returns the skipped files to tell the user about.
+///
+/// These exclude the locked files of former devices, whose key never comes. An owner who leaves writes the last file
+/// only for the devices of that time, which then write its content again.
 pub fn skipped_files<'a>(workspace: &Workspace, status: &'a FolderStatus) -> Vec<&'a SkippedFile> {
     let is_from_former = |file: &SkippedFile| {
         let mut devices = workspace.events.iter().map(|it| it.device);

@@ -42,7 +42,7 @@ pub struct OpenItem {
     /// The finding's action that is most delayed, or else due last.
     pub action: String,
     /// The finding's other open actions, in the order of the plan.
-    pub other_actions: Vec<OpenItem>,
+    pub other_actions: Vec<Self>,
     /// The next step that a facilitator wrote for the finding.
     #[serde(skip)]
     pub next_step: String,
