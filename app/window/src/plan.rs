@@ -95,7 +95,7 @@ impl PlanDetail {
 impl PlanDraft {
     /// Closes the part behind “More”, because another page is shown.
     pub fn leave(&mut self) {
-        self.detail = None;
+        (self.detail, self.typed_action) = (None, None);
     }
 
     /// Keeps the text that is typed before the row of a new action appears.

@@ -342,10 +342,11 @@ impl<'a, 'b> Rows<'a, 'b> {
         } else if has_focus || (edit.problem.is_some() && !is_entered) {
             self.edits().insert(key, edit);
         } else {
+            let adds_row = is_new && !edit.typed.trim().is_empty();
             self.save(key, edit);
             let goes_on =
                 is_entered || ui.input(|it| it.key_pressed(Key::Tab) && !it.modifiers.shift);
-            if is_new && goes_on && !self.edits().contains_key(&key) {
+            if adds_row && goes_on && !self.edits().contains_key(&key) {
                 self.cx.drafts.page.typed_action = Some((key.0, String::new()));
             }
             ui.ctx().request_repaint();
