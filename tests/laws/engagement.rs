@@ -9,6 +9,7 @@ use muster_model::{
     content::action::{ActionEntry, ActionState},
     review::CorrectReview,
 };
+use muster_report::ReportKind;
 use muster_scoring::answer::judgement::{
     CheckMethod::{Document, Tested},
     FindingStatus,
@@ -45,6 +46,7 @@ fn every_page_of_eighteen_months_shows_the_delay_and_the_overrun() {
     second_review(&mut nora);
     correction_and_autumn(&mut nora);
     third_review(&mut nora);
+    late_repair(&mut nora);
 }
 
 fn first_review(nora: &mut Consultant) {
@@ -112,7 +114,7 @@ fn first_plan(nora: &mut Consultant) {
     nora.complete_routine("message", 72);
     nora.ask_for("");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
-    nora.assert_page(&["From our review in January", "was March", "72"]);
+    nora.assert_page(&["The depots are hard to enter", "was March", "72"]);
 }
 
 fn second_review(nora: &mut Consultant) {
@@ -191,6 +193,15 @@ fn third_review(nora: &mut Consultant) {
     assert_slip(nora, &["September", "was May 2027", "5 of 8"]);
     let counts = nora.view().counts();
     assert_eq!((counts.done, counts.dropped, counts.total()), (6, 1, 8));
+}
+
+/// January's summary says that the cooling can be attacked, so it moves from the page to the report.
+fn late_repair(nora: &mut Consultant) {
+    nora.go_to("2028-07-03");
+    nora.settle("T7", FindingStatus::Resolved, "");
+    nora.assert_page(&["marked as fixed on 3 July"]);
+    let has_summary = |kind| nora.markdown(kind).contains("can still be attacked");
+    assert!(!has_summary(ReportKind::Page) && has_summary(ReportKind::Report));
 }
 
 #[track_caller]

@@ -15,7 +15,6 @@ board-n-critical = { $n ->
     [one] Eine kritische Feststellung ist
    *[other] { $n } kritische Feststellungen sind
 } offen
-board-summary-of = Aus unserer Bewertung im { $month }: „{ $text }“
 board-score-same = unverändert seit { $last }
 board-score-up = gestiegen von { $before }
 board-score-down = gesunken von { $before }
@@ -37,13 +36,14 @@ board-steps = Nächste Schritte
 board-steps-towards = Nächste Schritte zur Stufe { $tier }
 board-fixed = Behoben
 board-fixed-since = Behoben seit { $month }: { $n } von { $of }
+board-marked-fixed = { $title } (am { $day } als behoben vermerkt)
 board-worse = Verschlechtert
 board-accepted = Risiko akzeptiert
 board-measured = Gemessen
 board-figure = { $figure } im { $month }
 board-routines = Routinen
 board-overdue-routines = Überfällige Routinen
-board-not-checked = In der Bewertung nicht geprüft.
+board-not-checked = Nicht geprüft.
 board-rated-by = { $people ->
     [one] Eine Person hat
    *[other] { $people } Personen haben

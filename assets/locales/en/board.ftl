@@ -15,7 +15,6 @@ board-n-critical = { $n ->
     [one] One critical finding is
    *[other] { $n } critical findings are
 } open
-board-summary-of = From our review in { $month }: “{ $text }”
 board-score-same = same as in { $last }
 board-score-up = up from { $before }
 board-score-down = down from { $before }
@@ -37,13 +36,14 @@ board-steps = Next steps
 board-steps-towards = Next steps towards { $tier }
 board-fixed = Fixed
 board-fixed-since = Fixed since { $month }: { $n } of { $of }
+board-marked-fixed = { $title } (marked as fixed on { $day })
 board-worse = Worse
 board-accepted = Risk accepted
 board-measured = Measured
 board-figure = { $figure } in { $month }
 board-routines = Routines
 board-overdue-routines = Overdue routines
-board-not-checked = Not checked in the review.
+board-not-checked = Not checked.
 board-rated-by = { $people ->
     [one] One person
    *[other] { $people } people

@@ -27,6 +27,7 @@ use muster_model::{
     series::ChangeSettings,
     snapshot::{Review, Workspace},
 };
+use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
 use muster_scoring::answer::{
     Answer, AnswerRoute, AnswerValue,
     judgement::{CheckMethod, Decision, FindingStatus, JudgementKey, Severity},
@@ -244,6 +245,15 @@ impl Consultant {
         let (review, texts) = (self.review().id, vec![(JudgementKey::Summary, summary.to_owned())]);
         self.commit(&WriteJudgement { review, texts, shown: ShownTexts::new() });
         self.commit(&FinishReview { review, note: String::new() });
+    }
+
+    pub(super) fn markdown(&self, kind: ReportKind) -> String {
+        let (workspace, review) = (&self.workspace, &self.review());
+        let source =
+            ReportSource { workspace, review, framework: workspace.framework_of(review).unwrap() };
+        let options = ReportOptions { kind, today: self.now.date(), ..ReportOptions::default() };
+        String::from_utf8(make_report(source, &options, ReportFormat::Markdown).unwrap().bytes)
+            .unwrap()
     }
 
     fn set_fields(&mut self, id: ActionId, entries: Vec<ActionEntry>) {

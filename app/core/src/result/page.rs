@@ -25,8 +25,11 @@ pub use self::{
 use super::brief::{Brief, BriefFinding, ScoreTable, Statement};
 use crate::{
     charts::scores::ScoreChart,
-    plan::{PlanRoutine, PlanView, follow_plan},
-    text::{day::format_month, i18n::tr},
+    plan::{FixedFinding, PlanRoutine, PlanView, follow_plan},
+    text::{
+        day::{format_month, format_near_day},
+        i18n::tr,
+    },
 };
 
 /// Room for the facilitator's summary on the printed page.
@@ -45,9 +48,9 @@ pub struct BoardSummary {
     pub headline: String,
     /// Counts the open findings, without a full stop.
     pub status: String,
-    /// The facilitator's own words.
+    /// The facilitator's own words. They are left out once a finding is resolved in a later month, as they may call it open.
     pub summary: String,
-    /// Month of the rating and the summary, if the review was finished in an earlier one.
+    /// Month of the rating, if the review was finished in an earlier one.
     pub rated_in: Option<String>,
     /// The decision that the board is asked for.
     pub decision: String,
@@ -154,13 +157,17 @@ impl BoardSummary {
         let ((open, total), previous) = (open::list_open(&source), source.previous_name());
         let accepted = source.findings.iter().filter(|it| it.state == FindingState::RiskAccepted);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
+        let rated_on = local_time::judged_on(review);
+        let is_later =
+            |day| day > rated_on && format_month(day, today) != format_month(rated_on, today);
+        let is_overtaken = plan.fixed.iter().filter_map(|it| it.decided_on).any(is_later);
         Self {
             day: today,
             headline: standing::state_headline(brief),
             status: source.count_open(),
-            summary: brief.summary.clone(),
-            rated_in: Some(format_month(local_time::judged_on(review), today))
-                .filter(|it| !review.can_be_amended() && *it != format_month(today, today)),
+            summary: if is_overtaken { String::new() } else { brief.summary.clone() },
+            rated_in: (!review.can_be_amended() && is_later(today))
+                .then(|| format_month(rated_on, today)),
             decision: plan
                 .request
                 .as_ref()
@@ -194,16 +201,6 @@ impl BoardSummary {
         match self.status.as_str() {
             "" => format!("{}.", self.headline),
             status => format!("{}.\n{status}.", self.headline),
-        }
-    }
-
-    /// Puts the month before `summary` if that is past, because today's plan may have overtaken it.
-    pub fn dated(&self, summary: &str) -> String {
-        match &self.rated_in {
-            Some(month) if !summary.is_empty() => {
-                tr!("board-summary-of", month = month, text = summary)
-            }
-            Some(_) | None => summary.to_owned(),
         }
     }
 
@@ -310,12 +307,19 @@ impl PageSource<'_> {
     fn fixed(&self) -> PageList {
         let PlanView { fixed, raised, since, day, .. } = self.plan;
         let month = format_month(since.unwrap_or(*day), *day);
-        let entries = fixed.iter().map(|it| &it.finding).map(|it| {
+        let entries = fixed.iter().map(|FixedFinding { finding: it, decided_on, .. }| {
             let seen = it.seen.as_deref().filter(|it| !it.is_empty());
             let subject =
                 self.framework.and_then(|of| Some(of.short_title(of.node(it.question.as_ref()?)?)));
             let quoted = tr!("labels-quoted", text = &it.title);
-            self.entry(seen.or(subject).unwrap_or(&quoted), Some(true), it.seen.as_ref())
+            let title = seen.or(subject).unwrap_or(&quoted);
+            let Some(decided_on) = decided_on.filter(|_| it.seen.is_none()) else {
+                return self.entry(title, Some(true), it.seen.as_ref());
+            };
+            // No check can be recorded after the review, so Muster doesn't know whether there was one.
+            let text =
+                tr!("board-marked-fixed", title = title, day = format_near_day(decided_on, *day));
+            PageEntry { is_met: Some(true), ..PageEntry::plain(text) }
         });
         PageList::new(
             tr!("board-fixed-since", month = month, n = fixed.len(), of = *raised),

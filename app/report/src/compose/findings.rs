@@ -19,11 +19,15 @@ pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
         return Vec::new();
     };
     let mut out = Vec::new();
-    for (heading, text, room) in [
-        (tr!("report-section-summary"), &page.summary, SUMMARY_ROOM),
-        (tr!("brief-request"), &page.decision, DECISION_ROOM),
+    for (heading, text, is_on_page) in [
+        (
+            tr!("report-section-summary"),
+            &brief.summary,
+            page.summary == brief.summary && SUMMARY_ROOM.holds(&page.summary),
+        ),
+        (tr!("brief-request"), &page.decision, DECISION_ROOM.holds(&page.decision)),
     ] {
-        if !room.holds(text) {
+        if !is_on_page {
             out.extend([Block::Heading(heading.to_owned()), Block::Text(text.clone())]);
         }
     }

@@ -130,7 +130,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
         topic: tr!("slides-scores"),
         title: page.headline.clone(),
         content: SlideContent::Scores(Box::new(ScoreSlide {
-            summary: page.dated(&page.summary),
+            summary: page.summary.clone(),
             chart,
             score: page.standing.score.clone(),
             change: page.standing.change.clone(),

@@ -350,12 +350,9 @@ fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["answer", "M8", "5"]);
     ana.ok(&["answer", "M8", "5", "--for", "Paul"]);
-    assert_lacks(&ana.page(), &["*\n- ", "* Not checked in the review."]);
+    assert_lacks(&ana.page(), &["*\n- ", "* Not checked."]);
     ana.ok(&["check", "L2", "2", "--tested", "No plan."]);
-    assert_has(
-        ana.page().split("What works").nth(1).unwrap(),
-        &["*\n", "* Not checked in the review."],
-    );
+    assert_has(ana.page().split("What works").nth(1).unwrap(), &["*\n", "* Not checked."]);
 }
 
 #[test]
