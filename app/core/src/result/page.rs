@@ -158,15 +158,12 @@ impl BoardSummary {
         let accepted = source.findings.iter().filter(|it| it.state == FindingState::RiskAccepted);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
         let rated_on = local_time::judged_on(review);
-        let is_later =
-            |day| day > rated_on && format_month(day, today) != format_month(rated_on, today);
-        let is_overtaken = plan.fixed.iter().filter_map(|it| it.decided_on).any(is_later);
         Self {
             day: today,
             headline: standing::state_headline(brief),
             status: source.count_open(),
-            summary: if is_overtaken { String::new() } else { brief.summary.clone() },
-            rated_in: (!review.can_be_amended() && is_later(today))
+            summary: source.current_summary(),
+            rated_in: (!review.can_be_amended() && is_in_later_month(today, rated_on))
                 .then(|| format_month(rated_on, today)),
             decision: plan
                 .request
@@ -230,6 +227,18 @@ impl PageSource<'_> {
         let [then, now] = [before.as_of, local_time::judged_on(self.review)]
             .map(|it| format_month(it, self.plan.day));
         if then == now { before.review.clone() } else { then }
+    }
+
+    /// Returns the summary, unless a finding was resolved in a later month than the review or its last correction.
+    fn current_summary(&self) -> String {
+        let corrected = self.review.corrections.last().map(|it| local_time::local_day(it.at));
+        let written = corrected.unwrap_or_else(|| local_time::judged_on(self.review));
+        let mut fixes = self.plan.fixed.iter().filter_map(|it| it.decided_on);
+        if fixes.any(|it| is_in_later_month(it, written)) {
+            String::new()
+        } else {
+            self.brief.summary.clone()
+        }
     }
 
     fn count_open(&self) -> String {
@@ -349,6 +358,14 @@ impl PageSource<'_> {
             .map(|it| self.entry(&it.title, Some(false), self.review.check_of(&it.question)));
         PageList::new(tr!("board-worse"), entries)
     }
+}
+
+fn is_in_later_month(day: Date, other: Date) -> bool {
+    let [month, other] = [day, other].map(|it| {
+        let (year, month, _) = it.parts();
+        (year, month)
+    });
+    month > other
 }
 
 /// Returns the latest figure of each routine with the one before it, newest first.
