@@ -188,9 +188,12 @@ impl AnswerTable {
                 ActionColumn::Status if is_plan || has_word(heading, ACTION) => {
                     self.has_words(column)
                 }
-                ActionColumn::Status => found
-                    .get(&ActionColumn::Title)
-                    .is_some_and(|title| self.is_status_of(column, *title)),
+                ActionColumn::Status => {
+                    is_one_of(heading, "status state stand progress fortschritt")
+                        && found
+                            .get(&ActionColumn::Title)
+                            .is_some_and(|title| self.is_status_of(column, *title))
+                }
                 ActionColumn::Closed => {
                     is_plan
                         || found.contains_key(&ActionColumn::Status)

@@ -123,7 +123,11 @@ impl Notation {
     }
 
     pub(crate) fn cost(&self, text: &str) -> Option<Money> {
-        parse_cost(text, self.currency.as_ref())
+        parse_cost(text, self.currency.as_ref()).or_else(|| {
+            // Euros may have a full stop between the thousands.
+            self.currency.as_ref().filter(|it| it.code() == "EUR")?;
+            parse_cost(&format!("{text} €"), None)
+        })
     }
 }
 

@@ -31,6 +31,7 @@ fn a_heading_gives_costs_their_currency_unless_it_has_a_factor() {
         ("Cost (£)", "6000", "6000 GBP"),
         ("Est. costs [CHF]", "6000", "6000 CHF"),
         ("Kosten in Euro", "6000", "6000 EUR"),
+        ("Kosten (€)", "6.000", "6000 EUR"),
         ("Cost (£)", "€60", "60 EUR"),
         ("Cost (£k)", "6", ""),
         ("Cost (£ 000)", "6", ""),
@@ -123,6 +124,7 @@ fn too_many_actions_or_questions_are_one_problem() {
 fn a_status_after_an_action_is_its_own_unless_it_rates_the_question() {
     for (headings, cells, status) in [
         ("Score,Action,Status", "2,Oil the gate,Done", Some("done")),
+        ("Score,Action,Evidence status", "2,Oil the gate,Done", None),
         ("Score,Status,Action", "2,Done,Oil the gate", None),
         ("Score,Action,Status", "2,Oil the gate,Implemented", None),
         ("Score,Action,Status", "2,Oil the gate,Done\nGV.RM-02,3,,Done", None),
