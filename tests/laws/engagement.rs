@@ -114,7 +114,7 @@ fn first_plan(nora: &mut Consultant) {
     nora.complete_routine("message", 72);
     nora.ask_for("");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
-    nora.assert_page(&["The depots are hard to enter", "was March", "72"]);
+    nora.assert_page(&["The depots are hard to enter", "January: 2.3 of 5", "was March", "72"]);
 }
 
 fn second_review(nora: &mut Consultant) {

@@ -45,6 +45,9 @@ pub(crate) fn check_page(workspace: &Workspace, last: &Round, today: &Ledger) {
             let requirement = framework.localized(&framework.node(question).unwrap().text);
             assert_ne!(row.title, requirement, "law 4");
         }
+        if row.title.starts_with("Falls short") && it.finding.observation.is_empty() {
+            assert_ne!(row.detail, it.finding.rating, "the title has said so");
+        }
         let has_slipped = it.actions.iter().any(|it| {
             it.is_overdue()
                 || (it.is_open() && it.first_due.is_some_and(|first| Some(first) < it.due))

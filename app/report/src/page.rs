@@ -255,7 +255,10 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
         it.title = shorten(&it.title, 44);
     }
     chart.legend = chart.legend.map(|it| shorten(&it, 16));
-    let heading = page.standing.describe_score();
+    let heading = match (page.standing.describe_score(), &page.rated_in) {
+        (score, Some(month)) if !score.is_empty() => format!("{month}: {score}"),
+        (score, _) => score,
+    };
     if chart.rows.iter().all(|it| it.now.is_none()) {
         return (PrintedList { heading, ..PrintedList::default() }, None);
     }

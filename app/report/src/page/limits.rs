@@ -39,7 +39,7 @@ impl Limits {
     const STAGES: [[usize; 9]; 7] = [
         // evidence, strengths, names, lines, essentials, details, length, rows, dimensions
         [2, 3, 3, 4, 8, 3, 10, 6, 14],
-        [1, 2, 3, 3, 8, 2, 10, 5, 14],
+        [1, 1, 3, 3, 8, 2, 10, 5, 14],
         [0, 0, 2, 3, 5, 2, 8, 4, 14],
         [0, 0, 1, 2, 5, 1, 6, 3, 10],
         [0, 0, 1, 1, 3, 0, 3, 3, 6],

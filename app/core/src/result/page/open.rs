@@ -156,7 +156,7 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
                 && !finding.questions.is_empty(),
             detail: match &finding.recovered_to {
                 Some(level) => tr!("board-unconfirmed", level = level),
-                None => describe_detail(finding).to_owned(),
+                None => describe_detail(source, finding).to_owned(),
             },
             evidence: describe_evidence(finding),
             next_step: finding.own_next_step.clone(),
@@ -174,11 +174,15 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
     (items, format_sums(&add_costs(&counted)))
 }
 
-fn describe_detail(finding: &BriefFinding) -> &str {
+/// The rating is the last resort, for a title that only names the subject.
+fn describe_detail<'a>(source: &PageSource<'_>, finding: &'a BriefFinding) -> &'a str {
+    let subject =
+        source.framework.and_then(|it| Some(it.short_title(it.node(finding.questions.first()?)?)));
+    let rating = if subject == Some(finding.title.as_str()) { finding.rating.as_str() } else { "" };
     [&finding.consequence, describe_observation(finding)]
         .into_iter()
         .find(|it| !it.is_empty())
-        .unwrap_or(&finding.rating)
+        .unwrap_or(rating)
 }
 
 fn describe_evidence(finding: &BriefFinding) -> String {
