@@ -10,13 +10,15 @@ const HEIGHT: f32 = 745.0;
 const WIDTH: f32 = 482.0;
 /// Distance between two lines, relative to the size of the type.
 const LINE: f32 = 1.35;
-/// A heading with the space around it.
+/// A heading of one line, with the space around it.
 const HEADING: f32 = 32.0;
+const HEADING_SIZE: f32 = 11.0;
 
 /// Returns whether `page` fits on one sheet.
 pub(super) fn fits(page: &PrintedPage) -> bool {
     let [subject, day] = &page.frame.head;
     let chart = page.chart.as_ref().map_or(0.0, |it| it.height * 0.75);
+    let chart_width = page.chart.as_ref().map_or(WIDTH, |it| it.width * 0.75);
     let parts = [
         if page.frame.has_logo { 36.0 } else { 0.0 },
         regular(subject, 9.0, 280.0).max(regular(day, 9.0, 190.0)) + 8.0,
@@ -25,8 +27,10 @@ pub(super) fn fits(page: &PrintedPage) -> bool {
         page.decision.as_ref().map_or(0.0, |[_, first, rest]| {
             42.0 + bold(first, 12.0, 456.0) + regular(rest, 10.0, 456.0)
         }),
-        (HEADING + chart + regular(&page.scores.more, 9.0, WIDTH))
-            .max(list_height(&page.essentials, 144.0)),
+        (heading_height(&page.scores.heading, chart_width)
+            + chart
+            + regular(&page.scores.more, 9.0, WIDTH))
+        .max(list_height(&page.essentials, 144.0)),
         if page.rows.is_empty() { 0.0 } else { HEADING },
         page.rows.iter().map(row_height).sum(),
         regular(&page.more_rows, 12.0, WIDTH),
@@ -37,9 +41,14 @@ pub(super) fn fits(page: &PrintedPage) -> bool {
     parts.iter().sum::<f32>() <= HEIGHT
 }
 
+fn heading_height(text: &str, width: f32) -> f32 {
+    HEADING + (bold(text, HEADING_SIZE, width) - HEADING_SIZE * LINE).max(0.0)
+}
+
 fn list_height(list: &PrintedList, width: f32) -> f32 {
     let lines = list.lines.iter().map(|it| &it.1).chain([&list.more]).filter(|it| !it.is_empty());
-    HEADING + lines.map(|it| regular(it, 9.5, width) + 3.0).sum::<f32>()
+    heading_height(&list.heading, width)
+        + lines.map(|it| regular(it, 9.5, width) + 3.0).sum::<f32>()
 }
 
 fn row_height(row: &PrintedRow) -> f32 {
