@@ -137,7 +137,6 @@ fn draw_cell(ui: &mut Ui, column: Column, site: &SiteSummary, notice: &str) {
         }
         (Column::Change, Some(it)) => {
             text::optional(ui, text::body, &join_parts(&[&it.change, &it.difference]));
-            text::optional(ui, text::small, &it.reservation);
         }
         (Column::Findings, _) => {
             text::optional(ui, text::body, &site.findings);

@@ -95,7 +95,7 @@ fn print_sites(session: &CliSession, out: &mut CliOutput) -> Result<Vec<SiteSumm
         rows.push(vec![
             it.name.clone(),
             dates::join_parts(&[&rating.result, &rating.score, &it.rated]),
-            dates::join_parts(&[&rating.change, &rating.difference, &rating.reservation]),
+            dates::join_parts(&[&rating.change, &rating.difference]),
             dates::join_parts(&[&it.findings, &it.critical]),
             dates::join_parts(&[&it.stage, &it.deadline]),
         ]);

@@ -22,8 +22,6 @@ pub struct ShortRating {
     pub change: String,
     /// The change of the score, with its sign.
     pub difference: String,
-    /// Says that a higher score isn't all progress.
-    pub reservation: String,
 }
 
 impl ShortRating {
@@ -62,10 +60,6 @@ impl ShortRating {
                         tr!("home-tier-before", tier = before)
                     }
                 };
-            } else if let Statement::ScoreChange { trend: Trend::Higher, .. } = statement {
-                tr!("home-no-progress").clone_into(&mut rating.reservation);
-            } else if let Statement::ScoreChange { trend: Trend::PartlyRisen, .. } = statement {
-                tr!("home-some-progress").clone_into(&mut rating.reservation);
             }
         }
         Some(rating)
