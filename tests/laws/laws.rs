@@ -6,9 +6,13 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::result::brief::{Brief, Statement, Trend};
+use muster_core::result::{
+    brief::{Brief, Statement, Trend},
+    comparison::{ComparedReview, ComparisonPage, ReviewPair},
+};
 use muster_model::{
     content::retrospect::{Cause, Causes},
+    series::compare::Movement,
     snapshot::{Workspace, findings::FindingState},
 };
 
@@ -33,6 +37,7 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
         let causes = &workspace.retrospect(review).unwrap().causes;
         a_change_has_its_cause(now, before, causes);
         only_progress_is_called_progress(now, before, causes);
+        a_question_that_moved_shows_both_ratings(workspace, now, before);
     }
     the_page_does_not_contradict_itself(now);
     no_one_is_told_what_no_one_said(now);
@@ -40,6 +45,17 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
     reasons_name_the_tier_and_the_next_one(now);
     every_count_has_its_whole(now);
     no_deliverable_says_who_answered_what(workspace, now, before);
+}
+
+fn a_question_that_moved_shows_both_ratings(workspace: &Workspace, now: &Round, before: &Round) {
+    let [before, after] = [before, now]
+        .map(|it| ComparedReview::new(workspace, &workspace.reviews[&it.review]).unwrap());
+    let page = ComparisonPage::new(&ReviewPair { before, after });
+    for row in page.groups.iter().flat_map(|it| &it.1) {
+        if matches!(row.movement, Movement::Improved | Movement::Regressed) {
+            assert!(row.texts.iter().all(|it| !it.is_empty() && it != "–"), "{row:?}");
+        }
+    }
 }
 
 fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {

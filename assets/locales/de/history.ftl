@@ -28,7 +28,6 @@ history-same = { $n ->
 }
 history-tier-higher = Die Stufe ist höher als vorher.
 history-tier-lower = Die Stufe ist niedriger als vorher.
-history-tier-neither = Die Stufe ist in keinem der beiden bestimmt.
 history-tier-same = Die Stufe ist dieselbe.
 history-tier-now = Die Stufe ist jetzt bestimmt und war es vorher nicht.
 history-tier-gone = Die Stufe ist nicht mehr bestimmt.

@@ -28,7 +28,6 @@ history-same = { $n ->
 }
 history-tier-higher = The tier is higher than before.
 history-tier-lower = The tier is lower than before.
-history-tier-neither = The tier is not determined in either review.
 history-tier-same = The tier is the same.
 history-tier-now = The tier is now determined; previously it was not.
 history-tier-gone = The tier is no longer determined.

@@ -16,7 +16,7 @@ use muster_model::{
 };
 use muster_scoring::{
     framework::{Framework, RulePlace},
-    score::{ReviewOutcome, ScoringInputs, Tier},
+    score::{QuestionValue, ReviewOutcome, ScoringInputs, Tier},
 };
 
 use crate::{
@@ -96,14 +96,22 @@ impl ComparedReview {
         })
     }
 
-    /// Formats the figure of `node`. The score of a dimension is rounded as in the result of this review.
-    fn format_figure(&self, node: &NodeId, figure: Option<&Exact>) -> String {
-        let Some(figure) = figure else { return "–".to_owned() };
+    /// Formats the figure of `node`, or names its level if the scale has no numbers. The score of a dimension is rounded
+    /// as in the result of this review.
+    fn format_rating(&self, node: &NodeId, figure: Option<&Exact>) -> Option<String> {
+        let Some(figure) = figure else { return self.level_label(node).map(str::to_owned) };
         let mut measures = self.outcome.measures.iter();
         measures
             .find(|it| it.node.as_ref() == Some(node) && it.value.as_ref() == Some(figure))
             .and_then(|it| brief::format_score(&self.framework, it))
-            .unwrap_or_else(|| labels::format_figure(figure))
+            .or_else(|| Some(labels::format_figure(figure)))
+    }
+
+    fn level_label(&self, question: &NodeId) -> Option<&str> {
+        let outcome = self.outcome.questions.get(question)?;
+        let QuestionValue::Value { .. } = outcome.value else { return None };
+        let scale = self.framework.scale_of(self.framework.node(question)?)?;
+        Some(self.framework.localized(&scale.options.get(outcome.option?)?.label))
     }
 }
 
@@ -149,7 +157,7 @@ pub struct ComparisonPage {
     pub before: Option<TierBadge>,
     /// Tier after.
     pub after: Option<TierBadge>,
-    /// Change of the tier, as a sentence.
+    /// Change of the tier, as a sentence; empty if neither review has one.
     pub sentence: String,
     /// The causes of the difference, a sentence each.
     pub causes: Vec<String>,
@@ -183,7 +191,7 @@ pub struct ComparisonRow {
     pub before: Option<Exact>,
     /// Figure after, if there is one.
     pub after: Option<Exact>,
-    /// Both figures as text; a dash for one that is missing.
+    /// Both ratings as text; a dash for one that is missing.
     pub texts: [String; 2],
     /// Kind of change.
     pub movement: Movement,
@@ -219,15 +227,15 @@ impl ComparisonPage {
             changed_conditions: changed_conditions(&comparison),
             dimensions: comparison.dimensions.iter().map(row).collect(),
             groups: group_changes(&comparison, &row),
-            unchanged: tr!("history-same", n = count_unchanged(&comparison)),
+            unchanged: tr!("history-same", n = count_unchanged(&comparison, after)),
         }
     }
 }
 
 /// Counts the questions with the same value in both reviews. Those that weren't asked or don't apply have none.
-fn count_unchanged(comparison: &Comparison) -> usize {
+fn count_unchanged(comparison: &Comparison, after: &ComparedReview) -> usize {
     let unchanged = comparison.questions.iter().filter(|it| it.movement == Movement::Unchanged);
-    unchanged.filter(|it| it.after.is_some()).count()
+    unchanged.filter(|it| after.format_rating(&it.id, it.after.as_ref()).is_some()).count()
 }
 
 fn movement_label(movement: Movement, parts: &BTreeMap<Cause, Exact>) -> &'static str {
@@ -250,7 +258,7 @@ fn describe_tier_change(comparison: &Comparison) -> String {
     let text = match comparison.movement {
         Movement::Improved => tr!("history-tier-higher"),
         Movement::Regressed => tr!("history-tier-lower"),
-        Movement::Unchanged if new_tier.is_none() => tr!("history-tier-neither"),
+        Movement::Unchanged if new_tier.is_none() => "",
         Movement::Unchanged => tr!("history-tier-same"),
         Movement::New => tr!("history-tier-now"),
         Movement::NotReconfirmed | Movement::NoLongerApplies | Movement::Removed => {
@@ -283,9 +291,10 @@ fn comparison_row(pair: &ReviewPair, it: &ComparedNode, causes: &Causes) -> Comp
         before: it.before.clone(),
         after: it.after.clone(),
         texts: [
-            pair.before.format_figure(&it.id, it.before.as_ref()),
-            pair.after.format_figure(&it.id, it.after.as_ref()),
-        ],
+            pair.before.format_rating(it.was.as_ref().unwrap_or(&it.id), it.before.as_ref()),
+            pair.after.format_rating(&it.id, it.after.as_ref()),
+        ]
+        .map(|it| it.unwrap_or_else(|| "–".to_owned())),
         movement: it.movement,
         label: match (it.movement, &it.after) {
             (Movement::Unchanged, None) => "",

@@ -134,18 +134,20 @@ fn draw_review_choice(ui: &mut Ui, draft: &mut ChangesDraft, choices: &[(ReviewI
 }
 
 fn draw_comparison(ui: &mut Ui, page: &ComparisonPage, draft: &mut ChangesDraft) {
-    card(ui, |ui| {
-        let half = ui.available_width() / 2.0;
-        table::row(ui, &[half, half], |row| {
-            row.cell(|ui| draw_badge(ui, tr!("history-tier-before"), page.before.as_ref()));
-            row.cell(|ui| draw_badge(ui, tr!("history-tier-after"), page.after.as_ref()));
+    if !page.sentence.is_empty() {
+        card(ui, |ui| {
+            let half = ui.available_width() / 2.0;
+            table::row(ui, &[half, half], |row| {
+                row.cell(|ui| draw_badge(ui, tr!("history-tier-before"), page.before.as_ref()));
+                row.cell(|ui| draw_badge(ui, tr!("history-tier-after"), page.after.as_ref()));
+            });
+            ui.add_space(theme::XS);
+            text::body(ui, &page.sentence);
         });
-        ui.add_space(theme::XS);
-        text::body(ui, &page.sentence);
-        for cause in &page.causes {
-            text::body(ui, cause);
-        }
-    });
+    }
+    for cause in &page.causes {
+        text::body(ui, cause);
+    }
     ui.add_space(theme::S);
     draw_tier_reasons(ui, page);
     draw_table(ui, tr!("history-dimensions"), &page.dimensions, usize::MAX, &mut draft.order);
@@ -212,7 +214,7 @@ fn draw_table(
         Some(ComparisonColumn::Before) => order.sort_by_key(&mut rows, |it| it.before.clone()),
         Some(ComparisonColumn::After) => order.sort_by_key(&mut rows, |it| it.after.clone()),
     }
-    let (figure, movement) = (72.0, 148.0);
+    let (figure, movement) = (104.0, 148.0);
     let title = (ui.available_width() - 2.0 * figure - movement).max(160.0);
     let widths = [title, figure, figure, movement];
     section(ui, name, |ui| {
