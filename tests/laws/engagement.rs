@@ -107,6 +107,7 @@ fn first_plan(nora: &mut Consultant) {
     nora.ask_for("Release £160,000 for this year's seven actions.");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
     nora.assert_page(&["Five dimensions", "Early-Stage", "£160,000", "£64,000"]);
+    assert!(nora.quotes_check("The stock system"));
 
     nora.go_to("2027-04-19");
     nora.mark_done(&["backup", "phone lists"]);
@@ -114,7 +115,8 @@ fn first_plan(nora: &mut Consultant) {
     nora.complete_routine("message", 72);
     nora.ask_for("");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
-    nora.assert_page(&["The depots are hard to enter", "January: 2.3 of 5", "was March", "72"]);
+    nora.assert_page(&["Written in January: The depots", "January: 2.3 of 5", "was March", "72"]);
+    assert!(!nora.quotes_check("The stock system") && nora.quotes_check("Visitors"));
 }
 
 fn second_review(nora: &mut Consultant) {

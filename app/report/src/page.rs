@@ -117,7 +117,7 @@ impl PrintedPage {
         let mut printed = Self {
             frame: frame.clone(),
             title: page.title(),
-            summary: cut_to(&page.summary, SUMMARY_ROOM),
+            summary: page.date_summary(&cut_to(&page.summary, SUMMARY_ROOM)),
             decision: print_decision(&page.decision),
             scores,
             chart,

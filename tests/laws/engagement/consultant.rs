@@ -10,6 +10,7 @@ use muster_base::{
 };
 use muster_core::{
     plan::{PlanAction, PlanView},
+    result::{brief::Brief, page::BoardSummary},
     setup::defaults,
 };
 use muster_model::{
@@ -344,5 +345,12 @@ impl Consultant {
         for phrase in phrases {
             assert!(page.contains(phrase), "“{phrase}” is missing:\n{page}");
         }
+    }
+
+    /// Returns whether today's page has the outcome of a check for the finding that begins with `title`.
+    pub(super) fn quotes_check(&self, title: &str) -> bool {
+        let brief = Brief::new(&self.workspace, &self.review()).unwrap();
+        let page = BoardSummary::new(&self.workspace, &self.review(), &brief, self.now.date());
+        !page.open.iter().find(|it| it.title.starts_with(title)).unwrap().evidence.is_empty()
     }
 }

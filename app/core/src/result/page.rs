@@ -50,6 +50,8 @@ pub struct BoardSummary {
     pub status: String,
     /// The facilitator's own words. They are left out once a finding is resolved in a later month, as they may call it open.
     pub summary: String,
+    /// Month in which the summary was signed, if that is an earlier one.
+    pub written_in: Option<String>,
     /// Month of the rating, if the review was finished in an earlier one.
     pub rated_in: Option<String>,
     /// The decision that the board is asked for.
@@ -134,6 +136,8 @@ struct PageSource<'a> {
     findings: Vec<&'a BriefFinding>,
     /// Without any check, the footnote says so once, and nothing is marked.
     has_checks: bool,
+    /// The last day on which the review's texts could be edited.
+    written_on: Date,
 }
 
 impl BoardSummary {
@@ -153,18 +157,22 @@ impl BoardSummary {
             plan,
             findings,
             has_checks: !brief.checks.is_empty(),
+            written_on: if review.can_be_amended() { today } else { signed_on(workspace, review) },
         };
         let ((open, total), previous) = (open::list_open(&source), source.previous_name());
         let accepted = source.findings.iter().filter(|it| it.state == FindingState::RiskAccepted);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
-        let rated_on = local_time::judged_on(review);
+        let earlier_month = |day| {
+            (!review.can_be_amended() && is_in_later_month(today, day))
+                .then(|| format_month(day, today))
+        };
         Self {
             day: today,
             headline: standing::state_headline(brief),
             status: source.count_open(),
             summary: source.current_summary(),
-            rated_in: (!review.can_be_amended() && is_in_later_month(today, rated_on))
-                .then(|| format_month(rated_on, today)),
+            written_in: earlier_month(source.written_on),
+            rated_in: earlier_month(local_time::judged_on(review)),
             decision: plan
                 .request
                 .as_ref()
@@ -201,6 +209,14 @@ impl BoardSummary {
         }
     }
 
+    /// Puts the month before `text`, which is the summary or its beginning, if it was written in an earlier one.
+    pub fn date_summary(&self, text: &str) -> String {
+        match &self.written_in {
+            Some(month) if !text.is_empty() => tr!("board-written-in", month = month, text = text),
+            _ => text.to_owned(),
+        }
+    }
+
     /// Returns the chart of the dimensions. Its legend calls the scores of an earlier month by that month.
     pub fn chart(&self) -> ScoreChart {
         let mut chart = self.scores.chart();
@@ -229,12 +245,10 @@ impl PageSource<'_> {
         if then == now { before.review.clone() } else { then }
     }
 
-    /// Returns the summary, unless a finding was resolved in a later month than the review or its last correction.
+    /// Returns the summary, unless a finding was resolved in a later month.
     fn current_summary(&self) -> String {
-        let corrected = self.review.corrections.last().map(|it| local_time::local_day(it.at));
-        let written = corrected.unwrap_or_else(|| local_time::judged_on(self.review));
         let mut fixes = self.plan.fixed.iter().filter_map(|it| it.decided_on);
-        if fixes.any(|it| is_in_later_month(it, written)) {
+        if fixes.any(|it| is_in_later_month(it, self.written_on)) {
             String::new()
         } else {
             self.brief.summary.clone()
@@ -358,6 +372,13 @@ impl PageSource<'_> {
             .map(|it| self.entry(&it.title, Some(false), self.review.check_of(&it.question)));
         PageList::new(tr!("board-worse"), entries)
     }
+}
+
+/// Returns the day on which this version of `review` was first signed, or else the day of its rating.
+fn signed_on(workspace: &Workspace, review: &Review) -> Date {
+    let signatures = workspace.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);
+    let first = signatures.map(|it| local_time::local_day(it.at)).min();
+    first.unwrap_or_else(|| local_time::judged_on(review))
 }
 
 fn is_in_later_month(day: Date, other: Date) -> bool {

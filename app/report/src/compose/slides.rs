@@ -130,7 +130,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
         topic: tr!("slides-scores"),
         title: page.headline.clone(),
         content: SlideContent::Scores(Box::new(ScoreSlide {
-            summary: page.summary.clone(),
+            summary: page.date_summary(&page.summary),
             chart,
             score: page.standing.score.clone(),
             change: page.standing.change.clone(),

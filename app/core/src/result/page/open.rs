@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::PageSource;
 use crate::{
-    plan::{PlanAction, PlanRoutine},
+    plan::{PlanAction, PlanRoutine, Progress},
     result::brief::BriefFinding,
     text::{
         day::{format_month, format_near_day},
@@ -145,6 +145,8 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
                 ..OpenItem::default()
             },
         };
+        // Beside “reported as done”, an older check would read as a failed retest.
+        let is_outdated = finding.seen.is_some() && is_done_since(&actions, source.written_on);
         counted.extend(actions);
         items.push(OpenItem {
             finding: Some(finding.id.clone()),
@@ -156,9 +158,10 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
                 && !finding.questions.is_empty(),
             detail: match &finding.recovered_to {
                 Some(level) => tr!("board-unconfirmed", level = level),
+                None if is_outdated => finding.consequence.clone(),
                 None => describe_detail(source, finding).to_owned(),
             },
-            evidence: describe_evidence(finding),
+            evidence: if is_outdated { String::new() } else { describe_evidence(finding) },
             next_step: finding.own_next_step.clone(),
             ..work
         });
@@ -172,6 +175,12 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
     items.extend(others.iter().map(|it| OpenItem::of_action(it, plan.day)));
     counted.extend(others);
     (items, format_sums(&add_costs(&counted)))
+}
+
+/// Returns whether all `actions` are done, and the last one after `day`.
+fn is_done_since(actions: &[&PlanAction], day: Date) -> bool {
+    actions.iter().all(|it| !it.is_open())
+        && actions.iter().any(|it| matches!(it.progress, Progress::Done(on) if on > day))
 }
 
 /// The rating is the last resort, for a title that only names the subject.
