@@ -133,5 +133,8 @@ fn a_workbook_that_is_opened_on_the_first_screen_brings_its_ratings() {
     mara.type_into("Review date", "2020-03-31");
     mara.click("Import");
     mara.sees("“2020 H1” was imported");
+    mara.click_each(&["Start the next review", "Start review"]);
+    mara.wait("the new review", |it| !crate::shows_text(it, "Start review"));
+    assert_eq!(mara.workspace().reviews.len(), 2);
     assert_no_warnings();
 }

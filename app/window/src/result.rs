@@ -37,6 +37,7 @@ use muster_system::local_time;
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview, answer_check, memo::PageMemo, rights},
+    route::Route,
     theme::{self, icon},
     widgets::{Button, layout, table::RowOrder, text},
 };
@@ -221,7 +222,8 @@ fn draw_head(
     });
 }
 
-/// Draws the buttons beside the title. The primary one is the next step: answering, finishing or sharing.
+/// Draws the buttons beside the title. The primary one is the next step: answering, finishing or sharing, or a new
+/// review after an imported one.
 fn draw_actions(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
@@ -239,7 +241,12 @@ fn draw_actions(
     let needs_answers = matches!(brief.headline, Statement::NoResult(_))
         && review.state == ReviewState::Open
         && workspace.may(Permission::Answer(review.id, None)).is_ok();
-    let style = if may_finish || needs_answers { Button::secondary } else { Button::primary };
+    let needs_review = review.is_imported() && details::may_start_next(cx, shown);
+    let style = if may_finish || needs_answers || needs_review {
+        Button::secondary
+    } else {
+        Button::primary
+    };
     if is_early {
         if style(tr!("results-collect")).ignores_enter().ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Collect));
@@ -258,6 +265,9 @@ fn draw_actions(
         && Button::primary(tr!("results-answer-questions")).ignores_enter().ui(ui).clicked()
     {
         cx.push_effect(Effect::Go(Screen::Answer));
+    }
+    if needs_review && Button::primary(tr!("new-review-next")).ignores_enter().ui(ui).clicked() {
+        cx.route(Route::NextReview);
     }
 }
 

@@ -102,14 +102,13 @@ pub(super) fn draw_menu(
 fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(String, Route)> {
     let ShownReview { workspace, review, .. } = shown;
     let may = |permission| cx.why_not(permission).is_none();
-    let is_latest = workspace.current_reviews().iter().any(|it| it.id == review.id);
     let has_guests =
         muster_intake::ask::people_to_thank(workspace, review).is_ok_and(|it| !it.is_empty());
     let routes = [
         (has_guests && may(Permission::ImportReplies), tr!("ask-result-offer"), Route::Thank),
         (may_import_earlier(cx), tr!("tables-title"), Route::ChooseEarlierReview(None)),
         (
-            review.state == ReviewState::Closed && is_latest && may(Permission::OpenReview),
+            may_start_next(cx, shown) && !review.is_imported(),
             tr!("new-review-next"),
             Route::NextReview,
         ),
@@ -120,6 +119,13 @@ fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(
     let offered =
         routes.into_iter().filter(|it| it.0).map(|(_, label, route)| (label.to_owned(), route));
     offered.chain(correct.map(|it| (it.label, Route::Remedy(it.remedy, it.review)))).collect()
+}
+
+pub(super) fn may_start_next(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
+    let ShownReview { workspace, review, .. } = shown;
+    review.state == ReviewState::Closed
+        && workspace.current_reviews().iter().any(|it| it.id == review.id)
+        && cx.why_not(Permission::OpenReview).is_none()
 }
 
 fn may_import_earlier(cx: &PageContext<'_, Drafts>) -> bool {
