@@ -107,7 +107,6 @@ fn first_plan(nora: &mut Consultant) {
     nora.ask_for("Release £160,000 for this year's seven actions.");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
     nora.assert_page(&["Five dimensions", "Early-Stage", "£160,000", "£64,000"]);
-    assert!(nora.quotes_check("The stock system"));
 
     nora.go_to("2027-04-19");
     nora.mark_done(&["backup", "phone lists"]);
@@ -115,8 +114,14 @@ fn first_plan(nora: &mut Consultant) {
     nora.complete_routine("message", 72);
     nora.ask_for("");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
-    nora.assert_page(&["Written in January: The depots", "January: 2.3 of 5", "was March", "72"]);
-    assert!(!nora.quotes_check("The stock system") && nora.quotes_check("Visitors"));
+    nora.assert_page(&[
+        "From the January review: The depots",
+        "January: 2.3 of 5",
+        "was March",
+        "72",
+    ]);
+    assert!(nora.evidence("The stock system").starts_with("Observed earlier: "));
+    assert!(nora.evidence("Visitors").starts_with("The cooling controls"));
 }
 
 fn second_review(nora: &mut Consultant) {
@@ -132,13 +137,15 @@ fn second_review(nora: &mut Consultant) {
     nora.check("T5", 4, Tested, "The stock system was back after nine hours.");
     nora.check("P4", 3, Tested, "A gas alarm at night reached 38 of 41 workers.");
     nora.check("P6", 3, Document, "The incident plan now includes gas, ransomware and blackouts.");
-    nora.go_to("2027-07-22");
+    // The summary stays on the page: this fix is in a later month than the rating, but comes before the signature.
+    nora.go_to("2027-08-02");
     nora.settle("S6", FindingStatus::Resolved, "");
     nora.change(NETWORK, ActionEntry::Cost(pounds(91_000)));
     nora.ask_for("Release another £27,000 to isolate the cooling controls.");
     nora.finish("Alarms and recovery work now. The cooling is no safer than in January.");
     nora.assert_state("2.561", "T3 T7 T8", (4, 7));
     assert_slip(nora, &["improved", "controls answered on", "November", "4 of 7", "£27,000"]);
+    nora.assert_page(&["Alarms and recovery work now"]);
 }
 
 fn correction_and_autumn(nora: &mut Consultant) {

@@ -6,7 +6,7 @@ board-improved = Die Sicherheit hat sich verbessert. { $headline }
 board-fell-to = Die Sicherheit ist auf die Stufe { $tier } gefallen
 board-down-from = { $headline }, zuvor { $tier }
 board-no-result = Noch kein Ergebnis
-board-written-in = Stand { $month }: { $text }
+board-earlier-summary = Aus dem Durchgang im { $month }: { $text }
 board-none-open = Keine Feststellung ist offen
 board-n-open = { $n ->
     [one] Eine Feststellung ist

@@ -6,7 +6,7 @@ board-improved = Security has improved. { $headline }
 board-fell-to = Security has fallen to { $tier }
 board-down-from = { $headline }, down from { $tier }
 board-no-result = No result yet
-board-written-in = Written in { $month }: { $text }
+board-earlier-summary = From the { $month } review: { $text }
 board-none-open = No open findings
 board-n-open = { $n ->
     [one] One finding is

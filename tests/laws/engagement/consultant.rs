@@ -347,10 +347,10 @@ impl Consultant {
         }
     }
 
-    /// Returns whether today's page has the outcome of a check for the finding that begins with `title`.
-    pub(super) fn quotes_check(&self, title: &str) -> bool {
+    /// Returns the outcome of the check that today's page has for the finding that begins with `title`.
+    pub(super) fn evidence(&self, title: &str) -> String {
         let brief = Brief::new(&self.workspace, &self.review()).unwrap();
         let page = BoardSummary::new(&self.workspace, &self.review(), &brief, self.now.date());
-        !page.open.iter().find(|it| it.title.starts_with(title)).unwrap().evidence.is_empty()
+        page.open.into_iter().find(|it| it.title.starts_with(title)).unwrap().evidence
     }
 }

@@ -50,8 +50,6 @@ pub struct BoardSummary {
     pub status: String,
     /// The facilitator's own words. They are left out once a finding is resolved in a later month, as they may call it open.
     pub summary: String,
-    /// Month in which the summary was signed, if that is an earlier one.
-    pub written_in: Option<String>,
     /// Month of the rating, if the review was finished in an earlier one.
     pub rated_in: Option<String>,
     /// The decision that the board is asked for.
@@ -162,17 +160,14 @@ impl BoardSummary {
         let ((open, total), previous) = (open::list_open(&source), source.previous_name());
         let accepted = source.findings.iter().filter(|it| it.state == FindingState::RiskAccepted);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
-        let earlier_month = |day| {
-            (!review.can_be_amended() && is_in_later_month(today, day))
-                .then(|| format_month(day, today))
-        };
+        let rated_on = local_time::judged_on(review);
         Self {
             day: today,
             headline: standing::state_headline(brief),
             status: source.count_open(),
             summary: source.current_summary(),
-            written_in: earlier_month(source.written_on),
-            rated_in: earlier_month(local_time::judged_on(review)),
+            rated_in: (!review.can_be_amended() && is_in_later_month(today, rated_on))
+                .then(|| format_month(rated_on, today)),
             decision: plan
                 .request
                 .as_ref()
@@ -209,10 +204,12 @@ impl BoardSummary {
         }
     }
 
-    /// Puts the month before `text`, which is the summary or its beginning, if it was written in an earlier one.
+    /// Puts the review's month, if that is an earlier one, before `text`: the summary or its beginning.
     pub fn date_summary(&self, text: &str) -> String {
-        match &self.written_in {
-            Some(month) if !text.is_empty() => tr!("board-written-in", month = month, text = text),
+        match &self.rated_in {
+            Some(month) if !text.is_empty() => {
+                tr!("board-earlier-summary", month = month, text = text)
+            }
             _ => text.to_owned(),
         }
     }

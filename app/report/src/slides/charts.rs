@@ -20,6 +20,8 @@ use crate::document::{ALERT, to_float};
 const CHART_WIDTH: f32 = 570.0;
 /// Lower edge of its rows.
 const CHART_BOTTOM: f32 = HEIGHT - 42.0;
+/// Three lines: more would crowd the chart.
+const SUMMARY_HEIGHT: f32 = 56.0;
 /// The time axis of the plan.
 const TIME: Axis = Axis { left: 400.0, width: 340.0 };
 
@@ -60,11 +62,12 @@ impl Axis {
 }
 
 pub(super) fn draw_scores(canvas: &mut Canvas<'_>, slide: &ScoreSlide) {
-    let summary = [Lead.text(&slide.summary)];
+    let is_long = !area(0.0, 0.0, WIDTH, SUMMARY_HEIGHT).holds(&[Body.text(&slide.summary)]);
+    let summary = [if is_long { Small } else { Lead }.text(&slide.summary)];
     let height = [0.0, 23.0]
         .into_iter()
         .find(|it| area(0.0, 0.0, WIDTH, *it).holds(&summary))
-        .unwrap_or(56.0);
+        .unwrap_or(SUMMARY_HEIGHT);
     canvas.text(area(0.0, 0.0, WIDTH, height), &summary);
     let (mut left, mut top) = (0.0, if slide.summary.is_empty() { 0.0 } else { height + 14.0 });
     if slide.chart.rows.iter().any(|it| it.now.is_some()) {

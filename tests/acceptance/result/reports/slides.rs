@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::ids::ActionId;
-use muster_core::text::i18n::Locale;
+use muster_core::{result::page::SUMMARY_ROOM, text::i18n::Locale};
 use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry},
@@ -12,9 +12,10 @@ use muster_model::{
     control::op::Secrecy,
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo};
+use muster_scoring::answer::judgement::{JudgementKey, JudgementValue};
 
 use super::{
-    FOUNDER, SampleReview, answer, archive_files, full_review, level, make_report, node_id,
+    FOUNDER, SampleReview, Setting, answer, archive_files, full_review, level, make_report, node_id,
 };
 
 /// Returns the files of a presentation about the sample.
@@ -109,6 +110,20 @@ fn a_text_that_is_too_long_for_a_slide_is_complete_in_its_notes() {
     let (slide, notes) = slide_with(&files, "Replace a lamp");
     assert!(slide.contains('…') && !slide.contains("the end"), "{slide}");
     assert!(notes.contains(&owner), "{notes}");
+}
+
+#[test]
+fn a_summary_that_fits_the_page_is_complete_on_its_slide() {
+    let text = ["Nobody checked whether the backups can be restored soon."; 5].join(" ")
+        + " Replacement equipment remains unavailable.";
+    assert!(SUMMARY_ROOM.holds(&text));
+    let mut sample = SampleReview::new(Secrecy::Open);
+    let assessment = sample.snapshot(FOUNDER).reviews[&sample.review].assessment;
+    let value = Some(JudgementValue::Summary { text: text.clone(), about: String::new() });
+    let settings = vec![Setting::Judgement { key: JudgementKey::Summary, value }];
+    sample.edit(FOUNDER, Edit::Set { assessment, review: Some(sample.review), settings });
+    let files = presentation(&mut sample, &ReportOptions::default());
+    assert!(slide_with(&files, "Nobody checked").0.contains(&text));
 }
 
 #[test]

@@ -146,7 +146,12 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
             },
         };
         // Beside “reported as done”, an older check would read as a failed retest.
-        let is_outdated = finding.seen.is_some() && is_done_since(&actions, source.written_on);
+        let observation = match describe_observation(finding) {
+            text if !text.is_empty() && is_done_since_check(source, finding, &actions) => {
+                tr!("brief-observed-earlier", text = text)
+            }
+            text => text.to_owned(),
+        };
         counted.extend(actions);
         items.push(OpenItem {
             finding: Some(finding.id.clone()),
@@ -158,10 +163,9 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
                 && !finding.questions.is_empty(),
             detail: match &finding.recovered_to {
                 Some(level) => tr!("board-unconfirmed", level = level),
-                None if is_outdated => finding.consequence.clone(),
-                None => describe_detail(source, finding).to_owned(),
+                None => describe_detail(source, finding, &observation).to_owned(),
             },
-            evidence: if is_outdated { String::new() } else { describe_evidence(finding) },
+            evidence: describe_evidence(finding, &observation),
             next_step: finding.own_next_step.clone(),
             ..work
         });
@@ -177,28 +181,35 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
     (items, format_sums(&add_costs(&counted)))
 }
 
-/// Returns whether all `actions` are done, and the last one after `day`.
-fn is_done_since(actions: &[&PlanAction], day: Date) -> bool {
+/// Returns whether all `actions` are done, the last of them after the check of `finding`.
+fn is_done_since_check(
+    source: &PageSource<'_>,
+    finding: &BriefFinding,
+    actions: &[&PlanAction],
+) -> bool {
+    let check = finding.questions.first().and_then(|it| source.review.check_of(it));
+    let Some(check) = check else { return false };
     actions.iter().all(|it| !it.is_open())
-        && actions.iter().any(|it| matches!(it.progress, Progress::Done(on) if on > day))
+        && actions.iter().any(|it| matches!(it.progress, Progress::Done(day) if day > check.date))
 }
 
 /// The rating is the last resort, for a title that only names the subject.
-fn describe_detail<'a>(source: &PageSource<'_>, finding: &'a BriefFinding) -> &'a str {
+fn describe_detail<'a>(
+    source: &PageSource<'_>,
+    finding: &'a BriefFinding,
+    observation: &'a str,
+) -> &'a str {
     let subject =
         source.framework.and_then(|it| Some(it.short_title(it.node(finding.questions.first()?)?)));
     let rating = if subject == Some(finding.title.as_str()) { finding.rating.as_str() } else { "" };
-    [&finding.consequence, describe_observation(finding)]
-        .into_iter()
-        .find(|it| !it.is_empty())
-        .unwrap_or(rating)
+    [&finding.consequence, observation].into_iter().find(|it| !it.is_empty()).unwrap_or(rating)
 }
 
-fn describe_evidence(finding: &BriefFinding) -> String {
+fn describe_evidence(finding: &BriefFinding, observation: &str) -> String {
     if finding.seen.is_none() || finding.consequence.is_empty() || finding.is_observed_earlier {
         return String::new();
     }
-    with_full_stop(describe_observation(finding))
+    with_full_stop(observation)
 }
 
 fn describe_observation(finding: &BriefFinding) -> &str {
