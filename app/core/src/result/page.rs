@@ -332,7 +332,7 @@ impl PageSource<'_> {
             let subject =
                 self.framework.and_then(|of| Some(of.short_title(of.node(it.question.as_ref()?)?)));
             let quoted = tr!("labels-quoted", text = &it.title);
-            let title = seen.or(subject).unwrap_or(&quoted);
+            let title = seen.or(subject.filter(|it| !it.ends_with('?'))).unwrap_or(&quoted);
             let Some(decided_on) = decided_on.filter(|_| it.seen.is_none()) else {
                 return self.entry(title, Some(true), it.seen.as_ref());
             };
