@@ -59,7 +59,7 @@ impl Ledger {
                 let is_better = new.min(claim) > level && old.is_some_and(|old| new > old);
                 is_worse || (is_better && !self.caps.contains_key(&id))
             });
-            if gives_way && self.asks(&id) {
+            if gives_way {
                 self.checks.remove(&id);
             }
         }
