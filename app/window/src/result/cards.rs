@@ -70,7 +70,7 @@ fn draw_side_by_side(ui: &mut Ui, view: &BoardSummary) {
 }
 
 fn draw_chart(ui: &mut Ui, view: &BoardSummary) {
-    let content = view.scores.chart();
+    let content = view.chart();
     ui.horizontal(|ui| {
         text::heading(ui, &content.title);
         let legend = scores::draw_legend(&content);
