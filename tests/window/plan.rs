@@ -284,6 +284,32 @@ fn an_owner_is_chosen_from_the_list_or_typed() {
 }
 
 #[test]
+fn a_typed_name_finds_its_owner_by_the_whole_name_before_a_word_of_it() {
+    for (typed, found) in [("jonas", "Member("), ("port", "The port"), ("gate", "\"Gate\"")] {
+        let mut test_review = test_review();
+        for (n, name) in [(4, "Gate"), (5, "Gate house")] {
+            let owner = ActionEntry::Owner(Some(ActionAssignee::Named(name.to_owned())));
+            add_action(&mut test_review, n, &[title(&format!("Oil hinge {n}")), owner]);
+        }
+        let (mut window, fake_node) = open_page(test_review.node_state());
+        press_anywhere(&mut window, "Owner: Name an owner");
+        edit_cell(&mut window, "Someone else", typed, egui::Key::Enter);
+        let requested = fake_node.requested();
+        assert!(requested[0].contains(found), "{typed}: {requested:?}");
+    }
+}
+
+#[test]
+fn resolving_a_finding_completes_its_action() {
+    let test_review = test_review().answer_all(3).carry_finding("leadership.ownership");
+    let (mut window, fake_node) = open_page(test_review.node_state());
+    press_anywhere(&mut window, "Status of “Accountab");
+    press_anywhere(&mut window, "Resolved");
+    let request = format!("{:?}", fake_node.state_mut().changesets[0]);
+    assert!(request.contains("Resolved") && request.matches("Done(").count() == 1, "{request}");
+}
+
+#[test]
 fn an_owner_who_became_a_member_later_is_offered_once() {
     let mut test_review = test_review();
     let owner = ActionEntry::Owner(Some(ActionAssignee::Named("Jonas Weber".to_owned())));

@@ -7,6 +7,7 @@ pub mod action_title;
 pub mod add_action;
 pub mod confirm_fix;
 pub mod dates;
+pub mod owners;
 mod routines;
 
 use std::{cmp::Reverse, collections::BTreeMap};

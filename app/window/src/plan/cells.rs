@@ -5,11 +5,14 @@ use std::collections::BTreeMap;
 
 use egui::{Color32, Key, Response, RichText, Ui};
 use muster_base::ids::{ActionId, Name, ReviewId};
-use muster_core::text::{
-    day::{format_near_day, parse_due_day},
-    i18n::tr,
-    labels,
-    money::{format_money, parse_typed_money},
+use muster_core::{
+    plan::owners::{find_owner, list_owners},
+    text::{
+        day::{format_near_day, parse_due_day},
+        i18n::tr,
+        labels,
+        money::{format_money, parse_typed_money},
+    },
 };
 use muster_model::{
     content::action::{Action, ActionAssignee, ActionEntry, ActionPlan},
@@ -99,7 +102,9 @@ impl TypedField {
         Ok(match (self, typed.trim()) {
             (Self::Title, text) => ActionEntry::Title(text.to_owned()),
             (Self::Owner, "") => ActionEntry::Owner(None),
-            (Self::Owner, name) => ActionEntry::Owner(Some(context.owner_named(name))),
+            (Self::Owner, name) => {
+                ActionEntry::Owner(Some(find_owner(context.workspace, context.plan(), name)))
+            }
             (Self::Due, "") => ActionEntry::Due(None),
             (Self::Due, text) => ActionEntry::Due(Some(
                 parse_due_day(text, context.today).ok_or(tr!("labels-day-wrong"))?,
@@ -227,7 +232,7 @@ impl<'a, 'b> Rows<'a, 'b> {
 
     fn draw_owners(&mut self, ui: &mut Ui, action: &Action) {
         let mut owner = action.owner.clone();
-        for it in self.context.possible_owners() {
+        for it in list_owners(self.context.workspace, self.context.plan()) {
             let name = labels::action_owner(self.context.workspace, &it);
             picker::value_entry(ui, &mut owner, Some(it), &name);
         }

@@ -1,10 +1,7 @@
 //! Texts of Plan besides its tables: the subtitle, conflicts, comments and history.
 
-use std::collections::BTreeSet;
-
 use muster_base::{
     ids::{ActionId, MemberId},
-    names::is_same_name,
     time::Date,
 };
 use muster_core::{
@@ -13,8 +10,7 @@ use muster_core::{
 };
 use muster_model::{
     content::action::{
-        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionStep,
-        AuthoredEntry,
+        Action, ActionComment, ActionEntry, ActionField, ActionPlan, ActionStep, AuthoredEntry,
     },
     plan::ChangeActions,
     rights::Permission,
@@ -44,37 +40,6 @@ impl<'a> PlanContext<'a> {
     /// Returns an action.
     pub fn action(&self, id: ActionId) -> Option<&'a Action> {
         self.plan()?.actions.get(&id)
-    }
-
-    /// Returns the current members by name, then the other people who own an action.
-    pub(super) fn possible_owners(&self) -> Vec<ActionAssignee> {
-        let mut members: Vec<_> =
-            self.workspace.members.values().filter(|it| it.removed.is_none()).collect();
-        members.sort_by_key(|it| &it.name);
-        let owners = self
-            .plan()
-            .into_iter()
-            .flat_map(|it| it.actions.values())
-            .filter_map(|it| it.owner.clone());
-        let is_member = |name: &str| members.iter().any(|it| is_same_name(&it.name, name));
-        let others: BTreeSet<_> = owners
-            .filter(|it| matches!(it, ActionAssignee::Named(name) if !is_member(name)))
-            .collect();
-        members.into_iter().map(|it| ActionAssignee::Member(it.id)).chain(others).collect()
-    }
-
-    /// Returns the only possible owner with this name or first name, or else somebody new.
-    pub(super) fn owner_named(&self, typed: &str) -> ActionAssignee {
-        let mut owners = self.possible_owners();
-        owners.retain(|it| {
-            let name = labels::action_owner(self.workspace, it);
-            is_same_name(&name, typed)
-                || name.split_once(' ').is_some_and(|it| is_same_name(it.0, typed))
-        });
-        owners
-            .pop()
-            .filter(|_| owners.is_empty())
-            .unwrap_or_else(|| ActionAssignee::Named(typed.to_owned()))
     }
 
     /// Returns the intent that sets fields of actions in this plan.

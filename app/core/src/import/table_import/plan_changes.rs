@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use muster_base::{
     ids::{ActionId, AssessmentId},
-    names::{is_reserved_name, is_same_name},
     time::Date,
 };
 use muster_formats::answers::ActionRow;
@@ -12,7 +11,6 @@ use muster_model::{
     content::action::{
         Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
     },
-    control::Member,
     snapshot::Workspace,
 };
 use muster_scoring::framework::Framework;
@@ -20,7 +18,7 @@ use muster_sync::format::randomness::new_action_id;
 use muster_system::local_time;
 
 use crate::{
-    plan::PlanView,
+    plan::{PlanView, owners},
     text::{advice::headlines::plan_headline, i18n::tr, labels},
 };
 
@@ -74,28 +72,6 @@ impl PlanChanges {
 }
 
 impl TargetPlan<'_> {
-    /// Returns the only member who has `name` as their name or as a word of it, or else an owner who isn't a member.
-    /// “Me” is the user.
-    fn find_owner(&self, name: &str) -> ActionAssignee {
-        let members = || self.workspace.members.values().filter(|it| it.removed.is_none());
-        let mut found: Vec<&Member> = members().filter(|it| is_same_name(&it.name, name)).collect();
-        if found.is_empty() {
-            found.extend(
-                members()
-                    .filter(|it| it.name.split_whitespace().any(|word| is_same_name(word, name))),
-            );
-        }
-        let word = name.trim().to_lowercase();
-        // Not translated: a word in files.
-        if found.is_empty() && (is_reserved_name(&word) || word == "ich") {
-            found.extend(self.workspace.own_member());
-        }
-        match found.as_slice() {
-            [member] => ActionAssignee::Member(member.id),
-            _ => ActionAssignee::Named(name.trim().to_owned()),
-        }
-    }
-
     /// Compares `rows` with the plan. Returns a sentence if a value isn't allowed.
     pub(super) fn compare(
         &self,
@@ -149,7 +125,7 @@ impl TargetPlan<'_> {
     fn complete(&self, mut row: ActionRow) -> ActionRow {
         for entry in &mut row.entries {
             if let ActionEntry::Owner(Some(ActionAssignee::Named(name))) = entry {
-                *entry = ActionEntry::Owner(Some(self.find_owner(name)));
+                *entry = ActionEntry::Owner(Some(owners::find_owner(self.workspace, None, name)));
             }
         }
         let today = local_time::today();

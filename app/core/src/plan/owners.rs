@@ -1,0 +1,48 @@
+//! The people who can own an action, and finding one of them by name.
+
+use std::collections::BTreeSet;
+
+use muster_base::names::{is_reserved_name, is_same_name};
+use muster_model::{
+    content::action::{ActionAssignee, ActionPlan},
+    snapshot::Workspace,
+};
+
+/// Returns the current members by name, then the other people who own an action in `plan`.
+pub fn list_owners(workspace: &Workspace, plan: Option<&ActionPlan>) -> Vec<ActionAssignee> {
+    let mut members: Vec<_> =
+        workspace.members.values().filter(|it| it.removed.is_none()).collect();
+    members.sort_by_key(|it| &it.name);
+    let owners =
+        plan.into_iter().flat_map(|it| it.actions.values()).filter_map(|it| it.owner.clone());
+    let is_member = |name: &str| members.iter().any(|it| is_same_name(&it.name, name));
+    let others: BTreeSet<_> =
+        owners.filter(|it| matches!(it, ActionAssignee::Named(name) if !is_member(name))).collect();
+    members.into_iter().map(|it| ActionAssignee::Member(it.id)).chain(others).collect()
+}
+
+/// Returns the only one of [`list_owners`] who has `name` as their name or as a word of it, or else a new owner.
+/// “Me” is the user.
+pub fn find_owner(workspace: &Workspace, plan: Option<&ActionPlan>, name: &str) -> ActionAssignee {
+    let owners = list_owners(workspace, plan);
+    let name_of = |owner: &ActionAssignee| match owner {
+        ActionAssignee::Member(id) => workspace.members.get(id).map(|it| it.name.clone()),
+        ActionAssignee::Named(name) => Some(name.clone()),
+    };
+    let matching = |is_match: &dyn Fn(&str) -> bool| -> Vec<ActionAssignee> {
+        owners.iter().filter(|it| name_of(it).is_some_and(|it| is_match(&it))).cloned().collect()
+    };
+    let mut found = matching(&|it| is_same_name(it, name));
+    if found.is_empty() {
+        found = matching(&|it| it.split_whitespace().any(|word| is_same_name(word, name)));
+    }
+    let word = name.trim().to_lowercase();
+    // Not translated: a word in files.
+    if found.is_empty() && (is_reserved_name(&word) || word == "ich") {
+        found.extend(workspace.own_member().map(|it| ActionAssignee::Member(it.id)));
+    }
+    match found.as_slice() {
+        [owner] => owner.clone(),
+        _ => ActionAssignee::Named(name.trim().to_owned()),
+    }
+}
