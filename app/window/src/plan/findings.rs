@@ -3,7 +3,7 @@
 use egui::Ui;
 use muster_base::ids::ReviewId;
 use muster_core::{
-    plan::{PlanAction, PlanFinding, PlanView},
+    plan::{PlanAction, PlanFinding, PlanView, confirm_fix::ConfirmFix},
     result::brief::BriefFinding,
     text::{day::format_near_day, i18n::tr, labels, money::describe_total},
 };
@@ -153,11 +153,22 @@ impl Rows<'_, '_> {
                 if status == FindingStatus::RiskAccepted {
                     intent.response.clone_from(&it.response);
                     self.cx.drafts.page.risk = Some(RiskForm { title: it.title.clone(), intent });
+                } else if status == FindingStatus::Resolved && status != current {
+                    self.confirm_fix(review, it);
                 } else if status != current || group.conflict.is_some() {
                     self.commit(&intent, &label(status), &it.title);
                 }
             }
         });
+    }
+
+    fn confirm_fix(&mut self, review: ReviewId, finding: &BriefFinding) {
+        let workspace = self.context.workspace;
+        if let Some(review) = workspace.reviews.get(&review) {
+            let intent = ConfirmFix::new(workspace, review, finding.id.clone());
+            let headline = tr!("results-findings-confirmed", n = intent.action_count());
+            self.commit(&intent, &headline, &finding.title);
+        }
     }
 
     fn draw_action(&mut self, ui: &mut Ui, view: &PlanView, row: &PlanAction) {
