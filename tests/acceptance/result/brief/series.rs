@@ -459,6 +459,21 @@ fn a_finding_is_not_closed_against_its_rating_and_old_words_are_marked() {
             "It failed. Rating",
         ],
     );
+    let page = ana.page();
+    assert!(page.contains("It failed") && !page.contains("It takes days"), "{page}");
+}
+
+#[test]
+fn the_page_marks_only_words_from_before_the_work_was_done_as_earlier() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    ana.ok(&["check", "T5", "2", "--tested", "Slow.", "--date", "yesterday"]);
+    ana.ok(&["action", "add", "--finding", "T5", "Buy disks"]);
+    ana.ok(&["action", "edit", "Buy disks", "--status", "done"]);
+    repeat_review(&ana, "H2", &["Ben"]);
+    assert_says(&ana.page(), &["Observed earlier: Slow."]);
+    ana.ok(&["finding", "edit", "T5", "--observed", "The new disks are slow, too."]);
+    let page = ana.page();
+    assert!(page.contains("The new disks") && !page.contains("Observed earlier"), "{page}");
 }
 
 #[test]

@@ -147,7 +147,7 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
         };
         // Beside “reported as done”, an older check would read as a failed retest.
         let observation = match describe_observation(finding) {
-            text if !text.is_empty() && is_done_since_check(source, finding, &actions) => {
+            text if !text.is_empty() && is_done_since(source, finding, text, &actions) => {
                 tr!("brief-observed-earlier", text = text)
             }
             text => text.to_owned(),
@@ -181,15 +181,18 @@ pub(super) fn list_open(source: &PageSource<'_>) -> (Vec<OpenItem>, String) {
     (items, format_sums(&add_costs(&counted)))
 }
 
-/// Returns whether all `actions` are done, the last of them after the check of `finding`.
-fn is_done_since_check(
+/// Returns whether `observation` is as old as the check of `finding`, and all `actions` are done, the last of them after it.
+fn is_done_since(
     source: &PageSource<'_>,
     finding: &BriefFinding,
+    observation: &str,
     actions: &[&PlanAction],
 ) -> bool {
-    let check = finding.questions.first().and_then(|it| source.review.check_of(it));
-    let Some(check) = check else { return false };
-    actions.iter().all(|it| !it.is_open())
+    let Some(question) = finding.questions.first() else { return false };
+    let Some(check) = source.review.check_of(question) else { return false };
+    (finding.seen.as_deref() == Some(observation)
+        || source.review.carried_check(question).is_none())
+        && actions.iter().all(|it| !it.is_open())
         && actions.iter().any(|it| matches!(it.progress, Progress::Done(day) if day > check.date))
 }
 
@@ -206,7 +209,7 @@ fn describe_detail<'a>(
 }
 
 fn describe_evidence(finding: &BriefFinding, observation: &str) -> String {
-    if finding.seen.is_none() || finding.consequence.is_empty() || finding.is_observed_earlier {
+    if finding.seen.is_none() || finding.consequence.is_empty() {
         return String::new();
     }
     with_full_stop(observation)
@@ -214,8 +217,11 @@ fn describe_evidence(finding: &BriefFinding, observation: &str) -> String {
 
 fn describe_observation(finding: &BriefFinding) -> &str {
     let seen = finding.seen.as_deref().unwrap_or_default();
-    // Muster's own observation of a check is what was seen, after the checker's name.
-    if finding.seen.is_some() && finding.observation.ends_with(seen) {
+    // Muster's own observation of a check is what was seen, after the checker's name. A check also replaces the
+    // wording of an earlier review.
+    if finding.seen.is_some()
+        && (finding.is_observed_earlier || finding.observation.ends_with(seen))
+    {
         seen
     } else if finding.is_reported && finding.is_sufficient {
         // The sentence of that level would read as praise.
