@@ -285,7 +285,7 @@ fn an_owner_is_chosen_from_the_list_or_typed() {
 
 #[test]
 fn a_typed_name_finds_its_owner_by_the_whole_name_before_a_word_of_it() {
-    for (typed, found) in [("jonas", "Member("), ("port", "The port"), ("gate", "\"Gate\"")] {
+    for (typed, found) in [("weber", "Member("), ("port", "\"port\""), ("gate", "\"Gate\"")] {
         let mut test_review = test_review();
         for (n, name) in [(4, "Gate"), (5, "Gate house")] {
             let owner = ActionEntry::Owner(Some(ActionAssignee::Named(name.to_owned())));

@@ -21,20 +21,26 @@ pub fn list_owners(workspace: &Workspace, plan: Option<&ActionPlan>) -> Vec<Acti
     members.into_iter().map(|it| ActionAssignee::Member(it.id)).chain(others).collect()
 }
 
-/// Returns the only one of [`list_owners`] who has `name` as their name or as a word of it, or else a new owner.
-/// “Me” is the user.
+/// Returns the only one of [`list_owners`] who has `name` as their name, or else as a short form of it. Otherwise it
+/// is a new owner. “Me” is the user.
 pub fn find_owner(workspace: &Workspace, plan: Option<&ActionPlan>, name: &str) -> ActionAssignee {
-    let owners = list_owners(workspace, plan);
-    let name_of = |owner: &ActionAssignee| match owner {
-        ActionAssignee::Member(id) => workspace.members.get(id).map(|it| it.name.clone()),
-        ActionAssignee::Named(name) => Some(name.clone()),
-    };
-    let matching = |is_match: &dyn Fn(&str) -> bool| -> Vec<ActionAssignee> {
-        owners.iter().filter(|it| name_of(it).is_some_and(|it| is_match(&it))).cloned().collect()
-    };
-    let mut found = matching(&|it| is_same_name(it, name));
+    let (mut found, mut shortened) = (Vec::new(), Vec::new());
+    for owner in list_owners(workspace, plan) {
+        // An outsider may be a team or a firm, and “IT” doesn't mean “External IT provider”.
+        let (full, words) = match &owner {
+            ActionAssignee::Member(id) => {
+                (workspace.members.get(id).map_or("", |it| &it.name), usize::MAX)
+            }
+            ActionAssignee::Named(full) => (full.as_str(), 1),
+        };
+        if is_same_name(full, name) {
+            found.push(owner);
+        } else if full.split_whitespace().take(words).any(|it| is_same_name(it, name)) {
+            shortened.push(owner);
+        }
+    }
     if found.is_empty() {
-        found = matching(&|it| it.split_whitespace().any(|word| is_same_name(word, name)));
+        found = shortened;
     }
     let word = name.trim().to_lowercase();
     // Not translated: a word in files.
