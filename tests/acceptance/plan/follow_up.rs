@@ -184,8 +184,10 @@ fn a_confirmed_fix_completes_only_the_open_actions_of_its_finding() {
     ana.ok(&["action", "edit", "Outsource", "--status", "dropped"]);
     ana.ok(&["review", "finish", "--yes"]);
     let others = || ["Outsource", "Budget"].map(|it| ana.action(it).status);
-    let (before, finding) = (others(), ana.action("Appoint").finding.unwrap().id);
-    ana.commit(&ConfirmFix::new(&ana.snapshot().workspace, &ana.review(), finding));
+    let before = others();
+    ana.ok(&["finding", "edit", "L1", "--state", "risk-accepted", "--response", "Until May"]);
+    assert!(!ana.action("Appoint").is_closed());
+    ana.ok(&["finding", "edit", "L1", "--state", "resolved"]);
     assert!(ana.action("Appoint").is_closed());
     assert_eq!(others(), before);
 }
@@ -200,7 +202,7 @@ fn an_action_of_two_findings_stays_open_until_both_are_confirmed() {
     let (snapshot, review) = (ana.snapshot(), ana.review());
     let mut closed = Vec::new();
     for finding in review.findings(snapshot.workspace.framework_of(&review).unwrap()) {
-        ana.commit(&ConfirmFix::new(&ana.snapshot().workspace, &review, finding.id));
+        ana.commit(&ConfirmFix::new(&ana.snapshot().workspace, review.id, finding.id));
         closed.push(ana.action("Appoint").is_closed());
     }
     assert_eq!(closed, [false, true]);

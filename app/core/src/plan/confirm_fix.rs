@@ -6,7 +6,7 @@ use muster_model::{
     intent::{Changeset, Intent, IntentContext},
     plan::{ChangeActions, SetFindingStatus},
     rights::refusal::Refusal,
-    snapshot::{Review, Workspace},
+    snapshot::Workspace,
 };
 use muster_scoring::answer::judgement::FindingStatus;
 
@@ -20,12 +20,20 @@ pub struct ConfirmFix {
     review: ReviewId,
     finding: Name,
     actions: Vec<ActionId>,
+    response: String,
 }
 
 impl ConfirmFix {
     /// Creates the intent for a finding of `review`.
-    pub fn new(workspace: &Workspace, review: &Review, finding: Name) -> Self {
-        Self { review: review.id, actions: own_actions(workspace, review, &finding), finding }
+    pub fn new(workspace: &Workspace, review: ReviewId, finding: Name) -> Self {
+        let actions = own_actions(workspace, review, &finding);
+        Self { review, finding, actions, response: String::new() }
+    }
+
+    /// Adds management's response.
+    #[must_use]
+    pub fn with_response(self, response: String) -> Self {
+        Self { response, ..self }
     }
 
     /// Returns the number of actions that it completes.
@@ -47,14 +55,15 @@ impl Intent for ConfirmFix {
             review: review.id,
             id: self.finding.clone(),
             status: FindingStatus::Resolved,
-            response: String::new(),
+            response: self.response.clone(),
         };
         Ok(resolve.prepare(context)?.then(complete.prepare(context)?))
     }
 }
 
 /// Returns the open actions that serve `finding` and no other open finding.
-fn own_actions(workspace: &Workspace, review: &Review, finding: &Name) -> Vec<ActionId> {
+fn own_actions(workspace: &Workspace, review: ReviewId, finding: &Name) -> Vec<ActionId> {
+    let Some(review) = workspace.reviews.get(&review) else { return Vec::new() };
     let (Some(plan), Some(framework)) =
         (workspace.plans.get(&review.assessment), workspace.framework_of(review))
     else {
@@ -66,8 +75,9 @@ fn own_actions(workspace: &Workspace, review: &Review, finding: &Name) -> Vec<Ac
             verdict.apply_to(it);
         }
     }
+    findings.retain(|it| it.state.is_open() || it.id == *finding);
     let own = plan.work().filter(|action| {
-        let served = findings.iter().filter(|it| it.state.is_open() && it.is_addressed_by(action));
+        let served = findings.iter().filter(|it| it.is_addressed_by(action));
         !action.is_closed() && served.map(|it| &it.id).eq([finding])
     });
     own.map(|it| it.id).collect()

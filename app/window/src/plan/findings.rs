@@ -154,21 +154,14 @@ impl Rows<'_, '_> {
                     intent.response.clone_from(&it.response);
                     self.cx.drafts.page.risk = Some(RiskForm { title: it.title.clone(), intent });
                 } else if status == FindingStatus::Resolved && status != current {
-                    self.confirm_fix(review, it);
+                    let intent = ConfirmFix::new(self.context.workspace, review, it.id.clone());
+                    let headline = tr!("results-findings-confirmed", n = intent.action_count());
+                    self.commit(&intent, &headline, &it.title);
                 } else if status != current || group.conflict.is_some() {
                     self.commit(&intent, &label(status), &it.title);
                 }
             }
         });
-    }
-
-    fn confirm_fix(&mut self, review: ReviewId, finding: &BriefFinding) {
-        let workspace = self.context.workspace;
-        if let Some(review) = workspace.reviews.get(&review) {
-            let intent = ConfirmFix::new(workspace, review, finding.id.clone());
-            let headline = tr!("results-findings-confirmed", n = intent.action_count());
-            self.commit(&intent, &headline, &finding.title);
-        }
     }
 
     fn draw_action(&mut self, ui: &mut Ui, view: &PlanView, row: &PlanAction) {

@@ -296,7 +296,7 @@ fn draw_confirm_button(
     ui.add_space(theme::XS);
     let name = tr!("results-findings-confirm-name", title = &finding.title);
     if Button::secondary(tr!("results-findings-confirm")).name(&name).ui(ui).clicked() {
-        let intent = ConfirmFix::new(shown.workspace, shown.review, finding.id.clone());
+        let intent = ConfirmFix::new(shown.workspace, shown.review.id, finding.id.clone());
         cx.commit_undoable(&intent, &tr!("results-findings-confirmed", n = intent.action_count()));
     }
 }

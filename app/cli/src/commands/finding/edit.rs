@@ -1,5 +1,6 @@
 //! `muster finding edit`.
 
+use muster_core::plan::confirm_fix::ConfirmFix;
 use muster_model::{
     findings::{ChangeFindings, FindingChange},
     plan::SetFindingStatus,
@@ -15,7 +16,7 @@ use crate::{
 
 /// Reword or resolve a finding, or accept its risk
 ///
-/// An empty text restores Muster's wording. After the review is finished, only the state can change.
+/// Resolving marks its actions as done. An empty text restores Muster's wording. After the review is finished, only the state can change.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster finding edit 2 --state resolved")]
 pub(crate) struct Args {
@@ -51,9 +52,14 @@ pub(super) async fn run(
     if let Some(status) = status
         && wording == FindingChange::default()
     {
-        let intent =
-            SetFindingStatus { review, id, status, response: response.unwrap_or_default() };
-        session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+        let (workspace, response) = (context.workspace(), response.unwrap_or_default());
+        if status == FindingStatus::Resolved {
+            let intent = ConfirmFix::new(workspace, review, id).with_response(response);
+            session.commit(workspace, &intent, UserConsent::Missing).await?;
+        } else {
+            let intent = SetFindingStatus { review, id, status, response };
+            session.commit(workspace, &intent, UserConsent::Missing).await?;
+        }
     } else {
         let change = Some(FindingChange { status, response, shown: finding.texts(), ..wording });
         let intent = ChangeFindings { review, id, change };
