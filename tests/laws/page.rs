@@ -35,6 +35,8 @@ pub(crate) fn check_page(workspace: &Workspace, last: &Round, today: &Ledger) {
     the_footnote_counts_what_was_not_rated(&page, last);
     open_findings_are_those_of_today(&page, last, today);
     dates_and_costs_are_those_entered(&page, today);
+    let [rated, previous, _] = page.chart().legend;
+    assert!(page.rated_in.is_none() || !previous.starts_with(&format!("{rated} ")), "{previous}");
     // A question may only appear as a quoted title.
     for it in &page.fixed.entries {
         assert!(!it.text.ends_with('?') && !it.text.contains("? (marked"), "law 4: {it:?}");

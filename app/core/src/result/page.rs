@@ -218,7 +218,10 @@ impl BoardSummary {
     pub fn chart(&self) -> ScoreChart {
         let mut chart = self.scores.chart();
         if let Some(month) = &self.rated_in {
-            chart.legend[0].clone_from(month);
+            // “January” beside “January 2026” would read as a misprint.
+            let needs_year = self.scores.previous_title.split(' ').next() == Some(month);
+            chart.legend[0] =
+                if needs_year { format!("{month} {}", self.day.parts().0) } else { month.clone() };
         }
         chart
     }
