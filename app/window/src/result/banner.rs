@@ -200,7 +200,7 @@ fn draw_summary(
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
-    let (summary, colors) = (&page.brief.summary, theme::colors(ui));
+    let (summary, colors) = (page.view.date_summary(&page.brief.summary), theme::colors(ui));
     let why = if page.view.standing.tier.is_empty() {
         tr!("results-why")
     } else {
