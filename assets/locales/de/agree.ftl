@@ -79,7 +79,7 @@ agree-state-checked = Geprüft
 
 # Checks and quotations.
 agree-checks = Prüfungen
-agree-checks-about = Eine Prüfung ist die eigene Bewertung der Moderation, nach einem Test oder Dokument. Sie zählt anstelle der Antworten. Eine nicht bestandene gilt, bis ihre Feststellung behoben ist.
+agree-checks-about = Eine Prüfung ist die eigene Bewertung der Moderation, nach einem Test oder Dokument. Sie zählt anstelle der Antworten. Eine nicht bestandene gilt auch in späteren Durchgängen, bis ihre Feststellung behoben ist.
 agree-checks-none = Noch keine Prüfungen.
 agree-checks-suggested = Prüfung empfohlen
 agree-checks-choose = Frage zum Prüfen wählen

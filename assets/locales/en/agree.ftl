@@ -79,7 +79,7 @@ agree-state-checked = Checked
 
 # Checks and quotations.
 agree-checks = Checks
-agree-checks-about = A check is a facilitator's own rating, based on a test or document, and overrides the answers. A failed check applies until its finding is resolved.
+agree-checks-about = A check is a facilitator's own rating, based on a test or document, and overrides the answers. A failed check carries over to later reviews until its finding is resolved.
 agree-checks-none = No checks yet.
 agree-checks-suggested = Worth checking
 agree-checks-choose = Choose a question to check
