@@ -1,6 +1,6 @@
 # Packages for a tag such as v0.3.0, as a draft of a pre-release that a maintainer publishes.
 #
-# The scripts for Linux and Windows were tried with 0.2.0 on Debian, and the Windows program under Wine. This workflow has never run,
+# The Linux package was tested on Debian, and a development build of the Windows one under Wine. This workflow has never run,
 # nor has anything for macOS. Nothing is signed, so Windows and macOS warn before the first start.
 name: release
 on:
