@@ -30,8 +30,11 @@ impl ListedPerson {
 /// Returns the people in `text`. A person who has a line of their own may have a job title after the name.
 pub fn parse(text: &str) -> Vec<ListedPerson> {
     let (mut lines, mut jobs) = (Vec::new(), BTreeMap::new());
-    for line in text.lines() {
-        if let Some((rest, job)) = split_title(line)
+    let rows: Vec<&str> = text.lines().filter(|it| !is_heading(it)).collect();
+    let column = find_title_column(&rows);
+    for line in rows {
+        if let Some((rest, job)) =
+            column.and_then(|it| split_column(line, it)).or_else(|| split_title(line))
             && let [person] = parse_people(&rest).as_slice()
         {
             jobs.insert(person.name.clone(), job);
@@ -42,6 +45,38 @@ pub fn parse(text: &str) -> Vec<ListedPerson> {
     }
     let people = parse_people(&lines.join("\n")).into_iter();
     people.map(|contact| ListedPerson { job: jobs.get(&contact.name).copied(), contact }).collect()
+}
+
+/// Returns whether `line` is the heading of a spreadsheet.
+fn is_heading(line: &str) -> bool {
+    let is_label = |cell: &str| {
+        ["name", "email", "e-mail"].iter().any(|it| cell.trim().eq_ignore_ascii_case(it))
+    };
+    line.contains('\t') && !line.contains('@') && line.split('\t').any(is_label)
+}
+
+/// Returns the cell of a spreadsheet's `row` at `column`, unless it is an address.
+fn text_cell(row: &str, column: usize) -> Option<&str> {
+    row.split('\t').nth(column).filter(|it| !it.contains('@'))
+}
+
+/// Returns the first column after the name in which most cells are known job titles.
+fn find_title_column(rows: &[&str]) -> Option<usize> {
+    let width = rows.iter().map(|it| it.split('\t').count()).max()?;
+    (1..width).find(|&column| {
+        let cells = rows.iter().filter_map(|it| text_cell(it, column));
+        let (known, unknown): (Vec<_>, Vec<_>) =
+            cells.filter(|it| !it.trim().is_empty()).partition(|it| Job::of_title(it).is_some());
+        known.len() > unknown.len()
+    })
+}
+
+/// Returns `row` without its cell in the `column` of job titles, and that job.
+fn split_column(row: &str, column: usize) -> Option<(String, Job)> {
+    let job = Job::of_title(text_cell(row, column)?).unwrap_or(Job::Other);
+    let mut cells: Vec<&str> = row.split('\t').collect();
+    cells.remove(column);
+    Some((cells.join("\t"), job))
 }
 
 /// Returns `line` without the first part after the name that is a job title, and that job.
@@ -135,6 +170,33 @@ mod tests {
             let [person] = parse(line).try_into().unwrap();
             assert_eq!((person.contact.name.as_str(), person.job), ("Ida Berg", Some(job)));
         }
+    }
+
+    #[test]
+    fn a_spreadsheet_gives_one_person_for_each_row_whatever_their_title() {
+        let table = [
+            ["Name", "Job", "Email"],
+            ["Ida Berg", "CFO", "ida@x.org"],
+            ["Omar Said", "Works Council Chair", "omar@x.org"],
+            ["Sue Park", "Director, Finance", "sue@x.org"],
+        ];
+        let expected =
+            [("Ida Berg", Job::Finance), ("Omar Said", Job::Other), ("Sue Park", Job::Finance)];
+        for columns in [&[0, 1, 2][..], &[0, 2, 1], &[2, 0, 1], &[0, 1]] {
+            let rows =
+                table.map(|row| Vec::from_iter(columns.iter().map(|it| row[*it])).join("\t"));
+            for text in [rows.join("\n"), rows[1..].join("\n")] {
+                let people = parse(&text);
+                let read = people.iter().map(|it| (it.contact.name.as_str(), it.job.unwrap()));
+                assert_eq!(read.collect::<Vec<_>>(), expected, "{text}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_surname_that_is_also_a_title_leaves_the_other_surnames_alone() {
+        let people = parse("Ida\tHead\nOmar\tSaid\nSue\tPark");
+        assert_eq!([1, 2].map(|it| people[it].contact.name.as_str()), ["Omar Said", "Sue Park"]);
     }
 
     #[test]
