@@ -7,7 +7,7 @@ use muster_model::{
     control::{ReviewState, op::Secrecy},
     snapshot::{LaneAccess, LaneView},
 };
-use muster_scoring::answer::Answer;
+use muster_scoring::answer::{Answer, evidence::Evidence};
 use muster_window::app::App;
 
 use super::{
@@ -158,14 +158,17 @@ fn discuss_shows_a_note_without_a_level_except_on_the_full_screen() {
     open_question_on(&mut window, Screen::Discuss, Some(FIRST));
     assert!(shows_text(&window, "Don't quote me"));
     press_key(&mut window, Key::F);
-    assert!(shows_text(&window, "every pier") && !shows_text(&window, "Don't quote me"));
+    assert!(shows_text(&window, "Ad hoc") && !shows_text(&window, "Don't quote me"));
 }
 
 #[test]
-fn discuss_marks_a_private_note_and_keeps_it_off_the_full_screen() {
+fn discuss_marks_a_private_note_and_keeps_every_note_off_the_full_screen() {
     for is_private in [true, false] {
         let mut answer = level(2);
         answer.note.push_str("Don't quote me");
+        answer
+            .evidence
+            .extend(["Omar's warning", "https://example.com/dismissal"].map(Evidence::new));
         let mut test = with_others(Secrecy::Open).answer(JONAS, FIRST, answer);
         test.review.state = ReviewState::Revealed;
         let lane = test.review.lanes.get_mut(&person(&test.workspace, JONAS)).unwrap();
@@ -176,10 +179,12 @@ fn discuss_marks_a_private_note_and_keeps_it_off_the_full_screen() {
         }
         let (mut window, _) = open(test.node_state());
         open_question_on(&mut window, Screen::Discuss, Some(FIRST));
-        assert!(shows_text(&window, "Don't quote me"));
+        press_anywhere(&mut window, "Details and comments");
+        let texts = ["Don't quote me", "Omar's warning", "dismissal"];
+        assert_eq!(texts.map(|it| shows_text(&window, it)), [true; 3]);
         assert_eq!(shows_text(&window, "Private note"), is_private);
         press_key(&mut window, Key::F);
-        assert!(!shows_text(&window, "Private note"));
-        assert_eq!(shows_text(&window, "Don't quote me"), !is_private);
+        assert!(shows_text(&window, "Jonas Weber") && !shows_text(&window, "Private note"));
+        assert_eq!(texts.map(|it| shows_text(&window, it)), [false; 3]);
     }
 }

@@ -1,5 +1,5 @@
-//! Gives the pages of a signed or closed review the names that members have in it. Keeps interview notes off the
-//! full screen, which a whole meeting sees.
+//! Gives the pages of a signed or closed review the names that members have in it. Keeps notes and evidence off
+//! the full screen, which a whole meeting sees.
 
 use std::sync::Arc;
 
@@ -50,7 +50,7 @@ impl ReviewNames {
         let last = self.last.get_or_insert_with(|| {
             let mut shown = Arc::clone(synced).with_names_of(review);
             if is_projected {
-                let workspace = Workspace::clone(&shown.workspace).without_interview_notes();
+                let workspace = Workspace::clone(&shown.workspace).without_free_text();
                 Arc::make_mut(&mut shown).workspace = shown.workspace.reworded(workspace);
             }
             let mut renamed = NodeState::clone(original);

@@ -115,9 +115,7 @@ pub(super) fn ui(
         None => card.agreed_level.as_ref(),
     };
     let chosen = card.levels.iter().position(|it| Some(&it.option) == chosen);
-    // In a meeting, people's words matter more than the field for the reason.
-    let reserved = if cx.state.is_full_screen() { 0.0 } else { theme::FIELD + theme::S };
-    let pressed = answers::draw_levels(ui, card, chosen, height - reserved);
+    let pressed = answers::draw_levels(ui, card, chosen, height - theme::FIELD - theme::S);
     if let Some(level) = pressed.and_then(|it| card.levels.get(it)) {
         form.choice = Some(AgreementChoice::Level(level.option.clone()));
         focus::release(ui.ctx());

@@ -1,9 +1,9 @@
-//! Keeps the free text of interviews out of files, and off screens that other people see.
+//! Keeps the free text of interviews out of files, and all free text off screens that other people see.
 
 use std::{iter, sync::Arc};
 
 use muster_scoring::answer::{
-    Answer, AnswerRoute, AnswerState, AnswerValue, AnswerVersion,
+    Answer, AnswerRoute, AnswerValue, AnswerVersion,
     evidence::{Evidence, EvidenceContent},
 };
 
@@ -87,14 +87,11 @@ impl LaneView {
     }
 }
 
-fn redact(state: &mut AnswerState) {
-    for version in iter::once(&mut state.now).chain(&mut state.conflicting_values) {
-        if is_from_interview(version)
-            && let Some(answer) = &mut version.answer
-        {
-            drop_free_text(Arc::make_mut(answer));
-        }
-    }
+/// Returns every version of the answers in `lane`.
+fn versions_mut(lane: &mut LaneView) -> impl Iterator<Item = &mut AnswerVersion> {
+    let states = [&mut lane.answers, &mut lane.counted].into_iter();
+    let states = states.flat_map(|it| Arc::make_mut(it).values_mut());
+    states.flat_map(|it| iter::once(&mut it.now).chain(&mut it.conflicting_values))
 }
 
 impl Workspace {
@@ -114,16 +111,36 @@ impl Workspace {
 
     /// Takes the free text of all interviews out of the lanes, and drops unclear lines of replies. Results stay as they are.
     #[must_use]
-    pub fn without_interview_notes(mut self) -> Self {
+    pub(super) fn without_interview_notes(mut self) -> Self {
         for lane in self.reviews.values_mut().flat_map(|it| Arc::make_mut(it).lanes.values_mut()) {
             if lane.has_interview() || self.members.get(&lane.member).is_none_or(|it| it.guest) {
                 lane.notes.clear();
-                Arc::make_mut(&mut lane.answers).values_mut().for_each(redact);
-                Arc::make_mut(&mut lane.counted).values_mut().for_each(redact);
+                let interviews = versions_mut(lane).filter(|it| is_from_interview(it));
+                for answer in interviews.filter_map(|it| it.answer.as_mut()) {
+                    drop_free_text(Arc::make_mut(answer));
+                }
             }
         }
         for review in self.reviews.values_mut() {
             Arc::make_mut(review).dossier.unclear_lines.clear();
+        }
+        self
+    }
+
+    /// Takes out everything of an answer that only facilitators and owners read: notes, reasons, open answers and evidence.
+    /// Results stay as they are.
+    #[must_use]
+    pub fn without_free_text(mut self) -> Self {
+        for review in self.reviews.values_mut().map(Arc::make_mut) {
+            review.dossier.unclear_lines.clear();
+            for lane in review.lanes.values_mut() {
+                lane.notes.clear();
+                for answer in versions_mut(lane).filter_map(|it| it.answer.as_mut()) {
+                    let answer = Arc::make_mut(answer);
+                    drop_free_text(answer);
+                    answer.evidence = answer.evidence.iter().map(Evidence::withheld).collect();
+                }
+            }
         }
         self
     }
