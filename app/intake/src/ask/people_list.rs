@@ -184,7 +184,7 @@ mod tests {
             [("Ida Berg", Job::Finance), ("Omar Said", Job::Other), ("Sue Park", Job::Finance)];
         for columns in [&[0, 1, 2][..], &[0, 2, 1], &[2, 0, 1], &[0, 1]] {
             let rows =
-                table.map(|row| Vec::from_iter(columns.iter().map(|it| row[*it])).join("\t"));
+                table.map(|row| columns.iter().map(|it| row[*it]).collect::<Vec<_>>().join("\t"));
             for text in [rows.join("\n"), rows[1..].join("\n")] {
                 let people = parse(&text);
                 let read = people.iter().map(|it| (it.contact.name.as_str(), it.job.unwrap()));
