@@ -9,6 +9,7 @@
       <match type="string" offset="0" value="# An invitation to join an organisation in Muster"/>
       <match type="string" offset="0" value="# A ticket to join a Muster workspace"/>
       <match type="string" offset="0" value="muster3"/>
+      <match type="string" offset="0" value="muster4"/>
     </magic>
     <glob pattern="*.muster-ticket"/>
   </mime-type>

@@ -6,5 +6,6 @@ pub mod edit;
 pub mod free_text;
 pub mod patch;
 pub mod retrospect;
+pub mod signed_copy;
 pub mod splice;
 pub mod summary;

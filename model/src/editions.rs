@@ -314,6 +314,7 @@ pub fn migrate_answers(
     let (answers, agreed, assigned) = (BTreeMap::new(), BTreeMap::new(), Arc::default());
     let mut next = ScoringInputs { answers, agreed, assigned, ..inputs.clone() };
     next.checks.clear();
+    next.signed_ratings.clear();
     next.conflicts.clear();
     next.targets.clear();
     let mut migrator = AnswerMigrator { after, next, skipped_answers: Vec::new() };

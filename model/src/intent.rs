@@ -79,13 +79,11 @@ pub struct Changeset {
 }
 
 impl Changeset {
-    /// Creates a changeset. It has a caution if an edit can't be undone and the clock is far from the history, or if it
-    /// concludes a review with unreadable entries.
+    /// Creates a changeset. It has a caution if an edit can't be undone and the clock is far from the history.
     pub(crate) fn new(context: &IntentContext<'_>, edits: Vec<Edit>) -> Self {
         let doubt =
             edits.iter().find_map(|it| context.workspace.clock_doubt_before(it, context.now));
-        let unreadable = context.workspace.unreadable_cautions(&edits);
-        Self { edits, cautions: doubt.map(Caution::Clock).into_iter().chain(unreadable).collect() }
+        Self { edits, cautions: doubt.map(Caution::Clock).into_iter().collect() }
     }
 
     /// Creates a changeset that no intent has checked. It is for undo, which restores earlier values, and for tests.

@@ -51,7 +51,7 @@
 //! for (person, cause) in [(ana, Cause::Answers), (ben, Cause::People)] {
 //!     let second = review(person, "level3".parse()?);
 //!     let [before, after] = [&first, &second].map(|(outcome, inputs)| {
-//!         ComparedAnswers { framework: &framework, inputs, outcome, is_imported: false }
+//!         ComparedAnswers { framework: &framework, inputs, outcome, recalculated: None, is_imported: false }
 //!     });
 //!     assert_eq!(Causes::new(before, after).parts[&cause], Exact::whole(1));
 //!     assert_eq!(cause.is_progress(), person == ana);

@@ -175,7 +175,11 @@ impl Workspace {
             Permission::EraseNotes(id) => {
                 at_least(Role::Owner).and(self.check_closed_or_removed(id))
             }
-            Permission::Assign(id) | Permission::SetDue(id) | Permission::CloseReview(id) => {
+            Permission::CloseReview(id) => {
+                at_least(Role::Facilitator)?;
+                self.check_fully_known(self.unclosed_review(id)?)
+            }
+            Permission::Assign(id) | Permission::SetDue(id) => {
                 at_least(Role::Facilitator).and(self.unclosed_review(id).map(drop))
             }
             Permission::Reveal(id) => at_least(Role::Facilitator).and(self.check_revealable(id)),

@@ -21,6 +21,7 @@ pub mod marked_devices;
 pub mod naming;
 pub mod participation;
 pub mod progress;
+pub mod signed_result;
 pub mod signing;
 pub mod snapshot_diff;
 pub mod succession;
@@ -55,6 +56,7 @@ use serde::{Deserialize, Serialize};
 use self::{
     compatibility::Compatibility,
     decisions::PastAgreement,
+    signed_result::Recalculation,
     signing::SignOff,
     warning::{DeviceExit, Warning},
 };
@@ -340,8 +342,12 @@ pub struct ReviewContent {
     /// Shared decisions.
     pub dossier: DossierView,
     /// The result of the answers that this device can read; `None` without the framework pack, or if the review needs a
-    /// newer program.
+    /// newer program. A finished review has the [signed one](signed_result), once all that it pins is here.
     pub result: Option<Arc<ReviewOutcome>>,
+    /// Set if this version calculates anything else than was signed.
+    pub recalculation: Option<Recalculation>,
+    /// Whether this is an [earlier version](Workspace::with_version) of the review.
+    pub is_superseded: bool,
     /// Inputs of the score, for “what if” calculations; `None` while the framework pack is missing.
     pub inputs: Option<Arc<ScoringInputs>>,
     /// Disagreements by question, those that most need discussion first.

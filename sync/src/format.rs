@@ -9,6 +9,7 @@ pub mod crypto_provider;
 pub mod direct_sync;
 pub(crate) mod encoding;
 pub mod envelope;
+pub(crate) mod format_3;
 pub mod index;
 pub mod join_request;
 pub mod keys;

@@ -45,6 +45,8 @@ pub enum StoreError {
     NotALog,
     #[error("the log is in use by another process")]
     Busy,
+    #[error("an older version of Muster is still running; quit it, and start this one again")]
+    OpenInOlder,
     /// A call came in the wrong order, which is a bug in the caller.
     #[error("the log was asked to {0}")]
     OutOfTurn(&'static str),

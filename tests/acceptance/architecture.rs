@@ -299,7 +299,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/src", &["format", "store", "replica", "transport", "node"]),
     ("sync/src/format", &[
-        "encoding", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
+        "encoding", "format_3", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
         "relay", "address", "direct_sync", "ticket", "join_request", "bundle", "request_book",
     ]),
     ("sync/src/transport", &["engine", "attachments", "folder", "net"]),

@@ -318,3 +318,109 @@ fn the_routines_of_the_demo_keep_their_completions() {
         assert_eq!(completions.filter(|it| it.figure.is_some()).count(), 3);
     }
 }
+
+#[test]
+fn every_finished_review_of_the_series_is_shown_as_it_was() {
+    let golden = Golden::copy("0.3.0-series");
+    for name in ["engagement", "ana", "ben", "cleo", "editions", "correction"] {
+        let device = Device::new(golden.path(name));
+        let recorded: Value = serde_json::from_str(&golden.text(&format!("{name}.json"))).unwrap();
+        for review in items(&recorded).filter(|it| it["result"]["state"] == "closed") {
+            let title = review["title"].as_str().unwrap();
+            let show =
+                |command: &[&str]| offline(&device, &[command, &["--review", title]].concat());
+            let result = show(&["result"]);
+            for key in ["tier_id", "fingerprint"] {
+                assert_eq!(result[key], review["result"][key], "{name}, {title}");
+            }
+            assert_eq!(result["page"]["standing"]["score"], review["result"]["score"]);
+            assert_eq!(
+                column(&result["dimensions"], "score"),
+                column(&review["result"]["dimensions"], "score")
+            );
+            let signatures = show(&["review", "sign", "--list"]);
+            assert_eq!(
+                column(&signatures["people"], "state"),
+                column(&review["signatures"], "state")
+            );
+            assert_eq!(finding_numbers(&show(&["finding", "list"])), finding_numbers(review));
+        }
+        let verified = offline(&device, &["verify"]);
+        assert_eq!([&verified["warnings"], &verified["differences"]], [&json!([]); 2], "{name}");
+    }
+}
+
+fn column<'a>(rows: &'a Value, key: &str) -> Vec<&'a Value> {
+    items(rows).map(|it| &it[key]).collect()
+}
+
+#[test]
+fn a_team_updates_in_the_middle_of_a_review_and_finishes_it() {
+    let golden = Golden::copy("0.3.0-series");
+    let [ana, ben, cleo] = ["ana", "ben", "cleo"].map(|it| Device::new(golden.path(it)));
+    let add_folder = |device| offline(device, &["folder", "add", &golden.path("folder")]);
+    let status = || {
+        offline(&ana, &["sync"]);
+        ana.ok(&["--offline", "status"])
+    };
+    add_folder(&ana);
+    assert!(status().contains("Ben and Cleo may need to update Muster"));
+    add_folder(&cleo);
+    offline(&cleo, &["send", "--yes"]);
+    assert!(status().contains("Ben may need to update Muster"));
+    offline(&ana, &["review", "end", "--yes"]);
+    assert_eq!(answers(&ana, "Second", "S1"), ["Ana level3 ", "Ben level4 A deputy was named."]);
+    assert_eq!(answers(&ana, "Second", "T1"), ["Ana level3 ", "Cleo level4 "]);
+    offline(&ana, &["review", "finish", "--yes"]);
+    add_folder(&ben);
+    assert!(!status().contains("update Muster"));
+    for device in [&ben, &cleo] {
+        offline(device, &["sync"]);
+        assert_eq!(
+            offline(device, &["result"])["fingerprint"],
+            offline(&ana, &["result"])["fingerprint"]
+        );
+        assert_eq!(offline(device, &["verify"])["report"]["signatures"], 3);
+    }
+}
+
+#[test]
+fn a_correction_is_finished_and_the_version_before_it_can_still_be_exported() {
+    let golden = Golden::copy("0.3.0-series");
+    let dana = Device::new(golden.path("correction"));
+    let recorded: Value = serde_json::from_str(&golden.text("editions.json")).unwrap();
+    let first = &recorded[1]["result"];
+    let assert_first_version = || {
+        let report = dana.ok(&["--offline", "report", "-", "--full", "--signed-version", "1"]);
+        for key in ["fingerprint", "score"] {
+            assert!(report.contains(first[key].as_str().unwrap()), "{key}: {report}");
+        }
+        assert!(
+            report.contains("Version 1, signed on") && report.contains("signed by Dana"),
+            "{report}"
+        );
+        assert!(!report.contains("nine hours"), "{report}");
+    };
+    assert_first_version();
+    offline(&dana, &["review", "finish", "--yes"]);
+    assert_first_version();
+    assert!(dana.ok(&["--offline", "report", "-", "--full"]).contains("nine hours"));
+    let refused = dana.run(&["--offline", "report", "-", "--signed-version", "3"]);
+    assert!(refused.err.contains("no signed version 3"), "{refused:?}");
+}
+
+#[test]
+fn the_first_start_locks_the_older_program_out_but_waits_until_it_has_quit() {
+    let golden = Golden::copy("0.3.0");
+    let ana = golden.ana();
+    let user_version = || fs::read(ana.log()).unwrap()[63];
+    // Every program holds this lock while it has the log open.
+    let older_program = fs::File::create(ana.log().with_extension("sqlite.guard")).unwrap();
+    older_program.lock_shared().unwrap();
+    let refused = ana.run(&["--offline", "status"]);
+    assert!(refused.err.contains("older version of Muster is still running"), "{refused:?}");
+    assert_eq!(user_version(), 7);
+    older_program.unlock().unwrap();
+    offline(&ana, &["status"]);
+    assert_eq!(user_version(), 8);
+}

@@ -189,7 +189,11 @@ fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
                     checks.0.zip(checks.1).is_some_and(|(new, old)| new.cmp(&old) == way)
                 }
                 Cause::Judgement => is_decided_again || checks.0.is_some() != checks.1.is_some(),
-                Cause::Evidence | Cause::Questions | Cause::Source | Cause::Other => false,
+                Cause::Evidence
+                | Cause::Questions
+                | Cause::Source
+                | Cause::Rules
+                | Cause::Other => false,
             };
             assert!(has_happened, "law 2: {id} has not moved by {cause:?}");
         }
@@ -256,6 +260,7 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
                     || matches!(it, Statement::TierChange { .. })
             }
             Trend::Same | Trend::Lower => true,
+            Trend::LowerByRules => false,
         };
         assert!(is_true, "law 2: {it}");
         let Statement::ScoreChange { now: new, before: old, .. } = it else { continue };

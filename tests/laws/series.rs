@@ -143,6 +143,8 @@ impl Series {
         let workspace = self.snapshot();
         for round in &rounds {
             laws::signed_stays_as_signed(&workspace, round);
+            let review = &workspace.reviews[&round.review];
+            assert_eq!(muster_core::result::brief::list_differences(&workspace, review), [""; 0]);
         }
         paper::check_fit(&workspace, rounds.last().unwrap().review, self.ledger.day);
         if self.rng.once_in(2) {

@@ -235,7 +235,7 @@ fn direction(trend: Trend) -> Ordering {
     match trend {
         Trend::Same => Ordering::Equal,
         Trend::Risen | Trend::PartlyRisen | Trend::Higher => Ordering::Greater,
-        Trend::Fallen | Trend::Lower => Ordering::Less,
+        Trend::Fallen | Trend::Lower | Trend::LowerByRules => Ordering::Less,
     }
 }
 

@@ -325,6 +325,7 @@ fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
                 lacks: 0,
                 was_connected: true,
                 transport: None,
+                other_format: None,
                 last_disconnect: None,
             };
             (member.devices[0].device, peer)

@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_base::version::OtherFormat;
 use muster_core::navigation::screen::Screen;
 use muster_model::control::{
     ReviewState,
@@ -17,7 +18,10 @@ use muster_sync::{
         NodeState, PeerDevice, SyncState, SyncedWorkspace,
         delivery::{Delivery, DeliveryStage},
     },
-    transport::net::{RelayStatus, Transport},
+    transport::{
+        engine::wire::DisconnectReason,
+        net::{RelayStatus, Transport},
+    },
 };
 use muster_window::app::App;
 
@@ -67,6 +71,7 @@ pub(super) fn respondent(phase: ReviewState, stage: Option<DeliveryStage>) -> No
     let mut test = TestReview::begin(Secrecy::Open, phase).answer_all(3);
     set_own_role(&mut test.workspace, Role::Respondent);
     let [me, facilitator] = [MARA, JONAS].map(|it| person(&test.workspace, it));
+    test.workspace.members.get_mut(&facilitator).unwrap().role = Role::Owner;
     test.review.lanes.get_mut(&me).unwrap().submitted = Some((NOW, Vec::new()));
     let delivery = stage.map(|stage| (test.review.id, Delivery { facilitator, stage }));
     online(test, |sync| sync.deliveries.extend(delivery))
@@ -145,4 +150,34 @@ fn a_respondent_waits_for_the_facilitator_and_later_sees_the_result() {
     assert!(
         shows_text(&ended, "Result so far: ") && shows(&ended, "Same result on 2 of 4 devices")
     );
+}
+
+#[test]
+fn the_lead_reads_who_has_to_update_and_that_device_does_not_count() {
+    for (format, notice, row) in [
+        (OtherFormat::Older, "Jonas Weber may need to update Muster", "Older Muster"),
+        (OtherFormat::Newer, "Update Muster to sync with Jonas Weber", "Newer Muster"),
+    ] {
+        let test = TestReview::begin(Secrecy::Open, ReviewState::Open);
+        let state = online(test, |sync| peer(sync, 1).other_format = Some(format));
+        let mut window = open_on(Screen::Collect, state);
+        assert!(shows_text(&window, notice));
+        press(&mut window, "Same result on 1 of 4 devices");
+        assert!(shows(&window, row));
+    }
+}
+
+#[test]
+fn a_lead_with_an_older_muster_is_not_called_offline() {
+    for stage in [DeliveryStage::Saved, DeliveryStage::InFolder] {
+        let mut state = respondent(ReviewState::Open, Some(stage));
+        let synced = Arc::make_mut(state.workspaces.values_mut().next().unwrap());
+        for peer in synced.sync.peers.values_mut() {
+            peer.other_format = Some(OtherFormat::Older);
+            peer.last_disconnect = Some(DisconnectReason::Outdated);
+        }
+        let window = open_on(Screen::Answer, state);
+        assert!(shows_text(&window, "Jonas Weber needs to update Muster"));
+        assert!(!shows_text(&window, "offline") && !shows_text(&window, "You're done"));
+    }
 }

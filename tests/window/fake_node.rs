@@ -476,6 +476,7 @@ pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState 
             lacks: 0,
             was_connected: true,
             transport: None,
+            other_format: None,
             last_disconnect: None,
         };
         if let Some(card) = member.devices.first() {

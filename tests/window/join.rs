@@ -67,6 +67,7 @@ fn joining(change: impl FnOnce(&mut SyncState, &mut JoinStatus)) -> NodeState {
     fake_node::set_own_role(&mut workspace, Role::Respondent);
     let mut state = fake_node::node_state(vec![(workspace, NetworkMode::Public)]);
     let mut status = JoinStatus {
+        other_format: None,
         inviter: "Mara Okafor".to_owned(),
         words: None,
         is_listed: false,
@@ -150,10 +151,10 @@ fn an_invalid_ticket_is_explained_without_a_request_to_the_node() {
     let incomplete: String = good.chars().take(70).collect();
     let expired = Ticket { expires: Some(fake_node::NOW), ..ticket(other_workspace()) }.to_string();
     for (text, sentence) in [
-        ("please let me in", "This is not an invitation; an invitation code begins with “muster3”"),
+        ("please let me in", "This is not an invitation; an invitation code begins with “muster”"),
         (
             "https://example.org/muster3abc",
-            "This is a web address, not an invitation; an invitation code begins with “muster3”",
+            "This is a web address, not an invitation; an invitation code begins with “muster”",
         ),
         (incomplete.as_str(), "The invitation is incomplete or mistyped"),
         (expired.as_str(), "This invitation expired on 21 November 2026"),

@@ -7,10 +7,7 @@ use egui_kittest::kittest::Queryable as _;
 use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_model::{
     control::{ReviewState, op::Secrecy},
-    snapshot::{
-        compatibility::{Unreadable, UnreadableScope},
-        warning::Warning,
-    },
+    snapshot::compatibility::{Unreadable, UnreadableScope},
 };
 use muster_sync::node::command::NodeOptions;
 
@@ -102,11 +99,21 @@ fn no_page_takes_a_newer_review_for_one_that_has_not_arrived() {
 }
 
 #[test]
-fn the_result_names_invalid_entries() {
-    let mut it = review();
-    let (by, scope) = ("Ben".to_owned(), UnreadableScope::Review(it.review.id));
-    it.workspace.warnings.push(Warning::Unreadable(Unreadable { by, scope, count: 46 }));
-    let (mut window, _node) = open(it.node_state());
-    open_workspace_on(&mut window, Screen::Result);
-    assert!(shows_text(&window, "46 entries by Ben have invalid content"));
+fn only_the_unknown_entries_of_a_facilitator_are_mentioned() {
+    for is_facilitator in [false, true] {
+        let mut it = review();
+        let scope = UnreadableScope::Review(it.review.id);
+        it.workspace.compatibility.unreadable.push(Unreadable {
+            by: "Ben".to_owned(),
+            is_facilitator,
+            scope,
+            count: 46,
+        });
+        let (mut window, _node) = open(it.node_state());
+        open_workspace_on(&mut window, Screen::Result);
+        assert_eq!(
+            shows_text(&window, "Update Muster to sign this review, because Ben"),
+            is_facilitator
+        );
+    }
 }

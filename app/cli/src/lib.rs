@@ -259,9 +259,6 @@ async fn prepare_session(
     for notice in initial_repairs.iter().chain(&news).chain(&session.removal_warning()) {
         out.note(notice)?;
     }
-    if let Some(notice) = session.unreadable_notice() {
-        out.note(notice)?;
-    }
     Ok(initial_repairs)
 }
 

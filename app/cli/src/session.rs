@@ -21,7 +21,6 @@ use muster_core::{
         caution::describe_caution,
         i18n::tr,
         labels::{self, join_names},
-        versions,
     },
 };
 use muster_model::{
@@ -325,13 +324,6 @@ impl CliSession {
         Some(format!(
             "{by}'s device said that this device was removed from “{name}”. What you write here no longer reaches others"
         ))
-    }
-
-    /// Returns a remark if the chosen review has unreadable entries.
-    pub(super) fn unreadable_notice(&self) -> Option<String> {
-        let synced = self.synced_workspace().ok()?;
-        let review = find::review(&synced.workspace, self.review_name.as_deref()).ok()?;
-        versions::describe_unreadable_in(&synced.workspace, &review)
     }
 
     /// Returns the data directory.

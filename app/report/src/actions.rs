@@ -63,7 +63,7 @@ pub fn make_plan_file(
     format: PlanFormat,
     today: Date,
 ) -> Result<FinishedPlan, ReportError> {
-    source.for_readers(Locale::English, |source| write_file(source, format, today))
+    source.for_readers(Locale::English, None, |source| write_file(source, format, today))
 }
 
 fn write_file(

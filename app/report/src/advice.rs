@@ -11,6 +11,7 @@ impl ReportError {
     /// Explains the error. Nothing was written.
     pub fn advice(&self) -> Advice {
         let remedy = match self {
+            Self::NoVersion(_) => "",
             Self::WrongFormat(kind, _) => {
                 let all: Vec<&str> = kind.formats().iter().map(|it| it.extension()).collect();
                 return Advice::new(
@@ -31,6 +32,7 @@ impl ReportError {
     /// Describes the error. The sentence has no full stop.
     fn headline(&self) -> String {
         match self {
+            Self::NoVersion(n) => tr!("correct-no-version", n = *n),
             Self::WrongFormat(kind, format) => {
                 // Not translated: selectors of the message.
                 let kind = match kind {

@@ -98,10 +98,11 @@ fn subtitle(facts: &ReportFacts) -> String {
 /// Returns the notice that the report is a draft; `None` once all requested signatures are there.
 pub(super) fn draft_notice(facts: &ReportFacts) -> Option<String> {
     let sign_off = &facts.sign_off;
+    let superseded = facts.review.superseded.clone();
     if sign_off.complete {
-        return None;
+        return superseded;
     }
-    Some(if !sign_off.people.is_empty() {
+    let draft = if !sign_off.people.is_empty() {
         tr!("reports-draft", why = lower_first(&sign_off.headline))
     } else if let Some(name) = &facts.review.copied_from {
         tr!("continue-mark", name = name)
@@ -109,7 +110,8 @@ pub(super) fn draft_notice(facts: &ReportFacts) -> Option<String> {
         tr!("reports-draft-unsigned").to_owned()
     } else {
         tr!("reports-draft-open").to_owned()
-    })
+    };
+    Some(join_filled(&[&draft, &superseded.unwrap_or_default()], " · "))
 }
 
 fn footer(facts: &ReportFacts) -> String {

@@ -150,6 +150,9 @@ pub(super) struct ReviewFacts {
     /// Fingerprint of the last signed version before this one; empty if there is none, or it is the same.
     #[serde(skip)]
     pub(super) replaced_fingerprint: String,
+    /// Sentence that marks an earlier version of the review.
+    #[serde(skip)]
+    pub(super) superseded: Option<String>,
     /// Day on which the last correction began.
     #[serde(skip)]
     pub(super) corrected_on: Option<Date>,
@@ -221,6 +224,7 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         copied_from: review.origin().map(|it| it.workspace.clone()),
         origin: remarks::describe_origin(workspace, review),
         replaced_fingerprint: replaced_fingerprint(workspace, review).unwrap_or_default(),
+        superseded: remarks::describe_superseded(workspace, review),
         corrected_on: review.corrections.last().map(|it| local_time::local_day(it.at)),
         changed_titles: remarks::describe_changed_titles(workspace, review),
         later_changes: [

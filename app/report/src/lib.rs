@@ -69,6 +69,8 @@ use muster_sync::node::{NodeHandle, command::CommandError};
 pub enum ReportError {
     /// This kind of file doesn't come in this format.
     WrongFormat(ReportKind, ReportFormat),
+    /// The review has no signed version with this number.
+    NoVersion(usize),
     /// The library for the format failed.
     Format {
         /// Format of the report.
@@ -137,8 +139,23 @@ impl<'a> ReportSource<'a> {
     }
 
     /// Runs `work` on what the readers of a file may see, with Muster's texts and those of frameworks in `language`.
-    fn for_readers<R>(self, language: Locale, work: impl FnOnce(ReportSource<'_>) -> R) -> R {
-        let mut workspace = translate_workspace(self.workspace, language.code(), None);
+    /// With a `version`, that takes the place of the review.
+    fn for_readers<R>(
+        self,
+        language: Locale,
+        version: Option<usize>,
+        work: impl FnOnce(ReportSource<'_>) -> Result<R, ReportError>,
+    ) -> Result<R, ReportError> {
+        let earlier = match version {
+            Some(number) if number != self.review.version() => Some(
+                self.workspace
+                    .with_version(self.review, number)
+                    .ok_or(ReportError::NoVersion(number))?,
+            ),
+            Some(_) | None => None,
+        };
+        let mut workspace =
+            translate_workspace(earlier.as_ref().unwrap_or(self.workspace), language.code(), None);
         workspace.reviews.entry(self.review.id).or_insert_with(|| self.review.clone().into());
         let workspace = Visible::for_others(workspace);
         let review = workspace.reviews.get(&self.review.id).map_or(self.review, AsRef::as_ref);
@@ -157,7 +174,7 @@ pub fn make_report(
 ) -> Result<FinishedReport, ReportError> {
     options.kind.check_format(format)?;
     let language = if format.is_for_people() { options.language } else { Locale::English };
-    source.for_readers(language, |source| write_report(source, options, format))
+    source.for_readers(language, options.version, |source| write_report(source, options, format))
 }
 
 /// Makes a report to be passed on.
@@ -241,7 +258,7 @@ fn draw_preview(
     source: ReportSource<'_>,
     options: &ReportOptions,
 ) -> Result<(DrawnPage, String), ReportError> {
-    source.for_readers(options.language, |source| {
+    source.for_readers(options.language, options.version, |source| {
         let document = compose_document(source, options);
         Ok((pdf::draw_first_page(&document)?, document.page.texts().join("\n")))
     })

@@ -21,6 +21,8 @@ pub struct ReportOptions {
     pub language: Locale,
     /// Day as of which a deliverable shows the plan.
     pub today: Date,
+    /// Number of a signed version of the review, from 1; `None` for the current one.
+    pub version: Option<usize>,
 }
 
 impl Default for ReportOptions {
@@ -31,6 +33,7 @@ impl Default for ReportOptions {
             template: None,
             language: Locale::English,
             today: local_time::today(),
+            version: None,
         }
     }
 }

@@ -115,7 +115,7 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let side = Frame::new().fill(colors.side);
     after_removal::draw_banner(ui, cx);
     draw_banner(ui, cx);
-    versions::draw_unreadable(ui, cx);
+    versions::draw_needed_update(ui, cx);
     erasures::ui(ui, cx);
     if cx.state.details && cx.state.screen.needs_workspace() {
         Panel::right("details")

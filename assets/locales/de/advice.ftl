@@ -13,7 +13,7 @@ advice-request-refused-remedy = Erstellen Sie eine neue Einladung, wenn die Pers
 advice-network-off-remedy = Schalten Sie es mit `muster config sync lan` ein
 advice-other-version =
     Auf dem anderen Gerät läuft eine inkompatible Version von Muster
-advice-other-version-remedy = Verwenden Sie auf beiden Geräten dieselbe Version
+advice-other-version-remedy = Aktualisieren Sie Muster auf beiden Geräten
 advice-network-broken-remedy = Ihre Arbeit ist auf diesem Gerät gespeichert und wird abgeglichen, sobald das Netz wieder verfügbar ist
 advice-network-busy-remedy =
     Lassen Sie es laufen: Es gleicht Ihre Änderungen automatisch ab. Um von hier abzugleichen, beenden Sie es zuerst
@@ -93,7 +93,7 @@ advice-key-not-protected-remedy = Die Datei ist unverändert
 advice-key-taken-remedy = Wählen Sie mit --data-dir einen anderen Datenordner
 advice-key-io-remedy = Prüfen Sie, wem der Datenordner gehört und ob sein Laufwerk in Ordnung ist
 
-advice-ticket-whole = Kopieren Sie den ganzen Einladungscode: ein Wort, das mit muster3 beginnt
+advice-ticket-whole = Kopieren Sie den ganzen Einladungscode: ein Wort, das mit muster beginnt
 advice-ticket-web = Öffnen Sie die Adresse im Browser und kopieren Sie die Einladung von dort
 advice-ticket-damaged = Kopieren Sie die ganze Einladung erneut oder fordern Sie sie als Datei an
 advice-address-whole = Kopieren Sie die ganze Zeile, die `muster serve` auf dem anderen Gerät ausgibt
@@ -142,8 +142,6 @@ advice-disconnect-stranger = { $who }: dieses Gerät ist dort nicht als Mitglied
 advice-disconnect-stranger-remedy = Sind Sie gerade erst beigetreten, warten Sie, bis das andere Gerät abgeglichen hat. Fragen Sie sonst die Leitung
 advice-disconnect-removed = { $who }: dieses Gerät gilt dort als aus der Organisation entfernt
 advice-disconnect-removed-remedy = Die Daten auf diesem Gerät bleiben lesbar. War es ein Versehen, kann die Leitung mit `muster invite` neu einladen; `muster join` nennt dann die nächsten Schritte
-advice-disconnect-other-version = { $who }: dort läuft eine inkompatible Version von Muster
-advice-disconnect-other-version-remedy = Aktualisieren Sie die ältere Version
 advice-disconnect-flood = { $who }: dieses Gerät hat mehr gesendet, als das Protokoll erlaubt
 advice-disconnect-forged = { $who }: dort kamen Änderungen an, die kein Mitglied signiert hat
 advice-disconnect-forged-remedy = Prüfen Sie mit `muster verify`, ob das Protokoll auf diesem Gerät intakt ist
@@ -186,8 +184,8 @@ advice-headline-bundle-other-workspace = Die Datei gehört zu einer anderen Orga
 advice-headline-bundle-not-sealed = Die Datei ließ sich nicht verschlüsseln; auf Englisch: { $why }
 
 advice-headline-ticket-empty = Dieser Text enthält keinen Einladungscode
-advice-headline-ticket-web-address = Das ist eine Webadresse, kein Einladungscode; Einladungscodes beginnen mit „muster3“
-advice-headline-ticket-foreign = Das ist kein Einladungscode; Einladungscodes beginnen mit „muster3“
+advice-headline-ticket-web-address = Das ist eine Webadresse, kein Einladungscode; Einladungscodes beginnen mit „muster“
+advice-headline-ticket-foreign = Das ist kein Einladungscode; Einladungscodes beginnen mit „muster“
 advice-headline-ticket-too-long = Das ist zu lang für einen Einladungscode
 advice-headline-ticket-damaged = Der Einladungscode ist unvollständig oder enthält einen Tippfehler
 

@@ -294,3 +294,4 @@ brief-n-in-groups = nur Werte für ganze Gruppen, die { $n } von { $of } Fragen 
 brief-from-groups = aus den importierten Gruppenwerten
 brief-in-file = In der Datei: { $score }
 brief-in-file-target = In der Datei: { $score }, Ziel { $target }
+brief-cause-rules = Unterschiedliche Berechnung der Ergebnisse

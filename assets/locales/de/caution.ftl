@@ -71,7 +71,7 @@ caution-unverified-device = Seine Wörter: { $words }. { $advice }
 
 ## Targets and actions
 caution-later = Auf diesen Durchgang folgt „{ $title }“
-caution-later-means = Dessen Vergleich wird neu berechnet, die Antworten bleiben. Wiederholt er einen Fehler, berichtigen Sie auch ihn.
+caution-later-means = Ein freigegebener Durchgang behält Bewertungen und Vergleich. Wiederholt er den Fehler, berichtigen Sie auch ihn.
 caution-late-decisions = Entscheidungen, die nach dem Abschluss eintrafen: { $n }
 caution-late-decisions-means = In der neuen Fassung zählen sie.
 caution-invited-means = Bereits gesendete Antworten können nur zählen, wenn die Person vor dem Abschluss aufgenommen wird.

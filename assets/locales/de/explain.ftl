@@ -255,7 +255,7 @@ explain-rejected-signed-off = der Durchgang wurde inzwischen freigegeben
 explain-rejected-not-approver = nur das Mitglied selbst kann sein Gerät bestätigen, und zwar auf einem selbst hinzugefügten oder bestätigten Gerät
 explain-rejected-not-marked = das Gerät braucht keine Bestätigung
 explain-rejected-code-replaced = der Wiederherstellungscode war ersetzt worden
-explain-rejected-newer = es ist ungültig oder braucht ein neueres Muster
+explain-rejected-newer = dafür ist ein neueres Muster nötig
 
 # Warum etwas, das verlangt wurde, nicht geschieht.
 explain-refusal-no-review = diesen Durchgang gibt es in dieser Organisation nicht
@@ -372,7 +372,7 @@ explain-warning-expired-changes-accepted = { $n ->
 }
 explain-warning-refused = eine Änderung von { $by } wurde abgelehnt: { $why }
 explain-warning-review-alarm = { $who } in „{ $review }“: { $what }
-explain-warning-signature-broken = die Freigabe von { $by } für „{ $review }“ ist ungültig: Die Neuberechnung ergab eine Abweichung { $what }
+explain-warning-signature-broken = die Freigabe von { $by } für „{ $review }“ ist ungültig: Sie umfasst die Antworten von { $whose } nicht so, wie sie zählten
 explain-warning-more = … und { $n } weitere
 explain-warning-unapproved-device = { $by } hat das Gerät „{ $device }“ in Ihrem Namen aufgenommen; Sie haben es nicht bestätigt
 explain-warning-restored-device = Der Wiederherstellungscode hat das Gerät „{ $device }“ in Ihrem Namen aufgenommen; Sie haben es nicht bestätigt
@@ -390,7 +390,6 @@ explain-use-answers = Antworten von { $name } kamen { $origin }
 explain-use-signature = Die Freigabe von { $name } kam { $origin }
 explain-use-withdrawal = Die Rücknahme von Antworten von { $name } kam { $origin }
 explain-use-decisions = Kommentare und vereinbarte Antworten, die { $name } erfasst hat, kamen möglicherweise { $origin }
-explain-problem-signature-broken = die Freigabe von { $by } für „{ $review }“: Abweichung vom freigegebenen Stand ({ $what })
 explain-warning-invalid-record = Eintrag { $row } im Speicher: { $why }
 explain-warning-invalid-envelope = der Umschlag { $envelope } des Geräts { $device } wurde beiseitegelegt: { $why }
 explain-warning-unusable-key = der Schlüssel { $key }, den das Gerät { $device } an dieses gesendet hat, lässt sich nicht öffnen
@@ -415,10 +414,6 @@ explain-alarm-altered = das Sammeln wurde mit anderen Antworten als den gesendet
 explain-alarm-left-out = beim Beenden des Sammelns wurden gesendete Antworten weggelassen; sie zählen
 explain-alarm-not-received = noch sind hier nicht alle Antworten lesbar, die zählen; ihr Gerät muss abgleichen
 
-explain-signed-answers = bei den Antworten von { $whose }
-explain-signed-inputs = bei den sonstigen Angaben
-explain-signed-result = bei den Zahlen
-explain-signed-tier = bei der Stufe
 
 explain-change-refused-foreign-lane = es sind die Antworten einer anderen Person
 explain-change-refused-observer = mit der Rolle Beobachtung kann man nicht antworten

@@ -180,9 +180,6 @@ results-signed-other = { $signed }, aber ein anderes Ergebnis
 results-signed-unchecked = { $signed }; hier nicht geprüft: { $lack }
 results-signed-broken = { $signed }; ungültig, nicht übereinstimmend: { $place }
 results-pin-lane = die Antworten von { $name }
-results-pin-inputs = die sonstigen Angaben
-results-pin-result = die Zahlen
-results-pin-tier = die Stufe
 
 results-lack-changes = die freigegebenen Daten sind hier noch nicht vollständig angekommen
 results-lack-key = einige der freigegebenen Antworten sind auf diesem Gerät nicht lesbar

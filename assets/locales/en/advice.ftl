@@ -12,7 +12,7 @@ advice-ticket-refused-remedy = Ask for a new invitation
 advice-request-refused-remedy = To let them join, create a new invitation for them
 advice-network-off-remedy = Turn it on with `muster config sync lan`
 advice-other-version = The other device runs an incompatible version of Muster
-advice-other-version-remedy = Use the same version on both devices
+advice-other-version-remedy = Update Muster on both devices
 advice-network-broken-remedy = Your work is saved on this device and will sync when the network is back
 advice-network-busy-remedy = Leave it running: it syncs your changes automatically. To sync from here, close it first
 advice-data-dir-remedy = Check that it exists and belongs to you, or choose another with --data-dir
@@ -89,7 +89,7 @@ advice-key-not-protected-remedy = The file is unchanged
 advice-key-taken-remedy = Choose another data folder with --data-dir
 advice-key-io-remedy = Check who owns the data folder, and check the disk for errors
 
-advice-ticket-whole = Copy the whole invitation code: one word that begins with muster3
+advice-ticket-whole = Copy the whole invitation code: one word that begins with muster
 advice-ticket-web = Open the address in a browser and copy the invitation from there
 advice-ticket-damaged = Copy the whole invitation again, or ask for it as a file
 advice-address-whole = Copy the whole line that `muster serve` prints on the other device
@@ -136,8 +136,6 @@ advice-disconnect-stranger = { $who } does not recognise this device as a member
 advice-disconnect-stranger-remedy = If you have just joined, wait until their device has synced; otherwise ask an owner
 advice-disconnect-removed = { $who } reports that this device was removed from the organisation
 advice-disconnect-removed-remedy = Data on this device stays readable. If the removal was a mistake, an owner can invite you back with `muster invite`; `muster join` then shows the next steps
-advice-disconnect-other-version = { $who } runs an incompatible version of Muster
-advice-disconnect-other-version-remedy = Update the older version
 advice-disconnect-flood = { $who } received more data from this device than the protocol allows
 advice-disconnect-forged = { $who } received changes that no member signed
 advice-disconnect-forged-remedy = Run `muster verify` on this device to check that its log is intact
@@ -180,8 +178,8 @@ advice-headline-bundle-other-workspace = The file belongs to another organisatio
 advice-headline-bundle-not-sealed = The file could not be encrypted: { $why }
 
 advice-headline-ticket-empty = There is no invitation in this text
-advice-headline-ticket-web-address = This is a web address, not an invitation; an invitation code begins with “muster3”
-advice-headline-ticket-foreign = This is not an invitation; an invitation code begins with “muster3”
+advice-headline-ticket-web-address = This is a web address, not an invitation; an invitation code begins with “muster”
+advice-headline-ticket-foreign = This is not an invitation; an invitation code begins with “muster”
 advice-headline-ticket-too-long = This is too long for an invitation
 advice-headline-ticket-damaged = The invitation is incomplete or mistyped
 

@@ -297,3 +297,4 @@ brief-n-in-groups = scores for whole groups only, which cover { $n } of { $of } 
 brief-from-groups = from the imported group scores
 brief-in-file = In the file: { $score }
 brief-in-file-target = In the file: { $score }, target { $target }
+brief-cause-rules = A difference in how the results were calculated

@@ -72,7 +72,7 @@ caution-unverified-device = Its words: { $words }. { $advice }
 
 ## Targets and actions
 caution-later = “{ $title }” follows this review
-caution-later-means = Its comparison is recalculated, but its answers stay. If it repeats a mistake, correct it too.
+caution-later-means = A signed review keeps its ratings and its comparison. If it repeats the mistake, correct it too.
 caution-late-decisions = Decisions that arrived after the review was finished: { $n }
 caution-late-decisions-means = They count in the new version.
 caution-invited-means = Any answers they have sent can count only if they are accepted before the review is finished.

@@ -252,7 +252,7 @@ explain-rejected-signed-off = the review was signed in the meantime
 explain-rejected-not-approver = only its member can approve a device, on one that they added or approved themselves
 explain-rejected-not-marked = the device needs no approval
 explain-rejected-code-replaced = the recovery code had been replaced
-explain-rejected-newer = it is invalid, or needs a newer Muster
+explain-rejected-newer = it needs a newer Muster
 
 # Why something that was asked for is not done.
 explain-refusal-no-review = there is no such review in this organisation
@@ -373,8 +373,7 @@ explain-warning-expired-changes-accepted = { $n ->
 }
 explain-warning-refused = a change by { $by } was refused: { $why }
 explain-warning-review-alarm = { $who } in “{ $review }”: { $what }
-explain-warning-signature-broken =
-    the signature of { $by } on “{ $review }” is not valid: recomputing { $what } gave a different result
+explain-warning-signature-broken = the signature of { $by } on “{ $review }” is not valid: it doesn't cover the answers of { $whose } as they counted
 explain-warning-more = … and { $n } more
 explain-warning-unapproved-device = { $by } added the device “{ $device }” in your name, and you haven’t approved it
 explain-warning-restored-device = The recovery code added the device “{ $device }” in your name, and you haven’t approved it
@@ -392,7 +391,6 @@ explain-use-answers = Answers of { $name } came { $origin }
 explain-use-signature = The signature of { $name } came { $origin }
 explain-use-withdrawal = Answers of { $name } were withdrawn { $origin }
 explain-use-decisions = Comments and agreed answers that { $name } recorded may have come { $origin }
-explain-problem-signature-broken = the signature of { $by } on “{ $review }”: { $what } differs from what was signed
 explain-warning-invalid-record = record { $row } of the log: { $why }
 explain-warning-invalid-envelope = envelope { $envelope } of device { $device } was set aside: { $why }
 explain-warning-unusable-key = the key { $key } that device { $device } sent to this device can’t be decrypted
@@ -418,10 +416,6 @@ explain-alarm-altered = collecting was ended with answers that differ from those
 explain-alarm-left-out = collecting was ended without answers that had been sent; they count
 explain-alarm-not-received = not all answers that count can be read here yet; their device has to sync
 
-explain-signed-answers = the answers of { $whose }
-explain-signed-inputs = the inputs other than answers
-explain-signed-result = the figures
-explain-signed-tier = the tier
 
 explain-change-refused-foreign-lane = these are another member’s answers
 explain-change-refused-observer = observers can’t answer

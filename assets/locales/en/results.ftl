@@ -178,9 +178,6 @@ results-signed-other = { $signed }, but a different result
 results-signed-unchecked = { $signed }; not checked here: { $lack }
 results-signed-broken = { $signed }; invalid: mismatch in { $place }
 results-pin-lane = the answers of { $name }
-results-pin-inputs = the inputs other than answers
-results-pin-result = the figures
-results-pin-tier = the tier
 
 results-lack-changes = not everything that was signed has arrived here
 results-lack-key = some of the answers that were signed can't be read on this device

@@ -1,26 +1,39 @@
-//! The number of the data format. Logs, bundles, request files, tickets and connections name theirs, and any other is
-//! refused as a whole.
+//! The number of the data format, which logs, bundles, request files, receipts, tickets and connections state.
+//!
+//! `sync/PROTOCOL.md`, “Versions”, says what may change within a format.
 
 use std::cmp::Ordering;
 
-/// The only format that this program reads and writes. It rises in a release that changes what is stored or exchanged,
-/// or gives the same inputs another figure.
-pub const FORMAT: u8 = 3;
+/// The format that this program writes. It rises only if everyone in a team has to update.
+pub const FORMAT: u8 = 4;
 
-/// The age of data that doesn't have this program's [`FORMAT`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// The oldest format that this program reads: that of Muster 0.3.0.
+pub const OLDEST_FORMAT: u8 = 3;
+
+/// The age of data or of a device that doesn't have this program's [`FORMAT`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum OtherFormat {
     Older,
     Newer,
 }
 
 impl OtherFormat {
-    /// Compares the version number of a file with the one that this program writes; `None` if they are equal.
-    pub fn compare(found: u8, own: u8) -> Option<Self> {
-        match found.cmp(&own) {
+    /// Compares `format` with [`FORMAT`]; `None` if they are equal.
+    pub fn of(format: u8) -> Option<Self> {
+        match format.cmp(&FORMAT) {
             Ordering::Less => Some(Self::Older),
             Ordering::Equal => None,
             Ordering::Greater => Some(Self::Newer),
         }
+    }
+}
+
+/// Checks that this program reads data in `format`.
+pub fn check_readable(format: u8) -> Result<(), OtherFormat> {
+    match format {
+        ..OLDEST_FORMAT => Err(OtherFormat::Older),
+        OLDEST_FORMAT..=FORMAT => Ok(()),
+        _ => Err(OtherFormat::Newer),
     }
 }

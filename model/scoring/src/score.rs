@@ -24,6 +24,7 @@ pub(crate) mod outcome_builder;
 mod provisional;
 pub(crate) mod respondents;
 mod scored_review;
+mod stored;
 mod trial;
 mod what_if;
 
@@ -49,6 +50,7 @@ use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanati
 pub use figure::{FigureLimits, RoundedFigure};
 pub use firmness::{DecisiveAgreements, Firmness, NarrowMargin};
 pub use scored_review::ScoredReview;
+pub use stored::{NodeFigures, Rating, StoredResult};
 pub(crate) use what_if::with_changes;
 pub use what_if::{AnswerChange, what_if};
 
@@ -70,6 +72,8 @@ pub struct ScoringInputs {
     pub agreed: BTreeMap<NodeId, AnswerValue>,
     /// Checks that count. Each replaces the answers and the agreed answer of its question.
     pub checks: BTreeMap<NodeId, Check>,
+    /// Ratings of a finished review that today's rules wouldn't give. Each replaces all other inputs of its question.
+    pub signed_ratings: BTreeMap<NodeId, Rating>,
     /// Name of each member's role in the workspace, for frameworks that ignore answers about one's own role.
     pub roles: BTreeMap<MemberId, String>,
     /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently on two devices.
@@ -113,6 +117,7 @@ impl ScoringInputs {
             answers: BTreeMap::new(),
             agreed: BTreeMap::new(),
             checks: BTreeMap::new(),
+            signed_ratings: BTreeMap::new(),
             roles: BTreeMap::new(),
             conflicts: BTreeSet::new(),
             assigned: Arc::default(),
@@ -137,6 +142,7 @@ impl ScoringInputs {
             answers,
             agreed,
             checks,
+            signed_ratings,
             roles,
             conflicts,
             assigned,
@@ -151,6 +157,7 @@ impl ScoringInputs {
         let others_are_equal = (agreed, roles, conflicts, assigned, facts)
             == (&other.agreed, &other.roles, &other.conflicts, &other.assigned, &other.facts)
             && *checks == other.checks
+            && *signed_ratings == other.signed_ratings
             && (left_out, imported, imported_targets)
                 == (&other.left_out, &other.imported, &other.imported_targets)
             && (targets, baselines, as_of) == (&other.targets, &other.baselines, &other.as_of);

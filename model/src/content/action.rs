@@ -391,8 +391,6 @@ pub struct Action {
     pub history: Vec<ActionStep>,
     /// Comments, each after those that its author had seen.
     pub comments: Vec<ActionComment>,
-    /// Whether it contains fields that only a newer version of Muster can read.
-    pub has_newer_content: bool,
 }
 
 impl Action {
@@ -423,7 +421,6 @@ impl Action {
             conflicts: BTreeMap::new(),
             history,
             comments: Vec::new(),
-            has_newer_content: false,
         };
         action.apply_entry(&title.entry);
         for (field, values) in current_values {

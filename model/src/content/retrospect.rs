@@ -69,6 +69,8 @@ pub enum Cause {
     Judgement,
     /// One of the reviews was imported, so that nothing is known of its people.
     Source,
+    /// One of the reviews was signed with figures that today's rules don't give.
+    Rules,
     /// Causes that aren't progress, taken together.
     Other,
 }

@@ -9,6 +9,7 @@ mod fields;
 mod known;
 mod parts;
 mod plan;
+mod signed_copy;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -36,6 +37,7 @@ use crate::content::{
     action::{ActionEntry, ActionField, ActionState, FollowUpEntry},
     agreement::{Agreement, SharedDecision},
     retrospect::Retrospect,
+    signed_copy::{CopyHeader, CopyPart},
     summary::SignedSummary,
 };
 
@@ -71,6 +73,10 @@ pub enum DossierEdit {
     Retrospect { review: ReviewId, retrospect: Box<Retrospect> },
     /// Stores the summary of the result that is about to be signed.
     Result { review: ReviewId, summary: Option<Box<SignedSummary>> },
+    /// Stores the header of the signed copy.
+    Copy { review: ReviewId, header: Box<CopyHeader> },
+    /// Stores a part of the signed copy. They are numbered from 0.
+    CopyPart { review: ReviewId, number: usize, part: CopyPart },
 }
 
 /// Settings by the review in which they were made (`None`: before the first review) and by key. Each has all its
@@ -141,6 +147,8 @@ impl Dossier<'_> {
                 | DossierKey::Field(..)
                 | DossierKey::FollowUp(_)
                 | DossierKey::Result(_)
+                | DossierKey::Copy(_)
+                | DossierKey::CopyPart(..)
                 | DossierKey::Retrospect(_),
             )
             | None => false,
@@ -157,6 +165,8 @@ impl Dossier<'_> {
             | DossierKey::Field(..)
             | DossierKey::FollowUp(_)
             | DossierKey::Result(_)
+            | DossierKey::Copy(_)
+            | DossierKey::CopyPart(..)
             | DossierKey::Retrospect(_) => None,
         };
         edit.written_keys().filter_map(question).collect()
@@ -180,8 +190,7 @@ impl Dossier<'_> {
                 add_agreements(&mut page, question, values, member_id_of);
             }
         }
-        // A closed review can still be signed, so this is read from the current entries.
-        let stored = self.0.values(&DossierKey::Retrospect(review).to_text(), None);
+        let stored = self.0.values(&DossierKey::Retrospect(review).to_text(), heads);
         page.retrospect = stored.first().and_then(|it| from_json(&it.value)).map(Arc::new);
         // While one of `heads` is missing here, decisions from before the closing could be mistaken for late ones.
         if heads.is_some_and(|it| self.0.has_edits(it)) {
@@ -358,6 +367,8 @@ fn later_decisions(
             | DossierKey::Field(..)
             | DossierKey::FollowUp(_)
             | DossierKey::Result(_)
+            | DossierKey::Copy(_)
+            | DossierKey::CopyPart(..)
             | DossierKey::Retrospect(_) => None,
         };
         let new = values.iter().filter(|it| !known.contains(&it.edit));

@@ -6,10 +6,6 @@ use muster_base::{
 };
 
 use super::clock_check::ClockDoubt;
-use crate::{
-    content::edit::Edit,
-    snapshot::{Workspace, compatibility::Unreadable},
-};
 
 /// A consequence that the user may not expect. It is a line in a dialog of the window, and exit code 3 of a command
 /// without `--yes`.
@@ -119,8 +115,8 @@ pub enum Caution {
     AnswersExcluded(MemberId),
     /// Some changes are known to be missing here. Those of the removed devices won't count when they arrive.
     ChangesMissing,
-    /// The result leaves out entries that can't be read.
-    Unreadable(Unreadable),
+    /// This version calculates other figures for the review than those that the signature will cover.
+    OtherResult(ReviewId),
     /// The device is revoked for good.
     Revocation(DeviceId),
     /// The revoked device is the one in use.
@@ -129,13 +125,4 @@ pub enum Caution {
     LastDevice(MemberId),
     /// The device is approved, which is safe only if its verification words were compared.
     UnverifiedDevice(DeviceId),
-}
-
-impl Workspace {
-    /// Returns cautions if `edits` reveal, sign or close a review with unreadable entries.
-    pub(crate) fn unreadable_cautions(&self, edits: &[Edit]) -> Vec<Caution> {
-        let review = edits.iter().find_map(|it| self.reviews.get(&it.concluded_review()?));
-        let unreadable = review.map(|it| self.unreadable_in(it)).unwrap_or_default();
-        unreadable.into_iter().cloned().map(Caution::Unreadable).collect()
-    }
 }

@@ -5,7 +5,7 @@ use muster_base::ids::{MemberId, ReviewId};
 use crate::{
     content::edit::Edit,
     control::{MAX_NOTE, fold::RejectReason},
-    intent::{Changeset, Intent, IntentContext},
+    intent::{Caution, Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
@@ -81,7 +81,8 @@ impl Intent for SignOff {
         }
         let (fingerprint, note) = (review.fingerprint.clone(), note.to_owned());
         let edit = Edit::SignOff { review: review.id, fingerprint, note };
-        Ok(Changeset::new(context, vec![edit]))
+        let differing = review.differing_result().map(|_| Caution::OtherResult(review.id));
+        Ok(Changeset::new(context, vec![edit]).with_cautions(differing))
     }
 }
 

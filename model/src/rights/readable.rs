@@ -3,7 +3,7 @@
 use muster_base::ids::{FrameworkHash, ReviewId};
 
 use super::{Permission, refusal::Refusal};
-use crate::snapshot::Workspace;
+use crate::snapshot::{Review, Workspace};
 
 impl Workspace {
     /// Checks that this program can compute the result of `review`.
@@ -14,6 +14,18 @@ impl Workspace {
     pub fn check_readable(&self, review: ReviewId) -> Result<(), Refusal> {
         let is_newer = self.compatibility.newer_reviews.contains(&review);
         if is_newer { Err(Refusal::NeedsNewerMuster) } else { Ok(()) }
+    }
+
+    /// Checks that this program knows every entry that may change the result of `review`.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::UpdateToSign`].
+    pub fn check_fully_known(&self, review: &Review) -> Result<(), Refusal> {
+        match self.compatibility.newer_facilitator(review.assessment, review.id) {
+            Some(name) => Err(Refusal::UpdateToSign { by: name.to_owned() }),
+            None => Ok(()),
+        }
     }
 
     /// Returns the reason why `pack` isn't among the frameworks.

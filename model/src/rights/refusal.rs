@@ -82,6 +82,10 @@ pub enum Refusal {
     LateWorkWaits,
     /// Only a newer program can read the pack.
     NeedsNewerMuster,
+    /// The facilitator called `by` wrote entries that this program doesn't know, and that may change the result.
+    UpdateToSign {
+        by: String,
+    },
     BadPack {
         problems: usize,
         first: String,

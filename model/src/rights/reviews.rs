@@ -140,7 +140,7 @@ impl Workspace {
         } else if review.result.is_none() {
             Err(Refusal::PackNotHere)
         } else {
-            Ok(())
+            self.check_fully_known(review)
         }
     }
 }

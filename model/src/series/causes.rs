@@ -35,8 +35,10 @@ const MIN_PEOPLE: usize = 3;
 pub struct ComparedAnswers<'a> {
     pub framework: &'a Framework,
     pub inputs: &'a ScoringInputs,
-    /// The result of `inputs`.
+    /// The result of `inputs`, as it is shown.
     pub outcome: &'a ReviewOutcome,
+    /// The result by today's rules, if `outcome` was signed with other figures.
+    pub recalculated: Option<&'a ReviewOutcome>,
     pub is_imported: bool,
 }
 
@@ -48,8 +50,18 @@ impl<'a> ComparedAnswers<'a> {
             framework: workspace.framework_of(review)?,
             inputs,
             outcome,
+            recalculated: review.differing_result(),
             is_imported: review.is_imported(),
         })
+    }
+
+    /// Returns the signed overall score minus the recalculated one; zero unless there are both.
+    fn signed_excess(self) -> Exact {
+        let score = |it: &'a ReviewOutcome| it.overall()?.value.as_ref();
+        match score(self.outcome).zip(self.recalculated.and_then(score)) {
+            Some((signed, recalculated)) => signed - recalculated,
+            None => Exact::zero(),
+        }
     }
 
     fn scale(self, question: &NodeId) -> Option<&'a Scale> {
@@ -59,7 +71,27 @@ impl<'a> ComparedAnswers<'a> {
 
 impl Causes {
     /// Splits the difference between an earlier and a later review.
+    ///
+    /// Both are compared by today's rules. The rest of the difference between their signed figures is due to [`Cause::Rules`].
     pub fn new(before: ComparedAnswers<'_>, after: ComparedAnswers<'_>) -> Self {
+        let old = before.recalculated.unwrap_or(before.outcome);
+        let new = after.recalculated.unwrap_or(after.outcome);
+        let mut causes = Self::by_one_set_of_rules(
+            ComparedAnswers { outcome: old, ..before },
+            ComparedAnswers { outcome: new, ..after },
+        );
+        let amount = &after.signed_excess() - &before.signed_excess();
+        let moves_tier = old.tier != before.outcome.tier || new.tier != after.outcome.tier;
+        if moves_tier {
+            causes.of_tier.insert(Cause::Rules);
+        }
+        if moves_tier || !amount.is_zero() {
+            causes.parts.insert(Cause::Rules, amount);
+        }
+        causes
+    }
+
+    fn by_one_set_of_rules(before: ComparedAnswers<'_>, after: ComparedAnswers<'_>) -> Self {
         let mut path = Transition::begin(before, after);
         if [before, after].iter().any(|it| !it.outcome.rated_groups.is_empty()) {
             // Scores for groups don't say which questions are behind them.
@@ -91,7 +123,8 @@ impl Causes {
         if has_same_people || self.other_people >= MIN_PEOPLE {
             return self;
         }
-        let public = |it: Cause| if it.is_progress() { it } else { Cause::Other };
+        let public =
+            |it: Cause| if it.is_progress() || it == Cause::Rules { it } else { Cause::Other };
         let merge = |parts: &mut BTreeMap<Cause, Exact>| {
             for (cause, amount) in std::mem::take(parts) {
                 let sum = parts.entry(public(cause)).or_insert_with(Exact::zero);
@@ -202,6 +235,7 @@ impl<'a> Transition<'a> {
 
     /// Scores the inputs, and attributes all that moved since the last step to `cause`.
     fn record(&mut self, cause: Cause) {
+        self.inputs.signed_ratings.clear();
         if self.scored.as_ref() == Some(&self.inputs) {
             return;
         }

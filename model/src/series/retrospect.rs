@@ -2,8 +2,6 @@
 //!
 //! Earlier reviews can be changed, removed or imported afterwards. So a facilitator's signature
 //! stores the [`Retrospect`] in the dossier.
-//! The exception is a comparison with a result that was declared wrong, by a correction or by removing a signed review.
-//! It would report a change that didn't happen, so it is computed again.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -64,12 +62,10 @@ impl Workspace {
     pub fn retrospect(&self, review: &Review) -> Option<Arc<Retrospect>> {
         let mut earlier = self.earlier_results(review);
         if let Some(signature) = self.covering_signature(review) {
-            if let Some(stored) = self.signed_retrospect(review)
-                && !self.has_outdated_retrospect(review)
-            {
+            if let Some(stored) = self.signed_retrospect(review) {
                 return Some(Arc::clone(stored));
             }
-            // It is outdated, there was nothing to store, or the signer was no facilitator.
+            // There was nothing to store, or the review was imported and signed later.
             let before = self.events.iter().take_while(|it| it.op != signature.op);
             let known: BTreeSet<ReviewId> = before.map(|it| ReviewId::of_op(it.op)).collect();
             earlier.retain(|it| known.contains(&it.id));
@@ -82,24 +78,16 @@ impl Workspace {
         signed.dossier.retrospect.as_ref().filter(|it| it.about == retrospect_subject(signed))
     }
 
-    /// Returns whether `review` was signed with a comparison to a result that has since been corrected or removed.
-    pub fn has_outdated_retrospect(&self, review: &Review) -> bool {
-        let Some(stored) = self.signed_retrospect(review) else { return false };
+    /// Returns the previous result with which `review` was signed, if that has since been corrected or removed.
+    pub fn withdrawn_comparison<'a>(&'a self, review: &'a Review) -> Option<&'a PastResult> {
         if !self.follows_correction(review) {
-            return false;
+            return None;
         }
-        let has_result = |earlier: &Review, past: &PastResult| {
-            let figures =
-                |it: &PastResult| (it.day, it.score.clone(), it.tier.clone().map(|it| it.id));
-            self.past_result(earlier).is_some_and(|it| figures(&it) == figures(past))
-        };
-        let has_causes = |earlier: &Review| {
-            let both = ComparedAnswers::of(self, earlier).zip(ComparedAnswers::of(self, review));
-            both.is_some_and(|(before, now)| Causes::new(before, now) == stored.causes)
-        };
-        let mut earlier = self.earlier_results(review).into_iter();
-        !(stored.older.iter().all(|past| earlier.any(|it| has_result(it, past)))
-            && earlier.any(|it| has_result(it, &stored.previous) && has_causes(it)))
+        let signed = &self.signed_retrospect(review)?.previous;
+        let figures = |it: &PastResult| (it.day, it.score.clone(), it.tier.clone().map(|it| it.id));
+        let mut current =
+            self.earlier_results(review).into_iter().filter_map(|it| self.past_result(it));
+        current.all(|it| figures(&it) != figures(signed)).then_some(signed)
     }
 
     /// Returns the retrospect of `review` with today's reviews.

@@ -1,15 +1,12 @@
 //! The rule for everything that this program can't read.
 //!
-//! Unreadable content never changes a tier silently:
-//!
+//! - Unknown entries are kept and passed on in silence.
+//! - Those of a current facilitator may change a result, so they block signing it. The plan is no part of a result.
 //! - A pack may need a newer program. Its reviews have no result, and aren't revealed, signed or closed.
-//! - Anything else is invalid. Every device leaves it out and names its author, so it blocks nothing.
 
 use std::collections::BTreeSet;
 
 use muster_base::ids::{AssessmentId, FrameworkHash, ReviewId};
-
-use super::{Review, Workspace, warning::Warning};
 
 /// The parts of a workspace that need a newer program.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -18,6 +15,8 @@ pub struct Compatibility {
     pub newer_reviews: BTreeSet<ReviewId>,
     /// Packs that are here, but need a newer program.
     pub newer_packs: BTreeSet<FrameworkHash>,
+    /// Unknown entries from current devices.
+    pub unreadable: Vec<Unreadable>,
 }
 
 /// The part of a workspace to which unreadable data belongs.
@@ -36,26 +35,22 @@ pub enum UnreadableScope {
 pub struct Unreadable {
     /// Name of the author.
     pub by: String,
+    /// Whether the author is a facilitator or owner now.
+    pub is_facilitator: bool,
     pub scope: UnreadableScope,
     pub count: usize,
 }
 
-impl Workspace {
-    /// Returns the unreadable entries that may have been meant for `review`.
-    pub fn unreadable_in(&self, review: &Review) -> Vec<&Unreadable> {
+impl Compatibility {
+    /// Returns the name of a facilitator whose unknown entries may have been meant for `review` of `assessment`.
+    pub fn newer_facilitator(&self, assessment: AssessmentId, review: ReviewId) -> Option<&str> {
         let scopes = [
             UnreadableScope::Workspace,
-            UnreadableScope::Assessment(review.assessment),
-            UnreadableScope::Review(review.id),
+            UnreadableScope::Assessment(assessment),
+            UnreadableScope::Review(review),
         ];
-        let mut found = Vec::new();
-        for warning in &self.warnings {
-            if let Warning::Unreadable(it) = warning
-                && scopes.contains(&it.scope)
-            {
-                found.push(it);
-            }
-        }
-        found
+        let found =
+            self.unreadable.iter().find(|it| it.is_facilitator && scopes.contains(&it.scope))?;
+        Some(&found.by)
     }
 }

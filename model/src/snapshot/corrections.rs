@@ -1,8 +1,10 @@
 //! Corrections of finished reviews, and their effect on the rest of the series.
 
+use std::sync::Arc;
+
 use muster_base::ids::AssessmentId;
 
-use super::{Review, Workspace};
+use super::{Review, Workspace, signing::SignOff};
 
 impl Review {
     /// Returns the number of the current version, from 1.
@@ -20,6 +22,38 @@ impl Workspace {
     /// Returns whether any version of `review` has a signature.
     pub fn was_signed(&self, review: &Review) -> bool {
         self.sign_off(review.id).is_some_and(|it| it.all_signatures().next().is_some())
+    }
+
+    /// Returns the numbers of the earlier versions of `review` that have a valid signature, in ascending order.
+    pub fn earlier_versions(&self, review: &Review) -> Vec<usize> {
+        (1..review.version()).filter(|it| self.signed_version(review, *it).is_some()).collect()
+    }
+
+    /// Returns the workspace with one of the [earlier versions](Self::earlier_versions) of `review` in its place.
+    pub fn with_version(&self, review: &Review, version: usize) -> Option<Self> {
+        let mut signed = self.signed_version(review, version)?.clone();
+        signed.ordinal = review.ordinal;
+        signed.is_superseded = true;
+
+        let framework = self.framework_of(review)?;
+        let mut earlier = self.sign_off(review.id)?.earlier.get(..version)?.to_vec();
+        let mut signatures = earlier.pop()?;
+        for signature in &mut signatures {
+            signature.outdated =
+                signature.review.as_ref().is_some_and(|it| !it.has_same_result(&signed, framework));
+        }
+        let sign_off = SignOff { signatures, earlier, ..SignOff::default() };
+
+        let mut workspace = self.clone();
+        workspace.sign_offs.insert(review.id, sign_off.into());
+        workspace.reviews.insert(review.id, Arc::new(signed));
+        Some(workspace)
+    }
+
+    /// Returns one of the [earlier versions](Self::earlier_versions) of `review`, as it was signed.
+    pub fn signed_version(&self, review: &Review, version: usize) -> Option<&Review> {
+        let signatures = self.sign_off(review.id)?.earlier.get(version.checked_sub(1)?)?;
+        signatures.iter().find_map(|it| it.review.as_deref())
     }
 
     /// Returns the review that follows `review` in its series.

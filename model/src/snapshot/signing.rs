@@ -1,7 +1,6 @@
 //! Sign-off: what a signature under a review covers, and whether it is valid.
 //!
-//! **Invariant:** the figures in a signature are never trusted. A signature is valid only if the result computed from the
-//! signed state of the documents is the same.
+//! **Invariant:** a signature covers stored data. Whether it is valid never depends on the rules of scoring.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -43,7 +42,7 @@ pub struct Signature {
     pub fingerprint: String,
     /// Device's signature of [`SignatureClaim::signed_bytes`], which can be verified from an exported file alone.
     pub proof: Vec<u8>,
-    /// Whether the signed result matches the documents.
+    /// Whether the signed heads match the history.
     pub status: SignatureStatus,
     /// Whether the current result has other inputs or figures than the signed one, as after two concurrent finishes.
     pub outdated: bool,
@@ -54,12 +53,12 @@ pub struct Signature {
 /// Result of checking a signature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SignatureStatus {
-    /// The recomputed result is the same.
+    /// It covers exactly the answers that counted.
     Holds,
-    /// The result can't be recomputed here.
+    /// Some of what it covers can't be read here.
     Unchecked(MissingInput),
-    /// The recomputed result is different.
-    Broken(SignedPart),
+    /// It doesn't cover this member's answers as they counted.
+    Broken(MemberId),
 }
 
 /// Missing input that is needed to check a signature.
@@ -73,21 +72,6 @@ pub enum MissingInput {
     Framework,
     /// The review has a version that this program lacks.
     NewerMuster,
-}
-
-/// Part of the signed state that differs from the documents.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
-pub enum SignedPart {
-    /// Answers of this member.
-    Lane(MemberId),
-    /// Other inputs: agreed answers, settings or the day of the result.
-    Inputs,
-    /// The figures, or their summary in the dossier.
-    Result,
-    /// The tier.
-    Tier,
 }
 
 /// Progress of a review's sign-off.
@@ -143,7 +127,7 @@ impl SignOff {
 }
 
 impl Signature {
-    /// Returns whether the signature is valid: the signed state was computed again here, with the same result.
+    /// Returns whether the signature was checked here, and holds.
     pub fn is_valid(&self) -> bool {
         self.status == SignatureStatus::Holds
     }

@@ -1,7 +1,7 @@
 //! The summary of a finished review: all that later reviews show of it.
 //!
-//! It is written in the dossier just before the review is finished, so the signature covers it. It is the signer's claim while
-//! the review is [unread](Review::is_unread). Once the review is read, a false summary breaks the signature.
+//! It is written in the dossier just before the review is finished, so the signature covers it. It is the signer's claim, and stands
+//! in for the review while that is [unread](Review::is_unread).
 
 use std::{collections::BTreeSet, iter};
 
@@ -32,9 +32,15 @@ impl SignedSummary {
     }
 
     /// Returns whether this is true of `review`. Files aren't compared, because few devices read all of them.
-    pub(super) fn describes(&self, framework: &Framework, review: &Review) -> bool {
-        Self::without_files(framework, review)
-            .is_some_and(|it| *self == Self { files: self.files.clone(), ..it })
+    pub fn describes(&self, framework: &Framework, review: &Review) -> bool {
+        let Some(mut calculated) = Self::without_files(framework, review) else { return false };
+        calculated.files.clone_from(&self.files);
+        // The name of a tier depends on the language.
+        if let Some((tier, stored)) = calculated.result.tier.as_mut().zip(self.result.tier.as_ref())
+        {
+            tier.name.clone_from(&stored.name);
+        }
+        *self == calculated
     }
 
     fn without_files(framework: &Framework, review: &Review) -> Option<Self> {
@@ -62,12 +68,13 @@ impl ResolvedFinding {
 impl Workspace {
     /// Returns the findings that `review` resolved. An unread review stays unread.
     pub fn resolved_findings(&self, review: &Review) -> Vec<ResolvedFinding> {
-        let found = if review.is_unread() {
-            review.summary.as_ref().map(|it| it.resolved.clone())
-        } else {
-            self.framework_of(review).map(|it| find_resolved(it, review))
-        };
-        found.unwrap_or_default()
+        match &review.summary {
+            Some(summary) => summary.resolved.clone(),
+            None if review.is_unread() => Vec::new(),
+            None => {
+                self.framework_of(review).map(|it| find_resolved(it, review)).unwrap_or_default()
+            }
+        }
     }
 }
 

@@ -179,6 +179,7 @@ fn without_result(review: &Review, seal: Seal) -> Review {
     let content = ReviewContent {
         inputs,
         result: None,
+        recalculation: None,
         disagreements: DerivedValue::default(),
         firmness: DerivedValue::default(),
         inputs_hash: String::new(),

@@ -5,7 +5,6 @@ mod envelope_flaw;
 use muster_base::ids::{DeviceId, EnvelopeId, KeyId, MemberId};
 
 pub use self::envelope_flaw::{EnvelopeFlaw, PackFlaw};
-use super::{compatibility::Unreadable, signing::SignedPart};
 use crate::{
     control::{
         ReviewAlarm,
@@ -58,9 +57,7 @@ pub enum Warning {
         by: Option<String>,
         /// Title of the review.
         review: String,
-        /// The part that differs.
-        place: SignedPart,
-        /// Author of the answers, if it concerns answers.
+        /// Name of the member whose answers differ.
         whose: Option<String>,
     },
     /// A device was added for the user, who hasn't approved it.
@@ -95,8 +92,6 @@ pub enum Warning {
     EnvelopesWait(usize),
     /// Number of envelopes that arrived without their content, although no order erases it.
     MissingContent(usize),
-    /// Entries are invalid, or need a newer program.
-    Unreadable(Unreadable),
 }
 
 /// Work that one member wrote or recorded without knowing of a removal or demotion.

@@ -28,12 +28,13 @@ use age::secrecy::SecretString;
 use muster_base::{
     ids::{KeyId, WorkspaceId},
     time::Timestamp,
-    version::{FORMAT, OtherFormat},
+    version::{FORMAT, OtherFormat, check_readable},
 };
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 pub use self::request::RequestFile;
+use super::format_3;
 use crate::format::{
     encoding::{byte_strings, decode_exact},
     keys::{
@@ -209,18 +210,17 @@ impl BundleCover {
     /// [`BundleError::NotABundle`] for another kind of file, [`BundleError::OtherFormat`] for
     /// another version of the format, and otherwise [`BundleError::Damaged`].
     pub fn parse_cover(bytes: &[u8]) -> Result<(Self, &[u8]), BundleError> {
-        postcard::take_from_bytes(strip_header(bytes, MAGIC)?).ok().ok_or(BundleError::Damaged)
+        let (_version, rest) = strip_header(bytes, MAGIC)?;
+        postcard::take_from_bytes(rest).ok().ok_or(BundleError::Damaged)
     }
 }
 
-/// Returns the rest of a file after `magic` and the version.
-fn strip_header<'a>(bytes: &'a [u8], magic: &[u8]) -> Result<&'a [u8], BundleError> {
+/// Returns the version that follows `magic`, and the rest of the file.
+fn strip_header<'a>(bytes: &'a [u8], magic: &[u8]) -> Result<(u8, &'a [u8]), BundleError> {
     let rest = bytes.strip_prefix(magic).ok_or(BundleError::NotABundle)?;
     let (found, rest) = rest.split_first().filter(|it| *it.0 > 0).ok_or(BundleError::Damaged)?;
-    match OtherFormat::compare(*found, VERSION) {
-        Some(other) => Err(BundleError::OtherFormat(other)),
-        None => Ok(rest),
-    }
+    check_readable(found.saturating_sub(1)).map_err(BundleError::OtherFormat)?;
+    Ok((*found, rest))
 }
 
 /// Packs records and files of `workspace` for `lock`, with a removal notice, which may be empty.
@@ -344,7 +344,10 @@ pub fn open_bundle(
         AgeFileError::Damaged => BundleError::Damaged,
         AgeFileError::TooLong => BundleError::TooLarge,
     })?;
-    let opened = content.strip_prefix(&[VERSION]).and_then(decode_exact);
+    let (version, _) = strip_header(bytes, MAGIC)?;
+    let content = content.strip_prefix(&[version]).ok_or(BundleError::Damaged)?;
+    let opened =
+        if version == VERSION { decode_exact(content) } else { format_3::decode_bundle(content) };
     let is_genuine = |it: &OpenedBundle| {
         it.cover == cover && it.receipt.as_ref().is_none_or(|it| it.is_valid(workspace))
     };

@@ -10,10 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, ReviewId, WorkspaceId},
     time::Timestamp,
+    version::FORMAT,
 };
 use muster_model::snapshot::Workspace;
 use serde::{Deserialize, Serialize};
 
+use super::format_3::implied_format;
 use crate::format::{
     index::{BUCKET_SIZE, DevicePrefix, Digest, EnvelopeIndex, placeholder_id},
     keys::identity::{Signer, is_valid_signature},
@@ -157,6 +159,9 @@ pub struct Receipt {
     pub fingerprints: Fingerprints,
     #[serde(with = "serde_bytes")]
     signature: Vec<u8>,
+    /// The format that the device writes.
+    #[serde(default = "implied_format")]
+    pub format: u8,
 }
 
 impl Receipt {
@@ -172,7 +177,7 @@ impl Receipt {
         let fingerprints =
             reviews.filter_map(|it| Some((it.id, it.shared_fingerprint()?.to_owned()))).collect();
         let device = signer.device_id();
-        Self { device, written, key, holdings, fingerprints, signature: Vec::new() }
+        Self { device, written, key, holdings, fingerprints, signature: Vec::new(), format: FORMAT }
             .with_signature(signer, snapshot.id)
     }
 
@@ -189,7 +194,8 @@ impl Receipt {
     /// Returns whether it replaces `other`, a receipt of the same device. A device whose clock was set back has more
     /// than before; one that was restored from a backup has a later time.
     pub fn is_newer_than(&self, other: &Self) -> bool {
-        self.written > other.written
+        self.format > other.format
+            || self.written > other.written
             || self.holdings.envelope_count() > other.holdings.envelope_count()
     }
 
@@ -204,7 +210,11 @@ impl Receipt {
     pub(crate) fn content_hash(&self) -> [u8; 32] {
         let content =
             postcard::to_stdvec(&(self.device, self.key, &self.holdings, &self.fingerprints));
-        *blake3::hash(&content.unwrap_or_default()).as_bytes()
+        let mut content = content.unwrap_or_default();
+        if self.format != implied_format() {
+            content.push(self.format);
+        }
+        *blake3::hash(&content).as_bytes()
     }
 
     fn digest(&self, workspace: WorkspaceId) -> [u8; 32] {
@@ -279,6 +289,7 @@ mod tests {
             holdings: Holdings::of(&index_of(log(envelopes)), []),
             fingerprints: Fingerprints::new(),
             signature: Vec::new(),
+            format: FORMAT,
         }
     }
 
@@ -296,6 +307,7 @@ mod tests {
             .with_signature(&signer, workspace);
         assert!(receipt.is_valid(workspace));
         assert!(!receipt.is_valid(WorkspaceId::from_bytes([5; 32])));
+        assert!(!Receipt { format: 3, ..receipt.clone() }.is_valid(workspace));
         let holdings = Holdings::of(&index_of(log(1)), []);
         assert!(!Receipt { holdings, ..receipt.clone() }.is_valid(workspace));
         let fingerprints = [(ReviewId::from_bytes([6; 16]), "ACFH".to_owned())].into();

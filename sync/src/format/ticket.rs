@@ -16,7 +16,7 @@ use data_encoding::BASE32_NOPAD;
 use muster_base::{
     ids::{InviteId, WorkspaceId},
     time::Timestamp,
-    version::{FORMAT, OtherFormat},
+    version::{FORMAT, OtherFormat, check_readable},
 };
 use muster_model::control::op::DeviceCard;
 use serde::{Deserialize, Serialize};
@@ -70,6 +70,13 @@ pub struct Ticket {
     /// The review that the holder is asked to answer, if there is one.
     #[serde(skip)]
     pub questionnaire: Option<Arc<Questionnaire>>,
+    /// The format of the inviter's program. Only the text states it.
+    #[serde(skip, default = "own_format")]
+    pub format: u8,
+}
+
+fn own_format() -> u8 {
+    FORMAT
 }
 
 /// The people and the organisation of a ticket, as its holder sees them before any contact.
@@ -104,6 +111,7 @@ impl Ticket {
             expires: None,
             heading: TicketHeading::default(),
             questionnaire: None,
+            format: FORMAT,
         }
     }
 
@@ -200,7 +208,7 @@ const CHECKSUM_LENGTH: usize = 4;
 impl fmt::Display for Ticket {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = BASE32_NOPAD.encode(&self.to_bytes()).to_ascii_lowercase();
-        write!(f, "{PREFIX}{FORMAT}{text}")
+        write!(f, "{PREFIX}{}{text}", self.format)
     }
 }
 
@@ -230,11 +238,11 @@ impl FromStr for Ticket {
         };
         let (digit, rest) = rest.split_at_checked(1).ok_or(TicketError::Damaged)?;
         let Ok(found @ 1..) = digit.parse::<u8>() else { return Err(TicketError::NotATicket) };
-        if let Some(other) = OtherFormat::compare(found, FORMAT) {
-            return Err(TicketError::OtherFormat(other));
-        }
+        check_readable(found).map_err(TicketError::OtherFormat)?;
         let decoded = BASE32_NOPAD.decode(rest.to_ascii_uppercase().as_bytes());
-        decoded.ok().and_then(|it| Self::from_bytes(&it)).ok_or(TicketError::Damaged)
+        let ticket =
+            decoded.ok().and_then(|it| Self::from_bytes(&it)).ok_or(TicketError::Damaged)?;
+        Ok(Self { format: found, ..ticket })
     }
 }
 

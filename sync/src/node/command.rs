@@ -220,10 +220,8 @@ pub enum CommandError {
     /// `Display` leaves out the reason, whose sentence only the package `app` has.
     #[error("the edit was refused")]
     Refused(Refusal),
-    /// A device was reached whose version has no protocol in common with this one.
-    #[error(
-        "the device that made the invitation runs another version of Muster, and the two have no language in common"
-    )]
+    /// The device to restore from writes another format.
+    #[error("the other device runs an incompatible version of Muster")]
     OtherVersion,
     #[error("the invitation was not accepted: {0}")]
     Ticket(String),

@@ -57,6 +57,7 @@ use super::{
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
+        format_3::implied_format,
         join_request::JoinRequest,
         keys::identity::Identity,
         receipt::Receipt,
@@ -101,6 +102,9 @@ struct LastSeen {
     own_envelopes: u64,
     /// The control key here when the peer last had everything.
     key: Option<KeyId>,
+    /// The format of that connection.
+    #[serde(default = "implied_format")]
+    format: u8,
 }
 
 #[derive(Debug)]

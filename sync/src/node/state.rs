@@ -45,7 +45,7 @@ pub struct NodeState {
     pub workspaces: BTreeMap<WorkspaceId, Arc<SyncedWorkspace>>,
     /// Workspaces that failed to open: they are damaged, or locked with a passphrase.
     pub unopened: Vec<UnopenedWorkspace>,
-    /// Folders of workspaces in another format, as found at the start. The node never opens or changes them.
+    /// Folders of workspaces in a format that this program can't read, as found at the start. The node never opens or changes them.
     pub other_formats: Vec<(PathBuf, OtherFormat)>,
     /// The user's setting for the proxy on the way to relays; `None` leaves it to the environment.
     pub proxy: Option<ProxyUrl>,
@@ -69,6 +69,8 @@ pub struct JoinStatus {
     pub keeper: Option<String>,
     /// Reason why a member's device refused it, in English. Another member may still admit it.
     pub refusal: Option<String>,
+    /// Set if the inviter's Muster wrote another format at the last contact.
+    pub other_format: Option<OtherFormat>,
 }
 
 impl NodeState {
@@ -343,6 +345,8 @@ pub struct PeerDevice {
     pub has_current_key: bool,
     /// Transport while it is connected.
     pub transport: Option<Transport>,
+    /// Set if it wrote another format at the last contact. The older of the two devices receives nothing until it is updated.
+    pub other_format: Option<OtherFormat>,
     /// Reason that the peer gave when it last refused or closed a connection, unless that was routine (leaving, or
     /// replacing a duplicate link). Cleared by the next finished sync round.
     pub last_disconnect: Option<DisconnectReason>,

@@ -3,7 +3,7 @@
 use muster_base::ids::{MemberId, ReviewId};
 use muster_model::snapshot::{
     LaneAccess, LaneView, Workspace,
-    signing::{Signature, SignatureClaim, SignatureStatus, SignedPart},
+    signing::{Signature, SignatureClaim, SignatureStatus},
     warning::{EnvelopeFlaw, Warning},
 };
 
@@ -19,7 +19,7 @@ pub struct VerifyReport {
     pub sealed: usize,
     /// Number of lanes and dossiers that were rebuilt from the log.
     pub views: usize,
-    /// Sign-offs whose result was computed again and matches.
+    /// Valid sign-offs.
     #[serde(skip_serializing_if = "is_zero")]
     pub signatures: usize,
     /// Sign-offs that can't be checked, because some of their answers can't be read here.
@@ -48,15 +48,14 @@ fn is_zero(count: &usize) -> bool {
 pub enum VerifyProblem {
     /// A record of the log is invalid.
     InvalidRecord { row: u64, why: EnvelopeFlaw },
-    /// The result that was computed again differs from the signed one.
+    /// A signature doesn't cover the answers that counted.
     BrokenSignature {
         /// Name of the member who signed.
         signer: String,
         /// Title of the review.
         review: String,
-        part: SignedPart,
-        /// Name of the member whose answers differ, if `part` is a lane.
-        whose: Option<String>,
+        /// Name of the member whose answers differ.
+        whose: String,
     },
     /// A description in English.
     Other(String),
@@ -75,13 +74,6 @@ impl Replica {
         self.rebuild_state()?;
         let rebuilt = self.snapshot();
         self.verify_signatures(&rebuilt, &mut report);
-        // An imported or copied review has no signature that a false summary could break.
-        let unsigned = rebuilt.reviews.values().filter(|it| !rebuilt.was_signed(it));
-        for review in unsigned.filter(|it| self.state.views.has_false_summary(it)) {
-            let problem =
-                format!("the stored result of “{}” doesn't follow from its answers", review.title);
-            report.problems.push(VerifyProblem::Other(problem));
-        }
         // Warnings aren't compared: after a removal, the running and the rebuilt state can hold different keys of the
         // removed member, and so warn about different envelopes.
         let without_warnings =
@@ -118,7 +110,7 @@ impl Replica {
         }
     }
 
-    /// Adds the status of every sign-off to `report`: whether the signed result can be computed again, and whether the
+    /// Adds the status of every sign-off to `report`: whether it covers the answers that counted, and whether the
     /// cryptographic signature is valid. `rebuilt` was just built from the log.
     fn verify_signatures(&self, rebuilt: &Workspace, report: &mut VerifyReport) {
         let name_of = |member: MemberId| {
@@ -136,17 +128,11 @@ impl Replica {
                     SignatureStatus::Unchecked(_) => {
                         report.signatures_unchecked = report.signatures_unchecked.saturating_add(1);
                     }
-                    SignatureStatus::Broken(part) => {
-                        let whose = match part {
-                            SignedPart::Lane(member) => Some(name_of(member)),
-                            SignedPart::Inputs | SignedPart::Result | SignedPart::Tier => None,
-                        };
-                        let (signer, review) = (signer.clone(), title.to_owned());
+                    SignatureStatus::Broken(member) => {
                         report.problems.push(VerifyProblem::BrokenSignature {
-                            signer,
-                            review,
-                            part,
-                            whose,
+                            signer: signer.clone(),
+                            review: title.to_owned(),
+                            whose: name_of(member),
                         });
                     }
                 }

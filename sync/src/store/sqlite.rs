@@ -57,6 +57,7 @@ impl SqliteStore {
     /// - [`StoreError::NotALog`] or [`StoreError::OtherFormat`] for a database of another program or version
     /// - [`StoreError::NotWritable`] or [`StoreError::Full`], after which [`Self::open_read_only`] may still work
     /// - [`StoreError::Busy`] while another process repairs the log or keeps it locked
+    /// - [`StoreError::OpenInOlder`] while an older version of Muster has it open
     /// - [`StoreError::Io`] for other failures of the system
     pub fn open(path: &Path) -> Result<Self, StoreError> {
         if !path.exists() {
@@ -86,6 +87,7 @@ impl SqliteStore {
         if !path.exists() {
             return Err(StoreError::Damaged { what: "its file is gone".to_owned() });
         }
+        file::raise_format(path)?;
         let lock_file = file::lock_shared(path)?;
         Ok(Self { lock_file, ..Self::new(file::open_log(path)?)? })
     }

@@ -60,6 +60,7 @@ pub use self::{
 };
 use crate::{
     format::{
+        encoding::decode_exact,
         envelope::SealedEnvelope,
         index::{RootDigest, placeholder_id},
         join_request::JoinRequest,
@@ -366,9 +367,17 @@ impl FolderSync {
         }
     }
 
-    /// Begins with a folder that another version of Muster has written on this device.
-    pub fn after_update(kind: FolderKind) -> Self {
-        Self { had_unknown_files: true, ..Self::new(kind) }
+    /// Continues with the `stored` knowledge of a folder, which an older version of Muster may have written.
+    pub fn resume(kind: FolderKind, stored: &[u8]) -> Self {
+        let Some(mut sync) = decode_exact::<Self>(stored) else {
+            return Self { had_unknown_files: true, ..Self::new(kind) };
+        };
+        for file in sync.files.values_mut() {
+            if matches!(file.content, FileContent::Skipped(FileFlaw::Newer, _)) {
+                file.checked = None;
+            }
+        }
+        sync
     }
 
     pub fn kind(&self) -> FolderKind {

@@ -10,6 +10,7 @@ mod join_rate_limiter;
 mod lan_discovery;
 mod listener;
 mod network_policy;
+mod protocol;
 mod proxy;
 mod relay_check;
 mod relay_status;
@@ -24,7 +25,9 @@ use std::{
 use iroh::{
     Endpoint, EndpointAddr, EndpointId, TransportAddr, Watcher as _,
     address_lookup::memory::MemoryLookup,
+    endpoint::{ConnectOptions, Connection},
 };
+use muster_base::version::FORMAT;
 use n0_future::StreamExt as _;
 use tokio::{
     sync::{Mutex, mpsc, watch},
@@ -32,7 +35,7 @@ use tokio::{
     time::timeout,
 };
 
-use self::{connection::connection_error, listener::AccessList};
+use self::{connection::connection_error, listener::AccessList, protocol::Protocol};
 pub use self::{
     connection::{ConnectionPath, ConnectionReceiver, ConnectionSender, PeerConnection},
     join_rate_limiter::JoinRateLimiter,
@@ -51,12 +54,6 @@ use crate::{
     transport::engine::wire::{DisconnectReason, WireError},
 };
 
-/// Name (ALPN) of the protocol between members.
-const SYNC_PROTOCOL: &[u8] = b"muster/sync/3";
-/// Name (ALPN) of the protocol for join requests.
-const JOIN_PROTOCOL: &[u8] = b"muster/join/3";
-/// Name (ALPN) of the protocol with which a new member shows its admission to a device that doesn't know it yet.
-const INTRODUCTION_PROTOCOL: &[u8] = b"muster/introduction/3";
 /// Longest introduction, in bytes.
 pub const MAX_INTRODUCTION: usize = 2 * 1024 * 1024;
 /// Longest request to join, with the answers that come with it.
@@ -251,13 +248,31 @@ impl NetworkEndpoint {
     pub async fn connect(&self, address: &DeviceAddress) -> Result<PeerConnection, NetError> {
         let target = self.endpoint_addr(address)?;
         let dial = async {
-            let connection =
-                self.endpoint.connect(target, SYNC_PROTOCOL).await.map_err(connect_error)?;
+            let connection = self.handshake(target, Protocol::Sync).await?;
             let (send, receive) =
                 connection.open_bi().await.map_err(|it| connection_error(&connection, it))?;
             Ok(PeerConnection::new(connection, send, receive))
         };
         timeout(self.dial_timeout(), dial).await.ok().ok_or(NetError::TimedOut)?
+    }
+
+    /// Connects to `target`, unless it writes an older format.
+    async fn handshake(
+        &self,
+        target: EndpointAddr,
+        protocol: Protocol,
+    ) -> Result<Connection, NetError> {
+        let name = protocol.name(FORMAT);
+        let options =
+            ConnectOptions::new().with_additional_alpns(protocol.names().skip(1).collect());
+        let started = self.endpoint.connect_with_opts(target, &name, options).await;
+        let connecting = started.map_err(|err| NetError::Unreachable(err.into()))?;
+        let connection = connecting.await.map_err(|err| NetError::Unreachable(err.into()))?;
+        if connection.alpn() != name {
+            connection::close_with_reason(&connection, &DisconnectReason::OtherVersion);
+            return Err(NetError::Refused(DisconnectReason::Outdated));
+        }
+        Ok(connection)
     }
 
     fn dial_timeout(&self) -> Duration {
@@ -274,7 +289,7 @@ impl NetworkEndpoint {
             return Err(NetError::TooLong);
         }
         let target = self.endpoint_addr(address)?;
-        let reply = timeout(JOIN_TIMEOUT, self.send_request(target, JOIN_PROTOCOL, request)).await;
+        let reply = timeout(JOIN_TIMEOUT, self.send_request(target, Protocol::Join, request)).await;
         reply.ok().ok_or(NetError::TimedOut)?
     }
 
@@ -285,18 +300,18 @@ impl NetworkEndpoint {
         introduction: Vec<u8>,
     ) -> Result<(), NetError> {
         let sent =
-            self.send_request(self.endpoint_addr(address)?, INTRODUCTION_PROTOCOL, introduction);
+            self.send_request(self.endpoint_addr(address)?, Protocol::Introduction, introduction);
         timeout(INTRODUCTION_TIMEOUT, sent).await.ok().ok_or(NetError::TimedOut)?.map(drop)
     }
 
     async fn send_request(
         &self,
         target: EndpointAddr,
-        protocol: &[u8],
+        protocol: Protocol,
         request: Vec<u8>,
     ) -> Result<Vec<u8>, NetError> {
-        let dialled = timeout(self.dial_timeout(), self.endpoint.connect(target, protocol)).await;
-        let connection = dialled.ok().ok_or(NetError::TimedOut)?.map_err(connect_error)?;
+        let dialled = timeout(self.dial_timeout(), self.handshake(target, protocol)).await;
+        let connection = dialled.ok().ok_or(NetError::TimedOut)??;
         let (mut send, mut receive) =
             connection.open_bi().await.map_err(|it| connection_error(&connection, it))?;
         let reply: Result<Vec<u8>, Box<dyn Error + Send + Sync>> = async {
@@ -353,17 +368,6 @@ async fn watch_addresses(endpoint: Endpoint, health: watch::Sender<NetworkHealth
     while addresses.next().await.is_some() {
         health.send_modify(|_| {});
     }
-}
-
-fn connect_error(error: iroh::endpoint::ConnectError) -> NetError {
-    // The handshake ends with this TLS alert if the two devices have no protocol version in common.
-    let alert = "no_application_protocol";
-    let text = format!("{error:?}").to_ascii_lowercase();
-    let signs = [alert, "noapplicationprotocol", "doesn't support any known protocol"];
-    if signs.iter().any(|it| text.contains(it)) {
-        return NetError::Refused(DisconnectReason::OtherVersion);
-    }
-    NetError::Unreachable(error.into())
 }
 
 #[cfg(test)]

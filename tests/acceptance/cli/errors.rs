@@ -92,13 +92,13 @@ fn a_command_that_cannot_start_creates_no_files() {
             &["init", "Harbour", "--me", "a\nb"],
             &["join", "hello", "--me", "Ben"],
             &["join", "muster3abc", "--me", "Ben"],
-            &["join", "muster4abc", "--me", "Ben"],
+            &["join", "muster5abc", "--me", "Ben"],
         ],
         &expect![[r"
             1 muster: There is no organisation here yet.
             1 muster: An organisation needs a name of 1 to 200 printable characters.
             1 muster: A member needs a name of 1 to 200 printable characters.
-            1 muster: This is not an invitation; an invitation code begins with “muster3”.
+            1 muster: This is not an invitation; an invitation code begins with “muster”.
             1 muster: The invitation is incomplete or mistyped.
             1 muster: This invitation is from a newer version of Muster, so update Muster to open it.
         "]],

@@ -9,8 +9,6 @@ use tempfile::TempDir;
 
 use crate::support::devices::Device;
 
-const RECALCULATED: &str = "The comparison differs from the signed one";
-
 /// Runs commands that are separated by semicolons, and returns the output of the last one.
 fn run(device: &Device, commands: &str) -> String {
     let mut output = String::new();
@@ -96,21 +94,21 @@ fn a_correction_replaces_the_signed_result_and_is_no_progress() {
 }
 
 #[test]
-fn a_signed_comparison_follows_the_correction_or_removal_of_the_earlier_review() {
+fn a_signed_comparison_outlasts_the_correction_or_removal_of_the_earlier_review() {
     let (_temp_dir, ana) = start();
     run(&ana, "review open Trial; answer Q1 3; answer Q2 1; review finish --yes");
     run(&ana, "review open Second; answer Q1 3; answer Q2 3; review finish --yes");
     let signed = ana.report();
-    assert_has(&signed, &["risen"], &[RECALCULATED]);
+    assert_has(&signed, &["risen"], &[]);
     run(&ana, "review delete Trial");
-    assert_has(&ana.report(), &[RECALCULATED], &["risen", "Trial"]);
+    assert_has(&ana.report(), &["risen", "“Trial” has since been corrected or removed"], &[]);
     ana.commit(&RestoreReview { review: ana.review_id("Trial") });
     run(&ana, "review correct Trial --reason Wording --yes; review finish --yes");
     assert_eq!(ana.report(), signed);
     run(&ana, "review correct Trial --reason Slip --yes; answer Q2 3; review finish --yes");
-    assert_has(&ana.report(), &[RECALCULATED, "as it was"], &["risen"]);
+    assert_has(&ana.report(), &["risen", "has since been corrected"], &["as it was"]);
     run(&ana, "review delete Trial; review correct --reason Baseline; review finish --yes");
-    assert_has(&ana.report(), &[], &[RECALCULATED, "risen", "Trial"]);
+    assert_has(&ana.report(), &[], &["risen", "Trial"]);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     collect::delivery::describe_words,
     people::{
-        invitation::{InvitationCard, describe_past_due, describe_relay},
+        invitation::{InvitationCard, describe_other_edition, describe_past_due, describe_relay},
         join::Join,
     },
     setup::folder::shared_folder,
@@ -87,6 +87,7 @@ pub(super) async fn run(
     warnings.into_iter().chain(case.describe_other_name()).try_for_each(|it| out.note(it))?;
     let Some(advice) = explain_joining(synced) else { return out.outcome(&outcome) };
     if synced.workspace.reviews.is_empty() {
+        describe_other_edition(ticket).iter().try_for_each(|it| out.line(it))?;
         out.line(format!("{}. {}", advice.headline, advice.remedy))?;
     } else {
         out.describe(&outcome)?;

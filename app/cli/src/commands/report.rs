@@ -29,6 +29,9 @@ pub(crate) struct Args {
     /// The full report, with the organisation's other sites side by side
     #[arg(long)]
     sites: bool,
+    /// An earlier version of a corrected review; the first is 1
+    #[arg(long, value_name = "NUMBER")]
+    signed_version: Option<usize>,
     #[command(flatten)]
     language: LanguageOption,
     /// Overwrite the file if it exists
@@ -60,8 +63,12 @@ pub(crate) async fn run(
             "Finish a review of another site first",
         ));
     }
-    let options =
-        ReportOptions { kind, language: args.language.locale(), ..ReportOptions::default() };
+    let options = ReportOptions {
+        kind,
+        language: args.language.locale(),
+        version: args.signed_version,
+        ..ReportOptions::default()
+    };
     report_file::save(
         ReportFile { path: &args.file, format, options, overwrite: args.force.into() },
         session,

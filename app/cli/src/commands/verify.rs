@@ -2,7 +2,10 @@
 
 use std::path::Path;
 
-use muster_core::text::{explain, i18n::tr, labels};
+use muster_core::{
+    result::brief,
+    text::{explain, i18n::tr, labels, versions},
+};
 use muster_model::snapshot::Workspace;
 use muster_report::{IssuerCode, signed_file};
 use muster_sync::replica::VerifyReport;
@@ -19,7 +22,8 @@ use crate::{
 /// With FILE and --from, the command checks that the issuer's device saved exactly this file. It needs no other data. Get the
 /// code from the person who saved the report, by phone or in person: a forger would send their own code with the file.
 ///
-/// Without FILE, it reads the whole log again, checks every signature and rebuilds every view. It needs no network.
+/// Without FILE, it reads the whole log again, checks every signature and recalculates every result. It lists any figure
+/// that differs from the signed one, and needs no network.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// A report in PDF or JSON, as Muster saved it
@@ -56,13 +60,19 @@ pub(crate) async fn run(
     for alarm in &alarms {
         out.line(format!("ALARM: {alarm}"))?;
     }
-    let warnings = explain::describe_notes(&synced.workspace);
+    let differences = list_differences(&synced.workspace);
+    for difference in &differences {
+        out.line(format!("differs: {difference}"))?;
+    }
+    let mut warnings = explain::describe_notes(&synced.workspace);
+    warnings.extend(versions::describe_unreadable(&synced.workspace));
     for warning in warnings.iter().filter(|it| !alarms.contains(it) && !problems.contains(it)) {
         out.line(format!("note: {warning}"))?;
     }
     let ok = problems.is_empty() && alarms.is_empty();
     out.json(json!({
         "ok": ok, "workspace": workspace, "report": found, "problems": problems, "alarms": alarms, "warnings": warnings,
+        "differences": differences,
     }))?;
     if !alarms.is_empty() {
         let n = labels::count(alarms.len(), "entry", "entries");
@@ -71,8 +81,11 @@ pub(crate) async fn run(
         return Err(Failure::failed(headline, remedy));
     }
     if ok {
-        let verdict =
-            if warnings.is_empty() { "All is well." } else { "The data on this device is intact." };
+        let verdict = if warnings.is_empty() && differences.is_empty() {
+            "All is well."
+        } else {
+            "The data on this device is intact."
+        };
         return out.line(verdict);
     }
     let n = labels::count(problems.len(), "thing is", "things are");
@@ -110,9 +123,28 @@ fn print_counts(found: &VerifyReport, out: &mut CliOutput) -> Result<(), Failure
             0 => String::new(),
             n => format!(", {n} can't be checked here"),
         };
-        out.line(format!("{n}: recomputed from what was signed{unchecked}"))?;
+        out.line(format!("{n}{unchecked}"))?;
     }
     Ok(())
+}
+
+/// Lists what this version calculates differently, in each signed version of each review.
+fn list_differences(workspace: &Workspace) -> Vec<String> {
+    let mut reviews: Vec<_> = workspace.reviews.values().collect();
+    reviews.sort_by_key(|it| it.ordinal);
+    let mut lines = Vec::new();
+    for review in reviews {
+        for version in workspace.earlier_versions(review) {
+            let signed = workspace.signed_version(review, version).into_iter();
+            let differences = signed.flat_map(|it| brief::list_differences(workspace, it));
+            lines.extend(
+                differences.map(|it| format!("“{}”, version {version}: {it}", review.title)),
+            );
+        }
+        let differences = brief::list_differences(workspace, review);
+        lines.extend(differences.iter().map(|it| format!("“{}”: {it}", review.title)));
+    }
+    lines
 }
 
 /// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified program can write such an

@@ -6,6 +6,7 @@ use muster_base::ids::MemberId;
 use muster_core::{
     collect::delivery::{self, DeliveryNote, ResultPart},
     import::file_kind::FileKind,
+    people::updates,
     setup::silence::Silence,
     text::labels,
 };
@@ -77,10 +78,18 @@ fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<Stri
     Some(text)
 }
 
-/// Names the members from whom nothing has come for days, and those whose files can't be read.
+/// Names the members who have to update, those from whom nothing has come for days, and those whose files can't be read.
 pub(crate) fn describe_silence(synced: &SyncedWorkspace, review: &Review) -> Vec<String> {
     let silence = silence_now(synced);
-    let found = [silence.describe_silent(review), silence.describe_unreadable(review)];
+    // The state of undelivered answers names the update already.
+    let is_named = synced.sync.joining.is_some()
+        || synced
+            .sync
+            .deliveries
+            .get(&review.id)
+            .is_some_and(|it| it.stage != DeliveryStage::Delivered);
+    let update = if is_named { None } else { updates::describe_needed_update(synced) };
+    let found = [update, silence.describe_silent(review), silence.describe_unreadable(review)];
     found.into_iter().flatten().map(|it| format!("{}. {}", it.headline, it.remedy)).collect()
 }
 

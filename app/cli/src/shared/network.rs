@@ -7,6 +7,7 @@ use std::{sync::Arc, time::Duration};
 
 use muster_base::ids::{DeviceId, WorkspaceId};
 use muster_core::{
+    people::updates,
     setup::network_mode,
     text::{advice, labels},
 };
@@ -103,7 +104,8 @@ pub(crate) fn sync_status(synced: &SyncedWorkspace) -> String {
     let others = agreement.map(|it| it.headline());
     let waiting = labels::count(sync.only_here, "change", "changes");
     let waiting = (sync.only_here > 0).then(|| format!("{waiting} only here"));
-    let problem = describe_problem(sync);
+    let update = updates::describe_needed_update(synced).map(|it| it.headline);
+    let problem = update.or_else(|| describe_problem(sync));
     let parts = [Some("Saved here".to_owned()), others, waiting, problem];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }

@@ -19,6 +19,7 @@ use muster_sync::{
 };
 
 use crate::{
+    people::updates,
     setup::{
         folder,
         silence::{Silence, format_day_of},
@@ -72,7 +73,7 @@ pub fn describe_delivery(
     if workspace.me == Some(facilitator) {
         return None;
     }
-    if let Some(note) = describe_join_answer(synced) {
+    if let Some(note) = describe_obstacle(synced, stage) {
         return Some(note);
     }
     let name = &labels::member_name(workspace, facilitator);
@@ -123,6 +124,26 @@ pub fn describe_delivery(
     Some(DeliveryNote { headline, sentence, file })
 }
 
+/// Describes a decision or an update that the user's answers or their request to join wait for at `stage`.
+fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<DeliveryNote> {
+    let answer = describe_join_answer(synced);
+    if answer.is_some() || stage == DeliveryStage::Delivered {
+        return answer;
+    }
+    let update = updates::describe_needed_update(synced)?;
+    // The facilitator may have updated since, so the usual ways are still offered.
+    let way_on = if stage == DeliveryStage::InFolder {
+        format!("{}.", tr!("delivery-in-folder"))
+    } else if synced.sync.mode == NetworkMode::Off {
+        String::new()
+    } else {
+        describe_way_on(synced).to_owned()
+    };
+    let sentence = labels::join_filled(&[&update.remedy, &way_on], " ");
+    let file = OfferedFile { recipient: None, label: tr!("people-write-bundle").to_owned() };
+    Some(DeliveryNote { headline: update.headline, sentence, file: Some(file) })
+}
+
 /// Describes the refusal of this device's request to join, or that a facilitator has its answers and has yet to decide.
 fn describe_join_answer(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
     let status = synced.sync.joining.as_ref()?;
@@ -151,7 +172,7 @@ pub fn describe_joining(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
         (describe_way_on(synced), file)
     };
     let headline = tr!("join-waits", name = &status.inviter);
-    Some(describe_join_answer(synced).unwrap_or_else(|| DeliveryNote {
+    Some(describe_obstacle(synced, DeliveryStage::Saved).unwrap_or_else(|| DeliveryNote {
         headline,
         sentence: sentence.to_owned(),
         file,
@@ -188,7 +209,7 @@ pub fn describe_live_delivery(
     let SyncedWorkspace { workspace, sync } = synced;
     let mut note = describe_delivery(synced, review, now)?;
     let Delivery { facilitator, stage } = *sync.deliveries.get(&review.id)?;
-    if describe_join_answer(synced).is_some() {
+    if describe_obstacle(synced, stage).is_some() {
         return Some(note);
     }
     if stage == DeliveryStage::Delivered && review.state == ReviewState::Open {

@@ -6,13 +6,14 @@
 use muster_base::{
     ids::{DeviceId, MemberId},
     time::Timestamp,
+    version::OtherFormat,
 };
 use muster_model::{control::Member, snapshot::Review};
 use muster_sync::{node::state::SyncedWorkspace, transport::net::Transport};
 use serde::Serialize;
 
 use crate::{
-    people::members::peers,
+    people::{members::peers, updates},
     setup::{folder, silence::Silence},
     text::i18n::tr,
 };
@@ -37,6 +38,20 @@ pub struct ComparedDevice {
     pub last_seen: Option<Timestamp>,
     /// Whether it has the same result or, without a fingerprint, all known changes.
     pub agrees: bool,
+    /// Set if one of the two devices has to be updated before they can sync.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub other_format: Option<OtherFormat>,
+}
+
+impl ComparedDevice {
+    /// Names the route, or the reason why there is none.
+    pub fn describe_route(&self) -> &'static str {
+        match self.other_format {
+            Some(OtherFormat::Older) => tr!("versions-device-older"),
+            Some(OtherFormat::Newer) => tr!("versions-device-newer"),
+            None => self.route.label(),
+        }
+    }
 }
 
 /// The way in which this device reaches another.
@@ -85,6 +100,8 @@ impl DeviceAgreement {
         // Other devices haven't computed a review that is unread there, so only their envelopes can be compared.
         let recent = review.filter(|it| !workspace.may_be_unread(it));
         let result = recent.and_then(|it| Some((it.id, it.shared_fingerprint()?)));
+        // Every version shows a finished result as it was signed.
+        let is_finished = result.is_some() && recent.is_some_and(|it| !it.can_be_amended());
         let is_behind = sync.peers.values().any(|it| it.has_more);
         let silence = Silence { workspace, sync, now };
         let mut members: Vec<&Member> = workspace.members.values().collect();
@@ -100,7 +117,9 @@ impl DeviceAgreement {
                     .any(|it| silence.member_silent_since(it, member).is_some());
             for card in member.own_devices() {
                 let peer = sync.peers.get(&card.device);
+                let other_format = updates::format_of_device(sync, card.device);
                 let agrees = match (peer, result) {
+                    _ if other_format.is_some() && !is_finished => false,
                     (None, _) => {
                         card.device == workspace.device && (result.is_some() || !is_behind)
                     }
@@ -117,6 +136,7 @@ impl DeviceAgreement {
                     route: DeviceRoute::to(synced, card.device),
                     last_seen: peer.filter(|it| !it.online).and_then(|it| it.last_seen),
                     agrees,
+                    other_format,
                 });
             }
         }

@@ -4,7 +4,7 @@ use muster_base::time::Date;
 use muster_model::control::op::Secrecy;
 use muster_sync::format::{
     address::NetworkMode,
-    ticket::{Questionnaire, Ticket},
+    ticket::{PackSource, Questionnaire, Ticket},
 };
 
 use crate::{
@@ -24,7 +24,7 @@ pub struct InvitationCard {
     pub promise: &'static str,
     /// The same in full.
     pub full_promise: String,
-    /// Sentences about the relay and the folder that joining uses; may be empty.
+    /// Sentences about questions that open later, and about the relay and the folder that joining uses; may be empty.
     pub ways: String,
 }
 
@@ -48,7 +48,12 @@ impl InvitationCard {
                 None => "",
             },
             full_promise: secrecy.map(promise::describe).unwrap_or_default(),
-            ways: describe_relay(ticket).into_iter().chain(folder).collect::<Vec<_>>().join(" "),
+            ways: describe_other_edition(ticket)
+                .into_iter()
+                .chain(describe_relay(ticket))
+                .chain(folder)
+                .collect::<Vec<_>>()
+                .join(" "),
         }
     }
 
@@ -65,6 +70,13 @@ fn describe_workload(asked: &Questionnaire) -> Option<String> {
         framework.assigned_questions(&asked.asked_questions(&framework).into_iter().collect());
     let due = asked.due.map(|it| format!(" · {}", tr!("join-due", day = labels::format_day(it))));
     Some(format!("{}{}", Workload::new(&framework, &questions), due.unwrap_or_default()))
+}
+
+/// Says when the questions open, if `ticket` names an edition of a framework that this version doesn't ship.
+pub fn describe_other_edition(ticket: &Ticket) -> Option<String> {
+    let is_shipped = matches!(ticket.questionnaire.as_ref()?.pack, PackSource::Shipped(_));
+    (is_shipped && ticket.answerable_questionnaire().is_none())
+        .then(|| tr!("versions-other-edition", name = &ticket.heading.inviter))
 }
 
 /// Names the relay of `ticket`, if it has one.
@@ -111,10 +123,10 @@ pub fn letter(ticket: &Ticket) -> String {
     format!("{}\n\n{ticket}\n", paragraphs(ticket).join("\n\n"))
 }
 
-/// Returns the same as the content of a file, in which the sentences are comments.
+/// Returns the same as the content of a file, in which the sentences are comments. It has room for the framework.
 pub fn file_text(ticket: &Ticket) -> String {
     let text = format!("{}\n{}", paragraphs(ticket).join("\n"), tr!("invite-letter-command"));
-    format!("# {}\n{ticket}\n", text.replace('\n', "\n# "))
+    format!("# {}\n{}\n", text.replace('\n', "\n# "), ticket.with_framework())
 }
 
 fn paragraphs(ticket: &Ticket) -> Vec<String> {

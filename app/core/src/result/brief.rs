@@ -12,6 +12,7 @@ mod headline;
 mod overall;
 mod rating;
 mod reasons;
+mod recalculation;
 
 mod scores;
 mod statement;
@@ -40,6 +41,7 @@ pub use self::{
     headline::{describe_headline, preview_headline},
     overall::OverallScore,
     rating::{ShortRating, settled_tier},
+    recalculation::{describe_recalculation, list_differences},
     scores::{ScoreRow, ScoreTable},
     statement::{Statement, Trend, to_lines},
 };
@@ -71,6 +73,9 @@ pub struct Brief {
     /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score
     /// suggests.
     pub note: String,
+    /// Both results, if this version calculates another tier or score than was signed; without the last full stop.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub recalculation: String,
     /// The facilitator's own words.
     pub summary: String,
     /// In the order of the framework.
@@ -195,6 +200,7 @@ impl Brief {
             coverage: examination::describe_coverage(now),
             basis: examination::describe_basis(&source),
             note: note.trim().to_owned(),
+            recalculation: describe_recalculation(workspace, review).unwrap_or_default(),
             summary: summary(review),
             essentials: examination::list_essentials(now, &ranked),
             overall: OverallScore::new(&source),
@@ -227,6 +233,9 @@ impl Brief {
     /// Returns the sentences that qualify the headline as one paragraph.
     pub fn lead(&self) -> String {
         let mut sentences = to_lines(self.change.iter().chain(&self.coverage));
+        if !self.recalculation.is_empty() {
+            sentences.push(format!("{}.", self.recalculation));
+        }
         sentences.push(self.note.clone());
         sentences.join(" ").trim().to_owned()
     }

@@ -43,6 +43,7 @@ pub struct ComparedReview {
     framework: Arc<Framework>,
     inputs: Arc<ScoringInputs>,
     outcome: Arc<ReviewOutcome>,
+    recalculated: Option<Arc<ReviewOutcome>>,
     is_imported: bool,
     result: PastResult,
 }
@@ -63,6 +64,7 @@ impl ReviewPair {
             framework: &it.framework,
             inputs: &it.inputs,
             outcome: &it.outcome,
+            recalculated: it.recalculated.as_deref(),
             is_imported: it.is_imported,
         });
         Causes::new(before, after)
@@ -91,6 +93,7 @@ impl ComparedReview {
             framework,
             inputs,
             outcome,
+            recalculated: review.recalculation.as_ref().map(|it| Arc::clone(&it.outcome)),
             is_imported: review.is_imported(),
             result: workspace.past_result(review)?,
         })

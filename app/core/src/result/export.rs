@@ -74,7 +74,13 @@ impl ExportSource<'_> {
             && let Some(brief) = Brief::new(workspace, review)
         {
             root.extend(fields([
-                ("result", text(&brief.headline.to_string())),
+                (
+                    "result",
+                    text(&labels::join_filled(
+                        &[&brief.headline.to_string(), &brief.recalculation],
+                        ". ",
+                    )),
+                ),
                 ("fingerprint", text(&review.fingerprint)),
                 ("summary", text(&brief.summary)),
                 ("findings", List(brief.findings.iter().map(finding).collect())),

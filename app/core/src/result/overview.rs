@@ -99,7 +99,7 @@ impl SiteSummary {
         let (year, month, _) = local_time::judged_on(review).parts();
         let name = tr!("labels-months").split(' ').nth(usize::from(month).saturating_sub(1));
         let month = format!("{} {year}", name.unwrap_or_default());
-        self.rated = if rating.is_estimate {
+        let rated = if rating.is_estimate {
             tr!("home-estimated", month = month)
         } else if review.state == ReviewState::Closed
             || workspace.covering_signature(review).is_some()
@@ -108,6 +108,7 @@ impl SiteSummary {
         } else {
             tr!("home-drafted", month = month)
         };
+        self.rated = join_parts(&[&rated, &rating.recalculated]);
     }
 
     fn add_findings(&mut self, plan: &PlanView) {

@@ -68,21 +68,32 @@ pub fn describe_amendments(amendments: &[Amendment], name: NameOfMember<'_>) -> 
     sentences.collect()
 }
 
-/// Describes the versions of `review`, its concurrent results, and the effect of an earlier review's correction. The latter may score both
-/// again, so this isn't for every frame.
+/// Says that `review` is an earlier version, if so.
+pub fn describe_superseded(workspace: &Workspace, review: &Review) -> Option<String> {
+    if !review.is_superseded {
+        return None;
+    }
+    let day = format_day_of(workspace.covering_signature(review)?.at);
+    Some(tr!("correct-superseded", n = review.version(), day = day))
+}
+
+/// Describes the versions of `review`, its concurrent results, and a correction of the review that it compares with.
 pub fn describe_corrections(workspace: &Workspace, review: &Review) -> Vec<String> {
     let versions = review.corrections.iter().zip(2_usize..).map(|(it, n)| {
         let day = labels::format_day(local_time::local_day(it.at));
         tr!("correct-version", n = n, day = day, reason = &it.reason)
     });
-    let is_recalculated = workspace.has_outdated_retrospect(review);
     let signatures = workspace.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);
     let concurrent = signatures.filter(|it| it.outdated).map(|it| {
         tr!("correct-finished-twice", name = plain_name(workspace, it.by), code = &it.fingerprint)
     });
+    let outdated = workspace
+        .withdrawn_comparison(review)
+        .map(|it| tr!("correct-compared-before", title = &it.title));
     versions
         .chain(concurrent)
-        .chain(is_recalculated.then(|| tr!("correct-recalculated").to_owned()))
+        .chain(describe_superseded(workspace, review))
+        .chain(outdated)
         .collect()
 }
 

@@ -3,7 +3,7 @@
 use muster_base::ids::{MemberId, NodeId};
 use muster_model::snapshot::{
     Review, Workspace,
-    signing::{MissingInput, SignOff, SignOffProgress, Signature, SignatureStatus, SignedPart},
+    signing::{MissingInput, SignOff, SignOffProgress, Signature, SignatureStatus},
 };
 use muster_scoring::framework::Framework;
 use muster_system::local_time;
@@ -159,8 +159,12 @@ pub fn describe_signature(signature: &Signature, name: NameOfMember<'_>) -> Stri
         SignatureStatus::Unchecked(missing) => {
             tr!("results-signed-unchecked", signed = signed, lack = missing_data(missing))
         }
-        SignatureStatus::Broken(place) => {
-            tr!("results-signed-broken", signed = signed, place = describe_mismatch(place, name))
+        SignatureStatus::Broken(member) => {
+            tr!(
+                "results-signed-broken",
+                signed = signed,
+                place = tr!("results-pin-lane", name = name(member))
+            )
         }
     }
 }
@@ -172,16 +176,6 @@ pub fn missing_data(missing: MissingInput) -> &'static str {
         MissingInput::Key => tr!("results-lack-key"),
         MissingInput::NewerMuster => tr!("versions-needs-newer"),
         MissingInput::Framework => tr!("results-lack-framework"),
-    }
-}
-
-/// Describes the part of the result that differs from the signed one.
-pub fn describe_mismatch(place: SignedPart, name: NameOfMember<'_>) -> String {
-    match place {
-        SignedPart::Lane(member) => tr!("results-pin-lane", name = name(member)),
-        SignedPart::Inputs => tr!("results-pin-inputs").to_owned(),
-        SignedPart::Result => tr!("results-pin-result").to_owned(),
-        SignedPart::Tier => tr!("results-pin-tier").to_owned(),
     }
 }
 

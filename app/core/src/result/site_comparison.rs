@@ -124,6 +124,7 @@ impl ComparedSite {
                 &rating.result,
                 &rating.score,
                 if rating.is_estimate { tr!("sites-estimate") } else { "" },
+                &rating.recalculated,
             ]),
             if review.rates_groups() {
                 "–".to_owned()

@@ -18,7 +18,7 @@ use muster_system::local_time;
 
 use super::folder;
 use crate::{
-    people::members::peers,
+    people::{members::peers, updates},
     text::{advice::Advice, i18n::tr, labels},
 };
 
@@ -65,6 +65,10 @@ impl<'a> Silence<'a> {
     /// answers in `review`. Time before they were asked, or before their device was admitted, doesn't count.
     pub fn member_silent_since(self, review: &Review, member: &Member) -> Option<Timestamp> {
         if !self.is_awaited(review, member) || peers(self.sync, member).any(|it| it.online) {
+            return None;
+        }
+        // The cause is known, and has its own notice.
+        if updates::format_of_member(self.sync, member).is_some() {
             return None;
         }
         let reports = peers(self.sync, member).filter_map(|it| it.last_seen);

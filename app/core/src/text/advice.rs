@@ -4,7 +4,7 @@ pub mod headlines;
 
 use std::io::ErrorKind;
 
-use muster_base::time::Timestamp;
+use muster_base::{time::Timestamp, version::OtherFormat};
 use muster_model::{rights::refusal::Refusal, snapshot::Workspace};
 use muster_sync::{
     format::{
@@ -22,7 +22,7 @@ use super::{
     explain,
     i18n::{in_english, tr, tr_or},
     labels::{self, capitalize},
-    versions::describe_other_format,
+    versions::{describe_other_format, describe_update},
 };
 
 /// Explanation of an error for the user.
@@ -232,6 +232,9 @@ pub fn on_store(err: &StoreError) -> Advice {
         StoreError::NotALog => {
             Advice::new(tr!("advice-store-foreign"), tr!("advice-store-foreign-remedy"))
         }
+        StoreError::OpenInOlder => {
+            Advice::new(tr!("versions-still-running"), tr!("versions-still-running-remedy"))
+        }
         StoreError::Busy => Advice::new(tr!("advice-store-busy"), tr!("advice-store-busy-remedy")),
         StoreError::OutOfTurn(what) => Advice::for_bug(
             tr!("advice-store-out-of-turn", what = *what),
@@ -350,10 +353,8 @@ pub fn on_disconnect(who: &str, reason: &DisconnectReason) -> Advice {
         DisconnectReason::Removed => {
             (tr!("advice-disconnect-removed", who = who), tr!("advice-disconnect-removed-remedy"))
         }
-        DisconnectReason::OtherVersion => (
-            tr!("advice-disconnect-other-version", who = who),
-            tr!("advice-disconnect-other-version-remedy"),
-        ),
+        DisconnectReason::OtherVersion => return describe_update(&[who], OtherFormat::Newer),
+        DisconnectReason::Outdated => return describe_update(&[who], OtherFormat::Older),
         DisconnectReason::Flood => {
             return Advice::for_bug(
                 tr!("advice-disconnect-flood", who = who),

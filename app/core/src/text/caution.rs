@@ -6,8 +6,8 @@ use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_model::{intent::Caution, snapshot::Workspace};
 use muster_scoring::framework::Framework;
 
-use super::{advice::Advice, i18n::tr, labels, versions};
-use crate::result::remarks;
+use super::{advice::Advice, i18n::tr, labels};
+use crate::result::{brief, remarks};
 
 /// Describes a caution. The headline has no full stop. The remedy names the consequence or the alternative, in words
 /// that fit both front ends, and may be empty.
@@ -19,7 +19,12 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::Clock(doubt) => {
             Advice::new(remarks::describe_clock(*doubt), tr!("explain-clock-remedy"))
         }
-        Caution::Unreadable(it) => Advice::new(versions::describe_unreadable(it), ""),
+        Caution::OtherResult(id) => {
+            let differences =
+                workspace.reviews.get(id).map(|it| brief::list_differences(workspace, it));
+            let weightiest = differences.into_iter().flatten().next();
+            Advice::new(weightiest.unwrap_or_default(), tr!("versions-sign-other-means"))
+        }
         Caution::PastDue(day) => {
             Advice::new(tr!("caution-past-due", day = labels::format_day(*day)), "")
         }

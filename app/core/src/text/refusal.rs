@@ -61,6 +61,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::LateWorkWaits => tr!("removals-refusal-late-work"),
         Refusal::NoSuchSide => tr!("removals-refusal-no-side"),
         Refusal::NeedsNewerMuster => tr!("versions-needs-newer"),
+        Refusal::UpdateToSign { by } => return tr!("versions-update-to-sign", name = by),
         Refusal::PackNotHere => tr!("explain-refusal-pack-not-here"),
         Refusal::BadPack { problems, first } => return describe_invalid_pack(*problems, first),
         Refusal::OtherFramework => tr!("explain-refusal-other-framework"),

@@ -1,9 +1,11 @@
 //! Sentences about data that this version can't read.
 
-use muster_base::version::OtherFormat;
-use muster_model::snapshot::{Review, Workspace, compatibility::Unreadable};
+use std::collections::BTreeMap;
 
-use super::{advice::Advice, i18n::tr};
+use muster_base::version::OtherFormat;
+use muster_model::snapshot::{Review, Workspace};
+
+use super::{advice::Advice, i18n::tr, labels};
 
 /// Refuses `what`, the subject of the sentence. The sentence has no full stop.
 pub(crate) fn describe_other_format(what: &str, format: OtherFormat) -> String {
@@ -18,6 +20,21 @@ pub fn describe_other_workspace(format: OtherFormat) -> String {
     describe_other_format(tr!("versions-workspace"), format)
 }
 
+/// Says who has to update, given that the people called `names` have a Muster of another `format`.
+pub fn describe_update(names: &[&str], format: OtherFormat) -> Advice {
+    let n = names.len();
+    let names = labels::join_names(names);
+    match format {
+        OtherFormat::Older => Advice::new(
+            tr!("versions-they-update", names = names, n = n),
+            tr!("versions-they-update-means"),
+        ),
+        OtherFormat::Newer => {
+            Advice::new(tr!("versions-you-update", names = names), tr!("versions-you-update-means"))
+        }
+    }
+}
+
 /// Returns what is shown in place of `review` if it needs a newer program.
 pub fn describe_newer_review(workspace: &Workspace, review: &Review) -> Option<Advice> {
     workspace.check_readable(review.id).err()?;
@@ -25,14 +42,11 @@ pub fn describe_newer_review(workspace: &Workspace, review: &Review) -> Option<A
     Some(Advice::new(headline, tr!("versions-review-newer-remedy")))
 }
 
-/// Counts unreadable entries and names their author. The sentence has no full stop.
-pub fn describe_unreadable(it: &Unreadable) -> String {
-    tr!("versions-unreadable-invalid", n = it.count, by = &it.by)
-}
-
-/// Describes the unreadable entries that may have been meant for `review`, in full sentences.
-pub fn describe_unreadable_in(workspace: &Workspace, review: &Review) -> Option<String> {
-    let all = workspace.unreadable_in(review).into_iter();
-    let sentences: Vec<String> = all.map(|it| format!("{}.", describe_unreadable(it))).collect();
-    (!sentences.is_empty()).then(|| sentences.join(" "))
+/// Counts the unknown entries of each author, for `muster verify`. The sentences have no full stops.
+pub fn describe_unreadable(workspace: &Workspace) -> Vec<String> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for entries in &workspace.compatibility.unreadable {
+        *counts.entry(&entries.by).or_default() += entries.count;
+    }
+    counts.into_iter().map(|(by, n)| tr!("versions-unreadable", n = n, by = by)).collect()
 }

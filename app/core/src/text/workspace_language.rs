@@ -5,12 +5,10 @@
 
 use std::sync::Arc;
 
-use muster_base::derived::DerivedValue;
 use muster_model::{
     control::ERASED_NAME,
     snapshot::{Review, Workspace},
 };
-use muster_scoring::score::{self, Firmness};
 
 use super::i18n::{Locale, tr, with_locale};
 
@@ -81,12 +79,6 @@ fn translate_review(
         return None;
     }
     let framework = Arc::clone(framework);
-    let content = review.content.changed(move |content| {
-        if let Some(inputs) = content.inputs.clone() {
-            content.result = Some(Arc::new(score::score_review(&framework, &inputs)));
-            // It names tiers, too.
-            content.firmness = DerivedValue::new(move || Firmness::new(&framework, &inputs));
-        }
-    });
+    let content = review.content.changed(move |content| content.translate_result(framework));
     Some(Arc::new(Review { content, ..Review::clone(review) }))
 }

@@ -17,6 +17,7 @@ const MAX_SIGNERS: usize = 3;
 
 pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> PrintedPage {
     let sealed = facts.results_page.sealed_notice.as_ref().map_or("", |it| &it.headline);
+    let recalculation = facts.brief.as_ref().map_or("", |it| &it.recalculation);
     let subject = if facts.assessment.scope.is_empty() {
         &facts.assessment.title
     } else {
@@ -32,7 +33,10 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
                 " · ",
             ),
         ],
-        notice: join_filled(&[&draft_notice(facts).unwrap_or_default(), sealed], " · "),
+        notice: join_filled(
+            &[&draft_notice(facts).unwrap_or_default(), sealed, recalculation],
+            " · ",
+        ),
         signature: join_filled(
             &[&framework, &describe_signatures(facts), &facts.review.fingerprint],
             " · ",

@@ -40,7 +40,7 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
     let byline = [
         describe_signatures(facts),
         join_filled(&[&labels::format_day(facts.plan.day), &review.marking], " · "),
-        draft.clone(),
+        join_filled(&[&draft, facts.brief.as_ref().map_or("", |it| &it.recalculation)], " · "),
     ];
     let code = (!review.fingerprint.is_empty())
         .then(|| tr!("brief-fingerprint", code = &review.fingerprint));

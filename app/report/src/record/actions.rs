@@ -25,8 +25,6 @@ pub(crate) struct RecordedAction {
     /// Every value that a field was given, including the first ones.
     pub history: Vec<ActionChange>,
     pub comments: Vec<CommentFacts>,
-    /// Whether it contains data of a newer version of Muster, which this one can't read.
-    pub has_newer_content: bool,
 }
 
 /// A value of a field, with its author.
@@ -75,7 +73,6 @@ impl RecordedAction {
             conflicts: conflicts.collect(),
             history: action.history.iter().map(change).collect(),
             comments: action.comments.iter().map(comment).collect(),
-            has_newer_content: action.has_newer_content,
         }
     }
 }

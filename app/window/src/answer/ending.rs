@@ -9,7 +9,7 @@ use muster_core::{
     collect::delivery,
     navigation::{UserPart, screen::Screen},
     people::devices::DeviceAgreement,
-    result::brief::settled_tier,
+    result::brief::{describe_recalculation, settled_tier},
     text::{i18n::tr, labels},
 };
 use muster_model::{
@@ -278,6 +278,9 @@ fn describe_result(synced: &SyncedWorkspace, review: &Review, now: Timestamp) ->
         Some(tier) => tr!("answer-tier-so-far", tier = tier),
         None => tr!("answer-collected").to_owned(),
     };
+    if let Some(both) = describe_recalculation(&synced.workspace, review) {
+        return (headline, format!("{both}."));
+    }
     let agreement = DeviceAgreement::new(synced, Some(review), now);
     (
         headline,

@@ -290,10 +290,5 @@ fn draw_conflicts(
         });
         ui.add_space(theme::XS);
     }
-    if action.has_newer_content {
-        let sentence = tr!("plan-newer-about");
-        feedback::note_card(ui, tr!("plan-newer"), sentence);
-        ui.add_space(theme::XS);
-    }
     kept_value
 }

@@ -231,7 +231,7 @@ fn show_cause(cx: &mut PageContext<'_, Drafts>, caution: Option<&Caution>) {
             ]);
         }
         Some(Caution::ConflictingAgreements(..)) => cx.push_effect(Effect::Go(Screen::Discuss)),
-        Some(Caution::SummaryOutdated | Caution::Clock(_) | Caution::Unreadable(_)) | None => {}
+        Some(Caution::SummaryOutdated | Caution::Clock(_)) | None => {}
         Some(_) => cx.push_effect(Effect::Go(Screen::Collect)),
     }
 }

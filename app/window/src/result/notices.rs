@@ -45,6 +45,13 @@ pub(super) fn ui(
     if let Some(origin) = remarks::describe_origin(shown.workspace, shown.review) {
         text::small(ui, &format!("{origin}."));
     }
+    if !page.brief.recalculation.is_empty() {
+        ui.horizontal_wrapped(|ui| {
+            text::icon_in(ui, icon::INFO, 16.0, theme::colors(ui).info.ink);
+            text::strong(ui, &format!("{}.", page.brief.recalculation));
+        });
+        text::muted(ui, tr!("versions-signed-stands"));
+    }
     for sentence in &page.corrections {
         text::muted(ui, sentence);
     }

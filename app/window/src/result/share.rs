@@ -197,6 +197,7 @@ fn draw_view_column(
 
 fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
     if draft.view == Some(ShareView::Options) {
+        options::draw_version_choice(ui, &mut draft.options, input);
         options::ui(ui, draft, input.data_dir.as_deref());
     } else if draft.options.kind == ReportKind::Slides {
         layout::empty(ui, icon::MONITOR, tr!("report-preview-none"), None);
@@ -338,6 +339,7 @@ impl ShareDraft {
     /// Opens the dialog, with the preview.
     pub fn open(&mut self) {
         self.view = Some(ShareView::Preview);
+        self.options.version = None;
         self.options.set_kind(ReportKind::Page);
     }
 

@@ -94,7 +94,7 @@ fn draw_device(
         });
         table::line_cell(ui, width * 0.3, |ui| {
             text::icon(ui, symbol);
-            text::small_line(ui, device.route.label());
+            text::small_line(ui, device.describe_route());
         });
         table::line_cell(ui, width * 0.22, |ui| {
             if let Some(colleagues) =

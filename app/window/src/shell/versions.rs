@@ -1,7 +1,16 @@
-//! Notices about data that this version can't read, above a page or in its place.
+//! Notices about other versions of Muster, above a page or in its place.
 
 use egui::{Frame, Panel, Ui};
-use muster_core::{navigation::screen::Screen, text::versions};
+use muster_core::{
+    navigation::screen::Screen,
+    people::updates,
+    text::{refusal, versions},
+};
+use muster_model::{
+    control::ReviewState,
+    rights::{Permission, refusal::Refusal},
+};
+use muster_sync::node::state::delivery::DeliveryStage;
 
 use super::drafts::ShellContext;
 use crate::{
@@ -9,15 +18,40 @@ use crate::{
     widgets::{feedback, layout, text},
 };
 
-/// Names the unreadable entries of the review shown. No other banner takes their place.
-pub(super) fn draw_unreadable(ui: &mut Ui, cx: &ShellContext<'_>) {
-    if matches!(cx.state.screen, Screen::Collect | Screen::Discuss | Screen::Result)
-        && let Some((workspace, review)) = cx.workspace().zip(cx.review())
-        && let Some(sentences) = versions::describe_unreadable_in(workspace, review)
-    {
-        let panel = Panel::top("unreadable").frame(Frame::new()).show_separator_line(false);
-        panel.resizable(false).show(ui, |ui| feedback::alert(ui, &sentences, None));
+/// Names the person who has to update Muster. No other banner takes its place.
+pub(super) fn draw_needed_update(ui: &mut Ui, cx: &ShellContext<'_>) {
+    if let Some(sentences) = describe_needed_update(cx) {
+        let panel = Panel::top("update").frame(Frame::new()).show_separator_line(false);
+        panel.resizable(false).show(ui, |ui| feedback::notice(ui, &sentences, None));
     }
+}
+
+fn describe_needed_update(cx: &ShellContext<'_>) -> Option<String> {
+    let synced = cx.synced_workspace()?;
+    let review = cx.review()?;
+    let workspace = &synced.workspace;
+    let screen = cx.state.screen;
+    if screen == Screen::Result
+        && let Err(refused @ Refusal::UpdateToSign { .. }) =
+            workspace.may(Permission::CloseReview(review.id))
+    {
+        return Some(format!("{}.", refusal::headline(&refused)));
+    }
+    let is_relevant = if workspace.is_facilitating() {
+        let is_running = review.state != ReviewState::Closed;
+        screen == Screen::Collect
+            || is_running && matches!(screen, Screen::Discuss | Screen::Result)
+    } else {
+        // After Send, the last page says it.
+        let delivery = synced.sync.deliveries.get(&review.id);
+        let is_waiting = delivery.is_some_and(|it| it.stage != DeliveryStage::Delivered);
+        screen.needs_workspace() && !(screen == Screen::Answer && is_waiting)
+    };
+    if !is_relevant {
+        return None;
+    }
+    let advice = updates::describe_needed_update(synced)?;
+    Some(format!("{}. {}", advice.headline, advice.remedy))
 }
 
 /// Draws a notice in place of a page of a review that needs a newer program. Returns whether it did.

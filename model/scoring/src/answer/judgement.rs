@@ -4,7 +4,7 @@
 //! the others. Scores depend only on checks, on decisions that are carried over, on questions that are left out, on imported
 //! numbers, and on the roles in a copy's origin.
 //!
-//! **Invariant:** fingerprints cover these types in a positional encoding. Released variants keep their place and fields.
+//! **Invariant:** these types are stored as JSON. Released variants keep their names and fields.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

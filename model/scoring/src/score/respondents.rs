@@ -17,7 +17,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use muster_base::{exact::Exact, ids::MemberId};
 
 use super::{
-    QuestionAnswers, QuestionOutcome, QuestionValue, ScoringInputs,
+    QuestionAnswers, QuestionOutcome, QuestionValue, Rating, ScoringInputs,
     explanation::{ValueExplanation, ValueNote, ValueSource},
 };
 use crate::{
@@ -121,6 +121,9 @@ pub(crate) fn exclude_unasked(
 ) {
     for (index, asked) in asked_states(flat, inputs, items).into_iter().enumerate() {
         let Some(item) = items.get_mut(index) else { continue };
+        if item.outcome.how.source == ValueSource::Signed {
+            continue;
+        }
         match asked {
             AskedState::Yes => {}
             AskedState::No => item.exclude(ValueSource::NotAsked),
@@ -276,11 +279,14 @@ impl<'a> QuestionContext<'a> {
             AgreedAnswerRule::None => None,
         };
         let decided = self.checked_value().or_else(|| self.agreed_value(agreed?));
-        let (mut state, source) = decided.unwrap_or_else(|| self.combine_answers(&tally));
+        let (mut state, mut source) = decided.unwrap_or_else(|| self.combine_answers(&tally));
         if let Some(value) = self.inputs.imported.questions.get(&self.node.id)
             && let Some(option) = self.option_below(value, FigureKind::Values)
         {
             state = QuestionState::Value(self.value_of_option(option, Some(value.clone())));
+        }
+        if let Some(signed) = self.signed_value() {
+            (state, source) = signed;
         }
         let mut how = ValueExplanation::from(source);
         let option = match &state {
@@ -361,6 +367,22 @@ impl<'a> QuestionContext<'a> {
                 // Only an agreed answer can mark such a question as not applicable.
                 Some(NaRequirement::Approval) => false,
             }
+    }
+
+    /// Returns the value of the signed rating; `None` if there is none, or the scale lacks its level.
+    fn signed_value(&self) -> Option<(QuestionState, ValueSource)> {
+        let how = ValueSource::Signed;
+        Some(match self.inputs.signed_ratings.get(&self.node.id)?.clone() {
+            Rating::Level { id, value, met, credit } => {
+                let option = self.scale.scale.options.iter().position(|it| it.id == id)?;
+                (QuestionState::Value(CombinedValue { option, value, met, credit }), how)
+            }
+            Rating::NotApplicable => (QuestionState::NotApplicable(how), how),
+            Rating::NotAsked => {
+                (QuestionState::NotApplicable(ValueSource::NotAsked), ValueSource::NotAsked)
+            }
+            Rating::Unrated => (QuestionState::Blank, how),
+        })
     }
 
     /// Returns the value of the question's check, if it has one.

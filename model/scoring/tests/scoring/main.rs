@@ -17,3 +17,4 @@ mod packs;
 mod reviews;
 mod shipped;
 mod shipped_scores;
+mod stored;

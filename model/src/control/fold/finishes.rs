@@ -51,6 +51,18 @@ pub struct FoldedFinish {
     pub signatures: Vec<FoldedSignature>,
 }
 
+impl FoldedFinish {
+    /// Returns a key by which the finish that is shown sorts first.
+    pub(crate) fn precedence(
+        &self,
+        is_seen: &impl Fn(EnvelopeId) -> bool,
+    ) -> (Reverse<(usize, usize)>, usize) {
+        let signers: BTreeSet<_> =
+            self.signatures.iter().filter(|it| is_seen(it.op)).map(|it| it.by).collect();
+        (Reverse((self.corrections.len(), signers.len())), self.seniority)
+    }
+}
+
 /// A signature under the state of a finish.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FoldedSignature {
@@ -102,11 +114,7 @@ impl FoldedReview {
         let mut finishes: Vec<_> = self.finishes.iter().filter(|it| is_seen(it.op)).collect();
         let replaced: BTreeSet<_> = finishes.iter().flat_map(|it| &it.replaces).collect();
         finishes.retain(|it| !replaced.contains(&it.op));
-        finishes.sort_by_cached_key(|finish| {
-            let signers: BTreeSet<_> =
-                finish.signatures.iter().filter(|it| is_seen(it.op)).map(|it| it.by).collect();
-            (Reverse((finish.corrections.len(), signers.len())), finish.seniority)
-        });
+        finishes.sort_by_cached_key(|it| it.precedence(is_seen));
         finishes
     }
 

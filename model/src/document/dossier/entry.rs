@@ -26,6 +26,8 @@ pub(super) enum DossierKey {
     Requests(KeyId, RequestsId),
     Retrospect(ReviewId),
     Result(ReviewId),
+    Copy(ReviewId),
+    CopyPart(ReviewId, usize),
     FollowUp(FollowUpKey),
     /// A field of the summary or of a finding, by name.
     Field(ReviewId, JudgementKey, String),
@@ -55,6 +57,8 @@ impl DossierKey {
             DossierEdit::Requests { key, .. } => Self::Requests(*key, id),
             DossierEdit::Retrospect { review, .. } => Self::Retrospect(*review),
             DossierEdit::Result { review, .. } => Self::Result(*review),
+            DossierEdit::Copy { review, .. } => Self::Copy(*review),
+            DossierEdit::CopyPart { review, number, .. } => Self::CopyPart(*review, *number),
             DossierEdit::FollowUp((key, _)) => Self::FollowUp(key.clone()),
             DossierEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
             DossierEdit::Plan { action, entry } => {
@@ -90,6 +94,8 @@ pub(super) fn entry_text(edit: &DossierEdit) -> String {
         DossierEdit::Agree { agreed, .. } => to_json(agreed),
         DossierEdit::Retrospect { retrospect, .. } => to_json(retrospect),
         DossierEdit::Result { summary, .. } => to_json(summary),
+        DossierEdit::Copy { header, .. } => to_json(header),
+        DossierEdit::CopyPart { part, .. } => to_json(part),
         DossierEdit::FollowUp((_, value)) => to_json(value),
         DossierEdit::Set { setting, .. } => to_json(setting),
         DossierEdit::Plan { entry, .. } => to_json(entry),

@@ -35,6 +35,8 @@ impl DossierKey {
             Self::Agreed(review, _)
             | Self::Retrospect(review)
             | Self::Result(review)
+            | Self::Copy(review)
+            | Self::CopyPart(review, _)
             | Self::Field(review, ..) => DossierPart::Review(*review),
             Self::Setting(Some(review), key) if !key.is_inherited() => DossierPart::Review(*review),
             Self::Setting(..) => DossierPart::Inherited,

@@ -28,8 +28,6 @@ struct ActionFields {
     current: BTreeMap<ActionField, Vec<AuthoredEntry>>,
     /// Everything that was ever written, with the edit that wrote it.
     history: Vec<(EditId, ActionStep)>,
-    /// Whether a newer version of Muster wrote values that this version can't read.
-    has_newer_content: bool,
 }
 
 impl ActionFields {
@@ -49,7 +47,6 @@ impl ActionFields {
         let read =
             |it: &AuthoredValue<String>| Some(it.with_value(read_action_entry(name, &it.value)?));
         let current: Vec<AuthoredValue<ActionEntry>> = values.iter().filter_map(read).collect();
-        self.has_newer_content |= current.len() < values.len();
         for past in history {
             let Some(written) = read(&past.written) else { continue };
             let before = past.replaced.iter().filter_map(|it| read_action_entry(name, &it.value));
@@ -69,8 +66,7 @@ impl ActionFields {
         // The id of an edit sorts after those of all its ancestors.
         self.history.sort_by_key(|(edit, _)| *edit);
         let history = self.history.into_iter().map(|(_, step)| step).collect();
-        let action = Action::from_entries(id, self.current, history)?;
-        Some(Action { has_newer_content: self.has_newer_content, ..action })
+        Action::from_entries(id, self.current, history)
     }
 }
 

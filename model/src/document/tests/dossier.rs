@@ -1,9 +1,12 @@
 //! Tests of dossiers: decisions, settings and actions of several people.
 
 use muster_base::ids::{ActionId, MemberId, ReviewId};
-use muster_scoring::answer::{
-    judgement::Decision,
-    setting::{Setting, TargetLevel},
+use muster_scoring::{
+    answer::{
+        judgement::Decision,
+        setting::{Setting, TargetLevel},
+    },
+    score::{NodeFigures, Rating, StoredResult},
 };
 
 use super::*;
@@ -203,16 +206,34 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
 }
 
 #[test]
-fn an_action_notes_fields_of_a_newer_version() {
+fn an_action_ignores_fields_of_a_newer_version() {
     let mut dossier = new_dossier();
     write(&mut dossier, A, &[plan(ActionEntry::Title("Test the backups".into()))]);
-    assert!(!actions_of(&dossier)[&ACTION].has_newer_content);
     for (field, text) in [("cost", r#"{"cost":"vast"}"#), ("mood", r#"{"mood":"good"}"#)] {
         let entries = [(format!(r#"{{"action":["{ACTION}","{field}"]}}"#), text.to_owned())].into();
         let mut later = dossier.clone();
         let bytes = later.prepare_edit(Timestamp(1), dossier.heads(), entries).unwrap();
         assert_eq!(later.apply_edits([&decode(A, &bytes)]), BTreeMap::new());
-        let action = &actions_of(&later)[&ACTION];
-        assert!(action.has_newer_content && action.cost.is_none(), "{field}");
+        assert_eq!(actions_of(&later), actions_of(&dossier), "{field}");
+    }
+}
+
+#[test]
+fn a_signed_copy_of_any_size_is_read_as_of_its_own_heads() {
+    let review = ReviewId::from_bytes([7; 16]);
+    let figures = NodeFigures { rating: Some(Rating::NotApplicable), ..NodeFigures::default() };
+    let mut dossier = new_dossier();
+    let mut versions = Vec::new();
+    for size in [20_000, 1, 0] {
+        let nodes =
+            (0..size).map(|it| (format!("question-{it}").parse().unwrap(), figures.clone()));
+        let copy = StoredResult { nodes: nodes.collect(), ..StoredResult::default() };
+        for edit in DossierEdit::for_signed_copy(review, None, copy.clone()) {
+            write(&mut dossier, A, &[edit]);
+        }
+        versions.push((dossier.heads(), copy));
+    }
+    for (heads, copy) in versions {
+        assert!(Dossier(&dossier).signed_copy(review, &heads) == Some(copy));
     }
 }

@@ -42,6 +42,9 @@ pub(super) struct DocumentStore {
     pub(super) runner: TaskRunner,
 }
 
+/// Applied edits with entries that this version doesn't know: their author, and the number of these entries.
+type UnknownEntries = BTreeMap<EditId, (DeviceId, usize)>;
+
 /// All changes of one lane or dossier, and the document that they build.
 #[derive(Debug, Default)]
 struct DocumentStream {
@@ -50,8 +53,7 @@ struct DocumentStream {
     left_out: BTreeMap<ChangeId, ExclusionReason>,
     /// Expired changes that are applied nevertheless (see the module documentation).
     adopted: BTreeSet<ChangeId>,
-    /// Applied edits with entries that this version doesn't know: their author, and the number of these entries.
-    unknown_entries: BTreeMap<EditId, (DeviceId, usize)>,
+    unknown_entries: UnknownEntries,
     document: Option<SharedDocument>,
     /// The action plan of a dossier, read from the document on first use.
     action_plan: OnceLock<Arc<ActionPlan>>,
@@ -216,7 +218,7 @@ impl DocumentStream {
     }
 
     fn is_complete(&self) -> bool {
-        self.left_out.is_empty() && self.adopted.is_empty() && self.unknown_entries.is_empty()
+        self.left_out.is_empty() && self.adopted.is_empty()
     }
 
     fn has_changes_of(&self, devices: &BTreeSet<DeviceId>) -> bool {
@@ -272,6 +274,12 @@ impl DocumentStore {
     /// Returns a dossier, if something was written there.
     pub(super) fn dossier(&self, assessment: AssessmentId) -> Option<Dossier<'_>> {
         self.document(StreamId::dossier(assessment)).map(Dossier)
+    }
+
+    /// Returns whether the dossier has all edits that the finish of `folded` pins, if there is one.
+    pub(super) fn has_signed_dossier(&self, folded: &FoldedReview) -> bool {
+        let heads = folded.finish().map(|it| it.state.dossier.as_slice()).unwrap_or_default();
+        self.dossier(folded.assessment).map_or(heads.is_empty(), |it| it.0.has_edits(heads))
     }
 
     /// Returns the action plan in a dossier, if something was written there.
@@ -377,8 +385,10 @@ impl DocumentStore {
     pub(super) fn unknown_entries(&self) -> impl Iterator<Item = (StreamId, DeviceId, usize)> {
         let undecoded = ExclusionReason::Refused(ChangeRefusal::InvalidEdit(EditError::Unreadable));
         let refused = self.left_out().filter(move |(_, why)| **why == undecoded);
-        let applied = self.streams.iter().flat_map(|(id, stream)| {
-            stream.unknown_entries.values().map(|(author, count)| (*id, *author, *count))
+        let loaded = self.streams.iter().map(|(id, it)| (id, &it.unknown_entries));
+        let stored = self.stored.iter().map(|(id, it)| (id, &it.summary.unknown_entries));
+        let applied = loaded.chain(stored).flat_map(|(id, entries)| {
+            entries.values().map(|(author, count)| (*id, *author, *count))
         });
         applied.chain(refused.map(|(it, _)| (it.stream, it.author, 1)))
     }

@@ -239,7 +239,10 @@ impl ReviewCache {
         };
         let lanes = people.iter().map(build_lane).collect();
         let (mut review, _) = build_review(past, folded, &lanes, None);
-        if let Some(current) = current.filter(|it| it.review.inputs == review.inputs) {
+        if let Some(current) = current
+            && current.review.inputs == review.inputs
+            && current.review.result == review.result
+        {
             review.share_result(&current.review);
         }
         Some(Arc::new(review))
@@ -384,8 +387,17 @@ fn build_review(
         review.set_result(framework, inputs, Arc::clone(scored.outcome()));
         scored
     });
-    if scored.is_some() {
+    if let Some(framework) = framework {
         set_fingerprint(&mut review, source, folded, cached, &counted);
+        // A signed result is shown only where it can be compared with its answers.
+        if let Some(finish) = folded.finish()
+            && !review.sealed
+            && source.documents.has_signed_dossier(folded)
+        {
+            let dossier = source.documents.dossier(folded.assessment);
+            let copy = dossier.and_then(|it| it.signed_copy(folded.id, &finish.state.dossier));
+            review.show_as_signed(framework, &finish.state, copy);
+        }
     }
     source.free_text.join_review(&mut review);
     (review, scored)

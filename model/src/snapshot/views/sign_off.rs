@@ -1,9 +1,8 @@
-//! Checks sign-offs: computes each finished review again, and compares it with the state that the finish claims.
+//! Checks sign-offs: compares the heads that each finish pins with its own history.
 //!
-//! A finish names the heads of all lanes and of the dossier, and hashes of the inputs and the result. A signature *holds* if
-//! those heads lead to the same hashes on this device. If another result is shown, it still holds, but is
-//! *outdated*. It is *broken* if the heads lead to other hashes, and *unchecked* while edits, keys or the framework are
-//! missing here.
+//! A signature *holds* if its finish lists exactly the answers that counted. If another result is shown, it still holds, but is
+//! *outdated*. It is *broken* if the finish lists other answers, and *unchecked* while edits, keys or the framework are missing
+//! here. No rule of scoring decides any of this; [`signed_result`](crate::snapshot::signed_result) compares the figures.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -24,7 +23,7 @@ use crate::{
     },
     snapshot::{
         LaneAccess, Review, Workspace,
-        signing::{self, MissingInput, SignOff, Signature, SignatureStatus, SignedPart},
+        signing::{self, MissingInput, SignOff, Signature, SignatureStatus},
         warning::Warning,
     },
 };
@@ -130,10 +129,12 @@ impl WorkspaceViews {
         {
             return Some(unchanged);
         }
-        if finish.altered_lane.is_none()
+        if folded.finish().is_some()
+            && finish.corrections == current.corrections
+            && finish.altered_lane.is_none()
             && current.settings.targets_at_closing.is_none()
             && self.state_to_sign(current).as_ref() == Some(&finish.state)
-            && !self.has_false_summary(current)
+            && current.recalculation.is_none()
         {
             let compared = Some((Arc::clone(current), false));
             return Some(CheckedSignature {
@@ -147,11 +148,11 @@ impl WorkspaceViews {
         let known = known.filter(|it| it.status != SignatureStatus::Holds || it.review.is_some());
         let checked =
             known.unwrap_or_else(|| self.recompute_signed(folded, finish, cache_key, readable));
-        let differs = checked.review.as_ref().is_some_and(|signed| {
-            signed.inputs_hash != current.inputs_hash
-                || current.result.as_deref().map(signing::outcome_digest)
-                    != Some(finish.state.result)
-        });
+        let assessment = self.control().assessments.get(&folded.assessment)?;
+        let differs = match (&checked.review, self.frameworks.get(&assessment.framework)) {
+            (Some(signed), Some(framework)) => !signed.has_same_result(current, framework),
+            _ => false,
+        };
         Some(CheckedSignature { compared: Some((Arc::clone(current), differs)), ..checked })
     }
 
@@ -207,7 +208,7 @@ impl WorkspaceViews {
         let review = self.cache.past_review(&self.documents, &source, folded.id);
         let status = match &review {
             Some(review) => past.compare_signed(review, finish),
-            None => SignatureStatus::Broken(SignedPart::Inputs),
+            None => SignatureStatus::Unchecked(MissingInput::Changes),
         };
         let review = review.filter(|_| status == SignatureStatus::Holds);
         CheckedSignature { cache_key, status, review, compared: None }
@@ -233,20 +234,13 @@ impl WorkspaceViews {
         if review.sealed && signed.lanes.keys().any(is_sealed) {
             return SignatureStatus::Unchecked(MissingInput::Key);
         }
-        let Some(computed) = self.state_to_sign(review) else {
+        if self.state_to_sign(review).is_none() {
             return SignatureStatus::Unchecked(MissingInput::Changes);
-        };
+        }
         let as_written = self.control().review(review.id).and_then(|it| it.finishes.last());
-        if let Some(member) = as_written.and_then(|it| it.altered_lane) {
-            SignatureStatus::Broken(SignedPart::Lane(member))
-        } else if computed.inputs != signed.inputs {
-            SignatureStatus::Broken(SignedPart::Inputs)
-        } else if computed.tier != signed.tier {
-            SignatureStatus::Broken(SignedPart::Tier)
-        } else if computed.result != signed.result || self.has_false_summary(review) {
-            SignatureStatus::Broken(SignedPart::Result)
-        } else {
-            SignatureStatus::Holds
+        match as_written.and_then(|it| it.altered_lane) {
+            Some(member) => SignatureStatus::Broken(member),
+            None => SignatureStatus::Holds,
         }
     }
 }
@@ -294,7 +288,9 @@ fn build_sign_off(
                 && !finish.signatures.is_empty()
                 && current.iter().all(|it| it.op != finish.op)
         });
-        sign_off.earlier.push(corrected.flat_map(&mut check).collect());
+        let mut corrected: Vec<_> = corrected.collect();
+        corrected.sort_by_cached_key(|it| it.precedence(&|_| true));
+        sign_off.earlier.push(corrected.into_iter().flat_map(&mut check).collect());
     }
     sign_off
 }
@@ -318,20 +314,19 @@ fn build_signatures(finish: &FoldedFinish, checked: &CheckedSignature) -> Vec<Si
     latest_signatures(&finish.signatures).map(build).collect()
 }
 
-/// Returns warnings about invalid signatures, with the part that differs.
+/// Returns warnings about invalid signatures.
 pub(super) fn broken_signatures(workspace: &Workspace) -> Vec<Warning> {
     let mut out = Vec::new();
     let name = |it: MemberId| workspace.members.get(&it).map(|it| it.name.clone());
     for (id, sign_off) in &workspace.sign_offs {
         let title = workspace.reviews.get(id).map_or("", |it| it.title.as_str());
         for it in sign_off.all_signatures() {
-            if let SignatureStatus::Broken(place) = it.status {
-                let whose = match place {
-                    SignedPart::Lane(member) => name(member),
-                    SignedPart::Inputs | SignedPart::Result | SignedPart::Tier => None,
-                };
-                let (by, review) = (name(it.by), title.to_owned());
-                out.push(Warning::SignatureBroken { by, review, place, whose });
+            if let SignatureStatus::Broken(member) = it.status {
+                out.push(Warning::SignatureBroken {
+                    by: name(it.by),
+                    review: title.to_owned(),
+                    whose: name(member),
+                });
             }
         }
     }

@@ -111,7 +111,6 @@ impl WorkspaceViews {
         let mut out = Vec::from_iter(control.dispute.clone().map(Warning::Dispute));
         out.extend(late_work);
         out.extend(device_warnings(control, self.device));
-        out.extend(self.unreadable_warnings());
         for line in control.log.iter().filter(|it| !late_operations.contains(&it.op)) {
             if let Some(why) =
                 line.reject_reason.filter(|it| !it.is_harmless() && *it != RejectReason::Newer)

@@ -108,7 +108,7 @@ impl WorkspaceViews {
         for folded in self.unread.ids.iter().filter_map(|it| source.control.review(*it)) {
             let cache_key = UnreadCacheKey {
                 dossier: self.documents.dossier_revision(folded),
-                has_signed_dossier: self.has_signed_dossier(folded),
+                has_signed_dossier: self.documents.has_signed_dossier(folded),
                 packs: self.frameworks.len().saturating_add(self.newer_packs.len()),
             };
             let cached = cache.remove(&folded.id).filter(|it| it.cache_key == cache_key);
@@ -132,21 +132,11 @@ impl WorkspaceViews {
             Some(summary) => {
                 summary.files.is_empty() || !self.entries.values().any(|it| withdraws(&it.body.op))
             }
-            None => self.control().review(review.id).is_some_and(|it| !self.has_signed_dossier(it)),
+            None => self
+                .control()
+                .review(review.id)
+                .is_some_and(|it| !self.documents.has_signed_dossier(it)),
         }
-    }
-
-    /// Returns whether all answers of `review` are here, and its summary contradicts them.
-    pub fn has_false_summary(&self, review: &Review) -> bool {
-        let assessment = self.control().assessments.get(&review.assessment);
-        let framework = assessment.and_then(|it| self.frameworks.get(&it.framework));
-        let both = review.summary.as_ref().zip(framework);
-        !review.sealed && both.is_some_and(|(summary, it)| !summary.describes(it, review))
-    }
-
-    fn has_signed_dossier(&self, folded: &FoldedReview) -> bool {
-        let heads = dossier_heads(folded).unwrap_or_default();
-        self.dossier(folded.assessment).map_or(heads.is_empty(), |it| it.0.has_edits(heads))
     }
 
     /// Returns views with the same control history and frameworks, and no documents.
@@ -255,6 +245,11 @@ impl ReviewSource<'_> {
     pub(super) fn summary(&self, folded: &FoldedReview) -> Option<SignedSummary> {
         let (control, dossier) = (self.control, self.documents.dossier(folded.assessment)?);
         let mut summary = dossier.signed_summary(folded.id, dossier_heads(folded)?)?;
+        // The summary repeats the tier of the finish. If it doesn't, the review has to be read.
+        let signed_tier = folded.finish()?.state.tier.as_ref();
+        if summary.result.tier.as_ref().is_some_and(|it| Some(&it.id) != signed_tier) {
+            return None;
+        }
         let me = self.me.and_then(|it| control.members.get(&it));
         summary.files.retain(|file| {
             let scope = match file.origin {

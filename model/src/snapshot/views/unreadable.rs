@@ -6,11 +6,8 @@ use muster_base::ids::{DeviceId, EnvelopeId, FrameworkHash, MemberId, ReviewId};
 
 use super::{WorkspaceViews, authority::StreamTarget};
 use crate::{
-    control::fold::RejectReason,
-    snapshot::{
-        compatibility::{Compatibility, Unreadable, UnreadableScope},
-        warning::Warning,
-    },
+    control::{fold::RejectReason, op::Role},
+    snapshot::compatibility::{Compatibility, Unreadable, UnreadableScope},
 };
 
 impl WorkspaceViews {
@@ -37,26 +34,29 @@ impl WorkspaceViews {
         let reviews = control.reviews.keys().copied();
         let packs = control.assessments.values().map(|it| it.framework);
         Compatibility {
+            unreadable: self.count_unreadable(),
             newer_reviews: reviews.filter(|it| self.needs_newer_program(*it)).collect(),
             newer_packs: packs.filter(|it| self.newer_packs.contains(it)).collect(),
         }
     }
 
-    /// Returns one warning for each author and scope. Envelopes of strangers and former members don't count.
-    pub(super) fn unreadable_warnings(&self) -> Vec<Warning> {
+    /// Counts the unknown entries of each author and scope. Those of strangers and removed devices don't count.
+    fn count_unreadable(&self) -> Vec<Unreadable> {
         let control = self.control();
         let mut counts: BTreeMap<(UnreadableScope, MemberId), usize> = BTreeMap::new();
-        let mut add = |scope, author: Option<MemberId>, count: usize| {
-            if let Some(member) = author {
+        let mut add = |scope, author: &DeviceId, count: usize| {
+            if let Some(&member) = control.devices.get(author) {
                 let total = counts.entry((scope, member)).or_default();
                 *total = total.saturating_add(count);
             }
         };
         for line in control.log.iter().filter(|it| it.reject_reason == Some(RejectReason::Newer)) {
-            add(UnreadableScope::Workspace, line.by, 1);
+            if let Some(entry) = self.entries.get(&line.op) {
+                add(UnreadableScope::Workspace, &entry.author, 1);
+            }
         }
         for device in self.unknown_envelopes.values() {
-            add(UnreadableScope::Workspace, control.devices.get(device).copied(), 1);
+            add(UnreadableScope::Workspace, device, 1);
         }
         for (stream, device, count) in self.documents.unknown_entries() {
             let scope = match self.documents.authority.target(stream) {
@@ -64,12 +64,14 @@ impl WorkspaceViews {
                 Some(StreamTarget::Dossier(assessment)) => UnreadableScope::Assessment(assessment),
                 None => continue,
             };
-            add(scope, control.member_id_of(&device), count);
+            add(scope, &device, count);
         }
-        let warnings = counts.into_iter().map(|((scope, member), count)| {
+        let found = counts.into_iter().map(|((scope, member), count)| {
             let by = control.name_of(member).to_owned();
-            Warning::Unreadable(Unreadable { by, scope, count })
+            let is_facilitator =
+                control.members.get(&member).is_some_and(|it| it.role >= Role::Facilitator);
+            Unreadable { by, is_facilitator, scope, count }
         });
-        warnings.collect()
+        found.collect()
     }
 }

@@ -70,7 +70,7 @@ impl RequestFile {
     /// another version of the format, [`BundleError::TooLarge`] above its limit, and otherwise
     /// [`BundleError::Damaged`].
     pub fn parse(bytes: &[u8]) -> Result<Self, BundleError> {
-        let rest = strip_header(bytes, MAGIC)?;
+        let (_version, rest) = strip_header(bytes, MAGIC)?;
         let (workspace, rest) = rest.split_first_chunk().ok_or(BundleError::Damaged)?;
         let (length, rest) = rest.split_first_chunk().ok_or(BundleError::Damaged)?;
         let length = u16::from_be_bytes(*length);

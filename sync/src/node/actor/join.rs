@@ -244,7 +244,9 @@ async fn send_join_request(
     {
         Ok(Some(answer)) => return Ok((net, answer)),
         Ok(None) => unreadable_answer(),
-        Err(NetError::Refused(DisconnectReason::OtherVersion)) => CommandError::OtherVersion,
+        Err(NetError::Refused(DisconnectReason::OtherVersion | DisconnectReason::Outdated)) => {
+            CommandError::OtherVersion
+        }
         Err(_) => net
             .health()
             .relay

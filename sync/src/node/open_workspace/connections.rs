@@ -108,6 +108,10 @@ impl OpenWorkspace {
                 if self.queue_introduction(endpoint, reason.as_ref()) {
                     return self.handle_peer_input(PeerInput::DialNow(endpoint));
                 }
+                if reason.as_ref().is_some_and(|it| it.other_format().is_some()) {
+                    // No round will follow, so `muster sync` must not wait for one.
+                    self.pending_replies.note_round_end(self.context.now());
+                }
                 if reason.is_some() {
                     self.note_disconnect_reason(endpoint, reason);
                     self.has_changed = true;
@@ -271,8 +275,9 @@ impl OpenWorkspace {
         if !reason.is_ordinary() {
             // The peer refused this device, so `muster sync` must not wait for a round with it.
             self.pending_replies.note_round_end(self.context.now());
-            // A removal is published as a state, which the front ends explain.
+            // A removal and a needed update are published as states, which the front ends explain.
             if *reason != DisconnectReason::Removed
+                && reason.other_format().is_none()
                 && !self.is_refusal_by_newcomer(&endpoint, reason)
                 && self.disconnects.get(&endpoint) != Some(reason)
             {

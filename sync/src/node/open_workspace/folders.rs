@@ -13,7 +13,6 @@ use muster_model::rights::refusal::Refusal;
 
 use super::OpenWorkspace;
 use crate::{
-    format::encoding::decode_exact,
     node::{
         clock,
         command::{CommandError, FolderSummary},
@@ -99,9 +98,7 @@ impl OpenWorkspace {
             let (problem, checked) =
                 known.as_ref().map(|it| (it.problem.clone(), it.checked)).unzip();
             let unchanged = known.filter(|it| it.stored == stored).map(|it| it.sync);
-            let decode =
-                |it: Vec<u8>| decode_exact(&it).unwrap_or_else(|| FolderSync::after_update(kind));
-            let sync = unchanged.or_else(|| bytes.map(decode));
+            let sync = unchanged.or_else(|| bytes.map(|it| FolderSync::resume(kind, &it)));
             let sync = sync.filter(|it| it.kind() == kind).unwrap_or_else(|| FolderSync::new(kind));
             let (problem, checked) = (problem.flatten(), checked.flatten());
             folders.push(Folder { path, sync, stored, problem, checked });

@@ -9,13 +9,17 @@ use std::{
     sync::Arc,
 };
 
-use muster_base::ids::EnvelopeId;
+use muster_base::{
+    ids::EnvelopeId,
+    version::{FORMAT, OtherFormat},
+};
 use serde::{Deserialize, Serialize};
 
 use super::OpenWorkspace;
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
+        format_3::implied_format,
         ticket::{Ticket, verification_words},
     },
     node::{
@@ -75,6 +79,8 @@ pub(super) struct JoinProgress {
     kept: Option<(RequestStamp, String)>,
     /// The request that was refused, and the reason.
     refused: Option<([u8; 32], String)>,
+    /// The format of the ticket, or of a host that has answered since; `None` if 0.3.0 opened the ticket.
+    format: Option<u8>,
 }
 
 fn printable(text: &str) -> String {
@@ -103,6 +109,7 @@ impl OpenWorkspace {
 
     /// Adopts the hosts of `ticket`, and its way to reach them.
     pub(in crate::node) fn follow_ticket(&mut self, ticket: &Ticket) -> Result<(), CommandError> {
+        self.change_join_progress(|it| it.format = Some(ticket.format))?;
         ticket.hosts.iter().try_for_each(|host| self.add_address(host.clone()))?;
         let mode = self
             .context
@@ -128,12 +135,18 @@ impl OpenWorkspace {
     pub(super) fn join_status(&self, folders: &[FolderStatus]) -> Option<JoinStatus> {
         let (heading, stamp) =
             (&self.replica.pending_sitting()?.ticket.heading, self.request_stamp()?);
-        let JoinProgress { listed, kept, refused, .. } = &self.join_progress;
+        let JoinProgress { listed, kept, refused, format, .. } = &self.join_progress;
+        let is_too_old = self.disconnects.values().any(|it| *it == DisconnectReason::OtherVersion);
         let is_listed = *listed == Some(stamp.request);
         // A member's own device is asked for its words only if it isn't admitted at once.
         let needs_words = heading.needs_words || heading.is_known && is_listed;
         Some(JoinStatus {
             inviter: printable(&heading.inviter),
+            other_format: if is_too_old {
+                Some(OtherFormat::Newer)
+            } else {
+                OtherFormat::of(format.unwrap_or_else(implied_format))
+            },
             words: needs_words.then(|| verification_words(self.id(), &self.workspace.device)),
             is_listed,
             is_in_folder: self
@@ -210,13 +223,15 @@ impl OpenWorkspace {
         });
         let net = Arc::clone(&network.net);
         let asking = network.tasks.spawn(async move {
-            let answer = match net.ask_to_join(&host, bytes).await {
-                Err(NetError::Refused(DisconnectReason::OtherVersion)) => {
-                    Some(JoinAnswer::Refused(CommandError::OtherVersion.to_string()))
+            let event = match net.ask_to_join(&host, bytes).await {
+                Err(NetError::Refused(reason)) if reason.other_format().is_some() => {
+                    NetworkEvent::Dialled(endpoint, Err(NetError::Refused(reason)))
                 }
-                response => response.ok().and_then(|it| JoinAnswer::parse(&it)),
+                response => {
+                    let answer = response.ok().and_then(|it| JoinAnswer::parse(&it));
+                    NetworkEvent::JoinAnswered(endpoint, stamp, answer)
+                }
             };
-            let event = NetworkEvent::JoinAnswered(endpoint, stamp, answer);
             context.send_network_event(id, event).await;
         });
         if let Some(previous) = network.dials.insert(endpoint, asking) {
@@ -251,6 +266,7 @@ impl OpenWorkspace {
         answer: JoinAnswer,
     ) -> Result<(), CommandError> {
         self.pending_replies.note_round_end(self.context.now());
+        self.change_join_progress(|it| it.format = Some(FORMAT))?;
         let reason = match answer {
             JoinAnswer::History(records)
                 if self.write(|it| Ok(it.accept_admission(&records)?))? =>

@@ -3,7 +3,10 @@
 //! A device reports its [`Holdings`] in two ways: by a signed receipt, or by a connection on which both sides had the
 //! same envelopes. The latest report of each kind is kept, because receipts can arrive late.
 
-use muster_base::ids::{DeviceId, FileId, MemberId};
+use muster_base::{
+    ids::{DeviceId, FileId, MemberId},
+    version::{FORMAT, OtherFormat},
+};
 
 use super::{LAST_SEEN, LastSeen, OpenWorkspace, to_usize};
 use crate::{
@@ -12,7 +15,7 @@ use crate::{
         receipt::{Holdings, Receipt},
     },
     node::{clock, command::CommandError, local_values, state::PeerDevice},
-    transport::engine::session::PeerProgress,
+    transport::engine::{session::PeerProgress, wire::DisconnectReason},
 };
 
 /// Holdings of a device at the last moment at which it was connected and had the same envelopes as this one.
@@ -71,7 +74,8 @@ impl OpenWorkspace {
         let complete_count = if progress.has_everything { self.replica.index().count() } else { 0 };
         let key = self.replica.control().current_key().filter(|_| progress.has_everything);
         let key = key.or_else(|| self.last_seen.get(&device)?.key);
-        let seen = LastSeen { at: clock::now(), complete_count, own_envelopes, key };
+        let seen =
+            LastSeen { at: clock::now(), complete_count, own_envelopes, key, format: FORMAT };
         // A new time alone isn't recorded, because that would publish a new state each time.
         let is_same = |it: &LastSeen| LastSeen { at: seen.at, ..*it } == seen;
         if !self.last_seen.get(&device).is_some_and(is_same) {
@@ -143,6 +147,17 @@ impl OpenWorkspace {
         })
     }
 
+    /// Returns the value of [`PeerDevice::other_format`]. A device never returns to an older format, so the highest one counts.
+    fn other_format_of(&self, device: DeviceId, endpoint: &[u8; 32]) -> Option<OtherFormat> {
+        let by_refusal = self.disconnects.get(endpoint).and_then(DisconnectReason::other_format);
+        let by_connection = self.last_seen.get(&device).map(|it| it.format);
+        let by_receipt = self.receipts.get(&device).map(|it| it.format);
+        match by_connection.max(by_receipt) {
+            Some(format) if by_refusal != Some(OtherFormat::Newer) => OtherFormat::of(format),
+            Some(_) | None => by_refusal,
+        }
+    }
+
     /// Returns the sync status of `device`, which belongs to `member` and connects from `endpoint`.
     pub(super) fn peer_device(
         &self,
@@ -182,6 +197,7 @@ impl OpenWorkspace {
             lacks: lacks.map_or(0, |it| it.saturating_add(unsent)),
             has_current_key: self.has_current_key(device),
             transport: link.map(|it| it.path.transport()),
+            other_format: self.other_format_of(device, endpoint),
             last_disconnect: self.disconnects.get(endpoint).cloned(),
         }
     }

@@ -54,14 +54,14 @@ pub(in crate::node) fn awaits_submission(review: &Review, member: MemberId) -> b
         || review.late_submissions.contains(&member)
 }
 
-/// Returns the facilitator to whom answers are best sent: the one last heard of, or else the most senior.
+/// Returns the facilitator to whom answers are best sent: the one last heard of with this program's format, or else the most senior.
 pub(in crate::node) fn nearest_facilitator<'a>(
     workspace: &Workspace,
     peers: &(impl Iterator<Item = &'a PeerDevice> + Clone),
 ) -> Option<MemberId> {
     let rank = |member: &&Member| {
         let devices = peers.clone().filter(|it| it.member == member.id);
-        let heard = devices.map(|it| (it.online, it.last_seen)).max();
+        let heard = devices.map(|it| (it.other_format.is_none(), it.online, it.last_seen)).max();
         (heard, std::cmp::Reverse(member.seniority))
     };
     workspace.members.values().filter(|it| is_facilitator(it)).max_by_key(rank).map(|it| it.id)

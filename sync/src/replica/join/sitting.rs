@@ -194,6 +194,18 @@ impl Sitting {
     }
 }
 
+impl Ticket {
+    /// Returns a copy that brings a shipped framework along, so that its questions open in a Muster with another edition. It
+    /// is too long to be pasted.
+    #[must_use]
+    pub fn with_framework(&self) -> Self {
+        match self.questionnaire.as_deref().and_then(Questionnaire::with_pack) {
+            Some(complete) => Self { questionnaire: Some(Arc::new(complete)), ..self.clone() },
+            None => self.clone(),
+        }
+    }
+}
+
 impl Questionnaire {
     /// Returns a copy with the parts of its pack; `None` if that can't be read.
     fn with_pack(&self) -> Option<Self> {

@@ -247,6 +247,6 @@ fn a_backup_is_reported_exactly_if_deleted_files_have_to_be_written_again() {
     }
     let renamed = complete.iter().map(|(path, it)| (path.to_uppercase(), it.clone()));
     assert!(!check(known, renamed.collect()));
-    assert!(!check(FolderSync::after_update(FolderKind::Backup), complete));
-    assert!(check(FolderSync::after_update(FolderKind::Backup), Files::new()));
+    assert!(!check(FolderSync::resume(FolderKind::Backup, b"other"), complete));
+    assert!(check(FolderSync::resume(FolderKind::Backup, b"other"), Files::new()));
 }

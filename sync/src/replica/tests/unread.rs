@@ -1,14 +1,13 @@
 //! Tests of unread reviews whose summary is false, or whose log can't be read.
 
-use muster_base::ids::{AssessmentId, ReviewId};
+use muster_base::{
+    exact::Exact,
+    ids::{AssessmentId, ReviewId},
+};
 use muster_model::{
     content::{edit::Edit, summary::SignedSummary},
     control::op::{ControlOp, Secrecy},
     document::DossierEdit,
-    snapshot::{
-        signing::{SignatureStatus, SignedPart},
-        warning::Warning,
-    },
 };
 
 use super::{
@@ -16,8 +15,7 @@ use super::{
     stored_documents::reopen_in,
 };
 use crate::{
-    format::keys::ContentKey, replica::VerifyProblem, store::attachments::FileStore,
-    transport::attachments::WorkspaceFiles,
+    format::keys::ContentKey, store::attachments::FileStore, transport::attachments::WorkspaceFiles,
 };
 
 /// Signs a review with a summary that `alter` has changed, and opens two more reviews.
@@ -53,26 +51,27 @@ pub(super) fn open_two_more(ana: &mut Replica, assessment: AssessmentId) {
 }
 
 #[test]
-fn a_false_summary_breaks_the_signature_once_the_review_is_opened_or_verified() {
+fn a_false_score_in_a_summary_is_exposed_once_the_review_is_opened() {
     assert_verified(&mut old_review(|_| {}).0);
     let folder = tempfile::tempdir().unwrap();
-    let (ana, id) = old_review(|it| it.result.tier = None);
-    let (mut ana, _) = reopen_in(folder.path(), ana, usize::MAX);
-    let shown = ana.snapshot();
-    let tier = || shown.past_result(&shown.reviews[&id]).unwrap().tier;
-    assert!(tier().is_none() && shown.warnings.is_empty());
+    let (ana, id) = old_review(|it| it.result.score.as_mut().unwrap().1 = Exact::whole(5));
+    let shown = reopen_in(folder.path(), ana, usize::MAX).0.snapshot();
+    let review = &shown.reviews[&id];
+    let signed = shown.past_result(review);
+    assert!(review.is_unread());
+    assert_eq!(review.differing_result().unwrap().overall().unwrap().value, Some(Exact::whole(2)));
+    assert_eq!(shown.past_result(review), signed);
+}
 
-    assert!(shown.reviews[&id].result.is_some() && tier().is_some());
+#[test]
+fn a_summary_with_another_tier_than_its_finish_is_not_used() {
+    let folder = tempfile::tempdir().unwrap();
+    let (ana, id) =
+        old_review(|it| it.result.tier.as_mut().unwrap().id = "optimized".parse().unwrap());
+    let shown = reopen_in(folder.path(), ana, usize::MAX).0.snapshot();
     assert_eq!(
-        shown.sign_offs[&id].signatures[0].status,
-        SignatureStatus::Broken(SignedPart::Result)
-    );
-    assert!(matches!(ana.snapshot().warnings[..], [Warning::SignatureBroken { .. }]));
-
-    let problems = reopen_in(folder.path(), ana, usize::MAX).0.verify().unwrap().problems;
-    assert!(
-        matches!(problems[..], [VerifyProblem::BrokenSignature { part: SignedPart::Result, .. }]),
-        "{problems:?}"
+        shown.past_result(&shown.reviews[&id]).unwrap().tier.unwrap().id.as_str(),
+        "early-stage"
     );
 }
 

@@ -302,9 +302,6 @@ fn an_envelope_with_no_edits_or_too_many_is_refused_once() {
             edit_list::encode(stream, ben.identity().device_id(), &vec![edit.as_slice(); count]);
         ben.write_envelope(EnvelopeKind::Lane, stream, &any_key(&ben, key), &payload).unwrap();
         send_records(&mut ben, &mut ana);
-        assert!(matches!(
-            ana.snapshot().warnings[..],
-            [Warning::Unreadable(_), Warning::ChangeRefused { .. }]
-        ));
+        assert!(matches!(ana.snapshot().warnings[..], [Warning::ChangeRefused { .. }]));
     }
 }

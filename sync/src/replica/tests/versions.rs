@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use muster_base::ids::{EditId, StreamId};
 use muster_model::{
     control::op::ControlOp,
+    document::DossierEdit,
     intent::{Caution, Intent as _, IntentContext},
-    review::Reveal,
+    review::SignOff,
     rights::Permission,
-    snapshot::signing::{MissingInput, SignatureStatus, SignedPart},
+    snapshot::signing::{MissingInput, SignatureStatus},
 };
+use muster_scoring::score::{Rating, StoredResult};
 use serde_json::{Value, json};
 
 use super::*;
@@ -107,7 +109,7 @@ impl Team {
     /// Returns the number of Ben's entries that Ana's device names.
     fn count_unreadable(&mut self) -> usize {
         let shown = self.receive();
-        let all = shown.unreadable_in(&shown.reviews[&self.review]);
+        let all = &shown.compatibility.unreadable;
         assert!(all.iter().all(|it| it.by == "Ben"));
         all.iter().map(|it| it.count).sum()
     }
@@ -143,8 +145,8 @@ fn open_directly(replica: &mut Replica, assessment: AssessmentId) -> ReviewId {
     ReviewId::of_op(replica.commit_op(open, NOW).unwrap())
 }
 
-/// Lets `write` add unreadable data as Ben, and checks that it is named and blocks nothing. `write` calls its second
-/// argument after each item.
+/// Lets `write` add unreadable data as Ben, and checks that it blocks signing only while he is a facilitator. `write` calls its
+/// second argument after each item.
 fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
     let (mut team, mut count) = (Team::new(), 0);
     write(&mut team, &mut |team, what| {
@@ -156,9 +158,12 @@ fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
     team.ben.commit_edit(Edit::SetDue { review: team.review, due: Some(NOW.date()) }, NOW).unwrap();
     let workspace = &team.receive();
     assert!(only_review(workspace).due.is_some(), "later operations are read");
-    let context = IntentContext { workspace, now: NOW, today: NOW.date() };
-    let changeset = Reveal { review: team.review }.prepare(&context).unwrap();
-    assert!(matches!(changeset.cautions()[0], Caution::Unreadable(_)));
+    let update = Refusal::UpdateToSign { by: "Ben".to_owned() };
+    assert_eq!(workspace.may(Permission::CloseReview(team.review)), Err(update.clone()));
+    assert_eq!(refusal(team.ana.commit_edit(Edit::CloseReview(team.review), NOW)), update);
+    let demotion = Edit::SetRole { member: member_id(&mut team.ben), role: Role::Respondent };
+    team.ana.commit_edit(demotion, NOW).unwrap();
+    assert_eq!(team.count_unreadable(), count);
     let conclusion = team.conclusion();
     team.ana.commit_edits(conclusion.into(), NOW).unwrap();
 }
@@ -194,7 +199,7 @@ fn assert_rule_for_entries(kind: EnvelopeKind, templates: &str) {
 }
 
 #[test]
-fn unknown_variants_and_fields_of_answers_are_named() {
+fn unknown_variants_and_fields_of_answers_are_counted() {
     assert_rule_for_entries(
         EnvelopeKind::Lane,
         r#"
@@ -213,7 +218,7 @@ fn unknown_variants_and_fields_of_answers_are_named() {
 }
 
 #[test]
-fn unknown_keys_variants_and_fields_of_dossiers_are_named() {
+fn unknown_keys_variants_and_fields_of_dossiers_are_counted() {
     assert_rule_for_entries(
         EnvelopeKind::Dossier,
         r#"
@@ -223,18 +228,12 @@ fn unknown_keys_variants_and_fields_of_dossiers_are_named() {
         {"setting":[REVIEW,{"judgement":{"check":"a"}}]} {"judgement":{"key":{"check":"a"},"value":{"check":{+"level":"level1","method":"^tested","seen":"a","date":DAY,"by":ID,"evidence":[]}}}}
         {"setting":[REVIEW,{"judgement":{"finding":"a"}}]} {"judgement":{"key":{"finding":"a"},"value":{"finding":{+"position":0,"questions":[],"title":"a","observation":"","next_step":"","severity":"^low","consequence":"","response":"","status":"^open"}}}}
         {"setting":[REVIEW,{"judgement":{"carried":"^list"}}]} {"judgement":{"key":{"carried":"list"},"value":{"carried":{+"since":"a","answers":{},"content":{"^list":{"last_number":0,"dismissed":{}}}}}}}
-        {"action":[ID,"^due"]} {"^due":DAY}
-        {"action":[ID,"status"]} {"status":"^open"}
-        {"action":[ID,"status"]} {"^reported":{"^done":DAY}}
-        {"action":[ID,"owner"]} {"owner":{+"kind":"^named","value":"a"}}
-        {"action":[ID,"origin"]} {"origin":{"kind":"^gap","value":"a"}}
-        {"retrospect":REVIEW} {+"about":"","older":[],"previous":{"title":"a","day":DAY},"scores":{},"figures":{},"has_other_edition":false,"people":0,"follows_copy":false,"causes":{"parts":{},"of_tier":["^people"],"questions":{},"compared":0,"other_people":0}}
     "#,
     );
 }
 
 #[test]
-fn unknown_operations_and_envelopes_are_named() {
+fn unknown_operations_and_envelopes_are_counted() {
     assert_rule(|team, is_counted| {
         let (review, member) = (team.review, member_id(&mut team.ben));
         team.write_operation(1_000_u32);
@@ -326,7 +325,7 @@ fn a_pack_with_unknown_descriptions_gives_the_same_result() {
 }
 
 #[test]
-fn a_signature_over_other_figures_is_invalid_unless_the_pack_is_newer() {
+fn a_signature_over_other_figures_holds_unless_the_pack_is_newer() {
     let mut team = Team::new();
     team.ben.commit_edit(Edit::Reveal(team.review), NOW).unwrap();
     let (review, shown) = (team.review, team.ben.snapshot());
@@ -338,9 +337,77 @@ fn a_signature_over_other_figures_is_invalid_unless_the_pack_is_newer() {
         team.write_operation(ControlOp::Finish { review, state, replaces: Vec::new(), signature });
         team.receive().sign_offs[&review].signatures[0].status
     };
-    assert_eq!(sign(&mut team, review), SignatureStatus::Broken(SignedPart::Result));
+    assert_eq!(sign(&mut team, review), SignatureStatus::Holds);
     team.open_with_pack(|it| it["muster_pack"] = json!(2));
     let next = team.review;
     team.write_operation(ControlOp::Reveal { review: next, lanes: Vec::new() });
     assert_eq!(sign(&mut team, next), SignatureStatus::Unchecked(MissingInput::NewerMuster));
+}
+
+#[test]
+fn new_facts_about_the_plan_are_silent_and_block_nothing() {
+    let mut team = Team::new();
+    let action = format!(r#"{{"action":["{}","effort"]}}"#, team.review);
+    for key in [action.as_str(), r#"{"follow-up":"budget"}"#] {
+        team.write_entry(EnvelopeKind::Dossier, key, "1");
+    }
+    assert_eq!(team.receive().warnings, []);
+    let conclusion = team.conclusion();
+    team.ana.commit_edits(conclusion.into(), NOW).unwrap();
+}
+
+#[test]
+fn a_signed_copy_names_the_finish_that_it_builds_on() {
+    let mut team = Team::new();
+    let assessment = team.ana.control().reviews[&team.review].assessment;
+    let mut previous = None;
+    for _ in 0..3 {
+        // The team's first review stays open, and is passed over.
+        let review = open_directly(&mut team.ana, assessment);
+        answer_all(&mut team.ana, review, 2);
+        team.ana.commit_edit(Edit::CloseReview(review), NOW).unwrap();
+        let finish = team.ana.control().reviews[&review].finish().unwrap();
+        let dossier = team.ana.state.views.dossier(assessment).unwrap();
+        assert_eq!(dossier.copy_header(review, &finish.state.dossier).unwrap().builds_on, previous);
+        previous = Some(finish.op);
+    }
+}
+
+#[test]
+fn a_false_copy_is_exposed_on_other_devices_and_no_later_edit_changes_it() {
+    let mut team = Team::new();
+    let review = team.review;
+    team.ben.commit_edit(Edit::Reveal(review), NOW).unwrap();
+    let workspace = team.ben.snapshot();
+    let honest = only_review(&workspace);
+    let framework = workspace.framework_of(honest).unwrap();
+    let store = |ben: &mut Replica, copy| {
+        let edits = DossierEdit::for_signed_copy(review, None, copy);
+        ben.in_transaction(|it| it.write_dossier(honest.assessment, &edits, NOW)).unwrap();
+    };
+    let mut claimed = StoredResult::new(framework, honest.result.as_ref().unwrap());
+    claimed.tier = Some("optimized".parse().unwrap());
+    claimed.overall.tiers.values_mut().for_each(|it| it.clone_from(&claimed.tier));
+    claimed.nodes.get_mut(&framework.questions()[0].id).unwrap().rating =
+        Some(Rating::NotApplicable);
+    store(&mut team.ben, claimed.clone());
+    let mut state = team.ben.state.views.state_to_sign(honest).unwrap();
+    state.tier.clone_from(&claimed.tier);
+    let signature = Some(team.ben.endorse(review, &state, "").unwrap());
+    team.ben
+        .commit_op(ControlOp::Finish { review, state, replaces: Vec::new(), signature }, NOW)
+        .unwrap();
+    store(&mut team.ben, StoredResult::default());
+    send_records(&mut team.ben, &mut team.ana);
+
+    let workspace = &team.ana.snapshot();
+    let mut shown = only_review(workspace).clone();
+    assert_eq!(shown.differing_result(), honest.result.as_deref());
+    shown.translate_result(framework.in_language("de"));
+    assert_eq!(StoredResult::new(framework, shown.result.as_ref().unwrap()), claimed);
+    assert!(shown.differing_result().is_some());
+    let context = IntentContext { workspace, now: NOW, today: NOW.date() };
+    let co_signing = SignOff { review, note: String::new() }.prepare(&context).unwrap();
+    assert_eq!(co_signing.cautions(), [Caution::OtherResult(review)]);
+    team.ana.commit_edits(co_signing.into_edits(), NOW).unwrap();
 }

@@ -1,5 +1,5 @@
 //! Judgement that a facilitator's device writes along with an edit: copies from the previous review, own tests as
-//! checks, and the comparison that is signed.
+//! checks, and the figures that are signed.
 
 use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
@@ -9,9 +9,12 @@ use muster_model::{
     rights::refusal::Refusal,
     snapshot::Review,
 };
-use muster_scoring::answer::{
-    judgement::{JudgementKey, JudgementValue},
-    setting::Setting,
+use muster_scoring::{
+    answer::{
+        judgement::{JudgementKey, JudgementValue},
+        setting::Setting,
+    },
+    score::StoredResult,
 };
 
 use crate::replica::{Replica, WriteError};
@@ -139,14 +142,25 @@ impl Replica {
         Ok(())
     }
 
-    /// Stores the summary of the review `id`, so that the signature that follows covers it.
-    pub(super) fn store_summary(&mut self, id: ReviewId, now: Timestamp) -> Result<(), WriteError> {
+    /// Stores the summary and the signed copy of the review `id`, so that the signature that follows covers them.
+    pub(super) fn store_result(&mut self, id: ReviewId, now: Timestamp) -> Result<(), WriteError> {
+        if self.my_role() < Some(Role::Facilitator) {
+            return Ok(());
+        }
         let workspace = self.snapshot();
         let review = workspace.reviews.get(&id).ok_or(Refusal::NoReview)?;
-        if self.my_role() >= Some(Role::Facilitator) {
-            let summary =
-                workspace.framework_of(review).and_then(|it| SignedSummary::new(it, review));
-            let edit = DossierEdit::Result { review: id, summary: summary.map(Box::new) };
+        let framework = workspace.framework_of(review).ok_or(Refusal::PackNotHere)?;
+        let outcome = review.result.as_ref().ok_or(Refusal::PackNotHere)?;
+
+        let earlier = workspace.review_series(review).into_iter().rev().skip(1);
+        let builds_on = earlier
+            .filter(|it| !it.is_imported())
+            .find_map(|it| Some(self.control().review(it.id)?.last_finish()?.op));
+        let mut edits =
+            DossierEdit::for_signed_copy(id, builds_on, StoredResult::new(framework, outcome));
+        let summary = SignedSummary::new(framework, review).map(Box::new);
+        edits.push(DossierEdit::Result { review: id, summary });
+        for edit in edits {
             self.write_dossier(review.assessment, &[edit], now)?;
         }
         Ok(())

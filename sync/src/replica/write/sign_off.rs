@@ -62,13 +62,17 @@ impl Replica {
         if note.is_some() {
             self.store_retrospect(review, now)?;
         }
-        self.store_summary(review, now)?;
+        self.store_result(review, now)?;
         self.write_unsent_edits()?;
-        let shown = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
+        let snapshot = self.snapshot();
+        let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
+        if note.is_some() {
+            snapshot.check_fully_known(shown)?;
+        }
         if shown.sealed {
             return refuse_edit(Refusal::SealedToSign);
         }
-        let state = self.state.views.state_to_sign(&shown).ok_or(Refusal::PackNotHere)?;
+        let state = self.state.views.state_to_sign(shown).ok_or(Refusal::PackNotHere)?;
         let signature = note.map(|it| self.endorse(review, &state, it)).transpose()?;
         self.write_one(ControlOp::Finish { review, state, replaces, signature }, now)
     }
@@ -85,12 +89,13 @@ impl Replica {
         let review_view = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
         let finish =
             self.control().review(review).and_then(|it| it.finish()).ok_or(Refusal::NotFinished)?;
+        snapshot.check_fully_known(review_view)?;
         if review_view.sealed {
             return refuse_edit(Refusal::SealedToSign);
         }
-        let seen = self.state.views.state_to_sign(review_view).ok_or(Refusal::PackNotHere)?;
-        // The signature covers the state that the finish claims, so that has to be the one that the signer saw.
-        if review_view.fingerprint != fingerprint || seen != finish.state {
+        // With all that the finish pins, this device shows the figures that the signature will cover.
+        self.state.views.state_to_sign(review_view).ok_or(Refusal::PackNotHere)?;
+        if review_view.fingerprint != fingerprint {
             return refuse_edit(Refusal::ResultMoved {
                 fingerprint: review_view.fingerprint.clone(),
             });

@@ -14,7 +14,7 @@ use std::{
     time::Duration,
 };
 
-use muster_base::version::{FORMAT, OtherFormat};
+use muster_base::version::{FORMAT, OLDEST_FORMAT, OtherFormat};
 use rusqlite::{Connection, ErrorCode, MAIN_DB, OpenFlags, config::DbConfig};
 
 use super::SqliteStore;
@@ -22,6 +22,11 @@ use crate::store::{EnvelopeStore as _, StoreError, folder};
 
 /// `user_version` of the files. It is four ahead of the format.
 const VERSION: u8 = FORMAT + 4;
+/// The lowest `user_version` that this program opens.
+const OLDEST_VERSION: u8 = OLDEST_FORMAT + 4;
+/// Number of attempts to have an older log alone, and the pause between them.
+const RAISE_ATTEMPTS: u32 = 20;
+const RAISE_PAUSE: Duration = Duration::from_millis(50);
 /// `application_id`: “MSTR”.
 const APPLICATION: i64 = 0x4d53_5452;
 /// Time to wait for another writing process.
@@ -144,11 +149,42 @@ pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
     }
 }
 
-/// Returns the age of the log at `path` if it has another format. No file is changed or created.
+/// Returns the age of the log at `path` if this program can't read its format. No file is changed or created.
 pub(crate) fn find_other_format(path: &Path) -> Option<OtherFormat> {
     let checked = connect_immutable(path).and_then(|db| check_format(path, &db));
     let Err(StoreError::OtherFormat { found }) = checked else { return None };
-    OtherFormat::compare(found.try_into().ok()?, VERSION)
+    Some(if found < i64::from(VERSION) { OtherFormat::Older } else { OtherFormat::Newer })
+}
+
+/// Gives a log in an older format this program's number, so that the older program no longer opens it. No record changes.
+///
+/// # Errors
+///
+/// [`StoreError::OpenInOlder`] while the older program has the log open: it would read what this one writes, and pass it on.
+pub(super) fn raise_format(path: &Path) -> Result<(), StoreError> {
+    for _ in 0..RAISE_ATTEMPTS {
+        if !needs_raising(path) {
+            return Ok(());
+        }
+        // A process of this version holds the lock only until it has raised the number.
+        if matches!(lock_exclusive(path), Err(StoreError::Busy)) {
+            std::thread::sleep(RAISE_PAUSE);
+            continue;
+        }
+        let _shared_lock = lock_shared(path)?;
+        let db = open_log(path)?;
+        super::check_tables(&db)?;
+        db.pragma_update(None, "user_version", VERSION)?;
+        // The first look at a log reads only its main file.
+        return Ok(db.execute_batch("PRAGMA wal_checkpoint(FULL)")?);
+    }
+    Err(StoreError::OpenInOlder)
+}
+
+fn needs_raising(path: &Path) -> bool {
+    let Ok(db) = connect_immutable(path).or_else(|_| open_read_only(path)) else { return false };
+    let found = db.pragma_query_value(None, "user_version", |row| row.get::<_, u8>(0));
+    found.is_ok_and(|it| (OLDEST_VERSION..VERSION).contains(&it))
 }
 
 /// Connects without locks and companion files. The write-ahead log isn't read.
@@ -236,7 +272,7 @@ fn check_format(path: &Path, db: &Connection) -> Result<(), StoreError> {
     let application = number("application_id")?;
     match number("user_version")? {
         _ if application != APPLICATION => Err(StoreError::NotALog),
-        found if found == i64::from(VERSION) => Ok(()),
+        found if (i64::from(OLDEST_VERSION)..=i64::from(VERSION)).contains(&found) => Ok(()),
         found if found > 0 => Err(StoreError::OtherFormat { found }),
         found => Err(StoreError::Damaged { what: format!("there is no format {found}") }),
     }

@@ -89,6 +89,7 @@ impl FolderSync {
             let is_wanted = match &mut file.content {
                 FileContent::Unread => true,
                 FileContent::Skipped(FileFlaw::NoKey, at) => *at != replica.control_revision(),
+                FileContent::Skipped(FileFlaw::Newer, _) => file.checked.is_none(),
                 FileContent::Skipped(flaw, _) => {
                     matches!(flaw, FileFlaw::Unreadable | FileFlaw::TooSlow)
                 }
@@ -118,7 +119,11 @@ impl FolderSync {
     /// Returns whether the folder has files that are still to be read.
     pub fn has_unread_files(&self) -> bool {
         let is_unread = |it: &KnownFile| {
-            it.content == FileContent::Unread || it.checked.is_none() && it.bundle().is_some()
+            let is_read_again = matches!(
+                it.content,
+                FileContent::Bundle(_) | FileContent::Skipped(FileFlaw::Newer, _)
+            );
+            it.content == FileContent::Unread || it.checked.is_none() && is_read_again
         };
         self.files.values().any(is_unread)
     }

@@ -10,8 +10,8 @@ use tokio::{
 };
 
 use super::{
-    INTRODUCTION_PROTOCOL, JOIN_PROTOCOL, JOIN_TIMEOUT, MAX_INTRODUCTION, MAX_JOIN, PeerConnection,
-    SYNC_PROTOCOL, connection::close_with_reason,
+    JOIN_TIMEOUT, MAX_INTRODUCTION, MAX_JOIN, PeerConnection, connection::close_with_reason,
+    protocol::Protocol,
 };
 use crate::transport::engine::wire::DisconnectReason;
 
@@ -114,18 +114,17 @@ async fn handle_connection(
     incoming_sender: &mpsc::Sender<IncomingConnection>,
 ) {
     let remote = *connection.remote_id().as_bytes();
-    if [JOIN_PROTOCOL, INTRODUCTION_PROTOCOL].contains(&connection.alpn()) {
+    let Some(protocol) = Protocol::from_name(connection.alpn()) else {
+        return close_with_reason(&connection, &DisconnectReason::OtherVersion);
+    };
+    if protocol != Protocol::Sync {
         match join_slots.try_acquire() {
-            Ok(_slot) => handle_request(&connection, remote, incoming_sender).await,
+            Ok(_slot) => handle_request(&connection, protocol, remote, incoming_sender).await,
             Err(_full) => close_with_reason(&connection, &DisconnectReason::Crowd),
         }
         return;
     }
-    let refusal = if connection.alpn() == SYNC_PROTOCOL {
-        access.borrow().refusal_reason(&remote)
-    } else {
-        Some(DisconnectReason::Stranger)
-    };
+    let refusal = access.borrow().refusal_reason(&remote);
     if let Some(reason) = refusal {
         return close_with_reason(&connection, &reason);
     }
@@ -140,6 +139,7 @@ async fn handle_connection(
 /// Passes a join request or an introduction to the node, and sends its response.
 async fn handle_request(
     connection: &Connection,
+    protocol: Protocol,
     remote: [u8; 32],
     incoming_sender: &mpsc::Sender<IncomingConnection>,
 ) {
@@ -150,7 +150,7 @@ async fn handle_request(
     // The streams must live until the connection is closed. A dropped stream ends regularly, and the requester would
     // read an empty response.
     let answered = async {
-        let is_join = connection.alpn() == JOIN_PROTOCOL;
+        let is_join = protocol == Protocol::Join;
         let limit = if is_join { MAX_JOIN } else { MAX_INTRODUCTION };
         let request = timeout(READ_TIMEOUT, receive.read_to_end(limit)).await.ok()?.ok()?;
         let (reply, answer) = oneshot::channel();

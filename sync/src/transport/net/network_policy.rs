@@ -18,7 +18,7 @@ use iroh::{
 };
 use tokio::time::sleep;
 
-use super::{INTRODUCTION_PROTOCOL, JOIN_PROTOCOL, NetError, RECEIVE_WINDOW, SYNC_PROTOCOL};
+use super::{NetError, RECEIVE_WINDOW, protocol::Protocol};
 use crate::{
     format::{
         address::NetworkMode,
@@ -149,7 +149,7 @@ async fn bind_endpoint(
     report.https_probes = uses_relay;
     let mut builder = Endpoint::builder(presets::Minimal)
         .secret_key(SecretKey::from_bytes(secret))
-        .alpns(vec![SYNC_PROTOCOL.to_vec(), JOIN_PROTOCOL.to_vec(), INTRODUCTION_PROTOCOL.to_vec()])
+        .alpns(Protocol::ALL.into_iter().flat_map(Protocol::names).collect())
         .portmapper_config(PortmapperConfig::Disabled)
         .net_report_config(report)
         .dns_resolver(policy.name_resolver())

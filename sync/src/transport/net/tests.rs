@@ -99,12 +99,22 @@ async fn an_unknown_device_can_not_sync() {
 }
 
 #[tokio::test]
-async fn a_device_with_another_version_of_the_protocol_is_told_so() {
+async fn a_device_with_an_older_format_is_told_so() {
     let (ann, bob) = ann_and_bob().await;
-    let target = ann.endpoint_addr(&bob.address()).unwrap();
-    let refused = ann.endpoint.connect(target, b"muster/sync/2").await.map_err(connect_error);
-    let Err(NetError::Refused(reason)) = refused else { panic!("{refused:?}") };
-    assert_eq!(reason, DisconnectReason::OtherVersion);
+    for protocol in Protocol::ALL {
+        let target = ann.endpoint_addr(&bob.address()).unwrap();
+        let connection = ann.endpoint.connect(target, &protocol.name(3)).await.unwrap();
+        let error = connection_error(&connection, connection.closed().await);
+        assert!(matches!(error, NetError::Refused(DisconnectReason::OtherVersion)), "{error:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_device_with_an_older_format_is_recognised() {
+    let (ann, bob) = ann_and_bob().await;
+    bob.endpoint.set_alpns(vec![b"muster/sync/3".to_vec()]);
+    let error = ann.connect(&bob.address()).await.unwrap_err();
+    assert!(matches!(error, NetError::Refused(DisconnectReason::Outdated)), "{error:?}");
 }
 
 #[tokio::test]

@@ -4,11 +4,9 @@ use std::{fmt::Write as _, fs, sync::Arc};
 
 use muster_base::ids::ReviewId;
 use muster_core::text::i18n::Locale;
-use muster_model::snapshot::{
-    Workspace,
-    signing::{SignatureStatus, SignedPart},
-};
+use muster_model::snapshot::{Workspace, signing::SignatureStatus};
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
+use muster_scoring::score::{Rating, StoredResult};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -170,13 +168,8 @@ fn a_broken_signature_and_unreadable_answers_are_stated_without_the_respondent()
     let (mut workspace, id) = (sample.snapshot(FOUNDER), sample.review);
     let second = workspace.members.values().find(|it| it.name == SECOND).unwrap().id;
     workspace.sign_offs.get_mut(&id).unwrap().signatures[0].status =
-        SignatureStatus::Broken(SignedPart::Lane(second));
+        SignatureStatus::Broken(second);
     Arc::make_mut(workspace.reviews.get_mut(&id).unwrap()).sealed = true;
-    for plan in workspace.plans.values_mut() {
-        for action in Arc::make_mut(plan).actions.values_mut() {
-            action.has_newer_content = true;
-        }
-    }
     let text = |format| report_text(&workspace, id, &usual_options(format), format);
     assert_has(
         &text(ReportFormat::Markdown),
@@ -186,7 +179,6 @@ fn a_broken_signature_and_unreadable_answers_are_stated_without_the_respondent()
         &text(ReportFormat::Xlsx),
         &["mismatch in the answers of Ludovic", "1 person couldn't be read"],
     );
-    assert_has(&text(ReportFormat::Json), &["\"has_newer_content\":true"]);
 }
 
 #[test]
@@ -578,4 +570,57 @@ fn the_table_of_contents_in_word_links_to_every_section() {
     assert_eq!(targets("w:anchor=\""), targets("w:name=\""));
     assert_eq!(targets("w:anchor=\"").len(), xml.matches("\"Heading1\"").count());
     assert_has(xml, &["TOC \\o"]);
+}
+
+#[test]
+fn every_output_gives_both_results_if_they_differ() {
+    let mut sample = full_review();
+    let mut workspace = sample.snapshot(FOUNDER);
+    let id = sample.review;
+    let framework = Arc::clone(workspace.framework_of(&workspace.reviews[&id]).unwrap());
+    let mut state = workspace.sign_offs[&id].signatures[0].state.clone();
+    let claimed = framework.pack().ladders[0].rungs.last().unwrap();
+    state.tier = Some(claimed.id.clone());
+    let signed = format!("Signed as {}", framework.localized(&claimed.name));
+    let review = Arc::make_mut(workspace.reviews.get_mut(&id).unwrap());
+    review.show_as_signed(&framework, &state, None);
+    for format in [
+        ReportFormat::Markdown,
+        ReportFormat::Docx,
+        ReportFormat::Pptx,
+        ReportFormat::Xlsx,
+        ReportFormat::Json,
+    ] {
+        let text = report_text(&workspace, id, &usual_options(format), format);
+        assert_has(&text, &[&signed, "This version of Muster calculates"]);
+    }
+}
+
+#[test]
+fn a_false_essential_or_lost_details_are_printed_although_the_scores_agree() {
+    let (_temp_dir, ana) = start_review("five-dimensions");
+    ana.ok(&["answer", "T5", "1"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let honest = Workspace::clone(&ana.snapshot().workspace);
+    let review = honest.current_review().unwrap();
+    let framework = honest.framework_of(review).unwrap();
+    let mut state = honest.sign_offs[&review.id].signatures[0].state.clone();
+    state.result[0] ^= 1;
+    let mut forged = StoredResult::new(framework, review.result.as_ref().unwrap());
+    for figures in forged.nodes.values_mut() {
+        if let Some(Rating::Level { id, .. }) = &mut figures.rating {
+            *id = "level4".parse().unwrap();
+        }
+    }
+    for (copy, notice) in [
+        (Some(forged), "calculates Backup and restore: level 1"),
+        (None, "some differ from the signed ones"),
+    ] {
+        let mut workspace = honest.clone();
+        Arc::make_mut(workspace.reviews.get_mut(&review.id).unwrap())
+            .show_as_signed(framework, &state, copy);
+        let text =
+            report_text(&workspace, review.id, &ReportOptions::default(), ReportFormat::Markdown);
+        assert_has(&text, &[notice]);
+    }
 }

@@ -121,6 +121,9 @@ impl Simulation {
     pub(super) fn check_signed(&self, name: &str, snapshot: &Workspace) -> Result<(), String> {
         let Some(sign_offs) = snapshot.sign_offs.get(&self.review) else { return Ok(()) };
         let all_must_match = !self.has_removals && self.roles.is_empty() && self.attacks == 0;
+        if all_must_match && snapshot.reviews.values().any(|it| it.recalculation.is_some()) {
+            return Err(format!("{name} calculates another result than was signed"));
+        }
         for signature in &sign_offs.signatures {
             let signer = snapshot.members.get(&signature.by).map_or("?", |it| it.name.as_str());
             let is_allowed = signer == "ana"

@@ -46,6 +46,9 @@ pub(super) fn print_screen(
     if !page.standing.score.is_empty() {
         out.line(page.standing.describe_score())?;
     }
+    if !view.brief.recalculation.is_empty() {
+        out.line(wrap(&format!("{}.", view.brief.recalculation)))?;
+    }
     let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
     print_some(&rows, MAX_DIMENSIONS, out)?;

@@ -25,7 +25,7 @@ pub(crate) struct Args {
     /// Only list the signatures
     #[arg(long, conflicts_with = "note")]
     list: bool,
-    /// Sign even if the clock looks wrong
+    /// Sign even if the clock looks wrong, or this version calculates another result
     #[arg(long)]
     yes: bool,
 }

@@ -56,6 +56,7 @@ pub fn cause_label(cause: Cause) -> &'static str {
         Cause::Recheck => tr!("brief-cause-recheck"),
         Cause::Judgement => tr!("brief-cause-judgement"),
         Cause::Source => tr!("brief-cause-source"),
+        Cause::Rules => tr!("brief-cause-rules"),
         Cause::Other => tr!("brief-cause-other"),
     }
 }
@@ -96,6 +97,9 @@ fn score_trend(direction: Ordering, causes: &Causes) -> Trend {
         (Ordering::Greater, [Ordering::Greater, _]) => Trend::Risen,
         (Ordering::Greater, _) => Trend::Higher,
         (Ordering::Less, [Ordering::Less, Ordering::Equal | Ordering::Greater]) => Trend::Fallen,
+        (Ordering::Less, _) if causes.parts.get(&Cause::Rules).is_some_and(Exact::is_negative) => {
+            Trend::LowerByRules
+        }
         (Ordering::Less, _) => Trend::Lower,
     }
 }
@@ -109,6 +113,7 @@ fn tier_trend(direction: Ordering, causes: &Causes) -> Trend {
         (Ordering::Greater, true) => Trend::Risen,
         (Ordering::Greater, false) => Trend::Higher,
         (Ordering::Less, true) => Trend::Fallen,
+        (Ordering::Less, false) if causes.of_tier.contains(&Cause::Rules) => Trend::LowerByRules,
         (Ordering::Less, false) => Trend::Lower,
     }
 }

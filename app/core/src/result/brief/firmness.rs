@@ -62,6 +62,7 @@ fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
     let (rank, near) =
         (now.outcome.tier.as_ref()?.rank, Exact::whole(3).checked_div(&Exact::whole(10))?);
     if let Some((tier, limit)) = reasons::score_limit(now, rank)
+        && score >= limit
         && &score - &limit <= near
     {
         let by = if score == limit { String::new() } else { format_distance(&(&score - &limit)) };

@@ -35,7 +35,7 @@ pub(super) fn has_result(now: ScoredReview<'_>) -> bool {
 }
 
 /// Returns the headline with its values; `None` if there is no result to state.
-fn fill_headline(framework: &Framework, outcome: &ReviewOutcome) -> Option<String> {
+pub(super) fn fill_headline(framework: &Framework, outcome: &ReviewOutcome) -> Option<String> {
     let fill = |text: String, field: HeadlineField| {
         if !text.contains(field.placeholder()) {
             return Some(text);

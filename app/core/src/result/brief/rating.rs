@@ -6,7 +6,7 @@ use muster_model::{
 };
 use serde::Serialize;
 
-use super::{Brief, ScoredReview, Statement, Trend, headline};
+use super::{Brief, ScoredReview, Statement, Trend, headline, recalculation};
 use crate::text::i18n::tr;
 
 /// A result in a few words. Texts are empty where there is nothing to say.
@@ -18,6 +18,9 @@ pub struct ShortRating {
     /// The overall score beside a tier.
     pub score: String,
     pub is_estimate: bool,
+    /// The tier and score that this version calculates, if the signed ones differ.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub recalculated: String,
     /// The change of tier since the previous review.
     pub change: String,
     /// The change of the score, with its sign.
@@ -35,6 +38,7 @@ impl ShortRating {
             result: tier.unwrap_or(result).clone(),
             is_tier: tier.is_some(),
             is_estimate: *is_estimate,
+            recalculated: recalculation::describe_briefly(framework, review).unwrap_or_default(),
             ..Self::default()
         };
         if rating.is_tier && now.value.is_some() {
@@ -56,7 +60,11 @@ impl ShortRating {
                 rating.change = match trend {
                     Trend::Risen => tr!("home-tier-up", tier = before),
                     Trend::Fallen => tr!("home-tier-down", tier = before),
-                    Trend::Same | Trend::PartlyRisen | Trend::Higher | Trend::Lower => {
+                    Trend::Same
+                    | Trend::PartlyRisen
+                    | Trend::Higher
+                    | Trend::Lower
+                    | Trend::LowerByRules => {
                         tr!("home-tier-before", tier = before)
                     }
                 };

@@ -82,7 +82,9 @@ pub(super) fn describe_reasons(now: ScoredReview<'_>) -> Vec<String> {
     let Some((ladder, tier)) = ladder.zip(now.outcome.tier.as_ref()) else { return Vec::new() };
     let mut sentences = Vec::new();
     let reached = ladder.rungs.get(tier.rank).map(|it| &it.conditions).into_iter().flatten();
-    let met: Vec<String> = reached.filter_map(|it| describe_met(now.framework, it)).collect();
+    // A signed tier may have conditions that today's rules find unmet.
+    let holding = reached.filter(|it| it.holds == Some(true));
+    let met: Vec<String> = holding.filter_map(|it| describe_met(now.framework, it)).collect();
     if !met.is_empty() {
         sentences.push(tr!("brief-why-reached", tier = &tier.name, reasons = met.join(" ")));
     }

@@ -27,6 +27,8 @@ pub enum Trend {
     Higher,
     /// Lower, at least partly for other causes.
     Lower,
+    /// Lower, at least partly because the rules of scoring changed. It is stated without a direction.
+    LowerByRules,
 }
 
 /// A sentence about a result. It is displayed and serialised as text in the current language.
@@ -267,7 +269,7 @@ fn tier_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
         Trend::Risen => tr!("brief-tier-rose", now = now, before = before, last = last),
         Trend::Fallen => tr!("brief-tier-fell", now = now, before = before, last = last),
         Trend::Lower => tr!("brief-tier-lower", now = now, before = before, last = last),
-        Trend::Same | Trend::PartlyRisen | Trend::Higher => {
+        Trend::Same | Trend::PartlyRisen | Trend::Higher | Trend::LowerByRules => {
             tr!("brief-tier-other", now = now, before = before, last = last)
         }
     }
@@ -281,7 +283,7 @@ fn score_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
         Trend::Fallen => tr!("brief-score-fell", now = now, before = before, last = last),
         Trend::PartlyRisen => format!("{both} {}", tr!("brief-partly-progress")),
         Trend::Higher => format!("{both} {}", tr!("brief-no-progress")),
-        Trend::Lower => both,
+        Trend::Lower | Trend::LowerByRules => both,
     }
 }
 

@@ -65,7 +65,9 @@ impl Standing {
                 Some((before, Trend::Fallen | Trend::Lower)) => {
                     tr!("board-score-down", before = before)
                 }
-                Some((before, Trend::Higher)) => tr!("board-was", value = before),
+                Some((before, Trend::Higher | Trend::LowerByRules)) => {
+                    tr!("board-was", value = before)
+                }
             },
             tiers,
         }
@@ -105,7 +107,7 @@ pub(super) fn state_headline(brief: &Brief) -> String {
         (_, Trend::Fallen | Trend::Lower) => {
             tr!("board-down-from", headline = result.as_str(), tier = before)
         }
-        _ if !has_improved => result.clone(),
+        _ if !has_improved || trend == Trend::LowerByRules => result.clone(),
         (Some(tier), Trend::Same) if overall.rank == Some(0) => {
             tr!("board-improved-still", tier = tier)
         }

@@ -182,6 +182,7 @@ fn describe_source(it: ValueSource) -> String {
         ValueSource::OutsideBaseline => tr!("explain-outside-baseline"),
         ValueSource::LeftOut => tr!("questions-is-left-out"),
         ValueSource::NotAsked => tr!("explain-not-asked"),
+        ValueSource::Signed => tr!("versions-as-signed"),
         ValueSource::NotYetAsked => tr!("explain-not-yet-asked"),
     }
     .to_owned()

@@ -166,6 +166,7 @@ fn rare_clauses() -> Vec<Clause> {
         ValueSource::OutsideBaseline,
         ValueSource::NotAsked,
         ValueSource::NotYetAsked,
+        ValueSource::Signed,
     ];
     all.into_iter().chain(sources.map(Clause::Source)).collect()
 }

@@ -15,7 +15,6 @@ use muster_model::{
     people::Invitee,
     snapshot::{
         ExpiredChanges, Workspace,
-        signing::SignedPart,
         warning::{ChangeRefusal, DeviceExit, EnvelopeFlaw, PackFlaw, Warning},
     },
 };
@@ -90,9 +89,8 @@ fn describe_problem(it: &VerifyProblem) -> String {
         VerifyProblem::InvalidRecord { row, why } => {
             tr!("explain-warning-invalid-record", row = *row, why = describe_flaw(why))
         }
-        VerifyProblem::BrokenSignature { signer, review, part, whose } => {
-            let what = describe_signed_part(*part, whose.as_ref());
-            tr!("explain-problem-signature-broken", by = signer, review = review, what = what)
+        VerifyProblem::BrokenSignature { signer, review, whose } => {
+            tr!("explain-warning-signature-broken", by = signer, review = review, whose = whose)
         }
         VerifyProblem::Other(text) => text.clone(),
     }
@@ -137,10 +135,10 @@ pub fn describe_warning(it: &Warning) -> String {
             let (who, what) = (name_or_somebody(member.as_ref()), describe_alarm(*alarm));
             tr!("explain-warning-review-alarm", who = who, review = review, what = what)
         }
-        Warning::SignatureBroken { by, review, place, whose } => {
-            let (by, what) =
-                (name_or_somebody(by.as_ref()), describe_signed_part(*place, whose.as_ref()));
-            tr!("explain-warning-signature-broken", by = by, review = review, what = what)
+        Warning::SignatureBroken { by, review, whose } => {
+            let by = name_or_somebody(by.as_ref());
+            let whose = name_or_somebody(whose.as_ref());
+            tr!("explain-warning-signature-broken", by = by, review = review, whose = whose)
         }
         Warning::UnapprovedDevice { device, by } => describe_unapproved(device, by.as_deref()),
         Warning::SuspendedRecovery { device, member } => {
@@ -148,7 +146,6 @@ pub fn describe_warning(it: &Warning) -> String {
         }
         Warning::NoRecoveryCode => tr!("explain-warning-no-recovery-code").to_owned(),
         Warning::NeedsRecoveryCode => tr!("explain-warning-needs-recovery-code").to_owned(),
-        Warning::Unreadable(it) => versions::describe_unreadable(it),
         Warning::More(n) => tr!("explain-warning-more", n = *n),
         Warning::InvalidRecord { row, why } => {
             tr!("explain-warning-invalid-record", row = *row, why = describe_flaw(why))
@@ -213,15 +210,6 @@ pub fn describe_alarm(it: ReviewAlarm) -> &'static str {
         ReviewAlarm::Altered => tr!("explain-alarm-altered"),
         ReviewAlarm::LeftOut => tr!("explain-alarm-left-out"),
         ReviewAlarm::NotReceived => tr!("explain-alarm-not-received"),
-    }
-}
-
-fn describe_signed_part(it: SignedPart, whose: Option<&String>) -> String {
-    match it {
-        SignedPart::Lane(_) => tr!("explain-signed-answers", whose = name_or_somebody(whose)),
-        SignedPart::Inputs => tr!("explain-signed-inputs").to_owned(),
-        SignedPart::Result => tr!("explain-signed-result").to_owned(),
-        SignedPart::Tier => tr!("explain-signed-tier").to_owned(),
     }
 }
 

@@ -31,6 +31,8 @@ pub struct ReportForm {
     pub uses_profile: bool,
     /// Language of the report; `None` for the language of the window.
     pub language: Option<Locale>,
+    /// Number of an earlier version of the review; `None` for the current one.
+    pub version: Option<usize>,
 }
 
 impl Default for ReportForm {
@@ -43,6 +45,7 @@ impl Default for ReportForm {
             slide_template: None,
             uses_profile: true,
             language: None,
+            version: None,
         }
     }
 }
@@ -66,6 +69,7 @@ impl ReportForm {
             logo: self.logo.as_ref().map(|it| it.1.clone()),
             template: self.slide_template.as_ref().map(|it| Arc::clone(&it.1)),
             language: self.report_language(),
+            version: self.version,
             today,
         }
     }
@@ -85,9 +89,10 @@ impl ReportForm {
             ReportKind::Record => tr!("report-file-record"),
         };
         let site = site_name(workspace, review.assessment);
-        let version = match review.corrections.len() {
-            0 => String::new(),
-            corrections => tr!("report-file-version", n = corrections + 1),
+        let version = if review.corrections.is_empty() {
+            String::new()
+        } else {
+            tr!("report-file-version", n = self.version.unwrap_or(review.version()))
         };
         let when =
             if self.kind == ReportKind::Page { today.to_string() } else { review.title.clone() };

@@ -3,10 +3,16 @@
 use std::{path::Path, sync::Arc};
 
 use egui::Ui;
-use muster_core::text::i18n::{Locale, tr};
+use muster_core::text::{
+    i18n::{Locale, tr},
+    labels,
+};
 use muster_report::{ReportFormat, ReportKind, logo::Logo, profile::ProfileFile, template};
 
-use super::{ShareDraft, data::ReportForm};
+use super::{
+    ShareDraft,
+    data::{ReportForm, ReportInput},
+};
 use crate::{
     files,
     theme::icon,
@@ -28,6 +34,21 @@ pub(super) fn ui(ui: &mut Ui, draft: &mut ShareDraft, data_dir: Option<&Path>) {
         let uses_profile = &mut draft.options.uses_profile;
         *uses_profile ^= field::tick(ui, tr!("settings-profile-use"), *uses_profile).is_some();
     }
+}
+
+/// Draws the choice among the versions of a corrected review.
+pub(super) fn draw_version_choice(ui: &mut Ui, options: &mut ReportForm, input: &ReportInput) {
+    let earlier = input.workspace.workspace.earlier_versions(&input.review);
+    if earlier.is_empty() {
+        return;
+    }
+    let name = |number: usize| labels::capitalize(&tr!("report-file-version", n = number));
+    let mut versions: Vec<_> = earlier.into_iter().map(|it| (Some(it), name(it))).collect();
+    versions.push((None, name(input.review.version())));
+    section(ui, tr!("correct-choose-version"), |ui| {
+        let choices = versions.iter().map(|(version, name)| (*version, name.as_str()));
+        picker::one_of(ui, tr!("correct-choose-version"), &mut options.version, choices);
+    });
 }
 
 fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {

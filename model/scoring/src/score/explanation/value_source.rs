@@ -18,6 +18,8 @@ pub struct ValueExplanation {
 /// Source of the value of a question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ValueSource {
+    /// It was signed so, although today's rules give another value.
+    Signed,
     /// A facilitator checked it.
     Checked,
     /// The group agreed on it.

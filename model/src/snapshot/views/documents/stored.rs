@@ -1,7 +1,6 @@
 //! Documents that are on disk in Automerge's format, and in memory only while they are needed.
 //!
-//! Only a *complete* document is stored: every change that arrived for it was applied, and none had expired or has
-//! unknown entries.
+//! Only a *complete* document is stored: every change that arrived for it was applied, and none had expired.
 //!
 //! **Invariant:** a stored document equals the one that its changes build. If it can't be loaded, they build it again.
 
@@ -14,7 +13,7 @@ use std::{
 use muster_base::ids::{DeviceId, EditId, KeyId, StreamId};
 use serde::{Deserialize, Serialize};
 
-use super::{DocumentChange, DocumentStore, DocumentStream};
+use super::{DocumentChange, DocumentStore, DocumentStream, UnknownEntries};
 use crate::{
     document::{DocumentKind, SharedDocument},
     snapshot::views::WorkspaceViews,
@@ -42,6 +41,7 @@ pub struct DocumentSummary {
     pub keys: BTreeSet<KeyId>,
     /// Number of envelopes that carried them.
     pub envelopes: usize,
+    pub(super) unknown_entries: UnknownEntries,
 }
 
 pub(super) struct StoredDocument {
@@ -67,7 +67,14 @@ impl StoredDocument {
 
     fn new_stream(&self, document: Option<SharedDocument>) -> Box<DocumentStream> {
         let Self { revision, generation, .. } = *self;
-        Box::new(DocumentStream { document, revision, generation, ..DocumentStream::default() })
+        let unknown_entries = self.summary.unknown_entries.clone();
+        Box::new(DocumentStream {
+            unknown_entries,
+            document,
+            revision,
+            generation,
+            ..DocumentStream::default()
+        })
     }
 }
 
@@ -140,7 +147,14 @@ impl WorkspaceViews {
             let envelopes = stream.changes.keys().filter(|(_, position)| *position == 0).count();
             found.push((
                 *id,
-                DocumentSummary { heads: document.heads(), devices, rights, keys, envelopes },
+                DocumentSummary {
+                    heads: document.heads(),
+                    devices,
+                    rights,
+                    keys,
+                    envelopes,
+                    unknown_entries: stream.unknown_entries.clone(),
+                },
                 document,
             ));
         }

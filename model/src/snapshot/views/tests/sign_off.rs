@@ -9,7 +9,7 @@ use expect_test::{Expect, expect};
 use super::*;
 use crate::{
     control::op::SignedState,
-    snapshot::signing::{MissingInput, SignOff, SignOffProgress, SignatureStatus, SignedPart},
+    snapshot::signing::{MissingInput, SignOff, SignOffProgress, SignatureStatus},
 };
 
 /// Returns the team of the other tests after the reveal of `r`: Ben's 3 and Cleo's 1 count. Otto and Ana are asked to sign.
@@ -126,8 +126,7 @@ fn status_text(it: SignatureStatus, name: &dyn Fn(&MemberId) -> String) -> Strin
     match it {
         SignatureStatus::Holds => "holds".to_owned(),
         SignatureStatus::Unchecked(lack) => format!("{lack:?}"),
-        SignatureStatus::Broken(SignedPart::Lane(member)) => format!("Lane({})", name(&member)),
-        SignatureStatus::Broken(part) => format!("{part:?}"),
+        SignatureStatus::Broken(member) => format!("Lane({})", name(&member)),
     }
 }
 
@@ -227,23 +226,51 @@ fn a_signature_stays_valid_after_its_author_is_removed() {
 }
 
 #[test]
-fn a_false_signature_is_reported_with_the_part_that_differs() {
-    type Forge = fn(&mut SignedState);
-    let forgeries: [(Forge, SignedPart); 4] = [
-        (|it| it.inputs[0] ^= 1, SignedPart::Inputs),
-        (|it| it.result[0] ^= 1, SignedPart::Result),
-        (|it| it.tier = None, SignedPart::Tier),
-        (|it| drop(it.lanes.remove(&member("cleo"))), SignedPart::Lane(member("cleo"))),
-    ];
-    for (forge, part) in forgeries {
-        let mut world = revealed_world();
-        let sign_off = world.closes_altered("zc", "ana", forge).sign_off("ben");
-        assert_eq!(sign_off.signatures[0].status, SignatureStatus::Broken(part));
-        assert_eq!(sign_off.progress(), SignOffProgress::Waiting { signed: 0, asked: 2 });
-        let warnings = world.views("ben").snapshot(&has_every_key).warnings;
-        let is_broken = |it: &Warning| matches!(it, Warning::SignatureBroken { .. });
-        assert!(warnings.iter().any(is_broken), "{warnings:?}");
+fn other_hashes_or_another_tier_are_shown_as_signed_beside_the_calculated_result() {
+    let forgeries: [fn(&mut SignedState); 3] =
+        [|it| it.inputs[0] ^= 1, |it| it.result[0] ^= 1, |it| it.tier = None];
+    let honest = closed_world().views("ben").snapshot(&has_every_key);
+    let honest = &honest.reviews[&review_id("r")];
+    assert_eq!(honest.recalculation, None);
+    for forge in forgeries {
+        let shown = revealed_world()
+            .closes_altered("zc", "ana", forge)
+            .views("ben")
+            .snapshot(&has_every_key);
+        let review = &shown.reviews[&review_id("r")];
+        let signature = shown.covering_signature(review).unwrap();
+        assert_eq!(review.fingerprint, signature.fingerprint);
+        assert_eq!(
+            review.result.as_ref().unwrap().tier.clone().map(|it| it.id),
+            signature.state.tier
+        );
+        assert_eq!(review.recalculation.clone().map(|it| it.outcome), honest.result);
     }
+}
+
+#[test]
+fn a_finish_that_leaves_answers_out_is_reported() {
+    let mut world = revealed_world();
+    world.closes_altered("zc", "ana", |it| drop(it.lanes.remove(&member("cleo"))));
+    assert_eq!(world.sign_off("ben").progress(), SignOffProgress::Waiting { signed: 0, asked: 2 });
+    let warnings = world.views("ben").snapshot(&has_every_key).warnings;
+    assert!(
+        warnings.iter().any(|it| matches!(it, Warning::SignatureBroken { .. })),
+        "{warnings:?}"
+    );
+}
+
+#[test]
+fn a_rival_finish_does_not_borrow_a_signature_by_copying_its_hashes() {
+    let mut world = revealed_world();
+    let shared = world.control.len();
+    let honest = world.closes("za", "fay").sign_off("ben").signatures[0].state.clone();
+    let unseen = world.control.split_off(shared);
+    world.agrees("ana", "4").closes_altered("zc", "ana", |it| {
+        *it = SignedState { dossier: it.dossier.clone(), ..honest };
+    });
+    world.control.extend(unseen);
+    assert_eq!(world.sign_off("ben").progress(), SignOffProgress::Differing);
 }
 
 #[test]
@@ -308,8 +335,16 @@ fn a_finish_that_leaves_answers_out_is_invalid_even_if_its_hashes_fit() {
     world.closes_altered("zc", "fay", |it| {
         *it = views.state_to_sign(&shown.reviews[&review_id("r")]).unwrap();
     });
-    assert_eq!(
-        world.sign_off("ben").signatures[0].status,
-        SignatureStatus::Broken(SignedPart::Lane(member("cleo")))
-    );
+    assert_eq!(world.sign_off("ben").signatures[0].status, SignatureStatus::Broken(member("cleo")));
+}
+
+#[test]
+fn an_earlier_version_is_the_one_that_was_shown_among_rival_finishes() {
+    let mut world = finished_twice();
+    let fingerprint = |it: &Workspace| it.reviews[&review_id("r")].fingerprint.clone();
+    let shown = fingerprint(&world.views("ben").snapshot(&has_every_key));
+    let corrected = world.does("zr ana corrects r").views("ben").snapshot(&has_every_key);
+    let first = corrected.with_version(&corrected.reviews[&review_id("r")], 1).unwrap();
+    assert_eq!(fingerprint(&first), shown);
+    assert_eq!(first.sign_offs[&review_id("r")].progress(), SignOffProgress::Differing);
 }

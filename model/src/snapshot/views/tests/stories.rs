@@ -205,7 +205,6 @@ fn changes_without_permission_are_refused() {
             cleo on restore: why?
             otto on restore: indeed
             High; 1 answered, 1 assigned
-            warning: Unreadable(Unreadable { by: "ben", scope: Review(ReviewId(b2dea48d)), count: 1 })
             warning: ChangeRefused { by: Some("ben"), why: InvalidEdit(Unreadable) }
             warning: ChangeRefused { by: Some("cleo"), why: ForeignLane }
             warning: ChangeRefused { by: Some("otto"), why: Observer }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use muster_base::version::OtherFormat;
 use serde::{Deserialize, Serialize};
 
 use crate::format::encoding::decode_exact;
@@ -16,7 +17,7 @@ pub enum DisconnectReason {
     Stranger,
     /// The peer belonged to a former member.
     Removed,
-    /// The peer runs another version, and the two have no protocol in common.
+    /// The peer writes an older format, and has to be updated.
     OtherVersion,
     /// The peer exceeded a limit.
     Flood,
@@ -40,6 +41,8 @@ pub enum DisconnectReason {
     NotNow,
     /// Too many join requests at the same time.
     Crowd,
+    /// The device writes an older format than the peer. It can't say so, but the peer sees it in the handshake.
+    Outdated,
 }
 
 impl DisconnectReason {
@@ -55,6 +58,14 @@ impl DisconnectReason {
         known.unwrap_or(Self::Leaving)
     }
 
+    /// Returns the age of the device's format, if that is the reason.
+    pub fn other_format(&self) -> Option<OtherFormat> {
+        if *self == Self::Outdated {
+            return Some(OtherFormat::Older);
+        }
+        (*self == Self::OtherVersion).then_some(OtherFormat::Newer)
+    }
+
     /// Returns whether it is a normal disconnection that users need not know about.
     pub fn is_ordinary(&self) -> bool {
         matches!(self, Self::Leaving | Self::Replaced)
@@ -68,7 +79,8 @@ impl fmt::Display for DisconnectReason {
             Self::Leaving => "it is leaving",
             Self::Stranger => "you are not a member here",
             Self::Removed => "you were removed here",
-            Self::OtherVersion => "you run another version of Muster, which it does not understand",
+            Self::OtherVersion => "you need to update Muster",
+            Self::Outdated => "its Muster needs an update",
             Self::Flood => "you send more than was agreed",
             Self::Forged => "you send changes that are not signed by a member",
             Self::Silent => "you fell silent",

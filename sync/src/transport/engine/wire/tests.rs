@@ -150,12 +150,13 @@ fn the_numbers_of_disconnect_reasons_are_stable() {
         DisconnectReason::Slow,
         DisconnectReason::NotNow,
         DisconnectReason::Crowd,
+        DisconnectReason::Outdated,
     ];
     for (code, reason) in (0_u32..).zip(reasons) {
         assert_eq!(reason.to_code(), code);
         assert_eq!(DisconnectReason::from_code(code.into()), reason);
     }
-    for unknown in [15, 200, u64::MAX] {
+    for unknown in [16, 200, u64::MAX] {
         assert_eq!(DisconnectReason::from_code(unknown), DisconnectReason::Leaving);
     }
 }

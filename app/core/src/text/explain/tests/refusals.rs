@@ -180,6 +180,7 @@ fn refusals_exist_in_both_languages() {
         Refusal::NoQuestion { question: node() },
         Refusal::NothingToSubmit,
         Refusal::PackNotHere,
+        Refusal::UpdateToSign { by: "Ben".to_owned() },
         Refusal::BadPack { problems: 3, first: text("x") },
         Refusal::OtherFramework,
         Refusal::NothingToSign,

@@ -1,6 +1,6 @@
 //! Tests of the warnings: in English they equal `tests/warnings.txt`, and in German they contain no English words.
 
-use muster_base::ids::{DeviceId, EditId, EnvelopeId, KeyId, MemberId};
+use muster_base::ids::{DeviceId, EditId, EnvelopeId, KeyId};
 use muster_model::{
     control::{
         ReviewAlarm,
@@ -10,7 +10,6 @@ use muster_model::{
     document::EditError,
     snapshot::{
         ExpiredChanges,
-        signing::SignedPart,
         warning::{ChangeRefusal, DeviceExit, EnvelopeFlaw, PackFlaw, Warning},
     },
 };
@@ -42,16 +41,9 @@ fn member_warnings() -> Vec<Warning> {
     for alarm in [ReviewAlarm::Altered, ReviewAlarm::LeftOut, ReviewAlarm::NotReceived] {
         all.push(Warning::ReviewAlarm { member: Some(text("Ana")), review: text("H2"), alarm });
     }
-    let lane = SignedPart::Lane(MemberId::from_bytes([1; 16]));
-    for (place, whose) in [
-        (lane, Some(text("Ben"))),
-        (lane, None),
-        (SignedPart::Inputs, None),
-        (SignedPart::Result, None),
-        (SignedPart::Tier, None),
-    ] {
+    for whose in [Some(text("Ben")), None] {
         let (by, review) = (Some(text("Ana")), text("H2"));
-        all.push(Warning::SignatureBroken { by, review, place, whose });
+        all.push(Warning::SignatureBroken { by, review, whose });
     }
     all
 }

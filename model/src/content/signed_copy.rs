@@ -1,0 +1,20 @@
+//! The entries of a *signed copy*: the ratings, scores and tiers that are stored when a review is finished.
+
+use std::collections::BTreeMap;
+
+use muster_base::ids::{EnvelopeId, NodeId};
+use muster_scoring::score::NodeFigures;
+use serde::{Deserialize, Serialize};
+
+/// The first entry of a signed copy. The review's tier is in its `Finish`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CopyHeader {
+    /// The `Finish` of the latest earlier review of the series that was finished and wasn't imported.
+    pub builds_on: Option<EnvelopeId>,
+    pub overall: NodeFigures,
+    /// Number of [parts](CopyPart). Further ones are left over from an earlier version of the review.
+    pub parts: usize,
+}
+
+/// The figures of as many questions and groups as fit into one edit.
+pub type CopyPart = BTreeMap<NodeId, NodeFigures>;

@@ -1,0 +1,15 @@
+//! Reads what Muster 0.3.0 wrote. Envelopes have the same layout today, but its receipts and local values state no format.
+
+use serde::de::DeserializeOwned;
+
+use super::encoding::decode_exact;
+
+/// Returns the format of a receipt or local value that states none.
+pub(crate) fn implied_format() -> u8 {
+    3
+}
+
+/// Decodes the content of a bundle. It ends with an optional receipt, which lacks today's last field.
+pub(super) fn decode_bundle<T: DeserializeOwned>(content: &[u8]) -> Option<T> {
+    decode_exact(content).or_else(|| decode_exact(&[content, &[implied_format()]].concat()))
+}
