@@ -1,6 +1,7 @@
 """Verifies golden data by sync/PROTOCOL.md, with none of Muster's code. Comments name the parts of its appendix.
 
-usage: verify.py FOLDER     The libraries are in requirements.txt.
+usage: verify.py FOLDER              The libraries are in requirements.txt.
+       verify.py BUNDLE KEY_FILE     Verifies a bundle, and prints the signed copies in it as JSON.
 """
 
 import base64
@@ -9,6 +10,7 @@ import json
 import re
 import sqlite3
 import sys
+import zlib
 from collections import namedtuple
 from pathlib import Path
 
@@ -192,7 +194,8 @@ def control_keys(workspace, records, seed):
 
 CARD = (ID, TEXT, 32, TEXT, optional(ID))
 CUTOFF = (ID, [ID])
-SIGNED = (encoded(([(ID, [ID])], [(ID, [TEXT])], TEXT, [ID])), 32, 32, encoded(optional(TEXT)))
+PINS = ([(ID, [ID])], [(ID, [TEXT])], TEXT, [ID])
+SIGNED = (encoded(PINS), 32, 32, encoded(optional(TEXT)))
 SIGNATURE = (TEXT, BYTES)
 
 OPERATIONS = {
@@ -247,7 +250,8 @@ def read_history(workspace, records, seed):
         if payload := open_record(record, keys):
             envelope, content = verify_record(workspace, record), Postcard(payload)
             parents, _at, number = content.value(([ID], UINT, UINT))
-            name, layout = list(OPERATIONS.items())[number]
+            # An operation of a later version has no effect, but remains a parent.
+            name, layout = list(OPERATIONS.items())[number] if number < len(OPERATIONS) else ("Unknown", Postcard.read)
             history[envelope.id] = Operation(envelope.author, parents, name, content.value(layout))
             require(not content.read(), f"bytes follow a {name}")
     return history
@@ -283,13 +287,14 @@ def verify_sign_off(workspace, review, state, device, note, proof):
 
 def open_bundle(bundle, identity):
     """Returns the workspace, the records, and the buckets and short ids that the signed receipt lists."""
-    require(bundle[:13] == b"MUSTERBUNDLE\x04", "this is no bundle of format 4")
+    version = bundle[12]
+    require(bundle[:12] == b"MUSTERBUNDLE" and version in (4, 5), "this is no bundle of format 3 or 4")
     outer = Postcard(bundle[13:])
     workspace, *_ = outer.bytes(), outer.uint(), outer.uint(), outer.optional(outer.bytes), outer.uint()
     cover = bundle[13 : 13 + outer.tell()]
     outer.bytes()  # The notice.
     inner = Postcard(pyrage.decrypt(outer.read(), [identity]))
-    require(inner.uint() == 4, "the versions differ")
+    require(inner.uint() == version, "the versions differ")
     require(inner.read(len(cover)) == cover, "the covers differ")
     records, _files = inner.list(inner.bytes), inner.list(inner.bytes)
 
@@ -301,6 +306,8 @@ def open_bundle(bundle, identity):
     inner.list(lambda: (inner.bytes(), inner.bytes()))  # The fingerprints.
     fields = inner.getvalue()[start : inner.tell()]
     signature = inner.bytes()
+    if version > 4:
+        fields += inner.read(1)  # The format.
     require(not inner.read(), "bytes follow the receipt")
     content = H(b"\x20" + device + fields)
     digest = D("muster receipt v1", workspace + written.to_bytes(8, "big") + content)
@@ -360,16 +367,19 @@ def verify_report(data, code):
 # I. The data folder
 
 
-def read_log(golden):
-    [folder] = (golden / "data/workspaces").iterdir()
+def read_log(golden, data="data"):
+    [folder] = (golden / data / "workspaces").iterdir()
     log = sqlite3.connect((folder / "log.sqlite").resolve().as_uri() + "?immutable=1", uri=True)
     return bytes.fromhex(folder.name), [record for [record] in log.execute("SELECT record FROM envelope")]
 
 
+def read_seed(key_file):
+    return bytes.fromhex(re.search(r"^seed (\w+)", key_file.read_text(), re.MULTILINE)[1])
+
+
 def read_signing_key(golden):
     [key_file] = golden.glob("data/workspaces/*/key")
-    seed = bytes.fromhex(re.search(r"^seed (\w+)", key_file.read_text(), re.MULTILINE)[1])
-    return signing_key(seed)
+    return signing_key(read_seed(key_file))
 
 
 def read_bundle(golden):
@@ -384,7 +394,77 @@ def read_operations(golden):
     return workspace, read_history(workspace, records, seed)
 
 
+# J. The signed copy
+
+Edit = namedtuple("Edit", "parents entries")
+
+
+def read_edits(records, keys):
+    """Returns the edits of all dossiers by id."""
+    edits = {}
+    for record in of_kind(records, 2):
+        author, stream, previous = record[13:45], record[81:97], None
+        listed = zlib.decompressobj(wbits=-15).decompress(open_record(record, keys))
+        for follows, edit in Postcard(listed).value([(BOOL, BYTES)]):
+            edit = b"\x01" + counted(previous) + edit if follows else edit
+            parents, start, _at, entries = Postcard(edit).value(([ID], UINT, UINT, [(TEXT, TEXT)]))
+            previous = start.to_bytes(4, "big") + D("muster document edit v1", stream + author + edit)[:28]
+            edits[previous] = Edit(parents, entries)
+    return edits
+
+
+def pinned_entries(edits, heads):
+    pinned, waiting = set(), list(heads)
+    while waiting:
+        edit = waiting.pop()
+        require(edit in edits, "a pinned edit is missing")
+        if edit not in pinned:
+            pinned.add(edit)
+            waiting += edits[edit].parents
+    # An edit sorts after its ancestors, and a signer overwrites every earlier copy.
+    return {key.decode(): value for edit in sorted(pinned) for key, value in edits[edit].entries}
+
+
+def signed_copies(history, edits):
+    """Yields the figures that each finish covers; none for one of format 3."""
+    finishes = {op.hex(): it for op, it in history.items() if it.name == "Finish"}
+    for finish in finishes.values():
+        review, (pins, _inputs, _result, tier), *_ = finish.fields
+        entries = pinned_entries(edits, Postcard(pins).value(PINS)[-1])
+        if header := json.loads(entries.get(f'{{"copy":"{review.hex()}"}}', "null")):
+            require(header["builds_on"] in [None, *finishes], "a copy builds on no finish")
+            nodes = {}
+            for number in range(header["parts"]):
+                nodes |= json.loads(entries[f'{{"copy-part":["{review.hex()}",{number}]}}'])
+            tier = Postcard(tier).value(optional(TEXT))
+            yield header | {"review": review.hex(), "tier": tier and tier.decode(), "nodes": nodes}
+
+
+def verify_reviews(workspace, records, seed):
+    """Checks the history and the edits that it pins, and returns the signed copies."""
+    history = read_history(workspace, records, seed)
+    verify_history(workspace, history)
+    return list(signed_copies(history, read_edits(records, control_keys(workspace, records, seed))))
+
+
+def print_copies(bundle, key_file):
+    seed = read_seed(key_file)
+    workspace, records, holdings = open_bundle(bundle.read_bytes(), age_identity(seed))
+    verify_bundle(workspace, records, holdings)
+    print(json.dumps(verify_reviews(workspace, records, seed)))
+
+
+def verify_series(golden):
+    for folder in sorted(golden.glob("*/workspaces/*")):
+        data = folder.parent.parent.name
+        workspace, records = read_log(golden, data)
+        verify_reviews(workspace, records, read_seed(folder / "key"))
+        print(f"{data}: {len(verify_chains(workspace, records))} envelopes")
+
+
 def main(golden):
+    if golden.name.endswith("-series"):
+        return verify_series(golden)
     workspace, history = read_operations(golden)
     verify_history(workspace, history)
     names = {it.name for it in history.values()}
@@ -402,6 +482,6 @@ def main(golden):
 
 if __name__ == "__main__":
     try:
-        main(Path(sys.argv[1]))
+        (print_copies if len(sys.argv) > 2 else main)(*map(Path, sys.argv[1:]))
     except Invalid as problem:
         sys.exit(f"invalid: {problem}")

@@ -205,6 +205,7 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
             envelopes: vec![text(*number)],
         },
         Operation::Erase(who) => ControlOp::Erase { member: person(*who) },
+        Operation::Unknown => ControlOp::Newer,
         Operation::ChooseSide => ControlOp::ChooseSide { against: Vec::new() },
         Operation::AskToSign(review, wanted, unwanted) => {
             let [add, remove] =

@@ -135,6 +135,8 @@ pub(crate) enum Operation {
     WithdrawFreeText(OpIndex, Device, u8),
     Erase(Device),
     ChooseSide,
+    /// An operation of a later version.
+    Unknown,
     /// Asks the people in the first list to sign a review, and withdraws the request from those in the second.
     AskToSign(OpIndex, Vec<Device>, Vec<Device>),
     /// Signs a finish of a review.
@@ -449,6 +451,7 @@ pub(crate) fn revocation_history(seed: u64) -> Vec<HistoryEntry> {
             8..=10 => Operation::ChangeKey(random.byte(9)),
             11 => Operation::Request { device: PEOPLE, ticket: 0, is_proven: true },
             12 => Operation::Admit { device: PEOPLE, ticket: 0, is_proven: true },
+            13 if entries.len().is_multiple_of(2) => Operation::Unknown,
             13 => Operation::ChooseSide,
             14 => Operation::Submit { review, heads: random.byte(8), keeps_earlier: false },
             15 => Operation::Reveal(review, Vec::new()),
@@ -637,7 +640,10 @@ fn random_operation(
             Operation::Rename(of, random.byte(3))
         }
         42 => Operation::SetSync(random.byte(2), random.byte(4)),
-        43 => Operation::SetDue(review, random.byte(3)),
+        43 => match random.byte(4) {
+            3 => Operation::Unknown,
+            due => Operation::SetDue(review, due),
+        },
         44 | 45 => Operation::RemoveReview(review),
         46 => Operation::RestoreReview(review),
         47 if random.once_in(2) => Operation::ExcludeAnswers(review, who),

@@ -420,6 +420,7 @@ impl<'a> ReferenceFold<'a> {
         let author = self.author(index)?;
         match entry.operation {
             Operation::ChooseSide => Some(()),
+            Operation::Unknown => None,
             Operation::Erase(whose) => self.erase_person(author, whose),
             Operation::EraseNotes(review, text) => self.erase_notes(author, review, text),
             Operation::CreateAssessment => {
