@@ -277,6 +277,9 @@ def changed_rules(signer, reader):
     tiers = ["Strategic", "Early-Stage"] if signer == THIS else ["Early-Stage", "Strategic"]
     for command in (["result"], ["verify"], ["report", "-"], ["export", "--record", "-"]):
         expect_text(ana.run(*command), "Signed as {}, .* calculates {}".format(*tiers))
+    if reader == THIS:
+        # It doesn't know the signer's new kind of entry, so it can't sign another review.
+        return
     # The same answers in the next review are neither progress nor decline.
     ana.run("review", "open", "Second")
     ana.answer("LSPTM", 3)
