@@ -12,7 +12,7 @@ use super::{ScoredReview, headline, is_short_title, list_some, scores::ScoreForm
 use crate::text::{i18n::tr, labels};
 
 /// Maximum number of dimensions and questions in the sentence that every output prints.
-const MAX_PRINTED: usize = 2;
+const MAX_PRINTED: usize = 1;
 /// Maximum number of questions and groups that are named as differing.
 const MAX_NAMED: usize = 10;
 
