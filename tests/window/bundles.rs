@@ -120,6 +120,19 @@ fn one_click_saves_everything_for_all_members() {
 }
 
 #[test]
+fn attachments_that_a_file_has_no_room_for_are_counted() {
+    let (mut window, fake_node) = open_people_page();
+    super::open_sync_dialog(&mut window);
+    press_anywhere(&mut window, "Save as a file");
+    let folder = tempfile::tempdir().unwrap();
+    muster_window::files::save_into(&window.ctx, folder.path());
+    let packed = ExportedFile { files: 11, left_out: 2, ..ExportedFile::default() };
+    reply::<ExportBundle>(&mut window, &fake_node, Ok(packed));
+    super::wait_until(&mut window, |it| shows_text(it, "was saved without 2 attachments"));
+    assert!(shows_text(&window, "keep your copy"));
+}
+
+#[test]
 fn a_wrong_passphrase_can_be_corrected() {
     let (mut window, fake_node) = open_people_page();
     go_to(&mut window, Screen::Home);

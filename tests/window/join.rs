@@ -73,6 +73,7 @@ fn joining(change: impl FnOnce(&mut SyncState, &mut JoinStatus)) -> NodeState {
         is_listed: false,
         is_in_folder: false,
         keeper: None,
+        has_files: false,
         refusal: None,
     };
     let sync = &mut Arc::make_mut(state.workspaces.values_mut().next().unwrap()).sync;
@@ -126,6 +127,14 @@ fn one_card_leads_to_a_page_that_follows_the_request_until_the_admission() {
             "Locate your team's shared folder",
         ),
         (joining(|_, it| it.is_listed = true), "Your request has arrived."),
+        (joining(|_, it| it.keeper = Some("Mara".to_owned())), "You can close Muster"),
+        (
+            joining(|_, it| {
+                it.keeper = Some("Mara".to_owned());
+                it.has_files = true;
+            }),
+            "Mara doesn't have your attachments yet",
+        ),
         (joining(|_, it| it.words = Some("amber canal".to_owned())), "these words: amber canal"),
         (joining(|_, it| it.refusal = Some("it was used".to_owned())), "not accepted: it was used"),
         (fake_node::several_workspaces(), "You joined “Northwind Hospitals”"),

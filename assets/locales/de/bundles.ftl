@@ -56,3 +56,8 @@ bundles-new-people = Neue Personen: { $names }
 bundles-new-reviews = Neue Durchgänge: { $names }
 bundles-unread = Hier noch nicht lesbare Änderungen: { $n }
 bundles-is-request = Diese Datei stammt von einer eingeladenen Person. Wählen Sie „Datei öffnen“.
+bundles-saved-without = { $file } wurde ohne { $n ->
+    [one] einen der Anhänge
+   *[other] { $n } der Anhänge
+} gespeichert
+bundles-saved-without-remedy = Eine Datei fasst nicht alle. Gleichen Sie direkt ab oder geben Sie einen Sicherungsordner weiter, und behalten Sie bis dahin Ihre Kopie.

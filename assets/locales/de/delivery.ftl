@@ -9,7 +9,7 @@ delivery-send-colleague =
 delivery-send-folder =
     Sie liegen im geteilten Ordner, aber { $name } nutzt ihn noch nicht. Bitten Sie { $name }, ihn hinzuzufügen, oder senden Sie eine Datei.
 delivery-leaving = Die Antworten werden an { $name } gesendet
-delivery-leaving-means = Sie müssen nichts weiter tun.
+delivery-leaving-means = Lassen Sie Muster geöffnet, bis sie gesendet sind.
 delivery-in-folder = Die Antworten liegen im geteilten Ordner
 delivery-in-folder-means = Mehr ist nicht zu tun: Muster holt sie dort für { $name } ab.
 delivery-in-folder-late = Muster holt sie dort für { $name } ab. Ist das Sammeln schon beendet, zählen sie nur, wenn { $name } sie annimmt.

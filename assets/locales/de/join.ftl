@@ -49,3 +49,5 @@ join-other-name = Die Einladung gilt { $invitee }, daher muss { $name } Sie erst
 join-other-ticket = Andere Einladung verwenden
 join-expired = Diese Einladung ist am { $day } abgelaufen
 join-expired-remedy = Bitten Sie { $name } um eine neue Einladung
+join-files-wait = { $name } hat Ihre Anhänge noch nicht
+join-files-wait-means = Ihre Antworten sind angekommen. Lassen Sie Muster geöffnet, bis { $name } sie annimmt, oder senden Sie eine Datei.

@@ -56,3 +56,8 @@ bundles-new-people = New people: { $names }
 bundles-new-reviews = New reviews: { $names }
 bundles-unread = Changes that can't be read here yet: { $n }
 bundles-is-request = This file comes from an invited person. Choose “Open a file”.
+bundles-saved-without = { $file } was saved without { $n ->
+    [one] one attachment
+   *[other] { $n } attachments
+}
+bundles-saved-without-remedy = One file can't hold them all. Sync directly or pass on a backup folder, and keep your copy until then.

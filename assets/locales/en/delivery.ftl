@@ -9,7 +9,7 @@ delivery-send-colleague =
 delivery-send-folder =
     They are in the shared folder, but { $name } hasn't used that folder yet. Ask { $name } to add it, or send a file.
 delivery-leaving = Sending your answers to { $name }
-delivery-leaving-means = You don't need to do anything else.
+delivery-leaving-means = Leave Muster open until they're sent.
 delivery-in-folder = Your answers are in the shared folder
 delivery-in-folder-means = You're done: { $name }'s Muster picks them up there.
 delivery-in-folder-late = { $name }'s Muster picks them up there. If collecting has ended, they count only if { $name } accepts them.

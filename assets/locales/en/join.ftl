@@ -49,3 +49,5 @@ join-other-name = The invitation is for { $invitee }, so { $name } has to accept
 join-other-ticket = Use another invitation
 join-expired = This invitation expired on { $day }
 join-expired-remedy = Ask { $name } to invite you again
+join-files-wait = { $name } doesn't have your attachments yet
+join-files-wait-means = Your answers have arrived. Leave Muster open until { $name } accepts them, or send a file.

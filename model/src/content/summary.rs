@@ -42,7 +42,7 @@ pub struct ListedFile {
     pub origin: FileOrigin,
 }
 
-/// The kind of entry to which a file is attached. It decides who may read the file.
+/// The kind of entry to which a file is attached. It decides who may read the file; the kind with the most readers sorts first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FileOrigin {

@@ -67,6 +67,8 @@ pub struct JoinStatus {
     pub is_in_folder: bool,
     /// Name of the facilitator who has the latest submission.
     pub keeper: Option<String>,
+    /// Whether the submitted answers have attached files. No connection carries those before the admission.
+    pub has_files: bool,
     /// Reason why a member's device refused it, in English. Another member may still admit it.
     pub refusal: Option<String>,
     /// Set if the inviter's Muster wrote another format at the last contact.
@@ -332,7 +334,7 @@ pub struct PeerDevice {
     pub was_connected: bool,
     /// Time of the last connection, or the time that its newest receipt claims if that is later.
     pub last_seen: Option<Timestamp>,
-    /// Whether it has all changes that this device has, as a connection or a receipt showed.
+    /// Whether it has all changes that this device has, and those of the user's attached files that it can open.
     pub has_everything: bool,
     /// Whether its newest receipt lists more changes than this device has.
     pub has_more: bool,

@@ -207,6 +207,8 @@ fn answers_that_missed_the_reveal_are_still_to_be_sent() {
 #[test]
 fn a_reply_leaves_out_the_changes_and_files_that_came_from_its_recipient() {
     let (_folder, ana, ben) = ana_and_ben();
+    // Only facilitators get the evidence of others.
+    ana.promote(&["Ben"]);
     let scan = beside(&ana, "scan.pdf");
     let mut bytes = vec![0; 300_000];
     blake3::Hasher::new().finalize_xof().fill(&mut bytes);

@@ -4,7 +4,7 @@
 use std::{collections::BTreeSet, fs, path::PathBuf};
 
 use muster_core::text::advice;
-use muster_sync::transport::attachments::FileStatus;
+use muster_sync::{node::state::delivery::DeliveryStage, transport::attachments::FileStatus};
 use muster_world::rng::SeededRng;
 use serde_json::json;
 
@@ -85,6 +85,52 @@ fn a_file_reaches_only_members_who_can_read_the_answer() {
     team.cleo.sync_with(&team.ana);
     assert_eq!(fetch_file(&team.cleo, &id), bytes);
     assert_eq!(file_statuses(&team.cleo), [FileStatus::Here]);
+}
+
+#[test]
+fn a_sync_file_for_a_member_brings_the_same_files_as_a_connection() {
+    let team = Team::new(&[]);
+    for (device, name) in [(&team.ana, "budget"), (&team.ben, "rota"), (&team.cleo, "minutes")] {
+        attach(device, name, name.as_bytes());
+    }
+    team.ben.sync_with(&team.ana);
+    for (is_facilitator, expected) in [(false, 1), (true, 3)] {
+        if is_facilitator {
+            team.ana.promote(&["Cleo"]);
+        }
+        let (by_file, by_connection) = (team.copy(), team.copy());
+        let path = by_file.ana.dir.join("cleo.bundle");
+        by_file.ana.ok(&["--offline", "export", path.to_str().unwrap(), "--for", "Cleo"]);
+        by_file.cleo.ok(&["--offline", "import", path.to_str().unwrap()]);
+        by_connection.cleo.sync_with(&by_connection.ana);
+        assert_eq!(stored_files(&by_file.cleo).len(), expected);
+        assert_eq!(stored_files(&by_connection.cleo).len(), expected);
+    }
+}
+
+#[test]
+fn answers_are_not_delivered_until_their_file_is() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, .. } = &team;
+    attach(ben, "rota.pdf", &incompressible_bytes(300_000));
+    ben.ok(&["--offline", "send"]);
+    let status = || {
+        let sync = &ben.snapshot().sync;
+        let delivery = sync.deliveries[&ben.review().id];
+        let peer = sync.peers.values().find(|it| it.member == delivery.facilitator).unwrap();
+        (delivery.stage == DeliveryStage::Delivered, peer.has_everything)
+    };
+
+    // The first connection carries the answers alone, like one that ends early.
+    let (stored, aside) = (stored_files(ben).remove(0), ben.dir.join("aside"));
+    fs::rename(&stored, &aside).unwrap();
+    ben.sync_with(ana);
+    fs::rename(&aside, &stored).unwrap();
+    assert_eq!(status(), (false, false));
+
+    ben.sync_with(ana);
+    assert_eq!(stored_files(ana).len(), 1);
+    assert_eq!(status(), (true, true));
 }
 
 #[test]

@@ -126,7 +126,7 @@ pub fn describe_delivery(
 
 /// Describes a decision or an update that the user's answers or their request to join wait for at `stage`.
 fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<DeliveryNote> {
-    let answer = describe_join_answer(synced);
+    let answer = describe_join_answer(synced, stage);
     if answer.is_some() || stage == DeliveryStage::Delivered {
         return answer;
     }
@@ -145,11 +145,23 @@ fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<D
 }
 
 /// Describes the refusal of this device's request to join, or that a facilitator has its answers and has yet to decide.
-fn describe_join_answer(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
+fn describe_join_answer(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<DeliveryNote> {
     let status = synced.sync.joining.as_ref()?;
     let (headline, sentence) = match &status.refusal {
         Some(why) => {
             (tr!("join-refused", why = why), tr!("join-refused-means", name = &status.inviter))
+        }
+        None if status.has_files => {
+            // At any later stage, the files are on their way.
+            let name = status.keeper.as_ref().filter(|_| stage == DeliveryStage::Saved)?;
+            return Some(DeliveryNote {
+                headline: tr!("join-files-wait", name = name),
+                sentence: tr!("join-files-wait-means", name = name),
+                file: Some(OfferedFile {
+                    recipient: None,
+                    label: tr!("people-write-bundle").to_owned(),
+                }),
+            });
         }
         None => {
             (tr!("delivery-delivered", name = status.keeper.as_ref()?), tr!("join-kept").to_owned())

@@ -38,7 +38,8 @@ impl OpenWorkspace {
             };
         }
         let known = recipient.and_then(|it| self.holdings_for_reply(it)).cloned();
-        let packed = self.files.pack_files(known.as_ref());
+        let reader = recipient.and_then(|it| self.workspace.members.get(&it));
+        let packed = self.files.pack_files(reader, known.as_ref());
         let bundle = self.replica.pack_bundle(known.as_ref(), passphrase, clock::now(), &packed)?;
         let (bytes, envelopes) = bundle;
         self.note_bundle();
@@ -47,13 +48,15 @@ impl OpenWorkspace {
         Ok(ExportedFile { bytes, envelopes, files, left_out, is_partial, submissions })
     }
 
-    /// Packs everything for a device that was just admitted. Files that don't fit come with a later exchange.
+    /// Packs the log and the files that a newly admitted device can open. Files that don't fit come with a later exchange.
     pub(in crate::node) fn pack_for_device(
         &mut self,
         device: &DeviceId,
     ) -> Result<Vec<u8>, CommandError> {
         self.write_due_operations()?;
-        let files = self.files.pack_files(None).files;
+        let control = self.replica.control();
+        let reader = control.member_id_of(device).and_then(|it| control.members.get(&it));
+        let files = self.files.pack_files(reader, None).files;
         let bundle = self.replica.pack_for_device(device, clock::now(), &files)?;
         self.note_bundle();
         Ok(bundle)

@@ -110,13 +110,8 @@ impl OpenWorkspace {
             Some(Delivery { facilitator: peer.member, stage })
         };
         let has_it = |device| {
-            // A connected device fetches the files that it can open. One that only sends receipts depends on this one.
-            let by_receipt = self.receipts.get(&device).map(|it| &it.holdings);
-            let lacks_files = |report: &Holdings| {
-                by_receipt.is_some_and(|it| std::ptr::eq(it, report))
-                    && files.iter().any(|id| report.lacks_file(id))
-            };
-            self.holdings_of(device).any(|it| self.counts(submitted, it) && !lacks_files(it))
+            self.holdings_of(device).any(|it| self.counts(submitted, it))
+                && files.iter().all(|it| self.has_file(device, it))
         };
         let shared = || folders.iter().filter(|it| it.kind == FolderKind::Shared);
         let reads_it = |device| {

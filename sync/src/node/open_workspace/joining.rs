@@ -153,6 +153,10 @@ impl OpenWorkspace {
                 .used_folders(folders)
                 .any(|it| self.posted(&it.path, stamp).is_some()),
             keeper: kept.clone().filter(|it| it.0 == stamp).map(|it| it.1),
+            has_files: self
+                .replica
+                .provisional_submission()
+                .is_some_and(|(review, _)| !self.own_files(review).is_empty()),
             refusal: refused.clone().filter(|it| it.0 == stamp.request).map(|it| it.1),
         })
     }
@@ -169,7 +173,7 @@ impl OpenWorkspace {
         let (submission, status) = (self.request_stamp()?.submission?, self.join_status(folders)?);
         Some(if status.refusal.is_some() {
             DeliveryStage::Saved
-        } else if status.keeper.is_some() {
+        } else if status.keeper.is_some() && !status.has_files {
             DeliveryStage::Delivered
         } else if status.is_in_folder {
             DeliveryStage::InFolder

@@ -138,12 +138,19 @@ impl OpenWorkspace {
         self.holdings_of(*device).min_by_key(count_missing)
     }
 
-    /// Returns whether a file that the user attached is here, and `is_wanted`.
-    fn has_own_file(&self, is_wanted: impl Fn(&FileId) -> bool) -> bool {
+    /// Returns whether `device` has reported the attached file `id`.
+    pub(super) fn has_file(&self, device: DeviceId, id: &FileId) -> bool {
+        self.holdings_of(device).any(|it| !it.lacks_file(id))
+    }
+
+    /// Returns whether `device` of `member` lacks a file that the user attached, and that it could open.
+    fn lacks_own_file(&self, member: MemberId, device: DeviceId) -> bool {
+        let Some(reader) = self.workspace.members.get(&member) else { return false };
         self.files.referenced_files().iter().any(|(id, it)| {
             Some(it.member) == self.workspace.me
+                && it.opens_for(reader)
                 && self.files.local_files().contains_key(id)
-                && is_wanted(id)
+                && !self.has_file(device, id)
         })
     }
 
@@ -181,7 +188,6 @@ impl OpenWorkspace {
             lacks_by_receipt == Some(0)
                 && it.key == self.replica.control().current_key()
                 && it.holdings.includes(index)
-                && !self.has_own_file(|id| it.holdings.lacks_file(id))
         };
         PeerDevice {
             member,
@@ -189,6 +195,7 @@ impl OpenWorkspace {
             was_connected: seen.is_some(),
             last_seen: seen.map(|it| it.at).max(receipt.map(|it| it.written)),
             has_everything: unsent == 0
+                && !self.lacks_own_file(member, device)
                 && (seen.is_some_and(|it| it.complete_count == index.count())
                     || receipt.is_some_and(confirms_everything)),
             has_more: receipt

@@ -1,5 +1,8 @@
 //! Attached files in bundles: their selection for an export, and their import.
 
+use muster_base::ids::FileId;
+use muster_model::control::{Member, op::Role};
+
 use super::WorkspaceFiles;
 use crate::{
     format::{attachment::FileError, receipt::Holdings},
@@ -11,11 +14,21 @@ use crate::{
 const MAX_BYTES: u64 = 256 << 20;
 
 impl WorkspaceFiles {
-    /// Returns the local files that `known` doesn't list (all without it), small ones first. Damaged files are
-    /// left out.
-    pub fn pack_files(&self, known: Option<&Holdings>) -> PackedFiles {
-        let lacking =
-            self.local_files().iter().filter(|(id, _)| known.is_none_or(|it| it.lacks_file(id)));
+    /// Returns whether `reader` can open the file `id`. One that can't be opened here is carried for the facilitators.
+    fn is_meant_for(&self, id: &FileId, reader: &Member) -> bool {
+        match self.referenced_files().get(id) {
+            Some(reference) => reference.opens_for(reader),
+            None => reader.role >= Role::Facilitator,
+        }
+    }
+
+    /// Returns the local files that `reader` can open and `known` doesn't list, small ones first. `None` lifts either
+    /// condition. Damaged files are left out.
+    pub fn pack_files(&self, reader: Option<&Member>, known: Option<&Holdings>) -> PackedFiles {
+        let lacking = self.local_files().iter().filter(|(id, _)| {
+            reader.is_none_or(|it| self.is_meant_for(id, it))
+                && known.is_none_or(|it| it.lacks_file(id))
+        });
         let mut lacking: Vec<_> = lacking.map(|(id, len)| (*len, *id)).collect();
         lacking.sort_unstable();
         let mut files = Vec::new();

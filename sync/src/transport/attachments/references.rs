@@ -3,7 +3,11 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::ids::{FileId, MemberId, NodeId, ReviewId};
-use muster_model::snapshot::Workspace;
+use muster_model::{
+    content::summary::FileOrigin,
+    control::{Member, op::Role},
+    snapshot::Workspace,
+};
 use muster_scoring::answer::{
     AnswerState,
     evidence::{Evidence, FileRef},
@@ -18,11 +22,23 @@ pub struct FileReference {
     pub size: u64,
     /// Member who attached it; the first, if there are several.
     pub member: MemberId,
+    /// The entry with the most readers among those that refer to it.
+    origin: FileOrigin,
 }
 
 impl FileReference {
-    fn new(file: FileRef, member: MemberId) -> Self {
-        Self { size: file.size, file: Some(file), member }
+    fn new(file: FileRef, member: MemberId, origin: FileOrigin) -> Self {
+        Self { size: file.size, file: Some(file), member, origin }
+    }
+
+    /// Returns whether `reader` gets the key of the file.
+    pub fn opens_for(&self, reader: &Member) -> bool {
+        let is_facilitator = reader.role >= Role::Facilitator;
+        match self.origin {
+            FileOrigin::Check => true,
+            FileOrigin::Answer => is_facilitator || reader.id == self.member,
+            FileOrigin::Interview => is_facilitator,
+        }
     }
 }
 
@@ -43,7 +59,7 @@ struct LaneFiles {
     /// The answers that were searched: the lane's current ones, and those that count for the result (a late answer
     /// makes them differ). The lane is unchanged while both pointers are the same.
     answers: [LaneAnswers; 2],
-    files: Vec<FileRef>,
+    files: Vec<(FileRef, FileOrigin)>,
 }
 
 impl FileReferences {
@@ -51,12 +67,17 @@ impl FileReferences {
     pub(super) fn update_references(&mut self, workspace: &Workspace) -> bool {
         let mut previous_lanes = std::mem::take(&mut self.lanes);
         let mut references = BTreeMap::new();
+        let mut add = |id: FileId, reference: FileReference| {
+            let origin = reference.origin;
+            let first = references.entry(id).or_insert(reference);
+            first.origin = first.origin.min(origin);
+        };
         let (unread, read): (Vec<_>, Vec<_>) =
             workspace.reviews.values().partition(|it| it.is_unread());
         self.has_unread_reviews = !unread.is_empty();
         for review in read {
             for (member, file) in review.files_of_checks() {
-                references.entry(file.id).or_insert(FileReference::new(file, member));
+                add(file.id, FileReference::new(file, member, FileOrigin::Check));
             }
             for lane in review.lanes.values() {
                 let answers = [Arc::clone(&lane.answers), Arc::clone(&lane.counted)];
@@ -68,16 +89,17 @@ impl FileReferences {
                     Some(unchanged) => unchanged,
                     None => LaneFiles { files: find_files(&answers), answers },
                 };
-                for file in &lane_files.files {
-                    let reference = FileReference::new(file.clone(), lane.member);
-                    references.entry(file.id).or_insert(reference);
+                for (file, origin) in &lane_files.files {
+                    add(file.id, FileReference::new(file.clone(), lane.member, *origin));
                 }
                 self.lanes.insert(key, lane_files);
             }
         }
         for it in unread.iter().flat_map(|it| &it.summary).flat_map(|it| &it.files) {
-            let reference = FileReference { file: None, size: it.size, member: it.member };
-            references.entry(it.id).or_insert(reference);
+            add(
+                it.id,
+                FileReference { file: None, size: it.size, member: it.member, origin: it.origin },
+            );
         }
         let changed = references != self.references;
         self.references = references;
@@ -90,9 +112,14 @@ impl FileReferences {
 }
 
 /// Returns the files that answers refer to, also those of conflicting answers.
-fn find_files(answers: &[LaneAnswers; 2]) -> Vec<FileRef> {
+fn find_files(answers: &[LaneAnswers; 2]) -> Vec<(FileRef, FileOrigin)> {
     let states = answers.iter().flat_map(|it| it.values());
     let values = states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
-    let answers = values.filter_map(|it| it.answer.as_ref());
-    answers.flat_map(|it| &it.evidence).filter_map(Evidence::file_ref).collect()
+    let mut files = Vec::new();
+    for value in values {
+        let origin = if value.is_confidential { FileOrigin::Interview } else { FileOrigin::Answer };
+        let evidence = value.answer.iter().flat_map(|it| &it.evidence);
+        files.extend(evidence.filter_map(Evidence::file_ref).map(|it| (it, origin)));
+    }
+    files
 }

@@ -106,7 +106,12 @@ fn finish_saving(cx: &mut PageContext<'_, Drafts>, packed: PackedFile, path: Pat
     if !submissions.is_empty() {
         cx.send(NoteBundleSaved { workspace, submissions });
     }
-    let headline = tr!("bundles-saved", file = path.display().to_string());
+    let file = path.display().to_string();
+    if packed.file.left_out > 0 {
+        let headline = tr!("bundles-saved-without", file = file, n = packed.file.left_out);
+        return cx.show_failure(Advice::new(headline, tr!("bundles-saved-without-remedy")));
+    }
+    let headline = tr!("bundles-saved", file = file);
     cx.push_effect(Effect::ShowSavedFile(path, headline, sentence));
 }
 
