@@ -1,4 +1,4 @@
-//! Tests of attached files on the page Answer, and of unlocking a workspace on Home.
+//! Tests of attached files on the pages Answer and Discuss, and of unlocking a workspace on Home.
 
 use std::sync::Arc;
 
@@ -23,8 +23,8 @@ use muster_window::app::App;
 use super::{
     drop_file,
     fake_node::{self, FakeNode},
-    go_to, happens, open, press, press_anywhere, shows,
-    test_review::{MARA, TestReview, level, node_id},
+    go_to, happens, open, open_workspace_on, press, press_anywhere, shows,
+    test_review::{JONAS, MARA, TestReview, level, node_id},
     type_into,
 };
 
@@ -75,6 +75,23 @@ fn an_attached_file_can_be_saved_or_removed_without_losing_typed_evidence() {
     let last = requested.last().unwrap();
     assert!(last.contains("in the safe") && last.contains("runs (log)"), "{last}");
     assert!(!last.contains("minutes.pdf"), "{last}");
+}
+
+#[test]
+fn a_facilitator_opens_a_colleagues_file_beside_the_answer() {
+    let mut node_state = TestReview::begin(Secrecy::Open, ReviewState::Revealed)
+        .answer(JONAS, "leadership.ownership", answer_with_evidence())
+        .node_state();
+    for synced in node_state.workspaces.values_mut() {
+        let here = FileAvailability { status: FileStatus::Here, online_holders: [].into() };
+        Arc::make_mut(synced).sync.files = Arc::new([(FILE_ID, here)].into());
+    }
+    let (mut window, fake_node) = open(node_state);
+    open_workspace_on(&mut window, Screen::Discuss);
+    press(&mut window, "All questions");
+    super::assert_fits(&window);
+    press_anywhere(&mut window, &format!("Open {FILE_LABEL}"));
+    assert!(fake_node.requested().pop().unwrap().contains("OpenFile"));
 }
 
 #[test]

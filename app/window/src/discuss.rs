@@ -24,7 +24,7 @@ use muster_sync::node::state::SyncedWorkspace;
 use self::grid::data::NameDisplay;
 use crate::{
     command::Effect,
-    page::{PageContext, keys, memo::PageMemo, question_list::QuestionScroll, rights},
+    page::{PageContext, evidence, keys, memo::PageMemo, question_list::QuestionScroll, rights},
     theme::{self, icon},
     widgets::{Button, layout, picker, text},
 };
@@ -139,6 +139,7 @@ pub(crate) fn show_checks(cx: &mut PageContext<'_, Drafts>) {
 /// Draws Discuss.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     handle_keys(ui, cx);
+    evidence::poll_file_tasks(ui.ctx(), cx);
     if std::mem::take(&mut cx.drafts.page.checks.is_requested) {
         cx.drafts.page.tab = DiscussTab::Checks;
     }

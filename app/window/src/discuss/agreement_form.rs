@@ -205,7 +205,7 @@ fn draw_details(
     if let Some(last) = &card.last_agreement {
         text::small(ui, &tr!("agree-last-time", told = last));
     }
-    grid::draw_answers(ui, &card.comparison);
+    grid::draw_answers(ui, cx, &card.comparison);
     let read_only = cx.read_only().map(labels::capitalize);
     draw_comments(ui, cx, card, &question.place, read_only.as_deref());
 }

@@ -184,7 +184,6 @@ pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<SyncedWorkspace>) {
     let Some(shown) = cx.shown() else { return };
     let ShownReview { review, framework, .. } = shown;
-    evidence::poll_file_tasks(ui.ctx(), cx);
     if let Some(form) = cx.drafts.page.checks.forms.get(&review.id).cloned() {
         return draw_form(ui, cx, shown, form);
     }

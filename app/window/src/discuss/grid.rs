@@ -347,7 +347,7 @@ fn draw_detail(
                 draw_check_button(ui, cx, id);
             });
         }
-        draw_answers(ui, card);
+        draw_answers(ui, cx, card);
         if let Some(id) = id {
             draw_action_button(ui, cx, id);
         }
@@ -358,9 +358,9 @@ fn draw_detail(
 const MAX_FULLY_DRAWN: usize = 16;
 
 /// Draws each answer to the question of `card`.
-pub(crate) fn draw_answers(ui: &mut Ui, card: &GridCard) {
+pub(crate) fn draw_answers<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, card: &GridCard) {
     if card.answers.len() <= MAX_FULLY_DRAWN {
-        return card.answers.iter().for_each(|it| draw_answer(ui, it));
+        return card.answers.iter().for_each(|it| draw_answer(ui, cx, it));
     }
     // The height of an answer depends on its text, and is known after it was drawn once.
     let width = ui.available_width();
@@ -373,7 +373,7 @@ pub(crate) fn draw_answers(ui: &mut Ui, card: &GridCard) {
             ui.add_space(*height);
             continue;
         }
-        *height = ui.scope(|ui| draw_answer(ui, it)).response.rect.height();
+        *height = ui.scope(|ui| draw_answer(ui, cx, it)).response.rect.height();
     }
     ui.data_mut(|it| it.insert_temp(id, heights));
 }

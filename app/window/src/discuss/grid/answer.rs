@@ -8,6 +8,7 @@ use muster_core::text::{
 
 use super::data::GridAnswer;
 use crate::{
+    page::{PageContext, evidence},
     theme::icon,
     widgets::{
         layout,
@@ -18,7 +19,7 @@ use crate::{
 };
 
 /// Draws the answer of one person.
-pub(super) fn draw_answer(ui: &mut Ui, answer: &GridAnswer) {
+pub(super) fn draw_answer<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, answer: &GridAnswer) {
     layout::rule(ui);
     ui.horizontal_top(|ui| {
         let PersonLabel { name, seniority, .. } = &answer.who;
@@ -42,6 +43,9 @@ pub(super) fn draw_answer(ui: &mut Ui, answer: &GridAnswer) {
                 format!("{who} · {}", answer.basis)
             };
             text::small(ui, &line);
+            for (by, file) in &answer.files {
+                ui.horizontal_wrapped(|ui| evidence::ui(ui, cx, *by, file));
+            }
         });
     });
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::ids::{NodeId, OptionId};
+use muster_base::ids::{MemberId, NodeId, OptionId};
 use muster_core::{
     collect::{file_status, participation, recording},
     discuss::discussion::{AgreementState, agreement_state, describe_disagreement},
@@ -18,7 +18,7 @@ use muster_model::snapshot::{
 };
 use muster_scoring::{
     advice::disagreement::Disagreement,
-    answer::{Answer, AnswerValue, judgement::Decision},
+    answer::{Answer, AnswerValue, evidence::Evidence, judgement::Decision},
     framework::{Framework, Node},
 };
 
@@ -130,6 +130,8 @@ pub struct GridAnswer {
     pub text: String,
     /// Basis and evidence, after the route of a guest's answer.
     pub basis: String,
+    /// Attached files, with the respondent. While names are hidden, `basis` lists them instead, as their status names people.
+    pub files: Vec<(MemberId, Evidence)>,
     /// Position of the level, if the answer is one.
     pub level: Option<usize>,
     /// The comment in quotation marks, and the evidence, on one line; may be empty.
@@ -401,6 +403,7 @@ fn compare_answer(
             who,
             text,
             basis: tr!("notes-note").to_owned(),
+            files: Vec::new(),
             level: None,
             words: if is_private {
                 format!("{} · {words}", tr!("notes-private-mark"))
@@ -415,8 +418,12 @@ fn compare_answer(
     let level = chosen_option(answer).and_then(|it| labels::level_at(framework, node, it));
     let mut basis = Vec::from_iter(describe_recording(workspace, answer, names));
     basis.push(labels::describe_basis(answer.basis, &answer.evidence));
-    let evidence = || answer.evidence.iter().map(file_status::describe_evidence);
-    basis.extend(evidence());
+    let evidence = answer.evidence.iter().map(file_status::describe_evidence);
+    let (files, listed): (Vec<_>, Vec<_>) = answer
+        .evidence
+        .iter()
+        .partition(|it| names == NameDisplay::Shown && it.file_ref().is_some());
+    basis.extend(listed.into_iter().map(file_status::describe_evidence));
     let comment = quote_on_one_line(&answer.note);
     let changed_by =
         answer.recording.filter(|_| names == NameDisplay::Shown).and_then(|it| it.changed_by);
@@ -424,13 +431,14 @@ fn compare_answer(
         changed_by.map(|it| recording::describe_change(&labels::member_name(workspace, it)));
     let is_private = version.is_some_and(has_private_text);
     let mark = is_private.then(|| tr!("notes-private-mark").to_owned());
-    let words: Vec<_> = mark.into_iter().chain(change).chain(comment).chain(evidence()).collect();
+    let words: Vec<_> = mark.into_iter().chain(change).chain(comment).chain(evidence).collect();
     Some(GridAnswer {
         level: level.map(|(position, _)| position),
         words: words.join(" · "),
         who,
         text: labels::describe_statement(framework, node, &answer.value),
         basis: basis.join(" · "),
+        files: files.into_iter().map(|it| (lane.member, it.clone())).collect(),
         note: answer.note.clone(),
         is_private,
         late: lane.late.contains(&node.id),
