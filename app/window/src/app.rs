@@ -439,6 +439,11 @@ impl App {
     fn handle_event(&mut self, event: NodeEvent, now: f64) {
         match event {
             NodeEvent::JoinRequested { workspace, name, admitted, .. } => {
+                let synced = self.node_state.workspaces.get(&workspace);
+                if !admitted && synced.is_some_and(|it| !it.workspace.is_facilitating()) {
+                    // Only facilitators decide.
+                    return;
+                }
                 let (headline, remedy) = if admitted {
                     (tr!("shell-joined", name = name), "")
                 } else {
