@@ -6,7 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
-use muster_base::version::OtherFormat;
+use muster_base::{time::Timestamp, version::OtherFormat};
 use muster_core::navigation::screen::Screen;
 use muster_model::control::{
     ReviewState,
@@ -107,6 +107,30 @@ fn blind_collecting_counts_the_devices_that_have_all_known_changes() {
         let test = TestReview::begin(Secrecy::Blind, ReviewState::Open);
         let state = online(test, |sync| peer(sync, 1).has_more = has_more);
         assert!(shows(&open_on(Screen::Collect, state), line), "{line}");
+    }
+}
+
+#[test]
+fn after_three_days_without_news_the_line_gives_the_day_of_the_last_contact() {
+    for role in [Role::Owner, Role::Respondent] {
+        for (lead_hours, colleague_hours) in [(71, 72), (72, 1), (72, 4_000)] {
+            let mut test = TestReview::begin(Secrecy::Open, ReviewState::Closed);
+            set_own_role(&mut test.workspace, role);
+            let lead = person(&test.workspace, JONAS);
+            test.workspace.members.get_mut(&lead).unwrap().role = Role::Owner;
+            let state = online(test, |sync| {
+                for peer in sync.peers.values_mut() {
+                    let hours = if peer.member == lead { lead_hours } else { colleague_hours };
+                    peer.online = false;
+                    peer.last_seen = Some(Timestamp(NOW.0 - hours * 3_600_000));
+                }
+            });
+            let window = open_on(Screen::Result, state);
+            let has_news = lead_hours < 72 || role == Role::Owner && colleague_hours < 72;
+            let case = format!("{role:?} {lead_hours} {colleague_hours}");
+            assert_eq!(shows_text(&window, "Last synced "), !has_news, "{case}");
+            assert_eq!(shows_text(&window, "of 4 devices"), has_news, "{case}");
+        }
     }
 }
 

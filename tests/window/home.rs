@@ -186,6 +186,24 @@ fn a_respondent_is_told_of_an_overdue_review_instead_of_nothing_being_due() {
 }
 
 #[test]
+fn a_respondents_answers_are_due_until_they_are_sent_whatever_the_due_date() {
+    let in_a_month = Timestamp(fake_node::NOW.0 + 30 * 24 * 3_600_000).date();
+    for due in [None, Some(in_a_month)] {
+        for is_sent in [false, true] {
+            let mut test = TestReview::begin(Secrecy::Blind, ReviewState::Open);
+            fake_node::set_own_role(&mut test.workspace, Role::Respondent);
+            test.review.due = due;
+            let lane = test.review.lanes.get_mut(&test.workspace.me.unwrap()).unwrap();
+            lane.submitted = is_sent.then(|| (fake_node::NOW, Vec::new()));
+            let (mut window, _) = open(test.node_state());
+            go_to(&mut window, Screen::Home);
+            assert_eq!(shows(&window, "Nothing is due for you."), is_sent, "{due:?}");
+            assert_eq!(super::shows_text(&window, "calendar"), due.is_some() && !is_sent);
+        }
+    }
+}
+
+#[test]
 fn findings_are_counted_without_a_rating() {
     let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     let (mut window, _) = open(review.answer(MARA, "leadership.ownership", level(1)).node_state());

@@ -21,6 +21,7 @@ state-only-here = { $n ->
 }
 state-same-result = Gleiches Ergebnis auf { $n } von { $of } Geräten
 state-up-to-date = { $n } von { $of } Geräten aktuell
+state-last-synced = Zuletzt abgeglichen am { $day }
 state-device-same = Gleiches Ergebnis
 state-device-current = Aktuell
 state-device-unconfirmed = Noch nicht bestätigt

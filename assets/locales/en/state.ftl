@@ -21,6 +21,7 @@ state-only-here = { $n ->
 }
 state-same-result = Same result on { $n } of { $of } devices
 state-up-to-date = { $n } of { $of } devices up to date
+state-last-synced = Last synced { $day }
 state-device-same = Same result
 state-device-current = Up to date
 state-device-unconfirmed = Not confirmed yet

@@ -383,7 +383,10 @@ fn the_action_of_a_former_member_needs_an_owner_instead_of_a_status() {
     let Team { ana, .. } = &Team::new(&["--open"]);
     let today = muster_system::local_time::today();
     ana.ok(&["--offline", "action", "add", "Hire", "--owner", "Ben", "--due", &today.to_string()]);
-    let step = || own_dates([ana.snapshot().workspace.as_ref()], today)[0].step;
+    let step = || {
+        let dates = own_dates([ana.snapshot().workspace.as_ref()], today);
+        dates.iter().find(|it| it.title == "Hire").unwrap().step
+    };
     assert!(matches!(step(), Some(DueStep::AskForStatus(_))));
     ana.ok(&["--offline", "member", "remove", "Ben", "--yes"]);
     assert_eq!(step(), Some(DueStep::ChooseOwner));

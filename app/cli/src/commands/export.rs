@@ -226,7 +226,8 @@ async fn export_dates(
     session.node().load_all().await?;
     let node_state = session.node_state();
     let workspaces = node_state.workspaces.values().map(|it| it.workspace.as_ref());
-    let dates = dates::calendar_dates(workspaces, local_time::today());
+    let mut dates = dates::calendar_dates(workspaces, local_time::today());
+    dates.retain(|it| it.has_deadline);
     if dates.is_empty() {
         return Err(Failure::failed(
             tr!("home-no-dates"),

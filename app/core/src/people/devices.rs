@@ -14,7 +14,10 @@ use serde::Serialize;
 
 use crate::{
     people::{members::peers, updates},
-    setup::{folder, silence::Silence},
+    setup::{
+        folder,
+        silence::{Silence, format_day_of},
+    },
     text::i18n::tr,
 };
 
@@ -25,6 +28,9 @@ pub struct DeviceAgreement {
     pub fingerprint: Option<String>,
     /// This device, then the others in the order in which their members joined.
     pub devices: Vec<ComparedDevice>,
+    /// Time of the last contact, if it is too long ago for any other device to count.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_synced: Option<Timestamp>,
 }
 
 /// A member's device.
@@ -104,13 +110,15 @@ impl DeviceAgreement {
         let is_finished = result.is_some() && recent.is_some_and(|it| !it.can_be_amended());
         let is_behind = sync.peers.values().any(|it| it.has_more);
         let silence = Silence { workspace, sync, now };
+        let last_synced = silence.out_of_touch_since();
         let mut members: Vec<&Member> = workspace.members.values().collect();
         members.retain(|it| it.removed.is_none() && !it.guest);
         members.sort_by_key(|it| it.seniority);
         let mut devices = Vec::new();
         for member in members {
             // Their last report proves little if newer ones may not be arriving.
-            let is_in_doubt = folder::has_moved(sync)
+            let is_in_doubt = last_synced.is_some()
+                || folder::has_moved(sync)
                 || workspace
                     .reviews
                     .values()
@@ -142,7 +150,7 @@ impl DeviceAgreement {
         }
         devices.sort_by_key(|it| it.route != DeviceRoute::ThisDevice);
         let fingerprint = result.map(|(_, it)| it.to_owned());
-        (devices.len() > 1).then_some(Self { fingerprint, devices })
+        (devices.len() > 1).then_some(Self { fingerprint, devices, last_synced })
     }
 
     /// Returns whether all devices agree.
@@ -150,10 +158,12 @@ impl DeviceAgreement {
         self.devices.iter().all(|it| it.agrees)
     }
 
-    /// Returns the status line: `Same result on 4 of 4 devices`.
+    /// Returns the status line: `Same result on 4 of 4 devices`, or the day of the last contact.
     pub fn headline(&self) -> String {
         let (n, of) = (self.devices.iter().filter(|it| it.agrees).count(), self.devices.len());
-        if self.fingerprint.is_some() {
+        if let Some(time) = self.last_synced {
+            tr!("state-last-synced", day = format_day_of(time))
+        } else if self.fingerprint.is_some() {
             tr!("state-same-result", n = n, of = of)
         } else {
             tr!("state-up-to-date", n = n, of = of)

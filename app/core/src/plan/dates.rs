@@ -66,6 +66,9 @@ pub struct DatedItem {
     pub review: ReviewId,
     pub subject: DatedSubject,
     pub day: Date,
+    /// False for answers that are awaited without a due date. Their `day` is today, and calendars leave them out.
+    #[serde(skip)]
+    pub has_deadline: bool,
     /// Days until then; negative once it has passed.
     pub days: i64,
     pub title: String,
@@ -89,14 +92,15 @@ pub struct DatedItem {
 }
 
 impl DatedItem {
-    /// Returns whether it is overdue, or due within a week.
+    /// Returns whether it is overdue, or due within a week. The user's own answers are due from the start.
     pub fn is_due(&self) -> bool {
-        self.days < DUE_DAYS
+        self.days < DUE_DAYS || self.step == Some(DueStep::Answer)
     }
 
     /// Describes the day as seen from today: “12 days overdue”, “Today”, “Wednesday”.
     pub fn describe_day(&self) -> String {
         match self.days {
+            _ if !self.has_deadline => tr!("home-waiting-for-you").to_owned(),
             ..0 => tr!("plan-days-overdue", n = -self.days),
             0 => tr!("home-today").to_owned(),
             1..DUE_DAYS => weekday(self.day).to_owned(),
@@ -153,6 +157,7 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
         review: review.id,
         subject,
         day,
+        has_deadline: true,
         days: day.days_since_epoch() - today.days_since_epoch(),
         title: title.to_owned(),
         site: site.clone(),
@@ -185,9 +190,16 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
             ..item(subject(action.id), day, &action.title, action_step(workspace, action))
         });
     }
-    if let (ReviewState::Open, Some(day)) = (review.state, review.due) {
-        let title = tr!("home-answers-due", review = &review.title);
-        items.push(item(DatedSubject::Answers, day, &title, answering_step(workspace, review)));
+    if review.state == ReviewState::Open {
+        let step = answering_step(workspace, review);
+        let is_awaited = step == Some(DueStep::Answer) && !workspace.is_alone();
+        if let Some(day) = review.due.or(is_awaited.then_some(today)) {
+            let title = tr!("home-answers-due", review = &review.title);
+            items.push(DatedItem {
+                has_deadline: review.due.is_some(),
+                ..item(DatedSubject::Answers, day, &title, step)
+            });
+        }
     }
     if let Some(day) = next_review_day(workspace, review, today) {
         let step = workspace.is_facilitating().then_some(DueStep::StartReview);

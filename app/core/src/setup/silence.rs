@@ -9,7 +9,7 @@ use muster_model::{
 };
 use muster_sync::{
     node::state::{
-        FolderStatus, SyncState,
+        FolderStatus, PeerDevice, SyncState,
         delivery::{DeliveryStage, is_facilitator},
     },
     transport::folder::FolderKind,
@@ -24,8 +24,6 @@ use crate::{
 
 /// Time without a receipt after which Muster no longer assumes that changes travel. It is longer than a weekend.
 const MAX_SILENCE_MS: u64 = 3 * 24 * 3_600_000;
-/// Time without a sign of a member after which they may have gone. It is longer than a holiday.
-const MAX_ABSENCE_MS: u64 = 30 * 24 * 3_600_000;
 
 fn is_long_ago(then: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(then.0) >= MAX_SILENCE_MS
@@ -55,10 +53,7 @@ impl<'a> Silence<'a> {
 
     /// Returns the time of the last report by any other user of a folder, if that is long ago.
     pub fn folder_silent_since(self, status: &FolderStatus) -> Option<Timestamp> {
-        let users = status.devices.iter().filter_map(|it| self.sync.peers.get(it));
-        let last =
-            users.filter_map(|it| if it.online { Some(self.now) } else { it.last_seen }).max()?;
-        is_long_ago(last, self.now).then_some(last)
+        self.silent_since(status.devices.iter().filter_map(|it| self.sync.peers.get(it)))
     }
 
     /// Returns the time since which nothing has come from `member`, if that is long ago and the user collects their
@@ -88,20 +83,22 @@ impl<'a> Silence<'a> {
         Some(last)
     }
 
-    /// Returns whether the user can't lead a review, and nothing has come for a month from anybody who can.
-    pub fn is_leaderless(self) -> bool {
-        let is_recent = |then: Timestamp| self.now.0.saturating_sub(then.0) < MAX_ABSENCE_MS;
-        let is_active = |member: &Member| {
-            peers(self.sync, member).any(|it| it.online || it.last_seen.is_some_and(is_recent))
-                || self
-                    .workspace
-                    .events
-                    .iter()
-                    .any(|it| it.by == Some(member.id) && is_recent(it.at))
-        };
-        let mut members = self.workspace.members.values();
-        !self.workspace.is_facilitating()
-            && !members.any(|it| self.is_colleague(it) && is_facilitator(it) && is_active(it))
+    /// Returns the time of the last report by another device, if that is long ago. For a user who can't lead a review, only
+    /// facilitators count, because the news comes from them.
+    pub fn out_of_touch_since(self) -> Option<Timestamp> {
+        let sources = self
+            .workspace
+            .members
+            .values()
+            .filter(|it| self.workspace.is_facilitating() || is_facilitator(it));
+        self.silent_since(sources.flat_map(|it| peers(self.sync, it)))
+    }
+
+    /// Returns the time of the last report by any of `devices`, if that is long ago.
+    fn silent_since(self, devices: impl Iterator<Item = &'a PeerDevice>) -> Option<Timestamp> {
+        let last =
+            devices.filter_map(|it| if it.online { Some(self.now) } else { it.last_seen }).max()?;
+        is_long_ago(last, self.now).then_some(last)
     }
 
     /// Returns [`Self::member_silent_since`] for all members.

@@ -23,7 +23,7 @@ use muster_model::content::action::ActionState;
 /// Maximum length of a line in bytes, without the line break.
 const MAX_LINE: usize = 75;
 
-/// Writes a calendar with an entry for each of `dates`.
+/// Writes a calendar with an entry for each of `dates` that has a deadline.
 pub fn write_dates(dates: &[DatedItem]) -> String {
     write_calendar(&[], dates, "Muster")
 }
@@ -40,7 +40,7 @@ pub(super) fn write_calendar(actions: &[PlanAction], dates: &[DatedItem], title:
         write_task(&mut out, it);
     }
     // A workspace that was continued shares actions with its origin. The one that changed last counts.
-    let mut dates: Vec<&DatedItem> = dates.iter().collect();
+    let mut dates: Vec<&DatedItem> = dates.iter().filter(|it| it.has_deadline).collect();
     dates.sort_by_key(|it| it.changed);
     let by_id: BTreeMap<_, _> = dates.into_iter().map(|it| (entry_id(it), it)).collect();
     for (id, item) in by_id {

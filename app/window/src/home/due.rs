@@ -6,7 +6,6 @@ use muster_core::{
     import::file_kind::client_file_name,
     navigation::screen::Screen,
     plan::dates::{DatedItem, DueStep, awaits_next_review},
-    setup::silence::Silence,
     text::{advice::Advice, i18n::tr},
 };
 use muster_model::{
@@ -37,7 +36,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
     let rows: Vec<_> = agenda.dates.iter().filter(|it| it.is_due()).collect();
     let mut saves = false;
     let calendar = |ui: &mut Ui| {
-        let has_dates = !agenda.dates.is_empty() || !agenda.closed.is_empty();
+        let has_dates = agenda.dates.iter().any(|it| it.has_deadline) || !agenda.closed.is_empty();
         saves = has_dates && Button::link(tr!("home-calendar")).ui(ui).clicked();
     };
     layout::section_with_actions(ui, tr!("home-due"), calendar, |ui| {
@@ -80,8 +79,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
     }
 }
 
-/// Names the overdue reviews that others have to start, with the way out if they are gone. Returns whether there are any.
-fn draw_awaited_reviews(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) -> bool {
+/// Names the overdue reviews that others have to start. Returns whether there are any.
+fn draw_awaited_reviews(ui: &mut Ui, cx: &PageContext<'_, HomeDraft>) -> bool {
     let (today, all) = (local_time::local_day(cx.now), &cx.node_state.workspaces);
     let waiting: Vec<_> = all
         .values()
@@ -89,16 +88,7 @@ fn draw_awaited_reviews(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) -> boo
         .filter(|old| !all.values().any(|new| old.workspace.is_continued_in(&new.workspace)))
         .collect();
     for synced in &waiting {
-        let workspace = &synced.workspace;
-        text::body(ui, &tr!("home-review-awaited", name = &workspace.name));
-        let silence = Silence { workspace, sync: &synced.sync, now: cx.now };
-        if silence.is_leaderless() && !workspace.continuation().reviews.is_empty() {
-            text::small(ui, tr!("home-leaderless"));
-            if Button::link(tr!("continue-offer")).ui(ui).clicked() {
-                cx.effects.extend([Effect::Open(workspace.id), Effect::Go(Screen::Home)]);
-                cx.route(Route::ContinueWorkspace);
-            }
-        }
+        text::body(ui, &tr!("home-review-awaited", name = &synced.workspace.name));
     }
     !waiting.is_empty()
 }
