@@ -98,7 +98,8 @@ fn a_sync_file_for_a_member_brings_the_same_files_as_a_connection() {
         if is_facilitator {
             team.ana.promote(&["Cleo"]);
         }
-        let (by_file, by_connection) = (team.copy(), team.copy());
+        let by_file = team.copy();
+        let by_connection = team.copy();
         let path = by_file.ana.dir.join("cleo.bundle");
         by_file.ana.ok(&["--offline", "export", path.to_str().unwrap(), "--for", "Cleo"]);
         by_file.cleo.ok(&["--offline", "import", path.to_str().unwrap()]);
@@ -122,7 +123,8 @@ fn answers_are_not_delivered_until_their_file_is() {
     };
 
     // The first connection carries the answers alone, like one that ends early.
-    let (stored, aside) = (stored_files(ben).remove(0), ben.dir.join("aside"));
+    let stored = stored_files(ben).remove(0);
+    let aside = ben.dir.join("aside");
     fs::rename(&stored, &aside).unwrap();
     ben.sync_with(ana);
     fs::rename(&aside, &stored).unwrap();
