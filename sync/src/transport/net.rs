@@ -129,6 +129,8 @@ pub struct NetworkEndpoint {
     incoming: Mutex<mpsc::Receiver<IncomingConnection>>,
     discovered: Mutex<mpsc::Receiver<[u8; 32]>>,
     discovered_sender: mpsc::Sender<[u8; 32]>,
+    /// Tells the tasks for discovery to search this network again.
+    searches: watch::Sender<()>,
     /// Receivers are notified of new addresses too.
     health: watch::Sender<NetworkHealth>,
     tasks: Mutex<JoinSet<()>>,
@@ -161,6 +163,7 @@ impl NetworkEndpoint {
             relays,
             discovered: Mutex::new(discovered),
             discovered_sender,
+            searches: watch::Sender::new(()),
             endpoint,
             policy,
             addresses,
@@ -223,6 +226,7 @@ impl NetworkEndpoint {
     /// Reads the state of the network again, after a suspension or a change of network.
     pub async fn refresh_network(&self) {
         self.endpoint.network_change().await;
+        self.search_again();
     }
 
     /// Sets the endpoints that may open a sync connection. Others are rejected before any of their data is read. The

@@ -6,6 +6,7 @@ use std::{
 };
 
 use muster_base::ids::WorkspaceId;
+use muster_model::control::Member;
 use tokio::task::{AbortHandle, JoinSet};
 
 use super::{LinkId, OpenWorkspace, RequestStamp, switches::RelayTrial};
@@ -19,7 +20,10 @@ use crate::{
         command::CommandError,
         context::{NetworkEvent, NodeContext},
         gossip,
-        state::NodeEvent,
+        state::{
+            NodeEvent,
+            delivery::{DeliveryStage, is_facilitator},
+        },
     },
     store::FileLock,
     transport::{
@@ -45,6 +49,8 @@ pub(in crate::node) struct NetworkState {
     address: DeviceAddress,
     /// Health that was last reported.
     health: NetworkHealth,
+    /// Whether a relay was connected, and none has failed since. It stays set while iroh moves to a nearer one.
+    has_relay: bool,
     /// The other members' devices when the network started.
     pub(super) initial_members: BTreeSet<[u8; 32]>,
     /// Devices that turned this one away as a stranger, and get an introduction with the next dial.
@@ -130,9 +136,11 @@ impl OpenWorkspace {
         self.store_own_address(&address)?;
         let mut tasks = JoinSet::new();
         tasks.spawn(forward_events(self.id(), Arc::clone(&net), self.context.clone()));
+        let peers = PeerTable::new(address.endpoint, randomness::random_seed());
         self.network = Some(NetworkState {
             net,
-            peers: PeerTable::new(address.endpoint, randomness::random_seed()),
+            peers: if self.mode.uses_relay() { peers.with_relay() } else { peers },
+            has_relay: false,
             dials: BTreeMap::new(),
             discovery_names: BTreeSet::new(),
             address,
@@ -198,6 +206,19 @@ impl OpenWorkspace {
         }
     }
 
+    /// Tells the peer table which devices the user's admission or answers wait for.
+    pub(super) fn update_awaited_peers(&mut self) {
+        let mut awaited = self.hosts().unwrap_or_default();
+        let mut stages = self.synced.sync.deliveries.values().map(|it| it.stage);
+        if stages.any(|it| !matches!(it, DeliveryStage::Delivered | DeliveryStage::InFolder)) {
+            let facilitators = self.workspace.members.values().filter(|it| is_facilitator(it));
+            awaited.extend(facilitators.flat_map(Member::own_devices).map(|it| it.endpoint));
+        }
+        if let Some(network) = &mut self.network {
+            network.peers.set_awaited(self.context.now(), awaited);
+        }
+    }
+
     /// Sends the addresses of all known devices to one peer.
     pub(super) fn gossip_to(&mut self, link: LinkId) {
         let Some(network) = &self.network else { return };
@@ -221,15 +242,18 @@ impl OpenWorkspace {
             if !self.is_member_endpoint(&endpoint) {
                 continue;
             }
+            // Gossip repeats the addresses of absent devices too, so it doesn't shorten the wait for a known one.
+            let is_known = self.addresses.contains_key(&endpoint);
             match self.add_address(address) {
+                Ok(()) if is_known => {}
                 Ok(()) => self.handle_peer_input(PeerInput::MayBeReachable(endpoint)),
                 Err(err) => tracing::warn!(%err, "an address could not be remembered"),
             }
         }
     }
 
-    /// Reports a new network problem or status of the relay. If this device's address changed, stores it, tells connected
-    /// peers, and dials disconnected ones again. They are also dialled once the relay is connected.
+    /// Reports a new network problem or status of the relay. If this device's address changed, stores it and tells
+    /// connected peers. The others are dialled again in a new network, and once a relay can be reached.
     pub(super) fn address_changed(&mut self) {
         self.has_changed = true;
         let Some(network) = &mut self.network else { return };
@@ -237,6 +261,17 @@ impl OpenWorkspace {
         let before = std::mem::replace(&mut network.health, health.clone());
         let address = network.net.address();
         let is_new_address = network.address != address;
+        let is_in_new_network = address
+            .sockets
+            .iter()
+            .any(|new| network.address.sockets.iter().all(|old| old.ip() != new.ip()));
+        let has_gained_relay = health.relay == RelayStatus::Connected && !network.has_relay;
+        if health.relay != RelayStatus::Connecting {
+            network.has_relay = health.relay == RelayStatus::Connected;
+        }
+        if is_in_new_network {
+            network.net.search_again();
+        }
         network.address.clone_from(&address);
         if let Some(problem) = health.problem.filter(|it| Some(it) != before.problem.as_ref()) {
             self.warn(problem);
@@ -244,15 +279,14 @@ impl OpenWorkspace {
         let status = health.relay;
         if status != before.relay && status != RelayStatus::Connecting {
             self.context.send_event(NodeEvent::Relay { workspace: self.id(), status });
-            if status == RelayStatus::Connected {
-                self.handle_peer_input(PeerInput::NetworkChanged);
-            }
         }
         if is_new_address {
             if let Err(err) = self.store_own_address(&address) {
                 tracing::warn!(%err, "the own address could not be remembered");
             }
             self.gossip_to_all();
+        }
+        if is_in_new_network || has_gained_relay {
             self.handle_peer_input(PeerInput::NetworkChanged);
         }
     }

@@ -60,6 +60,7 @@ impl OpenWorkspace {
             if !state.is_same(&self.synced) {
                 self.synced = Arc::new(state);
             }
+            self.update_awaited_peers();
         }
         self.send_receipts();
     }

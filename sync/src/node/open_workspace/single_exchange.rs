@@ -84,6 +84,7 @@ impl OpenWorkspace {
         let Some(network) = &mut self.network else {
             return send_reply(reply_sender, Err(self.reason_offline()));
         };
+        network.net.search_again();
         let actions = network.peers.begin_dialling_all(now, &order);
         self.pending_replies.wait_for_idle(reply_sender, now, time_limit, search);
         self.note_connected_members();

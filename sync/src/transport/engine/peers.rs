@@ -1,7 +1,9 @@
 //! Decides which devices to dial and which connections to keep.
 //!
-//! Normally up to six random devices are dialled, plus up to ten on the local network (*nearby*). After each failure
-//! the wait before the next attempt doubles. A one-off exchange (`muster sync`) dials all known devices instead.
+//! Normally up to six random devices are dialled, plus up to ten on the local network (*nearby*). Every device
+//! dials the others when it wakes, so an absent one is tried again only briefly, and then half-hourly. A device that the
+//! user's answers or admission wait for is *awaited*, and is dialled every two minutes.
+//! A one-off exchange (`muster sync`) dials all known devices instead.
 //!
 //! A peer keeps one link to each device, so a computer and its copy *displace* each other. Both notice that, and each
 //! takes the link back as soon as it has something to send.
@@ -9,7 +11,10 @@
 //! A device is identified by its iroh endpoint key. A *link* is an open connection. The caller numbers the links,
 //! reports their state, and passes only members' devices: this module doesn't control access.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use super::seeded_rng::SeededRng;
 use crate::transport::engine::wire::DisconnectReason;
@@ -24,7 +29,11 @@ pub const MAX_INCOMING: usize = 32;
 pub const MAX_DIALLING_ALL: usize = 64;
 
 const MIN_WAIT: Duration = Duration::from_secs(1);
-const MAX_WAIT: Duration = Duration::from_mins(1);
+/// Number of retries whose wait doubles from [`MIN_WAIT`] on. Together they span two minutes.
+const QUICK_RETRIES: u32 = 7;
+/// Wait after those retries for an awaited device, and for any other.
+const AWAITED_WAIT: Duration = Duration::from_mins(2);
+const IDLE_WAIT: Duration = Duration::from_mins(30);
 /// Age from which a link counts as stable. If a stable link breaks, the backoff starts at `MIN_WAIT` again.
 const STABLE_AFTER: Duration = Duration::from_secs(30);
 /// If an incoming and an outgoing link to one device open within this time, both sides are assumed to have dialled
@@ -92,6 +101,9 @@ pub enum PeerAction {
 pub struct PeerTable {
     me: EndpointKey,
     known: BTreeMap<EndpointKey, KnownPeer>,
+    awaited: BTreeSet<EndpointKey>,
+    /// Whether dials go through relays, where each failed one costs some 60 kB.
+    uses_relay: bool,
     rng: SeededRng,
     /// Number of recent displacements at each device, and the time of the last one.
     displacements: BTreeMap<EndpointKey, (u32, Duration)>,
@@ -105,6 +117,8 @@ struct KnownPeer {
     state: PeerState,
     /// Whether it was found on this network, and no attempt to dial it has failed since.
     is_nearby: bool,
+    /// Whether it has been connected since its quick retries last ran out.
+    was_linked: bool,
 }
 
 impl KnownPeer {
@@ -137,10 +151,30 @@ impl PeerTable {
         Self {
             me,
             known: BTreeMap::new(),
+            awaited: BTreeSet::new(),
+            uses_relay: false,
             rng: SeededRng::new(seed),
             displacements: BTreeMap::new(),
             dial_order: None,
         }
+    }
+
+    /// Returns the table for a network with relays. A device that wasn't connected gets only one quick retry there.
+    #[must_use]
+    pub fn with_relay(self) -> Self {
+        Self { uses_relay: true, ..self }
+    }
+
+    /// Sets the awaited devices. Those that are new among them are dialled soon.
+    pub fn set_awaited(&mut self, now: Duration, awaited: BTreeSet<EndpointKey>) {
+        for endpoint in awaited.difference(&self.awaited) {
+            if let Some(KnownPeer { state: PeerState::Waiting { until }, .. }) =
+                self.known.get_mut(endpoint)
+            {
+                *until = now;
+            }
+        }
+        self.awaited = awaited;
     }
 
     /// Processes an input and returns the resulting actions.
@@ -264,6 +298,7 @@ impl PeerTable {
             failed_attempts: 0,
             state: PeerState::Waiting { until: now },
             is_nearby: false,
+            was_linked: false,
         };
         let peer = self.known.entry(endpoint).or_insert(new_peer);
         if let PeerState::Waiting { until } = &mut peer.state {
@@ -324,7 +359,8 @@ impl PeerTable {
             return vec![PeerAction::Disconnect(link, DisconnectReason::Full)];
         }
         let state = PeerState::Linked { link, by, since: now };
-        self.known.insert(endpoint, KnownPeer { failed_attempts, state, is_nearby });
+        self.known
+            .insert(endpoint, KnownPeer { failed_attempts, state, is_nearby, was_linked: true });
         out
     }
 
@@ -343,12 +379,20 @@ impl PeerTable {
         }
     }
 
-    /// Counts a failure and schedules the next attempt: exponential backoff from `MIN_WAIT` to `MAX_WAIT`, with 25 %
-    /// jitter.
+    /// Counts a failure and schedules the next attempt, with 25 % jitter.
     fn back_off(&mut self, now: Duration, endpoint: EndpointKey) {
         let Some(peer) = self.known.get_mut(&endpoint) else { return };
-        let wait = MIN_WAIT * 2_u32.saturating_pow(peer.failed_attempts.min(6));
-        let wait = wait.min(MAX_WAIT);
+        let is_awaited =
+            self.awaited.contains(&endpoint) || self.displacements.contains_key(&endpoint);
+        // The devices of a one-off exchange are waited for too.
+        let is_wanted = is_awaited || peer.was_linked || self.dial_order.is_some();
+        let quick_retries = if is_wanted || !self.uses_relay { QUICK_RETRIES } else { 1 };
+        let wait = if peer.failed_attempts < quick_retries {
+            MIN_WAIT * 2_u32.saturating_pow(peer.failed_attempts)
+        } else {
+            peer.was_linked = false;
+            if is_awaited { AWAITED_WAIT } else { IDLE_WAIT }
+        };
         let wait = self.rng.duration_between(wait * 3 / 4, wait * 5 / 4);
         peer.failed_attempts = peer.failed_attempts.saturating_add(1);
         peer.state = PeerState::Waiting { until: now + wait };

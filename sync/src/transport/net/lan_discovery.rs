@@ -3,25 +3,95 @@
 //! **Invariant:** only IP addresses with ports are announced and accepted. The relay in use isn't revealed on the
 //! network, and an announcement can't name a relay to contact.
 
-use std::net::{IpAddr, SocketAddr};
+use std::{
+    convert::Infallible,
+    future::pending,
+    net::{IpAddr, SocketAddr},
+    time::Duration,
+};
 
 use iroh::{
-    EndpointAddr, TransportAddr,
-    address_lookup::{AddressLookup, EndpointData},
+    Endpoint, EndpointAddr, TransportAddr, Watcher as _,
+    address_lookup::{AddressLookup as _, MemoryLookup},
     endpoint_info::AddrFilter,
 };
 use iroh_mdns_address_lookup::{DiscoveryEvent, MdnsAddressLookup};
 use n0_future::StreamExt as _;
+use tokio::{
+    sync::{mpsc, watch},
+    time::sleep,
+};
 
-use super::{NetworkEndpoint, network_policy};
+use super::{NetworkEndpoint, NetworkHealth, network_policy};
+use crate::format::address::NetworkMode;
 
-/// Announces this device. It resolves no addresses: those found are added to the address book.
-#[derive(Debug)]
-struct LanAnnouncer(MdnsAddressLookup);
+/// Time between two queries while a device searches, and the length of a search. Every device replies to a query at once.
+const SEARCH_CADENCE: Duration = Duration::from_millis(700);
+const SEARCH_TIME: Duration = Duration::from_secs(10);
+/// Time between two queries afterwards. Devices that arrive later search for themselves.
+const IDLE_CADENCE: Duration = Duration::from_mins(1);
 
-impl AddressLookup for LanAnnouncer {
-    fn publish(&self, data: &EndpointData) {
-        self.0.publish(data);
+/// Discovery under one name.
+struct Discovery {
+    service: String,
+    endpoint: Endpoint,
+    mode: NetworkMode,
+    addresses: MemoryLookup,
+    discovered: mpsc::Sender<[u8; 32]>,
+    health: watch::Sender<NetworkHealth>,
+}
+
+impl Discovery {
+    /// Searches now, and again at each change of `searches`.
+    async fn run(self, mut searches: watch::Receiver<()>) {
+        loop {
+            tokio::select! {
+                never = self.listen(SEARCH_CADENCE) => match never {},
+                () = sleep(SEARCH_TIME) => {}
+            }
+            tokio::select! {
+                never = self.listen(IDLE_CADENCE) => match never {},
+                asked = searches.changed() => if asked.is_err() { return },
+            }
+        }
+    }
+
+    /// Announces this device and reports others. The library's cadence and sockets are fixed, so each call starts it again.
+    async fn listen(&self, cadence: Duration) -> Infallible {
+        let started = MdnsAddressLookup::builder()
+            .service_name(&self.service)
+            .addr_filter(AddrFilter::ip_only())
+            .discovery_cadence(cadence)
+            .build(self.endpoint.id());
+        let problem = started.is_err().then(|| "devices on this network can't be found".to_owned());
+        self.health
+            .send_if_modified(|it| std::mem::replace(&mut it.problem, problem) != it.problem);
+        let Ok(mdns) = started.inspect_err(|error| tracing::info!(%error, "discovery can't start"))
+        else {
+            return pending().await;
+        };
+        let mut events = mdns.subscribe().await;
+        let mut own_addresses = self.endpoint.watch_addr().stream();
+        loop {
+            tokio::select! {
+                Some(own) = own_addresses.next() => mdns.publish(&own.into()),
+                Some(event) = events.next() => self.report(event).await,
+                else => return pending().await,
+            }
+        }
+    }
+
+    async fn report(&self, event: DiscoveryEvent) {
+        let DiscoveryEvent::Discovered { endpoint_info, .. } = event else { return };
+        let id = endpoint_info.endpoint_id;
+        let own: Vec<IpAddr> = self.endpoint.addr().ip_addrs().map(SocketAddr::ip).collect();
+        let sockets = endpoint_info.ip_addrs().copied();
+        let allowed = sockets.filter(|it| network_policy::may_be_dialled(self.mode, it, &own));
+        self.addresses
+            .add_endpoint_info(EndpointAddr::new(id).with_addrs(allowed.map(TransportAddr::Ip)));
+        if self.discovered.send(*id.as_bytes()).await.is_err() {
+            tracing::debug!("a device was discovered after the network had closed");
+        }
     }
 }
 
@@ -29,49 +99,30 @@ impl NetworkEndpoint {
     /// Announces this device on this network under a name and listens for others, if the mode allows. A failure is
     /// reported as a network problem.
     pub async fn start_discovery(&self, service: String) {
-        if self.uses_discovery()
-            && let Err(error) = self.announce_and_listen(service).await
-        {
-            tracing::warn!(%error, "devices on this network can't be found");
-            let sentence = "devices on this network can't be found".to_owned();
-            self.health.send_modify(|it| it.problem = Some(sentence));
+        if !self.uses_discovery() {
+            return;
         }
+        let discovery = Discovery {
+            service,
+            endpoint: self.endpoint.clone(),
+            mode: self.policy.mode,
+            addresses: self.addresses.clone(),
+            discovered: self.discovered_sender.clone(),
+            health: self.health.clone(),
+        };
+        self.tasks.lock().await.spawn(discovery.run(self.searches.subscribe()));
     }
 
-    async fn announce_and_listen(&self, service: String) -> Result<(), String> {
-        let mdns = MdnsAddressLookup::builder()
-            .service_name(service)
-            .addr_filter(AddrFilter::ip_only())
-            .build(self.endpoint.id());
-        let mdns = mdns.map_err(|it| it.to_string())?;
-        let mut events = mdns.subscribe().await;
-        if let Ok(lookup) = self.endpoint.address_lookup() {
-            lookup.add(LanAnnouncer(mdns));
-        }
-        let (endpoint, addresses) = (self.endpoint.clone(), self.addresses.clone());
-        let (mode, discovered_sender) = (self.policy.mode, self.discovered_sender.clone());
-        self.tasks.lock().await.spawn(async move {
-            while let Some(event) = events.next().await {
-                let DiscoveryEvent::Discovered { endpoint_info, .. } = event else { continue };
-                let id = endpoint_info.endpoint_id;
-                let own: Vec<IpAddr> = endpoint.addr().ip_addrs().map(SocketAddr::ip).collect();
-                let sockets = endpoint_info.ip_addrs().copied();
-                let sockets = sockets.filter(|it| network_policy::may_be_dialled(mode, it, &own));
-                let sockets = sockets.map(TransportAddr::Ip);
-                addresses.add_endpoint_info(EndpointAddr::new(id).with_addrs(sockets));
-                if discovered_sender.send(*id.as_bytes()).await.is_err() {
-                    return;
-                }
-            }
-        });
-        Ok(())
+    /// Searches this network for some seconds, as at the start.
+    pub fn search_again(&self) {
+        self.searches.send_replace(());
     }
 
     /// Waits for the next device that is discovered on this network, member or not. Waits forever without discovery.
     pub async fn next_discovered(&self) -> [u8; 32] {
         match self.discovered.lock().await.recv().await {
             Some(endpoint) => endpoint,
-            None => std::future::pending().await,
+            None => pending().await,
         }
     }
 }

@@ -35,24 +35,40 @@ fn a_lost_peer_is_dialled_again_after_a_delay() {
     assert_eq!(handle_at(1500, PeerInput::Tick), [PeerAction::Dial(BOB)]);
 }
 
+/// Lets every dial to Bob fail during `seconds`, and returns the times of those dials.
+fn fail_dials(peers: &mut PeerTable, seconds: std::ops::Range<u64>) -> Vec<u64> {
+    let is_dialled = |second: &u64| {
+        peers.handle(ms(second * 1000), PeerInput::DialFailed(BOB));
+        !peers.handle(ms(second * 1000), PeerInput::Tick).is_empty()
+    };
+    seconds.filter(is_dialled).collect()
+}
+
+proptest! {
+    #[test]
+    fn an_absent_device_is_dialled_half_hourly_unless_it_is_awaited(seed in any::<u64>()) {
+        let mut peers = PeerTable::new(ANN, seed).with_relay();
+        peers.handle(ms(0), PeerInput::MayBeReachable(BOB));
+        prop_assert_eq!(fail_dials(&mut peers, 0..1200).len(), 1);
+        prop_assert_eq!(fail_dials(&mut peers, 1200..2400).len(), 1);
+
+        peers.set_awaited(ms(2_400_000), [BOB].into());
+        prop_assert_eq!(fail_dials(&mut peers, 2400..2700)[0], 2400);
+        let dials = fail_dials(&mut peers, 2700..3600);
+        prop_assert!(dials.len() >= 5 && dials.windows(2).all(|it| (90..=152).contains(&(it[1] - it[0]))));
+
+        peers.set_awaited(ms(3_600_000), BTreeSet::new());
+        prop_assert!(fail_dials(&mut peers, 3600..4800).len() <= 1);
+    }
+}
+
 #[test]
-fn waits_double_up_to_a_minute() {
-    let mut peers = PeerTable::new(ANN, 1);
-    peers.handle(ms(0), PeerInput::MayBeReachable(BOB));
-    let mut now = 0;
-    let mut waits = Vec::new();
-    for _ in 0..10 {
-        peers.handle(ms(now), PeerInput::DialFailed(BOB));
-        let start = now;
-        while peers.handle(ms(now), PeerInput::Tick).is_empty() {
-            now += 50;
-        }
-        waits.push(now - start);
-    }
-    for (n, wait) in waits.iter().enumerate() {
-        let expected = (1000 << n.min(6)).min(60_000);
-        assert!(*wait >= expected * 3 / 4 && *wait <= expected * 5 / 4 + 50, "{waits:?}");
-    }
+fn a_broken_link_is_retried_for_some_minutes() {
+    let mut peers = PeerTable::new(ANN, 1).with_relay();
+    peers.handle(ms(0), connected(BOB, 1, DialledBy::Us));
+    peers.handle(ms(0), PeerInput::Disconnected { endpoint: BOB, link: 1 });
+    assert_eq!(fail_dials(&mut peers, 0..200).len(), 7);
+    assert_eq!(fail_dials(&mut peers, 200..1200).len(), 0);
 }
 
 #[test]
