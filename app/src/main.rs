@@ -5,6 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use muster_cli::{Window, WindowFailure};
 use muster_demo::DemoWindow;
 use muster_sync::node::command::NodeOptions;
+use muster_system::background::BackgroundSync;
 use muster_window::{WindowError, WindowOptions, command::WindowCommand, fonts};
 
 struct DesktopWindow;
@@ -18,7 +19,10 @@ impl Window for DesktopWindow {
     ) -> Result<(), WindowFailure> {
         // For measurements: prints a line for each drawn frame.
         let count_frames = std::env::var_os("MUSTER_COUNT_FRAMES").is_some();
-        let options = WindowOptions { node, file, demo, count_frames };
+        // `--offline` and `--bind` wouldn't hold for the background process.
+        let is_ordinary = demo.is_none() && node.mode.is_none();
+        let background = if is_ordinary { BackgroundSync::of_user(&node.data_dir) } else { None };
+        let options = WindowOptions { node, file, demo, background, count_frames };
         muster_window::open_window(&options).map_err(|err| match err {
             WindowError::NoDisplay(_) => WindowFailure::NoDisplay(err.advice()),
             WindowError::Node(_) => WindowFailure::Data(err.advice()),

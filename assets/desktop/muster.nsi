@@ -58,15 +58,37 @@ LangString IsRunning ${LANG_GERMAN} "Schließen Sie zuerst Muster."
   ${EndIf}
 !macroend
 
+!define LOGIN "Software\Microsoft\Windows\CurrentVersion\Run"
+; Background sync ends when this file is missing.
+!define BACKGROUND "$LOCALAPPDATA\muster\data\background.program"
+
+!macro ResumeBackground
+  ${If} ${FileExists} "${BACKGROUND}.paused"
+    Rename "${BACKGROUND}.paused" "${BACKGROUND}"
+    Delete "${BACKGROUND}.paused"
+    Exec '"$INSTDIR\muster-launcher.exe" serve --background'
+  ${EndIf}
+!macroend
+
 ; A running program can't be deleted. This comes first, so that no half of an installation is left.
 !macro RemoveProgram
   ${Do}
-    Delete "$INSTDIR\muster.exe"
-    ${IfNot} ${FileExists} "$INSTDIR\muster.exe"
-      ${Break}
+    ${For} $1 1 40
+      ; A window that is being closed writes the file again.
+      ${If} ${FileExists} "${BACKGROUND}"
+        Delete "${BACKGROUND}.paused"
+        Rename "${BACKGROUND}" "${BACKGROUND}.paused"
+      ${EndIf}
+      Delete "$INSTDIR\muster.exe"
+      ${IfNot} ${FileExists} "$INSTDIR\muster.exe"
+        ${ExitDo}
+      ${EndIf}
+      Sleep 250
+    ${Next}
+    ${If} ${Cmd} `MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "$(IsRunning)" /SD IDCANCEL IDCANCEL`
+      !insertmacro ResumeBackground
+      Abort
     ${EndIf}
-    MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "$(IsRunning)" /SD IDCANCEL IDRETRY +2
-    Abort
   ${Loop}
 !macroend
 
@@ -95,10 +117,13 @@ Section
   WriteRegStr HKCU "${UNINSTALL}" UninstallString '"$INSTDIR\uninstall.exe"'
   WriteRegDWORD HKCU "${UNINSTALL}" NoModify 1
   WriteRegDWORD HKCU "${UNINSTALL}" NoRepair 1
+  !insertmacro ResumeBackground
 SectionEnd
 
 Section Uninstall
   !insertmacro RemoveProgram
+  Delete "${BACKGROUND}.paused"
+  DeleteRegValue HKCU "${LOGIN}" Muster
   Delete "$INSTDIR\muster-launcher.exe"
   Delete "$INSTDIR\LICEN*"
   Delete "$INSTDIR\README.md"

@@ -29,7 +29,7 @@ mod restore;
 mod result;
 mod review;
 mod send;
-mod serve;
+pub(crate) mod serve;
 mod status;
 mod sync;
 pub(crate) mod util;
@@ -53,7 +53,6 @@ pub(crate) enum DataCommand {
     Send(send::Args),
     Status(status::Args),
     Sync(sync::Args),
-    Serve(serve::Args),
     Discuss(discuss::Args),
     Agree(agree::Args),
     Check(check::Args),
@@ -96,8 +95,22 @@ impl DataCommand {
     pub(crate) fn network_need(&self) -> NetworkNeed {
         let needs_network = matches!(self, Self::Member(command) if command.needs_network())
             || matches!(self, Self::Restore(args) if args.needs_network())
-            || matches!(self, Self::Invite(_) | Self::Join(_) | Self::Sync(_) | Self::Serve(_));
+            || matches!(self, Self::Invite(_) | Self::Join(_) | Self::Sync(_));
         if needs_network { NetworkNeed::Network } else { NetworkNeed::NoNetwork }
+    }
+
+    /// Returns whether `serve` pauses for the command, which needs the network itself or changes the set of workspaces.
+    pub(crate) fn needs_turn(&self) -> bool {
+        use org::Command::{Continue, Delete, Protect};
+        matches!(self, Self::Member(command) if command.needs_network())
+            || matches!(self, Self::Sync(args) if args.names_devices())
+            || matches!(
+                self,
+                Self::Init(_)
+                    | Self::Join(_)
+                    | Self::Restore(_)
+                    | Self::Org(Continue(_) | Delete(_) | Protect(_))
+            )
     }
 
     /// Returns whether the command concerns other workspaces than the one that `--org` names.
@@ -125,7 +138,6 @@ impl DataCommand {
             | Self::Questions(_)
             | Self::Answer(_)
             | Self::Sync(_)
-            | Self::Serve(_)
             | Self::Import(_)
             | Self::Export(_)
             | Self::Restore(_)
@@ -184,7 +196,6 @@ impl DataCommand {
             Self::Send(args) => send::run(args, session, out).await,
             Self::Status(_) => status::run(session, out).await,
             Self::Sync(args) => sync::run(args, session, out).await,
-            Self::Serve(_) => serve::run(session, out).await,
             Self::Discuss(args) => discuss::run(args, session, out).await,
             Self::Agree(args) => agree::run(args, session, out).await,
             Self::Check(args) => check::run(args, session, out).await,

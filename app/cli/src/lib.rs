@@ -30,6 +30,7 @@ use self::{
 };
 use muster_core::text::{i18n::tr, unfinished};
 use muster_system::{
+    background::turns::Turn,
     diagnostics::{self, Verbosity},
     installation,
 };
@@ -37,8 +38,7 @@ use muster_system::{
 /// Assess the maturity of a security programme together, offline, without a server.
 ///
 /// Without a command the window opens; `muster FILE` opens an invitation, sync file, request or framework in it. Every command
-/// works alongside a running window on the same data folder. The window and `serve` see a new organisation at their next
-/// start.
+/// works alongside a running window on the same data folder. The window sees a new organisation at its next start.
 #[derive(Debug, Parser)]
 #[command(name = "muster", version)]
 pub struct CliArgs {
@@ -56,6 +56,7 @@ enum CliCommand {
     Demo(commands::demo::Args),
     #[command(flatten)]
     Data(DataCommand),
+    Serve(commands::serve::Args),
     Doctor(commands::doctor::Args),
     /// Print shell completions or the manual page
     #[command(subcommand)]
@@ -185,6 +186,7 @@ async fn dispatch_command(
     match command {
         CliCommand::Util(command) => command.run(CliArgs::command(), window, out)?,
         CliCommand::Demo(args) => commands::demo::run(args, window, out).await?,
+        CliCommand::Serve(args) => commands::serve::run(&args, globals, out).await?,
         CliCommand::Doctor(args) => {
             commands::doctor::run(args, globals, &window.missing_scripts(), out).await?;
         }
@@ -210,6 +212,8 @@ async fn run_data_command(
     globals: &GlobalOptions,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    let _turn =
+        if command.needs_turn() { Some(Turn::for_foreground(&globals.data_dir()?)) } else { None };
     let only = globals.workspace.as_deref().filter(|_| !command.needs_all_workspaces());
     let session = CliSession::open(globals, command.network_need(), only).await?;
     let mut result = run_in_session(command, &session, out).await;
@@ -238,9 +242,7 @@ async fn prepare_session(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<Vec<String>, Failure> {
-    if !matches!(command, DataCommand::Serve(_)) {
-        session.close_on_signal()?;
-    }
+    session.close_on_signal()?;
     // The request to join goes with the answers, so `send` asks only once.
     let asks_later = matches!(command, DataCommand::Send(_))
         && session.synced_workspace().is_ok_and(|it| it.sync.joining.is_some());

@@ -20,7 +20,11 @@ const SHOWN_LINES: usize = 12;
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 fn main() -> ExitCode {
-    let message = match start_muster().and_then(wait_for_end) {
+    // Background sync shows nothing, and a waiting launcher would block an update.
+    if env::args_os().any(|it| it == "--background") {
+        return start_muster(Stdio::null()).map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS);
+    }
+    let message = match start_muster(Stdio::piped()).and_then(wait_for_end) {
         Ok(None) => return ExitCode::SUCCESS,
         Ok(Some(message)) => message,
         Err(err) => format!("Muster can't be started: {err}\nInstall or unpack it again."),
@@ -33,7 +37,7 @@ fn main() -> ExitCode {
 }
 
 /// Starts the program beside this one with the same arguments.
-fn start_muster() -> io::Result<Child> {
+fn start_muster(errors: Stdio) -> io::Result<Child> {
     let name = format!("muster{}", env::consts::EXE_SUFFIX);
     let mut command = Command::new(env::current_exe()?.with_file_name(name));
     command.args(env::args_os().skip(1)).stdin(Stdio::null()).stdout(Stdio::null());
@@ -43,7 +47,7 @@ fn start_muster() -> io::Result<Child> {
         const CREATE_NO_WINDOW: u32 = 0x0800_0000;
         std::os::windows::process::CommandExt::creation_flags(&mut command, CREATE_NO_WINDOW);
     }
-    command.stderr(Stdio::piped()).spawn()
+    command.stderr(errors).spawn()
 }
 
 /// Waits for the program, and returns its last lines of error output if it failed.

@@ -1,5 +1,6 @@
 //! Everything that depends on the operating system.
 
+pub mod background;
 pub mod cloud;
 pub mod data_location;
 pub mod desktop;

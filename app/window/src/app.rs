@@ -6,6 +6,7 @@
 //! **Invariant:** drawing changes only drafts; every other change is an effect. A frame is requested only when
 //! something changed, a message expires or relative times need an update.
 
+mod background;
 mod closing;
 mod input;
 mod news;
@@ -87,6 +88,7 @@ pub struct App {
     pending: replies::PendingRequests,
     saved_drafts: unsaved::SavedDrafts,
     close_guard: CloseGuard,
+    background: Option<background::Background>,
     workspace_switch: workspace_switch::WorkspaceSwitch,
     settings_file: Option<PathBuf>,
     /// Appearance that was applied last; `None` before the first frame.
@@ -159,6 +161,7 @@ impl App {
             pending: replies::PendingRequests::default(),
             saved_drafts: unsaved::SavedDrafts::new(),
             close_guard: CloseGuard::default(),
+            background: None,
             workspace_switch: workspace_switch::WorkspaceSwitch::default(),
             settings_file,
             applied_style: None,
@@ -294,6 +297,7 @@ impl App {
             ctx.request_repaint_after(Duration::from_secs_f64(seconds));
         }
         self.request_draft();
+        self.follow_background(now);
         self.close_guard.check_request(ctx);
         self.apply_theme(ctx);
     }
@@ -377,6 +381,7 @@ impl App {
         i18n::with_locale(self.state.locale(), || self.save_before_closing(ctx));
         self.save_settings(ctx.input(|it| it.time));
         self.bridge.stop();
+        self.renew_background(ctx.input(|it| it.time));
     }
 
     /// Handles the next keys in a frame that isn't displayed.

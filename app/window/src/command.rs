@@ -11,7 +11,7 @@ use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
 use muster_model::intent::Changeset;
 use muster_sync::{
-    format::address::NetworkMode,
+    format::{address::NetworkMode, direct_sync::Consent},
     node::{
         command::{AttachedFile, Committed},
         state::NodeState,
@@ -85,6 +85,8 @@ pub enum Effect {
     CloseOverlay,
     /// Changes a setting of this device.
     ChangeSetting(SettingChange),
+    /// Stores the user's answer about background sync.
+    SetBackground(Consent),
 }
 
 impl Effect {

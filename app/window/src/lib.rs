@@ -35,7 +35,11 @@ use muster_core::text::{
 };
 use muster_demo::DemoWindow;
 use muster_sync::{node::command::NodeOptions, store::FileLock};
-use muster_system::{data_location::DataLocation, desktop, signals};
+use muster_system::{
+    background::{BackgroundSync, turns::Turn},
+    data_location::DataLocation,
+    desktop, signals,
+};
 
 use self::{
     app::App,
@@ -91,6 +95,8 @@ pub struct WindowOptions {
     pub file: Option<PathBuf>,
     /// The window's part in `muster demo`, if it has one.
     pub demo: Option<DemoWindow>,
+    /// Sync that goes on after the window closes, if the data folder has it.
+    pub background: Option<BackgroundSync>,
     /// Whether the number of each drawn frame is printed to standard error.
     pub count_frames: bool,
 }
@@ -114,6 +120,7 @@ pub fn open_window(options: &WindowOptions) -> Result<(), WindowError> {
     {
         return Ok(());
     }
+    let _turn = options.node.network.then(|| Turn::for_foreground(&options.node.data_dir));
     let node = NodeThread::start(options.node.clone(), wake)?;
     let last_exit = match &lock {
         Ok(_) => mark_open(&options.node.data_dir),
@@ -250,12 +257,15 @@ fn create_app(
     read_only: Option<String>,
     last_exit: LastExit,
 ) -> App {
-    let WindowOptions { node: NodeOptions { data_dir, .. }, file, demo, .. } = options;
+    let WindowOptions { node: NodeOptions { data_dir, .. }, file, demo, background, .. } = options;
     let system_locale = SystemLocale::current();
     let settings_file = data_dir.join(SETTINGS_FILE);
     let mut app = App::with_system_locale(system_locale, bridge, Some(settings_file));
     if read_only.is_none() {
         app.open_files(opened_files::receive_files(&data_dir, file, show_window(ctx)));
+        if let Some(background) = background {
+            app.use_background(background);
+        }
     }
     app.state_mut().location = DataLocation::of(&data_dir);
     app.state_mut().demo = demo;

@@ -11,6 +11,7 @@
 
 pub mod agenda;
 pub mod answer_check;
+pub mod background;
 pub mod cautions;
 pub mod day_field;
 pub mod direct_sync;

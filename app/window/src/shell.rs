@@ -25,6 +25,7 @@ use muster_core::{
     text::{explain, i18n::tr, labels, unfinished},
 };
 use muster_sync::node::state::SyncedWorkspace;
+use muster_system::background::BackgroundState;
 
 use self::drafts::ShellContext;
 use crate::{
@@ -145,6 +146,10 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| folders::draw_banner(ui, &mut cx.for_setup(), folder));
     } else if let Some(question) = synced.and_then(|it| it.sync_questions().into_iter().next()) {
         panel.show(ui, |ui| switches::draw_banner(ui, &mut cx.for_setup(), question));
+    } else if cx.state.background == BackgroundState::Unasked
+        && synced.is_some_and(|it| it.sync.can_be_served() && !it.needs_sync_choice())
+    {
+        panel.show(ui, |ui| switches::draw_background_banner(ui, &mut cx.for_setup()));
     } else if let Some(synced) = synced.filter(|_| cx.state.demo.is_some()) {
         panel.show(ui, |ui| demo::draw_banner(ui, cx, synced));
     } else if let Some(workspace) = cx.workspace()

@@ -27,7 +27,7 @@ use muster_sync::node::{
     self,
     state::{NodeState, SyncedWorkspace},
 };
-use muster_system::{data_location::DataLocation, local_time};
+use muster_system::{background::BackgroundState, data_location::DataLocation, local_time};
 
 use crate::state::{settings::WindowSettings, toasts::ToastList, undo::UndoHistory};
 
@@ -93,6 +93,7 @@ pub struct WindowState {
     pub data_dir: Option<PathBuf>,
     /// Kind and surroundings of the data folder.
     pub location: DataLocation,
+    pub background: BackgroundState,
     /// The window's part in `muster demo`, if it has one.
     pub demo: Option<DemoWindow>,
 }

@@ -258,6 +258,11 @@ impl SyncState {
         (self.mode != NetworkMode::Off && !self.relies_on_bundles) || self.folders.iter().any(works)
     }
 
+    /// Returns whether a running Muster has anything to do: the network is on, or there is a shared folder.
+    pub fn can_be_served(&self) -> bool {
+        self.mode != NetworkMode::Off || self.folders.iter().any(|it| it.kind == FolderKind::Shared)
+    }
+
     /// Returns whether there is another device to sync with than `device`.
     pub fn has_peer_besides(&self, device: DeviceId) -> bool {
         self.peers.keys().any(|it| *it != device)

@@ -1,6 +1,6 @@
 //! The options that every command accepts.
 
-use std::{net::IpAddr, path::PathBuf};
+use std::{net::IpAddr, path::PathBuf, sync::OnceLock};
 
 use muster_core::text::advice::english_refusal;
 use muster_sync::{
@@ -49,6 +49,9 @@ pub(crate) struct GlobalOptions {
     /// Ask for the passphrase of a protected organisation, or read it from a pipe
     #[arg(long, global = true, value_name = "-", value_parser = files::parse_stdin_mark)]
     unlock: Option<String>,
+    /// The passphrase that `--unlock` has read. `serve` needs it again after each pause.
+    #[arg(skip)]
+    typed_passphrase: OnceLock<Passphrase>,
     /// File with the passphrase of a protected organisation
     #[arg(
         long,
@@ -86,8 +89,12 @@ impl GlobalOptions {
 
     /// Returns the passphrase of protected workspaces, if one was given.
     pub(crate) fn passphrase(&self) -> Result<Option<Passphrase>, Failure> {
+        if let Some(typed) = self.typed_passphrase.get() {
+            return Ok(Some(typed.clone()));
+        }
         if self.unlock.is_some() {
-            return files::read_passphrase("Organisation passphrase:").map(Some);
+            let typed = files::read_passphrase("Organisation passphrase:")?;
+            return Ok(Some(self.typed_passphrase.get_or_init(|| typed).clone()));
         }
         let file = self.passphrase_file.clone();
         let file = file.or_else(|| path_from_env("MUSTER_PASSPHRASE_FILE"));

@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::ValueEnum;
 use muster_core::{
     setup::{library, network_mode},
-    text::advice,
+    text::{advice, i18n::tr},
 };
 use muster_report::profile::{ProfileFile, ProfileText};
 use muster_sync::{
@@ -14,9 +14,13 @@ use muster_sync::{
         direct_sync::{Consent, DirectSync},
         relay::{Relay, RelayUrl},
     },
+    node::clock,
     transport::net::ProxyUrl,
 };
-use muster_system::input_files::decode_text;
+use muster_system::{
+    background::{BackgroundState, BackgroundSync},
+    input_files::decode_text,
+};
 use serde_json::{Map, Value};
 
 use crate::{
@@ -62,6 +66,8 @@ enum Key {
     Sync,
     /// Your consent to the team's relay: public, its address, or none
     Relay,
+    /// Keep syncing after the window closes and from login, for a month: on or off
+    Background,
     /// Proxy for relays: its address, - to read that from standard input, or system
     Proxy,
     /// Your name in new organisations
@@ -93,6 +99,7 @@ pub(super) async fn run(
         match key {
             Key::Sync => set_sync(session, parse_sync(&args, value, out)?, args.yes.into()).await?,
             Key::Relay => set_consent(session, value).await?,
+            Key::Background => set_background(dir, value)?,
             Key::Proxy => session.node().set_proxy(parse_proxy(value)?).await?,
             Key::Me => ProfileText::Name.write(dir, value).map_err(Failure::Failed)?,
             Key::PreparedBy => ProfileText::Author.write(dir, value).map_err(Failure::Failed)?,
@@ -146,6 +153,10 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
             .proxy
             .as_ref()
             .map_or_else(|| "system".to_owned(), ProxyUrl::to_string),
+        Key::Background => {
+            let state = BackgroundSync::of_user(dir).map(|it| it.state());
+            if state == Some(BackgroundState::On) { "on" } else { "off" }.to_owned()
+        }
         Key::Me => ProfileText::Name.read(dir).unwrap_or_default(),
         Key::PreparedBy => ProfileText::Author.read(dir).unwrap_or_default(),
         Key::Logo => path(ProfileFile::Logo),
@@ -155,6 +166,23 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
             shared.iter().map(|it| find::full_name(it)).collect::<Vec<_>>().join(",")
         }
     })
+}
+
+fn set_background(data_dir: &Path, value: &str) -> Result<(), Failure> {
+    let consent = match value {
+        "on" => Consent::Given,
+        "off" => Consent::Declined,
+        _ => {
+            return Err(Failure::usage(
+                format!("“{value}” is not an option for background sync"),
+                "Use on or off",
+            ));
+        }
+    };
+    let background = BackgroundSync::of_user(data_dir).ok_or_else(Failure::no_background)?;
+    background
+        .set_consent(consent, clock::now())
+        .map_err(|err| Failure::failed(tr!("background-refused"), err.to_string()))
 }
 
 fn parse_sync(args: &Args, value: &str, out: &mut CliOutput) -> Result<DirectSync, Failure> {

@@ -1,9 +1,11 @@
 //! `muster serve`.
 
-use std::sync::Arc;
+mod background;
+
+use std::{pin::pin, sync::Arc, time::Duration};
 
 use muster_base::ids::WorkspaceId;
-use muster_core::setup::{folder::shared_folder, network_mode};
+use muster_core::{setup::network_mode, text::unfinished};
 use muster_sync::{
     format::address::NetworkMode,
     node::{
@@ -11,31 +13,110 @@ use muster_sync::{
         state::{NodeState, SyncedWorkspace},
     },
 };
-use muster_system::signals;
+use muster_system::{
+    background::turns::{Turn, is_foreground_active},
+    signals,
+};
 use serde_json::json;
 
 use crate::{
+    arguments::global::{GlobalOptions, NetworkNeed},
     output::{CliOutput, failure::Failure, folder},
     session::CliSession,
     shared::network::{explain_missing_relay, mode::print_questions, wait_for_relay},
 };
 
+const TAKES_OVER: &str = "Another Muster is syncing here. This one takes over when it ends.";
 const SWITCH_ON: &str =
     "An owner can turn it on: `muster config sync public` or `muster config sync lan`";
 
 /// Stay online and sync with every member, until interrupted
 ///
 /// It prints its address, then a line for each event. All other commands work alongside it. Stop it with Ctrl-C or SIGTERM:
-/// nothing is lost. It serves all organisations that sync, or the one named with --org.
+/// nothing is lost. It serves all organisations that sync, or the one named with --org. It pauses while the window is open.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Args;
+pub(crate) struct Args {
+    /// Run as the login entry does: silently, and only while `muster config background` is on
+    #[arg(long)]
+    background: bool,
+}
 
-pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+/// Time between two looks for a window that has opened or closed.
+const TURN_INTERVAL: Duration = Duration::from_millis(250);
+
+/// Reason why a turn has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum TurnEnd {
+    /// Another turn follows, which reads the data folder again.
+    Paused,
+    Stopped,
+}
+
+pub(crate) async fn run(
+    args: &Args,
+    globals: &GlobalOptions,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
     // Signals are handled before the first line is printed, because a script may send one as soon as it reads that.
-    let end_signal = end_signal()?;
+    let end = end_signal()?;
+    if args.background {
+        return background::run(globals, end, out).await;
+    }
+    take_turns(globals, end, out, serve).await?;
+    out.note("Stopped; everything is saved")
+}
+
+/// Runs `work` with the data folder whenever no window or command has its turn, until `end` completes.
+async fn take_turns(
+    globals: &GlobalOptions,
+    end: impl Future<Output = ()>,
+    out: &mut CliOutput,
+    mut work: impl AsyncFnMut(&CliSession, &mut CliOutput) -> Result<TurnEnd, Failure>,
+) -> Result<(), Failure> {
+    let data_dir = globals.data_dir()?;
+    let mut end = pin!(end);
+    loop {
+        let Some(_turn) = Turn::for_serve(&data_dir) else {
+            out.note(TAKES_OVER)?;
+            tokio::select! {
+                () = wait_until(|| !is_foreground_active(&data_dir)) => continue,
+                () = &mut end => return Ok(()),
+            }
+        };
+        let session =
+            CliSession::open(globals, NetworkNeed::Network, globals.workspace.as_deref()).await?;
+        let ending = tokio::select! {
+            result = work(&session, out) => result,
+            () = wait_until(|| is_foreground_active(&data_dir)) => Ok(TurnEnd::Paused),
+            () = &mut end => Ok(TurnEnd::Stopped),
+        };
+        session.close().await.iter().try_for_each(|it| out.note(it))?;
+        if ending? == TurnEnd::Stopped {
+            return Ok(());
+        }
+    }
+}
+
+async fn wait_until(condition: impl Fn() -> bool) {
+    while !condition() {
+        tokio::time::sleep(TURN_INTERVAL).await;
+    }
+}
+
+/// Prints the addresses and then the events, until every network is switched off.
+async fn serve(session: &CliSession, out: &mut CliOutput) -> Result<TurnEnd, Failure> {
+    let notices = session
+        .repair_notices()
+        .into_iter()
+        .chain(session.received_news())
+        .chain(session.removal_warning());
+    for notice in notices.chain(session.node_state().unfinished.iter().map(unfinished::step_notice))
+    {
+        out.note(notice)?;
+    }
     let served = served_workspaces(session)?;
     print_questions(session, out)?;
-    let serve = async {
+    let report = async {
         for workspace in &served {
             announce(session, *workspace, out).await?;
         }
@@ -45,10 +126,9 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
         }
     };
     tokio::select! {
-        result = serve => result?,
-        () = end_signal => {}
+        result = report => result.map(|()| TurnEnd::Stopped),
+        never = session.print_progress() => match never {},
     }
-    out.note("Stopped; everything is saved")
 }
 
 /// Says how the workspace can be reached, once it can.
@@ -96,7 +176,7 @@ async fn wait_for_network(
             .is_none_or(|it| it.sync.mode == NetworkMode::Off || it.sync.network_problem != busy)
     };
     if !is_free(&session.node_state()) {
-        out.note("Another Muster is syncing here. This one takes over when it ends.")?;
+        out.note(TAKES_OVER)?;
         drop(session.node().watch_state().wait_for(is_free).await);
     }
     Ok(session.node_state().workspaces.get(&workspace).cloned().ok_or(CommandError::NoWorkspace)?)
@@ -118,22 +198,18 @@ fn end_signal() -> Result<impl Future<Output = ()>, Failure> {
     })
 }
 
-fn can_be_served(synced: &SyncedWorkspace) -> bool {
-    synced.sync.mode != NetworkMode::Off || shared_folder(&synced.sync).is_some()
-}
-
 /// Returns the workspaces to serve: the chosen one, else all that have their network on or a shared folder.
 fn served_workspaces(session: &CliSession) -> Result<Vec<WorkspaceId>, Failure> {
     let node_state = session.node_state();
     if node_state.workspaces.len() <= 1 || session.workspace_name().is_some() {
         let synced = session.synced_workspace()?;
-        if !can_be_served(&synced) {
+        if !synced.sync.can_be_served() {
             let headline = format!("The network of “{}” is switched off", synced.workspace.name);
             return Err(Failure::decision(headline, SWITCH_ON));
         }
         return Ok(vec![synced.workspace.id]);
     }
-    let online = node_state.workspaces.iter().filter(|(_, it)| can_be_served(it));
+    let online = node_state.workspaces.iter().filter(|(_, it)| it.sync.can_be_served());
     let online: Vec<WorkspaceId> = online.map(|(id, _)| *id).collect();
     if online.is_empty() {
         return Err(Failure::decision(
@@ -147,7 +223,7 @@ fn served_workspaces(session: &CliSession) -> Result<Vec<WorkspaceId>, Failure> 
 /// Waits until none of the `served` workspaces can be served any more. Any process can switch them off.
 async fn wait_until_none(session: &CliSession, served: &[WorkspaceId]) {
     let is_off = |node_state: &Arc<NodeState>, id: &WorkspaceId| {
-        node_state.workspaces.get(id).is_none_or(|it| !can_be_served(it))
+        node_state.workspaces.get(id).is_none_or(|it| !it.sync.can_be_served())
     };
     let mut node_state = session.node().watch_state();
     if node_state

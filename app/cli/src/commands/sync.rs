@@ -53,6 +53,12 @@ pub(crate) struct Args {
     erase_backup: Option<String>,
 }
 
+impl Args {
+    pub(super) fn names_devices(&self) -> bool {
+        !self.to.is_empty()
+    }
+}
+
 pub(super) async fn run(
     args: Args,
     session: &CliSession,

@@ -35,6 +35,14 @@ pub(crate) enum Failure {
 }
 
 impl Failure {
+    /// Creates the error for background sync in a data folder that has none.
+    pub(crate) fn no_background() -> Self {
+        Self::failed(
+            "Only the default data folder of an installed Muster syncs in the background",
+            "`muster serve` keeps this one online",
+        )
+    }
+
     /// Creates an error for a command that failed and changed nothing.
     pub(crate) fn failed(headline: impl Into<String>, remedy: impl Into<String>) -> Self {
         Self::Failed(Advice::new(headline, remedy))

@@ -65,6 +65,7 @@ impl App {
             }
             Effect::OpenFile(path) => self.file_launches.push(files::launch_file(ctx, path)),
             Effect::ShowInFolder(path) => self.file_launches.push(files::show_in_folder(ctx, path)),
+            Effect::SetBackground(consent) => self.set_background(consent, now),
             Effect::CloseToast(id) => self.state.toasts.close(id),
             Effect::CloseOverlay => self.state.overlay = Overlay::None,
 

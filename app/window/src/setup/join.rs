@@ -19,7 +19,7 @@ use super::Drafts;
 use crate::{
     command::Effect,
     files,
-    page::PageContext,
+    page::{PageContext, background::BackgroundTick},
     route::Route,
     task::Task,
     theme::{self, icon},
@@ -51,6 +51,7 @@ pub struct JoinDraft {
     /// Name of the user.
     me: String,
     shows_full_promise: bool,
+    background: BackgroundTick,
     joining: Task<Outcome<JoinState>>,
 }
 
@@ -185,6 +186,9 @@ fn draw_card(
     }
     ui.add_space(theme::XS);
     draw_promise(ui, invitation, &mut draft.shows_full_promise);
+    if !ticket.hosts.is_empty() || ticket.folder.is_some() {
+        draft.background.ui(ui, cx.state.background);
+    }
     feedback::failure(ui, draft.joining.error());
     ui.add_space(theme::S);
     let (name, device) = (draft.me.trim().to_owned(), cx.state.settings.device_name());
@@ -198,6 +202,7 @@ fn draw_card(
     text::optional(ui, text::small, &case.describe_other_name().unwrap_or_default());
     if is_pressed {
         cx.remember_names(&name, &case.device);
+        cx.effects.extend(cx.drafts.join.background.confirm());
         cx.drafts.join.joining = cx.run_quietly(case);
     }
 }

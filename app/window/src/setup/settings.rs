@@ -10,11 +10,12 @@ use std::path::PathBuf;
 use egui::Ui;
 use muster_core::text::i18n::{LanguageSetting, tr};
 use muster_report::profile::ProfileFile;
+use muster_system::background::BackgroundState;
 
 use super::Drafts;
 use crate::{
     command::{Effect, WindowCommand},
-    page::PageContext,
+    page::{PageContext, background},
     state::settings::{SettingChange, WindowSettings},
     task::Task,
     theme::{self, Appearance, Contrast, Motion},
@@ -51,6 +52,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             draw_row(ui, tr!("settings-text-size"), |ui, _| draw_text_size(ui, cx));
         });
         ui.add_space(theme::S);
+        if cx.state.background != BackgroundState::Unavailable {
+            card(ui, |ui| background::draw_setting(ui, cx));
+            ui.add_space(theme::S);
+        }
         text::heading(ui, tr!("settings-profile"));
         card(ui, |ui| draw_profile(ui, cx));
         ui.horizontal_wrapped(|ui| {

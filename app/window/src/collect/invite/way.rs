@@ -5,6 +5,7 @@ use muster_core::{setup::folder, text::i18n::tr};
 use muster_sync::{
     format::{address::NetworkMode, direct_sync::DirectSync},
     node::state::SyncedWorkspace,
+    store::KeyProtection,
     transport::net::RelayStatus,
 };
 
@@ -13,6 +14,7 @@ use crate::{
     collect::{Drafts, SyncActivity},
     page::{
         PageContext,
+        background::BackgroundTick,
         direct_sync::{self, DirectOptions},
     },
     route::Route,
@@ -34,6 +36,7 @@ pub(super) struct WayQuestion {
     is_direct_off: bool,
     /// The options of direct sync, once they are unfolded.
     options: Option<DirectOptions>,
+    background: BackgroundTick,
     saving: Task<()>,
 }
 
@@ -81,11 +84,18 @@ fn draw_question(
 ) {
     let (title, workspace) = (tr!("invite-way-question"), synced.workspace.id);
     let why_not = cx.read_only().or(activity.in_folders.then_some(tr!("people-under-way")));
+    let syncs = !cx.drafts.invite.way.is_direct_off || synced.sync.can_be_served();
     let result = dialog::show(ui, title, super::DIALOG_WIDTH, |ui| {
         dialog::head(ui, title, "");
         dialog::scrolled(ui, |ui| {
             card(ui, |ui| draw_direct_switch(ui, &mut cx.drafts.invite.way));
             card(ui, |ui| draw_folder_switch(ui, cx, synced, why_not));
+            if syncs {
+                cx.drafts.invite.way.background.ui(ui, cx.state.background);
+            }
+            if syncs && synced.sync.safety.key == KeyProtection::Passphrase {
+                text::small(ui, tr!("background-passphrase"));
+            }
         });
         let why_not = why_not.or(cx.drafts.invite.way.parse().err());
         // Enter may be meant for the previous form, and must not give consent.
@@ -97,6 +107,9 @@ fn draw_question(
     match (result, cx.drafts.invite.way.parse()) {
         (DialogResult::Open, _) => {}
         (DialogResult::With(true), Ok(direct)) => {
+            if syncs {
+                cx.effects.extend(cx.drafts.invite.way.background.confirm());
+            }
             cx.drafts.invite.way.saving = cx.call(SetDirectSync { workspace, direct });
         }
         (DialogResult::Dismissed | DialogResult::With(_), _) => cx.drafts.invite.wanted.clear(),

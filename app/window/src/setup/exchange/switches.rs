@@ -18,6 +18,7 @@ use muster_sync::{
 use super::{Step, draw_state};
 use crate::{
     bridge::requests::{DeclineTeamFolder, SetDirectSync, SetRelayConsent, TurnFolderOff},
+    command::Effect,
     page::{
         PageContext,
         direct_sync::{self, DirectOptions},
@@ -183,23 +184,13 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: Sync
         SyncQuestion::Folder(_) => tr!("state-ask-locate"),
         SyncQuestion::Relay(_) => tr!("state-ask-allow"),
     };
-    let (colors, why_not, mut answer) = (theme::colors(ui).info, folders::why_not(cx), None);
-    egui::Frame::new().fill(colors.fill).inner_margin(egui::Margin::symmetric(16, 6)).show(
+    let sentence = network_mode::describe_question(&question);
+    let answer = ask_across_top(
         ui,
-        |ui| {
-            ui.set_width(ui.available_width());
-            text::body(ui, &network_mode::describe_question(&question));
-            ui.horizontal_wrapped(|ui| {
-                for (button, consent) in [
-                    (Button::secondary(accept), Consent::Given),
-                    (Button::ghost(tr!("state-ask-decline")), Consent::Declined),
-                ] {
-                    if button.why_not(why_not.as_deref()).ui(ui).clicked() {
-                        answer = Some(consent);
-                    }
-                }
-            });
-        },
+        &sentence,
+        accept,
+        tr!("state-ask-decline"),
+        folders::why_not(cx).as_deref(),
     );
     match (question, answer) {
         (_, None) => {}
@@ -211,4 +202,42 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: Sync
             cx.send(DeclineTeamFolder { workspace });
         }
     }
+}
+
+/// Asks a user about background sync who has agreed to sync without seeing its tick.
+pub fn draw_background_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let answer = ask_across_top(
+        ui,
+        tr!("background-question"),
+        tr!("background-yes"),
+        tr!("background-no"),
+        None,
+    );
+    cx.effects.extend(answer.map(Effect::SetBackground));
+}
+
+fn ask_across_top(
+    ui: &mut Ui,
+    question: &str,
+    accept: &str,
+    decline: &str,
+    why_not: Option<&str>,
+) -> Option<Consent> {
+    let frame = egui::Frame::new().fill(theme::colors(ui).info.fill);
+    let mut answer = None;
+    frame.inner_margin(egui::Margin::symmetric(16, 6)).show(ui, |ui| {
+        ui.set_width(ui.available_width());
+        text::body(ui, question);
+        ui.horizontal_wrapped(|ui| {
+            for (button, consent) in [
+                (Button::secondary(accept), Consent::Given),
+                (Button::ghost(decline), Consent::Declined),
+            ] {
+                if button.why_not(why_not).ui(ui).clicked() {
+                    answer = Some(consent);
+                }
+            }
+        });
+    });
+    answer
 }

@@ -1,0 +1,61 @@
+//! Starts background sync as soon as there is something to sync, because a shutdown or a crash may skip the closing.
+
+use std::io;
+
+use muster_base::time::Date;
+use muster_core::text::i18n::tr;
+use muster_sync::format::direct_sync::Consent;
+use muster_system::background::{BackgroundState, BackgroundSync};
+
+use super::App;
+use crate::state::toasts::ToastKind;
+
+#[derive(Debug)]
+pub(super) struct Background {
+    sync: BackgroundSync,
+    /// Day on which this window last noted its use.
+    renewed: Option<Date>,
+}
+
+impl App {
+    /// Lets the window offer and start background sync.
+    pub fn use_background(&mut self, sync: BackgroundSync) {
+        self.state.background = sync.state();
+        self.background = Some(Background { sync, renewed: None });
+    }
+
+    /// Renews background sync once a day.
+    pub(super) fn follow_background(&mut self, now: f64) {
+        if self.background.as_ref().is_some_and(|it| it.renewed != Some(self.bridge.now().date())) {
+            self.renew_background(now);
+        }
+    }
+
+    pub(super) fn renew_background(&mut self, now: f64) {
+        let Some(background) = &mut self.background else { return };
+        if self.node_state.workspaces.values().any(|it| it.sync.can_be_served()) {
+            background.renewed = Some(self.bridge.now().date());
+            let result = background.sync.renew(self.bridge.now()).map(|()| background.sync.state());
+            self.show_background(result, now);
+        }
+    }
+
+    pub(super) fn set_background(&mut self, consent: Consent, now: f64) {
+        let Some(Background { sync, .. }) = &self.background else { return };
+        let result = sync.set_consent(consent, self.bridge.now()).map(|()| sync.state());
+        self.show_background(result, now);
+    }
+
+    fn show_background(&mut self, result: io::Result<BackgroundState>, now: f64) {
+        self.state.background = result.unwrap_or_else(|err| {
+            tracing::warn!(%err, "background sync can't be set up");
+            self.state.toasts.show(
+                ToastKind::Warning,
+                tr!("background-refused"),
+                tr!("background-use-email"),
+                now,
+            );
+            BackgroundState::Off
+        });
+    }
+}
