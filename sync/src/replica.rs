@@ -69,7 +69,7 @@ pub use self::{
     stored_documents::{DocumentStorage, ReadRows},
     transfer::{
         TransferError,
-        bundles::{BundleRefusal, BundleSender, BundleSummary, PackedFiles, ReplyReason},
+        bundles::{BundleRefusal, BundleSender, BundleSummary, PackedFiles},
     },
     verification::{VerifyProblem, VerifyReport},
     write::{

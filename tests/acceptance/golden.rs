@@ -255,7 +255,11 @@ fn older_data_is_refused_in_one_sentence_and_stays_as_it_was() {
     let old = Golden::copy("0.2.0");
     let all_files = || -> BTreeMap<_, _> {
         let files = read_files(old.folder.path()).into_iter();
-        files.filter(|(path, _)| !path.ends_with("diagnostics.log")).collect()
+        files
+            .filter(|(path, _)| {
+                !path.ends_with("diagnostics.log") && !path.ends_with("foreground.lock")
+            })
+            .collect()
     };
     let (before, ana) = (all_files(), old.ana());
     let assert_refused = |args: &[&str], what: &str| {

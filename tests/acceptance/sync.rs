@@ -1,6 +1,8 @@
 //! Sync over the network, through folders and by file.
 
 mod agreement;
+#[cfg(target_os = "linux")]
+mod background;
 mod bundles;
 mod clocks;
 mod convergence;

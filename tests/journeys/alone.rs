@@ -6,7 +6,7 @@ use super::{User, assert_no_warnings};
 fn a_person_alone_gets_a_result_for_the_board() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out: 16 questions");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.sees("Is it clear to everyone who is accountable for security?");
     assert_eq!(mara.take_clicks(), 1);
     let mut seen = mara.read();
@@ -52,7 +52,7 @@ fn a_person_alone_gets_a_result_for_the_board() {
 fn a_correction_counts_until_the_review_is_finished() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(3);
     mara.click("See the result");
     mara.sees("Strategic");
@@ -70,7 +70,7 @@ fn a_correction_counts_until_the_review_is_finished() {
 fn colleagues_can_be_asked_after_finishing_without_answering_again() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(3);
     mara.click_each(&["See the result", "Finish review"]);
     mara.give_names();

@@ -6,7 +6,6 @@ use muster_core::navigation::screen::Screen;
 use muster_scoring::answer::AnswerValue;
 
 use super::User;
-use crate::drop_file;
 
 const REASONS: [[&str; 6]; 2] = [
     [
@@ -168,9 +167,9 @@ fn one_click_records_ten_emails_with_every_level_and_reason() {
         write_reply(replies.path(), person, &request, &references);
         count += references.len();
     }
-    mara.click("I have sent these 10");
+    mara.click("I have sent these 10 emails");
     mara.sees("Asked · ");
-    drop_file(&mut mara.window, replies.path());
+    mara.drop_file(replies.path());
     mara.sees("Chief Financial Officer");
     assert!(!crate::shows_text(&mara.window, "unclear"));
     mara.click(&format!("Record {count} answers"));
@@ -204,7 +203,7 @@ fn an_unclear_line_waits_across_a_restart_and_goes_with_an_undo() {
     let mut mara = mara.return_after(1);
     mara.click_each(&["Collect", "Check 1 unclear line"]);
     mara.sees("2 or 3");
-    mara.click_each(&["Answer: ", "3 Defined", "Record 1 answer"]);
+    mara.click_each(&["Answer: Security strategy", "3 Defined", "Record 1 answer"]);
     mara.sees("1 answer recorded");
     assert_eq!(recorded(&mara, "Ida")[1].1, Some((level(3), "2 or 3".to_owned())));
     assert!(!crate::shows(&mara.window, "Check 1 unclear line"));

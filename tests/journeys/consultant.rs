@@ -40,7 +40,7 @@ fn hold_interviews(mut mara: User) -> User {
             mara.replace_text(NOTE);
             mara.click("Record a check");
             mara.type_into("What you saw", "Five people named five different owners");
-            mara.click_each(&["1 Ad hoc", "Save check"]);
+            mara.click_each(&["1 Ad hoc: Asked who is accountable for security, employees name different people or don't know.", "Save check"]);
             mara.sees("A check is recorded");
         }
         assert!((17..=20).contains(&mara.answer_all(2)));

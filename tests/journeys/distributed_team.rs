@@ -1,8 +1,16 @@
 //! Six people who are never online together: one invitation and one folder for each, and nothing for each review.
 
+use std::{fs, path::PathBuf};
+
 use muster_model::control::ReviewState;
 
-use super::{assert_no_warnings, team::Team};
+use super::{
+    assert_no_warnings,
+    invited_colleague::{
+        add_ben, assert_not_done, counted, end_collecting, lane_of, reach_first_question,
+    },
+    team::Team,
+};
 use crate::shows;
 
 const COLLEAGUES: [&str; 5] = ["Ana", "Ben", "Cleo", "Dev", "Eli"];
@@ -46,7 +54,7 @@ fn run_review(team: &Team, level: usize) -> String {
             !shows(it, &format!("Remind: {name}")) && !shows(it, &format!("Ask: {name}"))
         })
     });
-    mara.click("Answer: Mara");
+    mara.click("Answer: Mara Okonjo");
     mara.answer_all(level);
     mara.click("Finish");
     mara.click("End collecting");
@@ -86,7 +94,7 @@ fn look_up_the_previous_result(team: &Team) {
 
 #[test]
 fn six_people_reach_the_same_signed_tier_through_a_folder_twice() {
-    let team = Team::new();
+    let team = Team::offline();
     invite_colleagues(&team);
     assert_eq!(run_review(&team, 2), "Early-Stage");
 
@@ -100,5 +108,53 @@ fn six_people_reach_the_same_signed_tier_through_a_folder_twice() {
     let mut mara = team.start("Mara");
     mara.click("Home");
     mara.sees("Up from Early-Stage · +1.0");
+    assert_no_warnings();
+}
+
+fn request_files(team: &Team) -> Vec<PathBuf> {
+    let root = fs::read_dir(team.shared_folder()).unwrap().next().unwrap().unwrap().path();
+    fs::read_dir(root.join("requests")).unwrap().map(|it| it.unwrap().path()).collect()
+}
+
+#[test]
+fn a_colleague_answers_after_a_holiday_corrects_a_level_and_need_not_come_back() {
+    let team = Team::offline();
+    let mut mara = add_ben(&team);
+    mara.sync_through_folder(&team.shared_folder());
+    let invitation = mara.copy("Copy: Ben");
+    drop(mara);
+
+    drop(team.start("Ben").return_after(9));
+    let mut ben = team.start("Ben");
+    reach_first_question(&mut ben, &invitation, "");
+    let answers = ben.answer_all(2);
+    ben.click("Send my answers");
+    ben.sees("Your answers are in the shared folder");
+    assert_not_done(&ben);
+    let mistaken = counted(&ben, "Ben");
+    ben.click("Change my answers");
+    ben.choose_level(4);
+    ben.sees("Staffing");
+    let mut ben = ben.return_after(0);
+    ben.sees("Your answers are in the shared folder");
+    let given = counted(&ben, "Ben");
+    assert!(given.len() == answers && given != mistaken);
+    drop(ben);
+    assert_eq!(request_files(&team).len(), 2, "the request, and the latest reply");
+
+    let mut mara = team.start("Mara");
+    mara.sees("Done · ");
+    mara.click("Start answering");
+    mara.answer_all(2);
+    mara.click("Finish");
+    end_collecting(&mut mara);
+    assert_eq!(counted(&mara, "Ben"), given);
+    drop(mara.return_after(183));
+    assert_eq!(request_files(&team).len(), 1, "no erasure would reach the reply");
+
+    let mut ben = team.start("Ben");
+    ben.sees("You joined");
+    assert_eq!((counted(&ben, "Ben"), ben.workspace().members.len()), (given, 2));
+    assert!(lane_of(&ben, "Ben").late.is_empty());
     assert_no_warnings();
 }

@@ -33,13 +33,13 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     }
     mara.click("Ask again: Security funding");
     let first = mara.workspace().current_review().unwrap().assignments.clone();
-    mara.click("Answer: Mara");
+    mara.click("Answer: Mara Okonjo");
     assert_eq!(mara.answer_all(3), 8);
     mara.click_each(&["Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
 
     let mut mara = mara.return_after(190);
-    mara.click("Start the review");
+    mara.click("Start the review: Next security review");
     mara.sees("45 questions");
     mara.click("Start review");
     mara.sees("Ask again: Contracted security services");

@@ -9,7 +9,7 @@ use crate::safety::shown_code;
 fn note_code(user: &mut User) -> String {
     user.wait("the recovery code", |it| shown_code(it).is_some());
     let code = shown_code(&user.window).unwrap();
-    user.click("I have");
+    user.click("I have written it down");
     code
 }
 
@@ -53,36 +53,41 @@ fn start_with(mara: &mut User, name: &str) {
     mara.give_names();
 }
 
-/// Mara opens a review with a shared folder, and Ben accepts her invitation.
+/// Mara opens a review, and Ben accepts her invitation.
 pub(super) fn team_of_two() -> Team {
-    let team = Team::new();
+    let team = Team::online();
     let mut mara = team.start("Mara");
     start_with(&mut mara, "Ben");
     mara.click("Add 1 person");
-    mara.sync_through_folder(&team.shared_folder());
+
     let invitation = mara.copy("Copy: Ben");
+    mara.click("Done");
+    mara.agree_to_sync();
     drop(mara);
     team.accept("Ben", &invitation);
+    team.work_a_day();
     team
 }
 
 /// Mara signs a first review with Ben's answers.
 fn signed_team() -> Team {
     let team = team_of_two();
-    team.start("Mara").sees("Remind: Ben");
+
     let mut ben = team.start("Ben");
     ben.answer_all(2);
     ben.click("Send my answers");
-    ben.sees("Your answers are in the shared folder");
     drop(ben);
+    team.shut_down_for(1);
+    team.work_a_day();
 
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
-    mara.click("Answer: Mara");
+    mara.click("Answer: Mara Okonjo");
     mara.answer_all(2);
     mara.click("Finish");
     sign(&mut mara);
     drop(mara);
+    team.work_a_day();
     team
 }
 
@@ -90,20 +95,22 @@ fn signed_team() -> Team {
 fn handed_over_team() -> Team {
     let team = signed_team();
     let mut mara = team.start("Mara");
+    mara.wait_for_peer();
     mara.click_each(&["Collect", "More for Ben", "Make owner…", "Make owner"]);
     mara.sees("Ben is now an owner");
     assert_eq!(shown_code(&mara.window), None);
     drop(mara);
+    team.work_a_day();
     team
 }
 
 fn ben_goes_on(team: &Team) -> String {
     let mut ben = team.start("Ben");
-    let code = remove(&mut ben, "Mara");
+    let code = remove(&mut ben, "Mara Okonjo");
     ben.click("Result");
     ben.click("Start the next review");
     ben.click("Start review");
-    ben.click("Answer");
+    ben.click("Answer: Ben");
     ben.answer_all(3);
     ben.click("Finish");
     sign(&mut ben);
@@ -117,21 +124,24 @@ fn a_successor_signs_the_next_review_and_the_only_new_code_restores_both() {
     let team = handed_over_team();
     let code = ben_goes_on(&team);
     assert_no_warnings();
-    let mut spare = team.start("Spare laptop");
-    restore(&mut spare, &team.shared_folder(), &code, "Ben");
-    assert_eq!(signers(&spare), ["Mara Okonjo", "Ben"]);
-    let events = spare.workspace().events.iter();
-    assert_eq!(events.filter(|it| it.what.kind == EventKind::ReplacedRecoveryCode).count(), 1);
     let mut mara = team.start("Mara");
     mara.sees("removed");
     assert_eq!(mara.workspace().reviews.len(), 1);
+    drop(mara);
+    team.shut_down_for(1);
+    let mut spare = team.start("Spare laptop");
+    restore(&mut spare, &team.data_dir("Ben"), &code, "Ben");
+    assert_eq!(signers(&spare), ["Mara Okonjo", "Ben"]);
+    let events = spare.workspace().events.iter();
+    assert_eq!(events.filter(|it| it.what.kind == EventKind::ReplacedRecoveryCode).count(), 1);
 }
 
 #[test]
 fn after_the_founder_has_left_the_successor_is_led_to_a_code_that_restores() {
     let team = handed_over_team();
     let mut mara = team.start("Mara");
-    mara.click_each(&["Collect", "More for Mara", "Leave", "Leave now"]);
+    mara.wait_for_peer();
+    mara.click_each(&["Collect", "More for Mara Okonjo", "Leave", "Leave now"]);
     mara.wait("her departure", |it| {
         let app = it.state();
         app.state().workspace(app.node_state()).is_some_and(|it| it.owners().count() == 1)
@@ -141,28 +151,36 @@ fn after_the_founder_has_left_the_successor_is_led_to_a_code_that_restores() {
     ben.click("Status: Set up a backup");
     let code = note_code(&mut ben);
     drop(ben);
+    team.shut_down_for(1);
     let mut spare = team.start("Spare laptop");
-    restore(&mut spare, &team.shared_folder(), &code, "Ben");
+    restore(&mut spare, &team.data_dir("Ben"), &code, "Ben");
     assert_eq!(signers(&spare), ["Mara Okonjo"]);
 }
 
 #[test]
 fn a_removed_founder_who_demotes_her_successor_changes_nothing_for_him() {
     let team = handed_over_team();
+    // Mara's laptop is off, and doesn't learn of her removal.
+    team.shut_down_for(1);
     ben_goes_on(&team);
-    // Without the folder, Mara's laptop doesn't learn of her removal.
-    let away = team.shared_folder().with_extension("away");
-    std::fs::rename(team.shared_folder(), &away).unwrap();
+    team.shut_down_for(1);
     let mut mara = team.start("Mara");
-    for step in ["Collect", "More for Ben", "Change role", "Observer", "Assign this role"] {
+    for step in [
+        "Collect",
+        "More for Ben",
+        "Change role",
+        "Observer: Reads results once collecting has ended",
+        "Assign this role",
+    ] {
         mara.click(step);
     }
     note_code(&mut mara);
+    mara.click("More for Ben");
+    let file = mara.save("Save a file with the latest changes…");
     drop(mara);
-    std::fs::rename(&away, team.shared_folder()).unwrap();
-    drop(team.start("Mara"));
-
+    team.shut_down_for(1);
     let mut ben = team.start("Ben");
+    ben.drop_file(&file);
     ben.sees("Mara Okonjo made Ben an observer");
     ben.click("Leave it aside");
     assert_eq!((ben.tier().as_str(), signers(&ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
@@ -171,7 +189,7 @@ fn a_removed_founder_who_demotes_her_successor_changes_nothing_for_him() {
 
 #[test]
 fn a_client_takes_over_from_a_consultant_by_file() {
-    let team = Team::new();
+    let team = Team::offline();
     let mut mara = team.start("Mara");
     start_with(&mut mara, "Dora");
     mara.click("Interview");
@@ -181,8 +199,8 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     mara.click("Finish the interview");
     sign(&mut mara);
     mara.click("Collect");
-    mara.click("More for Mara");
-    mara.click("Hand over by file");
+    mara.click("More for Mara Okonjo");
+    mara.click("Hand over by file…");
     let file = mara.save("Make owner");
     let code = note_code(&mut mara);
 
@@ -194,10 +212,10 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     tom.type_into("Your own name", "Tom");
     tom.click("Use the code");
     tom.sees("or taking over?");
-    tom.click("I am new here");
+    tom.click("I am new here, and am taking over");
     tom.click("Use the code");
     tom.sees("Mara Okonjo is still an owner");
-    remove(&mut tom, "Mara");
+    remove(&mut tom, "Mara Okonjo");
     tom.click("Result");
     tom.click("Start the next review");
     tom.click("Start review");
@@ -213,7 +231,7 @@ fn a_client_takes_over_from_a_consultant_by_file() {
 fn in_a_new_organisation_the_next_step_invites_a_colleague_who_used_muster() {
     let team = signed_team();
     let mut mara = team.start("Mara");
-    mara.click_each(&["Organisation menu", "Continue in a new organisation", "Create and copy"]);
+    mara.click_each(&["Organisation menu", "Continue in a new organisation…", "Create and copy"]);
     mara.sees("It was signed by");
     mara.click_each(&["Start the next review", "Start review", "Invite Ben"]);
     mara.sees("Invite Ben to answer with Muster?");

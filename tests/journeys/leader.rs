@@ -7,7 +7,6 @@ use muster_sync::node::workspace_folder;
 use tempfile::TempDir;
 
 use super::{User, assert_no_warnings, team::Team};
-use crate::drop_file;
 
 pub(super) const BY_MAIL: [&str; 5] = ["Ida", "Omar", "Sue", "Tom", "Uma"];
 
@@ -57,16 +56,17 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     // Dropping the replies is a step too.
     let clicks = mara.take_clicks() + BY_MAIL.len() + 1;
     drop(mara);
-
+    team.work_a_day();
     let mut ben = team.start("Ben");
     ben.answer_all(level);
     ben.click("Send my answers");
-    ben.sees("Your answers are in the shared folder");
     drop(ben);
+    team.shut_down_for(1);
+    team.work_a_day();
 
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
-    drop_file(&mut mara.window, replies.path());
+    mara.drop_file(replies.path());
     mara.click("Record 92 answers");
     mara.click("End collecting");
     mara.sees("Done: 6 of 6.");
@@ -91,7 +91,7 @@ fn correct_the_title(mara: &mut User) {
 
 #[test]
 fn a_leader_gets_signed_slides_and_compares_the_next_review() {
-    let team = Team::new();
+    let team = Team::online();
     let mut mara = team.start("Mara");
     mara.click("Assess with others");
     mara.click("Start review");
@@ -99,12 +99,14 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.type_into("Paste names and addresses", "Ben");
     mara.give_names();
     mara.click("Add 1 person");
-    mara.sync_through_folder(&team.shared_folder());
+
     let invitation = mara.copy("Copy: Ben");
     mara.click("Done");
+    mara.agree_to_sync();
     let mut clicks = mara.take_clicks();
     drop(mara);
     team.accept("Ben", &invitation);
+    team.work_a_day();
 
     let mut mara = team.start("Mara");
     mara.sees("Remind: Ben");
@@ -119,7 +121,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.type_into("Decision requested", "Fund the night watch");
     mara.click("Sign and finish");
     mara.sees("Start the next review");
-    mara.click_each(&["Add to plan", "Plan", "Share", "Slides"]);
+    mara.click_each(&["Add to plan: Second factor and access rights", "Plan", "Share", "Slides"]);
     let mut slides =
         zip::ZipArchive::new(fs::File::open(mara.save("Save the slides")).unwrap()).unwrap();
     for (number, text) in [(4, "One action is planned"), (5, "Fund the night watch")] {
@@ -129,9 +131,13 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.click("Done");
     let signed = mara.workspace().current_review().unwrap().as_of;
 
-    let mut mara = mara.return_after(190);
+    clicks += mara.take_clicks();
+    drop(mara);
+    team.work_a_day();
+    team.shut_down_for(190);
+    let mut mara = team.start("Mara");
     mara.sees("days overdue");
-    mara.click_each(&["Start the review", "Start review"]);
+    mara.click_each(&["Start the review: Next security review", "Start review"]);
     clicks += earlier + mara.take_clicks();
 
     correct_the_title(&mut mara);
@@ -145,7 +151,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 48);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 46);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
     // A part of the rise comes from a decision, so Home doesn't say “Up from”.

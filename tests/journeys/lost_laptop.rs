@@ -10,8 +10,8 @@ fn back_up(user: &mut User, stick: &Path) -> String {
     user.click("Status: Set up a backup");
     user.wait("the recovery code", |it| shown_code(it).is_some());
     let code = shown_code(&user.window).unwrap();
-    user.click("I have");
-    user.choose_folder("Choose a", stick);
+    user.click("I have the code");
+    user.choose_folder("Choose a backup folder", stick);
     user.sees("stick");
     user.click("Start backup");
     user.wait("the backup", |it| !crate::shows_text(it, "Set up a backup"));
@@ -36,23 +36,24 @@ fn the_teams_answers_keep_arriving_after_a_restore() {
     mara.sees("Remind: Ben");
     let code = back_up(&mut mara, &stick);
     drop(mara);
+    team.shut_down_for(1);
+    std::fs::remove_dir_all(team.data_dir("Mara")).unwrap();
     // Ben begins while Mara has no laptop, and sends once she has a new one.
     let answers = team.start("Ben").answer_all(2);
 
     let mut mara = team.start("New laptop");
     restore(&mut mara, &stick, &code, "Mara Okonjo");
-    mara.choose_folder("Locate the folder", &team.shared_folder());
-    mara.sees("now syncs through");
+    mara.agree_to_sync();
     drop(mara);
     let mut ben = team.start("Ben");
     ben.click("Done");
-    ben.sees("Your answers are in the shared folder");
+    ben.sees("Mara Okonjo has your answers");
     let member = ben.workspace().me.unwrap();
     drop(ben);
 
     let mut mara = team.start("New laptop");
     mara.sees("Done · ");
-    mara.click("Answer: Mara");
+    mara.click("Answer: Mara Okonjo");
     mara.answer_all(2);
     mara.click_each(&["Finish", "End collecting", "End now"]);
     mara.sees("Finish review");
@@ -66,7 +67,7 @@ fn a_new_laptop_has_everything_that_was_shown_as_backed_up() {
     let [old, new, stick] = ["old", "new", "stick"].map(|it| place.path().join(it));
     std::fs::create_dir(&stick).unwrap();
     let mut mara = User::start(&old);
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(3);
     mara.click("See the result");
     mara.click("Finish review");

@@ -3,14 +3,19 @@
 //! Each begins with an empty data folder, keeps the defaults, and presses only what a page offers. [`User`] counts the
 //! clicks. A file dialog counts as one click; choosing a level and typing count as none. Played without a mistake, each
 //! ends with [`assert_no_warnings`].
+//!
+//! People close the window when their part is done, shut down at night, and come back months later: see [`Team`].
 
 mod alone;
+mod background;
+mod by_email;
 mod company_emails;
 mod consultant;
 mod distributed_team;
 mod few_questions;
 mod founder_leaves;
 mod invited_colleague;
+mod laptops;
 mod leader;
 mod lost_laptop;
 mod many_guests;

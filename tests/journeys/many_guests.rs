@@ -2,11 +2,9 @@
 
 use std::{fs, ops::Range, path::Path};
 
-use muster_base::time::Date;
 use muster_system::local_time;
 
 use super::{User, assert_no_warnings};
-use crate::drop_file;
 
 const LINK: &str = "https://survey.example.com/100001";
 
@@ -27,13 +25,13 @@ fn prepare_form(mara: &mut User) -> String {
     mara.give_names();
     mara.click_each(&["Form", "Add 25 people", "Ask 25 people", "LimeSurvey"]);
     mara.sees("The form, not Muster, verifies who answered.");
-    fs::read_to_string(mara.save("Save the questions")).unwrap()
+    fs::read_to_string(mara.save("Save the questions…")).unwrap()
 }
 
 /// Sends the one mail to `n` people from webmail. Returns its addresses and its text.
 fn send(mara: &mut User, n: usize) -> (String, String) {
     mara.click("In the browser");
-    let addresses = mara.copy("Copy the addresses");
+    let addresses = mara.copy("Copy the addresses for Bcc");
     assert_eq!(addresses.split(", ").count(), n);
     let text = mara.copy(&format!("Copy the text for {n} people"));
     mara.click("I have sent this email");
@@ -83,7 +81,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     let file = home.path().join("responses.csv");
     let answers = export(&survey, &request, 0..25, &file);
     mara.sees("Asked · 7 days ago");
-    drop_file(&mut mara.window, &file);
+    mara.drop_file(&file);
     mara.click(&format!("Record {answers} answers"));
     mara.click_each(&["End collecting", "End now", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
@@ -92,7 +90,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_eq!(mara.tier(), "Early-Stage");
     // Dropping the file is a step too. A mail program saves two clicks.
     assert_eq!(mara.take_clicks() + 1, 19);
-    mara.click("Thank everyone");
+    mara.click("Thank everyone…");
     let (_, thanks) = send(&mut mara, 25);
     assert!(thanks.contains(&mara.tier()) && !thanks.contains("Ida"), "{thanks}");
     assert!(
@@ -104,9 +102,9 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
 
     // The same form is used again, and still has the old responses.
     let mut mara = mara.return_after(190);
-    mara.click_each(&["Start the review", "Start review"]);
+    mara.click_each(&["Start the review: Next security review", "Start review"]);
     mara.sees("Ask 25 people");
-    drop_file(&mut mara.window, &file);
+    mara.drop_file(&file);
     mara.sees("Sent before this review began");
     mara.click("Leave these out");
     mara.sees("Record 0 answers");
@@ -123,10 +121,6 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
     mara.type_into("Link to the form", "1");
     let (_, request) = send(&mut mara, 25);
     assert!(request.contains(LINK), "{request}");
-    mara.click("Set a due date");
-    let due = Date::of_days(local_time::today().days_since_epoch() + 14);
-    mara.type_into("Due date (optional)", &due.to_string());
-    mara.click("Save");
     mara.sees("Due on");
 
     let mut mara = mara.return_after(20);
@@ -143,21 +137,21 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
         )
         .unwrap();
     }
-    drop_file(&mut mara.window, mails.path());
+    mara.drop_file(mails.path());
     mara.click_each(&["Reply from Tom Roth", "Mark Tom Roth as “Declined”", "Done"]);
     for text in ["Bounced · ", "“I would rather not take part.”", "“Back on Monday.”"] {
         mara.sees(text);
     }
     let file = home.path().join("responses.csv");
     let first = export(&survey, &request, 0..15, &file);
-    drop_file(&mut mara.window, &file);
+    mara.drop_file(&file);
     mara.click_each(&[&format!("Record {first} answers"), "Remind 8 people"]);
     let (addresses, reminder) = send(&mut mara, 8);
     assert!(addresses.contains("Sue.Roth") && !addresses.contains("Tom.Roth"), "{addresses}");
     assert!(reminder.contains("Answers were due on") && reminder.contains(LINK), "{reminder}");
     mara.sees("Reminded · ");
     let rest = export(&survey, &request, 0..23, &file) - first;
-    drop_file(&mut mara.window, &file);
+    mara.drop_file(&file);
     mara.click(&format!("Record {rest} answers"));
     mara.wait("all replies", |it| {
         crate::shows(it, "Ask again: Uma Roth") && !crate::shows_text(it, "Reminded · ")

@@ -5,17 +5,16 @@ use super::{
     leader::{BY_MAIL, write_replies},
     team::Team,
 };
-use crate::drop_file;
 
 #[test]
 fn a_signed_review_is_corrected_taken_out_and_restored() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(3);
     mara.click_each(&["See the result", "Finish review"]);
     mara.give_names();
-    mara.click_each(&["Sign and finish", "Correct this review"]);
+    mara.click_each(&["Sign and finish", "Correct this review…"]);
     mara.type_into("Reason", "The scale was misread");
     mara.click("Start correction");
     mara.sees("Version 2");
@@ -30,7 +29,8 @@ fn a_signed_review_is_corrected_taken_out_and_restored() {
     mara.click("Done");
     mara.click_each(&["Review menu", "Remove review", "Undo"]);
     mara.sees("The scale was misread");
-    mara.click_each(&["Review menu", "Remove review", "Restore “"]);
+    let title = mara.workspace().current_review().unwrap().title.clone();
+    mara.click_each(&["Review menu", "Remove review", &format!("Restore “{title}”")]);
     mara.sees("The scale was misread");
     mara.click("Continue with all questions");
     mara.sees("16 of 46");
@@ -40,7 +40,7 @@ fn a_signed_review_is_corrected_taken_out_and_restored() {
 fn the_full_form_keeps_the_answers_of_the_short_one() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(3);
     mara.click_each(&["See the result", "Continue with all questions"]);
     mara.sees("16 of 46");
@@ -48,7 +48,7 @@ fn the_full_form_keeps_the_answers_of_the_short_one() {
 
 #[test]
 fn forgotten_people_are_asked_after_collecting_has_ended() {
-    let team = Team::new();
+    let team = Team::offline();
     let mut mara = team.start("Mara");
     mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Paste names and addresses", "Pia <pia@example.com>");
@@ -62,7 +62,7 @@ fn forgotten_people_are_asked_after_collecting_has_ended() {
     mara.sees("The drafts are ready");
     let replies = write_replies(&mara, 2);
     mara.click("Close");
-    drop_file(&mut mara.window, replies.path());
+    mara.drop_file(replies.path());
     mara.click_each(&["Record 230 answers", "Result"]);
     mara.sees("2.0");
 }

@@ -7,7 +7,7 @@ use crate::safety::shown_code;
 fn the_window_continues_in_a_new_workspace_with_a_code_of_its_own() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(3);
     mara.click("See the result");
     mara.click("Finish review");
@@ -20,7 +20,7 @@ fn the_window_continues_in_a_new_workspace_with_a_code_of_its_own() {
     mara.window.key_press(egui::Key::Escape);
 
     mara.click("Organisation menu");
-    mara.click("Continue in a new organisation");
+    mara.click("Continue in a new organisation…");
     mara.sees("aren't copied");
     mara.click("Create and copy");
     mara.sees("It was signed by");

@@ -11,7 +11,7 @@ use crate::{shows, shows_text};
 /// Answers the short form for Northwind, and signs it.
 fn finish_first_client(home: &Path) -> User {
     let mut mara = User::start(home);
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(2);
     mara.click_each(&["See the result", "Finish review"]);
     mara.give_names();
@@ -50,7 +50,7 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     let mut mara = mara.return_after(1);
     mara.click_each(&["Home", "Add an organisation"]);
     mara.type_into("Name of the new organisation", "Quay & Sons");
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(3);
     mara.click_each(&["See the result", "Finish review"]);
     for is_named in [true, false] {
@@ -84,7 +84,11 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
     let mara = finish_first_client(home.path());
     let first = mara.workspace().current_review().unwrap().assessment;
     let mut mara = mara.return_after(40);
-    mara.click_each(&["Start the next review", "More", "New assessment"]);
+    mara.click_each(&[
+        "Start the next review",
+        "More",
+        "New assessment: Starts a separate series of reviews",
+    ]);
     mara.type_into("Scope (optional)", "Brenna");
     mara.click("Start review");
     mara.answer_all(4);
@@ -102,7 +106,7 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
 
     let mut mara = mara.return_after(150);
     mara.sees("Open Northwind · Brenna");
-    mara.click_each(&["Start the review", "Start review"]);
+    mara.click_each(&["Start the review: Next security review", "Start review"]);
     mara.sees("of 16");
     assert_eq!(mara.workspace().current_review().unwrap().assessment, first);
 }
@@ -112,10 +116,10 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = finish_first_client(home.path());
     mara.click("Plan");
-    enter(&mut mara, "Add an action to “", "Lock the gate");
+    enter(&mut mara, "Add an action to “Second factor and access rights”", "Lock the gate");
     enter(&mut mara, "Due: Lock the gate", "in 2 weeks");
     mara.click_each(&["Add a routine", "Send a test emergency message"]);
-    enter(&mut mara, "Due: Send a test", "in 3 weeks");
+    enter(&mut mara, "Due: Send a test emergency message", "in 3 weeks");
     mara.click("Home");
     mara.sees("Nothing is due for you.");
     let calendar = fs::read_to_string(mara.save("Add the dates to my calendar")).unwrap();
@@ -127,7 +131,12 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     mara.sees("days overdue");
     mara.click("Mark as done: Lock the gate");
     mara.wait("a list without the action", |it| !shows_text(it, "days overdue"));
-    mara.click_each(&["Undo", "Mark as done: Lock the gate", "Mark as done: Send a test", "Save"]);
+    mara.click_each(&[
+        "Undo",
+        "Mark as done: Lock the gate",
+        "Mark as done: Send a test emergency message",
+        "Save",
+    ]);
     mara.wait("the closed dialog", |it| !shows(it, "Save"));
     mara.click("Home");
     mara.sees("Nothing is due for you.");
@@ -135,7 +144,7 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
 
 #[test]
 fn an_interviewee_who_is_invited_later_stays_one_person() {
-    let team = super::team::Team::new();
+    let team = super::team::Team::offline();
     let mut mara = team.start("Mara");
     mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Paste names and addresses", "Ben");
@@ -146,7 +155,7 @@ fn an_interviewee_who_is_invited_later_stays_one_person() {
     mara.type_into("Paste names and addresses", "Ben");
     mara.sees("Ben already takes part without Muster");
     mara.click("Add 1 person");
-    mara.sync_through_folder(&team.shared_folder());
+    mara.click("Continue");
     mara.sees("Copy: Ben");
     let workspace = mara.workspace();
     let ben = workspace.members.values().find(|it| it.guest).unwrap().id;

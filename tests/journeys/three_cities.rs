@@ -1,91 +1,129 @@
-//! A team in three cities, without a folder or a file: from two names to one signed tier on every screen.
-
-use std::path::Path;
+//! A team in three cities, without a folder or a file: from two names to one signed tier on every screen, twice.
 
 use muster_model::control::ReviewState;
 
-use super::{User, assert_no_warnings};
+use super::{User, assert_no_warnings, team::Team};
 
-/// Mara invites Ben and Cleo, and both reach their first question.
-fn gather(homes: &Path) -> [User; 3] {
-    let mut team = ["Mara", "Ben", "Cleo"].map(|it| User::start_online(&homes.join(it)));
-    let [mara, ben, cleo] = &mut team;
-    mara.click_each(&["Assess with others", "Start review"]);
-    assert_eq!(mara.take_clicks(), 2);
-    mara.click("Add people");
-    mara.type_into("Paste names and addresses", "Ben\nCleo");
+const COLLEAGUES: [&str; 2] = ["Ben", "Cleo"];
+
+/// Mara invites Ben and Cleo. Returns their invitations.
+fn invite(team: &Team) -> [String; 2] {
+    let mut mara = team.start("Mara");
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    mara.type_into("Paste names and addresses", "Ben <ben@example.com>\nCleo <cleo@example.com>");
     mara.give_names();
     mara.sees("All questions assigned");
     mara.click("Add 2 people");
-    let for_ben = mara.copy("Copy: Ben");
-    // The consent to the relay is one more click. These devices are confined to loopback, so they don't ask for it.
-    assert_eq!(mara.take_clicks(), 3);
-    let for_cleo = mara.copy("Copy: Cleo");
+    let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy: {it}")));
     mara.click("Done");
-    for (colleague, invitation, dimension) in
-        [(ben, for_ben, "Leadership"), (cleo, for_cleo, "Processes")]
-    {
-        colleague.click("I was invited");
-        colleague.paste(&invitation);
-        colleague.click("Join and answer");
-        colleague.sees(dimension);
-        assert_eq!(colleague.take_clicks(), 2);
-    }
-    mara.sees("3 of 3 devices up to date");
-    team
+    mara.agree_to_sync();
+    assert_eq!(mara.take_clicks(), 8);
+    invitations
 }
 
-/// All answer what they are asked, and Mara signs. Returns the number of each person's answers.
-fn converge(team: &mut [User; 3]) -> [usize; 3] {
-    let [mara, ben, cleo] = team;
-    let [of_ben, of_cleo] = [ben, cleo].map(|colleague| {
-        let answers = colleague.answer_all(3);
-        colleague.click("Send my answers");
-        colleague.sees("has your answers");
-        answers
-    });
+/// Answers and sends. Returns the number of answers.
+fn answer(colleague: &mut User, level: usize) -> usize {
+    let answers = colleague.answer_all(level);
+    colleague.click("Send my answers");
+    answers
+}
+
+/// Mara answers and signs. A day later, all see `tier` while every other laptop is off. Returns the number of her answers.
+fn sign(team: &Team, level: usize, tier: &str) -> usize {
+    assert_eq!(team.work_a_day(), 3);
+    team.shut_down_for(1);
+    let mut mara = team.start("Mara");
     mara.click("Start answering");
-    let own = mara.answer_all(3);
+    let answers = mara.answer_all(level);
     mara.click_each(&["Finish", "End collecting"]);
     mara.sees("Done: 3 of 3.");
     mara.click_each(&["End now", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
+    assert_eq!(mara.take_clicks(), 6);
     let signed = mara.workspace().current_review().unwrap().clone();
     assert_eq!(signed.result.as_ref().unwrap().coverage.answered, 46);
-    for user in team {
-        user.wait("the signed result", |it| {
-            let review = it.state().state().review(it.state().node_state());
-            review.is_some_and(|it| {
-                it.state == ReviewState::Closed && it.fingerprint == signed.fingerprint
-            })
-        });
-        user.sees("Strategic");
-        user.sees("Same result on 3 of 3 devices");
+    drop(mara);
+    team.shut_down_for(1);
+    team.work_a_day();
+    for name in ["Ben", "Cleo", "Mara"] {
+        team.shut_down_for(0);
+        let mut user = team.start(name);
+        user.sees(tier);
+        let review = user.workspace().current_review().unwrap();
+        assert_eq!((review.state, &review.fingerprint), (ReviewState::Closed, &signed.fingerprint));
         assert!(user.workspace().sign_offs[&signed.id].signatures[0].is_valid());
     }
-    [own, of_ben, of_cleo]
+    team.start("Mara").sees("Same result on 3 of 3 devices");
+    answers
 }
 
 #[test]
-fn each_answers_their_dimensions_and_all_see_one_signed_tier() {
-    let homes = tempfile::tempdir().unwrap();
-    let mut team = gather(homes.path());
-    assert_eq!(converge(&mut team), [8, 18, 20]);
-    assert_eq!(team.each_mut().map(User::take_clicks), [8, 1, 1]);
+fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
+    let team = Team::online();
+    for ((name, invitation), share) in COLLEAGUES.into_iter().zip(invite(&team)).zip([18, 20]) {
+        team.shut_down_for(1);
+        let mut colleague = team.start(name);
+        colleague.click("I was invited");
+        colleague.paste(&invitation);
+        colleague.click("Join and answer");
+        assert_eq!(answer(&mut colleague, 2), share);
+        colleague.sees("are both online. You can close this window.");
+        assert_eq!(colleague.take_clicks(), 3);
+    }
+    team.shut_down_for(1);
+    assert_eq!(sign(&team, 2, "Early-Stage"), 8);
+
+    team.shut_down_for(183);
+    assert_eq!(team.work_a_day(), 0);
+    let mut mara = team.start("Mara");
+    mara.click_each(&["Start the review: Next security review", "Start review", "Ask 2 people"]);
+    for name in COLLEAGUES {
+        let email = std::fs::read_to_string(mara.send_email(&format!("Email to {name}"))).unwrap();
+        assert!(email.contains(&format!("<{}@example.com>", name.to_lowercase())));
+    }
+    mara.click("I have sent these 2 emails");
+    drop(mara);
+    for name in COLLEAGUES {
+        answer(&mut team.start(name), 3);
+    }
+    team.shut_down_for(1);
+    sign(&team, 3, "Strategic");
     assert_no_warnings();
 }
 
 #[test]
+fn after_two_days_without_delivery_the_next_step_is_an_email() {
+    let team = Team::online();
+    let [invitation, _] = invite(&team);
+    team.shut_down_for(1);
+    team.accept("Ben", &invitation);
+    answer(&mut team.start("Ben"), 2);
+    team.shut_down_for(1);
+    team.start("Ben").sees("Email them instead");
+    team.shut_down_for(1);
+    team.start("Ben").sees("Email my answers to Mara Okonjo");
+    team.shut_down_for(1);
+    let mut mara = team.start("Mara");
+    mara.click("Collect");
+    mara.sees("No answers from Ben and Cleo yet");
+}
+
+#[test]
 fn a_dimension_that_is_left_without_people_is_marked_and_gets_another_person() {
-    let homes = tempfile::tempdir().unwrap();
-    let mut team = gather(homes.path());
-    let [mara, _, cleo] = &mut team;
+    let team = Team::online();
+    for (name, invitation) in COLLEAGUES.into_iter().zip(invite(&team)) {
+        team.accept(name, &invitation);
+    }
+    team.work_a_day();
+    let mut mara = team.start("Mara");
     mara.click_each(&["People for Technology", "Cleo: Technology"]);
     mara.sees("Technology · No one yet");
     assert!(super::user::warnings().contains("Technology"));
     mara.click("Mara Okonjo: Technology");
     mara.window.key_press(egui::Key::Escape);
     mara.sees("Technology · 1 person");
-    cleo.sees(" of 10");
-    assert_eq!(converge(&mut team), [18, 18, 10]);
+    drop(mara);
+    team.work_a_day();
+    assert_eq!(COLLEAGUES.map(|it| answer(&mut team.start(it), 3)), [18, 10]);
+    assert_eq!(sign(&team, 3, "Strategic"), 18);
 }

@@ -7,7 +7,6 @@ use muster_core::plan::PlanView;
 use muster_system::local_time;
 
 use super::{User, assert_no_warnings};
-use crate::drop_file;
 
 /// Title and owner of each action, and the days from the review to its due date.
 const ACTIONS: [(&str, &str, i64); 7] = [
@@ -31,7 +30,7 @@ fn plan(mara: &User) -> PlanView {
 }
 
 fn import_actions(mara: &mut User, list: &Path) {
-    drop_file(&mut mara.window, list);
+    mara.drop_file(list);
     // Until the file is read, Plan's own button for importing is on the screen.
     mara.sees("What is in this table?");
     mara.click("Import");
@@ -40,7 +39,7 @@ fn import_actions(mara: &mut User, list: &Path) {
 /// Signs a review with a plan, and opens Muster again after three months.
 fn return_to_plan(home: &Path) -> User {
     let mut mara = User::start(home);
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(2);
     mara.click("See the result");
     mara.click("Plan");
@@ -97,7 +96,7 @@ fn open_replies(home: &Path, from_tom: &str) -> User {
         fs::write(replies.path().join(format!("{name}.eml")), reply(name, words, request)).unwrap();
     }
     mara.click("Plan");
-    drop_file(&mut mara.window, replies.path());
+    mara.drop_file(replies.path());
     mara.sees("The offer is higher than planned.");
     mara
 }
@@ -192,7 +191,7 @@ fn an_action_that_was_planned_after_signing_counts_as_postponed_too() {
 fn pasted_cells_point_to_the_import_which_reads_them_as_they_were_meant() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out");
+    mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(2);
     mara.click_each(&["See the result", "Plan"]);
     mara.sees("Add a routine");

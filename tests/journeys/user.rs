@@ -4,6 +4,9 @@ use std::{
     cell::RefCell,
     collections::BTreeSet,
     path::{Path, PathBuf},
+    rc::Rc,
+    sync::mpsc::{self, Receiver},
+    thread,
 };
 
 use egui::{Event, Key, Modifiers, OutputCommand, Shape, accesskit::Role};
@@ -14,8 +17,10 @@ use egui_kittest::{
 use muster_core::text::labels;
 use muster_model::snapshot::Workspace;
 use muster_sync::node::clock;
-use muster_window::{app::App, files, theme};
+use muster_window::{app::App, command::Effect, files, theme};
+use muster_window_tests::{MAX_POLLS, POLL_INTERVAL};
 
+use super::laptops::{Laptops, online};
 use crate::{
     happens,
     journeys::{open_offline, open_online},
@@ -43,6 +48,26 @@ pub(super) struct User {
     pub(super) window: Harness<'static, App>,
     home: PathBuf,
     clicks: usize,
+    /// Files that Muster has passed to other programs.
+    launched: Receiver<PathBuf>,
+    laptops: Option<Rc<RefCell<Laptops>>>,
+    /// Whether the other laptops know where this window listens.
+    is_introduced: bool,
+}
+
+impl Drop for User {
+    fn drop(&mut self) {
+        if thread::panicking() {
+            return;
+        }
+        // The window draws some frames while the mouse moves to its close button.
+        self.window.run_steps(2);
+        let ctx = self.window.ctx.clone();
+        self.window.state_mut().close(&ctx);
+        if let Some(laptops) = &self.laptops {
+            laptops.borrow_mut().close_window(&self.data_dir());
+        }
+    }
 }
 
 impl User {
@@ -52,8 +77,12 @@ impl User {
     }
 
     /// Starts Muster on a computer that reaches the others over loopback.
-    pub(super) fn start_online(home: &Path) -> Self {
-        Self::start_with(home, open_online)
+    pub(super) fn start_on_laptop(home: &Path, laptops: &Rc<RefCell<Laptops>>) -> Self {
+        let background = laptops.borrow_mut().open_window(&home.join("data"));
+        let mut user = Self::start_with(home, open_online);
+        user.window.state_mut().use_background(background);
+        user.laptops = Some(Rc::clone(laptops));
+        user
     }
 
     fn start_with(home: &Path, open: fn(&Path) -> Harness<'static, App>) -> Self {
@@ -61,15 +90,28 @@ impl User {
         let mut window = open(&home.join("data"));
         window.state_mut().state_mut().location.cloud_search.home = Some(home.to_owned());
         window.state_mut().state_mut().set_data_dir(home.join("data"));
-        Self { window, home: home.to_owned(), clicks: 0 }
+        let (sink, launched) = mpsc::sync_channel(64);
+        files::launch_into(&window.ctx, sink);
+        Self {
+            window,
+            home: home.to_owned(),
+            clicks: 0,
+            launched,
+            laptops: None,
+            is_introduced: false,
+        }
     }
 
     /// Quits Muster, and starts it again `days` later. The time also passes for every user whom the test starts afterwards.
     pub(super) fn return_after(self, days: i64) -> Self {
-        let Self { window, home, clicks } = self;
-        drop(window);
+        assert!(self.laptops.is_none(), "a team shuts down together");
+        let home = self.home.clone();
+        let clicks = self.clicks;
+        drop(self);
         clock::set_thread_offset(clock::thread_offset() + days);
-        Self { clicks, ..Self::start(&home) }
+        let mut user = Self::start(&home);
+        user.clicks = clicks;
+        user
     }
 
     /// Returns the number of clicks since it was last called.
@@ -77,7 +119,7 @@ impl User {
         std::mem::take(&mut self.clicks)
     }
 
-    /// Waits until a control whose name begins with `name` is enabled, and clicks it with the mouse.
+    /// Waits until the control called `name` is enabled, and clicks it with the mouse.
     pub(super) fn click(&mut self, name: &str) {
         self.wait(name, |it| find_control(it, name).is_some());
         find_control(&self.window, name).unwrap().scroll_to_me();
@@ -141,6 +183,37 @@ impl User {
         copied.into_inner().unwrap()
     }
 
+    /// Clicks a button that opens an email draft, and returns the email as its recipient saves it.
+    pub(super) fn send_email(&mut self, button: &str) -> PathBuf {
+        self.click(button);
+        self.wait("the draft", |_| true);
+        let draft =
+            self.launched.try_recv().unwrap_or_else(|_| panic!("no draft opens: {}", self.read()));
+        let sent =
+            tempfile::tempdir_in(&self.home).unwrap().keep().join(draft.file_name().unwrap());
+        std::fs::copy(draft, &sent).unwrap();
+        sent
+    }
+
+    /// Waits until the window has connected to another laptop, which takes less time than a person's first click.
+    pub(super) fn wait_for_peer(&mut self) {
+        self.wait("a connection", |it| {
+            online(it.state().node_state())
+                .is_some_and(|it| it.sync.peers.values().any(|it| it.online))
+        });
+    }
+
+    /// Drops a file or folder on the window.
+    pub(super) fn drop_file(&mut self, path: &Path) {
+        self.wait("an idle window", |_| true);
+        crate::drop_file(&mut self.window, path);
+    }
+
+    /// Agrees to background sync. A laptop that is confined to loopback asks this instead of the consent to a relay.
+    pub(super) fn agree_to_sync(&mut self) {
+        self.click("Keep syncing");
+    }
+
     /// Clicks a button that asks for a folder, and chooses `folder`.
     pub(super) fn choose_folder(&mut self, button: &str, folder: &Path) {
         self.choose_path(button, "Folder path", folder);
@@ -160,7 +233,7 @@ impl User {
     fn choose_path(&mut self, button: &str, field: &str, path: &Path) {
         files::ask_in_window(&self.window.ctx);
         self.click(button);
-        self.sees(field);
+        crate::wait_for(&mut self.window, field);
         self.window.key_press_modifiers(Modifiers::COMMAND, Key::A);
         self.window.event(Event::Text(path.display().to_string()));
         self.window.run_ok();
@@ -170,6 +243,7 @@ impl User {
     }
 
     pub(super) fn paste(&mut self, text: &str) {
+        self.wait("an idle window", |_| true);
         self.window.event(Event::Paste(text.to_owned()));
         self.window.run_ok();
     }
@@ -194,7 +268,9 @@ impl User {
     }
 
     pub(super) fn choose_level(&mut self, level: usize) {
-        self.click(&format!("{level} · "));
+        self.wait("a level", |it| find_level(it, level).is_some());
+        let label = find_level(&self.window, level).unwrap().accesskit_node().label().unwrap();
+        self.click(&label);
         self.clicks -= 1;
     }
 
@@ -211,9 +287,9 @@ impl User {
     /// answers.
     pub(super) fn answer_all(&mut self, level: usize) -> usize {
         self.wait("a question", |it| find_control(it, "Next").is_some());
-        let (prefix, mut answers) = (format!("{level} · "), 0);
+        let mut answers = 0;
         loop {
-            if let Some(level) = find_control(&self.window, &prefix) {
+            if let Some(level) = find_level(&self.window, level) {
                 level.click_accesskit();
                 answers += 1;
             }
@@ -244,35 +320,73 @@ impl User {
         labels::tier(result.unwrap().tier.as_ref())
     }
 
-    /// Waits until `condition` is true, and no change is being saved.
+    /// Waits until the window has been idle for some frames, and `condition` is true. Every step begins with this.
     pub(super) fn wait(&mut self, expected: &str, condition: impl Fn(&Harness<'_, App>) -> bool) {
-        let has_happened =
-            happens(&mut self.window, |it| it.state().state().saving == 0 && condition(it));
-        assert!(has_happened, "“{expected}” is missing: {}", self.read());
-        WARNINGS.with_borrow_mut(|it| it.extend(shown_warnings(&self.window)));
+        /// A reply can take this many frames to start the next request.
+        const IDLE_FRAMES: usize = 4;
+        let mut idle_frames = 0;
+        for _ in 0..MAX_POLLS {
+            // The window's clock stands still while it works, so that messages last equally long on a slow computer.
+            self.window.input_mut().time =
+                (idle_frames == 0).then(|| self.window.ctx.input(|it| it.time));
+            self.window.step();
+            self.window.input_mut().time = None;
+            self.introduce();
+            idle_frames =
+                if self.window.state().is_idle(&self.window.ctx) { idle_frames + 1 } else { 0 };
+            if idle_frames >= IDLE_FRAMES && condition(&self.window) {
+                return WARNINGS.with_borrow_mut(|it| it.extend(shown_warnings(&self.window)));
+            }
+            if !(1..IDLE_FRAMES).contains(&idle_frames) {
+                thread::park_timeout(POLL_INTERVAL);
+            }
+            if idle_frames > 500 {
+                break;
+            } //TEMP
+        }
+        panic!("“{expected}” is missing: {}", self.read());
+    }
+
+    fn introduce(&mut self) {
+        if !self.is_introduced
+            && let Some((laptops, synced)) =
+                self.laptops.as_ref().zip(online(self.window.state().node_state()))
+        {
+            self.is_introduced = true;
+            for call in laptops.borrow_mut().introduce(synced) {
+                self.window.state_mut().push_effect(Effect::Call(call));
+            }
+        }
     }
 }
 
-/// Returns the enabled control called `name`, or else one whose name begins with it. Of several it returns the last,
-/// which is in the dialog if one is open.
+fn enabled_controls<'a>(
+    window: &'a Harness<'_, App>,
+    by: By<'a>,
+) -> impl DoubleEndedIterator<Item = Node<'a>> {
+    let roles = [Role::Button, Role::CheckBox, Role::RadioButton, Role::ComboBox, Role::Tab];
+    window.query_all(by.predicate(move |it| roles.contains(&it.role()) && !it.is_disabled()))
+}
+
+/// Returns the enabled control called `name`. Of several it returns the last, which is in the dialog if one is open.
 fn find_control<'a>(window: &'a Harness<'_, App>, name: &'a str) -> Option<Node<'a>> {
-    let is_control = |role| {
-        matches!(
-            role,
-            Role::Button | Role::CheckBox | Role::RadioButton | Role::ComboBox | Role::Tab
-        )
-    };
-    let controls = || {
-        window.query_all(
-            By::new()
-                .label_contains(name)
-                .predicate(move |it| is_control(it.role()) && !it.is_disabled()),
-        )
-    };
-    let label = |it: &Node<'_>| it.accesskit_node().label().unwrap_or_default();
-    controls()
-        .rfind(|it| label(it) == name)
-        .or_else(|| controls().rfind(|it| label(it).starts_with(name)))
+    enabled_controls(window, By::new().label(name)).next_back().or_else(|| {
+        enabled_controls(window, By::new()).rfind(|it| {
+            it.accesskit_node().label().is_some_and(|it| {
+                it.starts_with(name) && {
+                    eprintln!("PREFIX {} |{name}|{it}|", thread::current().name().unwrap());
+                    true
+                }
+            })
+        })
+    })
+}
+
+/// Returns the control of `level`, whose name goes on with the level's text.
+fn find_level<'a>(window: &'a Harness<'_, App>, level: usize) -> Option<Node<'a>> {
+    let number = format!("{level} · ");
+    enabled_controls(window, By::new())
+        .rfind(|it| it.accesskit_node().label().is_some_and(|it| it.starts_with(&number)))
 }
 
 /// Returns each text that is amber, or the first after an amber icon or in an amber or red box. Severities and delays

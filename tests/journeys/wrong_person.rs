@@ -7,7 +7,7 @@ use super::{
     leader::{BY_MAIL, write_replies},
     team::Team,
 };
-use crate::{drop_file, shows};
+use crate::shows;
 
 /// Asks five people by mail, after correcting an address. Tom and Uma give level 5, the others level 2.
 fn collect_replies(mara: &mut User) {
@@ -35,20 +35,26 @@ fn collect_replies(mara: &mut User) {
         fs::copy(high.path().join(file), replies.path().join(file)).unwrap();
     }
     mara.click("Close");
-    drop_file(&mut mara.window, replies.path());
+    mara.drop_file(replies.path());
     mara.click("Record 92 answers");
 }
 
 #[test]
 fn the_answers_of_a_wrong_person_are_taken_out_with_the_removal_or_after_it() {
-    let team = Team::new();
+    let team = Team::offline();
     let mut mara = team.start("Mara");
     collect_replies(&mut mara);
+    let title = mara.workspace().current_review().unwrap().title.clone();
+    let exclude = |name: &str| {
+        format!(
+            "Exclude them: {name}’s answers will no longer count in “{title}”. The full report will say so."
+        )
+    };
     // She picks the wrong row first.
     for control in [
         "More for Sue",
         "Remove",
-        "Exclude them",
+        &exclude("Sue"),
         "Remove Sue",
         "More for Sue (removed)",
         "Add again",
@@ -58,7 +64,7 @@ fn the_answers_of_a_wrong_person_are_taken_out_with_the_removal_or_after_it() {
     mara.wait("Sue", |it| shows(it, "More for Sue"));
     assert!(mara.workspace().current_review().unwrap().amendments.is_empty());
 
-    for control in ["More for Tom", "Remove", "Exclude them", "Remove Tom"] {
+    for control in ["More for Tom", "Remove", &exclude("Tom"), "Remove Tom"] {
         mara.click(control);
     }
     mara.sees("Answers excluded");
@@ -72,7 +78,7 @@ fn the_answers_of_a_wrong_person_are_taken_out_with_the_removal_or_after_it() {
     mara.click("End now");
     mara.sees("2.6 of 5");
     mara.click("Collect");
-    mara.click("More for Uma");
+    mara.click("More for Uma (removed)");
     mara.click("Exclude answers");
     mara.sees("Uma’s answers will no longer count");
     mara.click("Exclude answers");

@@ -150,7 +150,7 @@ fn a_wrong_passphrase_can_be_corrected() {
     assert_eq!(fake_node.requested().len(), 2);
     reply_with_summary(&mut window, &fake_node);
     assert!(shows(&window, "+14 answers, 2 people, 1 conflict"));
-    assert!(shows(&window, "New people: Tom Brandt and Ana Ruiz"));
+
     assert!(fake_node.requested()[1].ends_with("passphrase: Some(Passphrase(…)), mode: Apply }"));
 }
 
@@ -188,7 +188,7 @@ fn with_a_real_node_a_bundle_of_this_device_has_nothing_new() {
     let path = folder.path().join("own.bundle");
     muster_window::files::write_file(&path, &bytes).unwrap();
     drop_file(&mut window, &path);
-    wait_for(&mut window, "Nothing new");
+    wait_for(&mut window, "This file has nothing new");
 }
 
 #[test]

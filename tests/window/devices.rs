@@ -166,10 +166,10 @@ fn collect_shows_who_is_online_and_offers_a_dimension_without_people() {
 fn a_respondent_waits_for_the_facilitator_and_later_sees_the_result() {
     let page = |phase, stage| open_on(Screen::Answer, respondent(phase, stage));
     let waiting = page(ReviewState::Open, Some(DeliveryStage::Saved));
-    assert!(shows(&waiting, "Jonas Weber is offline") && shows(&waiting, "Save as a file"));
-    assert!(!shows_text(&waiting, "You can close Muster"));
+    let email = "Email my answers to Jonas Weber";
+    assert!(shows(&waiting, "One more step, Mara Okafor") && shows(&waiting, email));
     let delivered = page(ReviewState::Open, Some(DeliveryStage::Delivered));
-    assert!(shows_text(&delivered, "You can close Muster") && !shows(&delivered, "Save as a file"));
+    assert!(shows(&delivered, "Jonas Weber has your answers") && !shows(&delivered, email));
     let ended = page(ReviewState::Revealed, None);
     assert!(
         shows_text(&ended, "Result so far: ") && shows(&ended, "Same result on 2 of 4 devices")

@@ -159,7 +159,7 @@ impl FakeNodeState {
             || self.answer(|node, Run(it): Run<Ask>| {
                 let (workspace, review, settings) = (it.workspace.id, it.review.id, it.settings());
                 let request = RecordRequests { workspace, review, asked: it.requests(), settings };
-                it.write_files(node.record_requests(&request)).unwrap()
+                it.write_files(node.record_requests(&request), &[].into()).unwrap()
             })
             || self.answer(|_, Run(it): Run<ShareReport>| {
                 let report = make_report(it.source(), &it.options, it.format).unwrap();

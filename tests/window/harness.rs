@@ -160,7 +160,7 @@ pub fn type_into(harness: &mut Harness<'_, App>, name: &str, text: &str) {
 /// Pause between two polls. A node ends the pause early when it has news; other background threads don't.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// Number of polls before a wait fails: two minutes.
-const MAX_POLLS: usize = 24_000;
+pub const MAX_POLLS: usize = 24_000;
 
 /// Runs the window until `condition` is true. Returns `false` after two minutes.
 pub fn happens(

@@ -179,6 +179,10 @@ fn an_invitation_says_who_invites_and_where_to_get_muster() {
     assert!(parts.iter().all(|it| text.contains(it)), "{text}");
 }
 
+fn count_ticket_requests(fake_node: &FakeNode) -> usize {
+    fake_node.requested().iter().filter(|it| it.starts_with("MakeTickets")).count()
+}
+
 #[test]
 fn an_invitation_is_also_a_file_and_is_shown_again() {
     let (mut window, fake_node) = invite_tom(online(with_invitation(|_| {})), ticket());
@@ -192,7 +196,7 @@ fn an_invitation_is_also_a_file_and_is_shown_again() {
     assert!(!shows(&window, LIST) && shows(&window, "Invited · valid until 28 November 2026"));
     press(&mut window, "Invite again: Tom");
     assert!(shows(&window, "Write email: Tom"));
-    assert_eq!(fake_node.requested().len(), 1, "the ticket is the same");
+    assert_eq!(count_ticket_requests(&fake_node), 1, "the ticket is the same");
 }
 
 #[test]
@@ -216,14 +220,14 @@ fn an_invitation_that_names_an_earlier_way_is_repeated_when_it_is_sent_again() {
             &fake_node,
             Ok(vec![Ticket { secret: [3; 16], ..ticket() }]),
         );
-        assert_eq!(fake_node.requested().len(), 2);
+        assert_eq!(count_ticket_requests(&fake_node), 2);
     }
 }
 
 #[test]
-fn an_invitation_without_an_address_says_that_it_works_by_file() {
+fn an_invitation_without_an_address_says_that_it_works_by_email() {
     let (window, _) = invite_tom(online(workspace()), Ticket { hosts: Vec::new(), ..ticket() });
-    assert!(shows_text(&window, "they reply with a file"));
+    assert!(shows_text(&window, "they reply by email"));
 }
 
 #[test]

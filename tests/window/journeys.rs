@@ -38,7 +38,7 @@ use super::{
     type_into, wait_for, wait_until,
 };
 
-fn offline_options(data_dir: &Path) -> NodeOptions {
+pub(super) fn offline_options(data_dir: &Path) -> NodeOptions {
     NodeOptions {
         data_dir: data_dir.to_owned(),
         mode: Some(NetworkMode::Off),

@@ -132,7 +132,9 @@ fn the_first_review_starts_with_one_click_and_the_user_answers_everything() {
     assert!(!shows_text(&window, "Version"));
     let requested = start(&mut window, &fake_node);
     assert!(requested.contains("CreateAssessment") && requested.contains("Security programme"));
-    assert!(requested.contains("baselines: {}, title: \"2026 H2\", secrecy: Blind, due: None"));
+    assert!(requested.contains(
+        "baselines: {}, title: \"2026 H2\", secrecy: Blind, due: Some(Date(2026-12-05))"
+    ));
     let mara = format!("({:?}, ", person(&empty_workspace(), MARA));
     assert_eq!(requested.matches(&mara).count(), framework().dimensions().len());
 }
@@ -231,7 +233,10 @@ fn a_review_of_an_existing_assessment_creates_no_second_one() {
     let workspace = with_assessment(empty_workspace(), EnvelopeId::from_bytes([5; 32]));
     let (mut window, fake_node) = open_page(workspace);
     let requested = start(&mut window, &fake_node);
-    assert!(requested.contains("OpenReview") && requested.contains("due: None"), "{requested}");
+    assert!(
+        requested.contains("OpenReview") && requested.contains("due: Some(Date(2026-12-05))"),
+        "{requested}"
+    );
 }
 
 #[test]
@@ -275,7 +280,9 @@ fn enter_starts_the_next_review_like_the_last_one_with_an_unused_title() {
     press_key(&mut window, Key::Enter);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:?}");
-    assert!(requested[0].contains("title: \"2026 Q4\", secrecy: Open, due: None"));
+    assert!(
+        requested[0].contains("title: \"2026 Q4\", secrecy: Open, due: Some(Date(2026-12-05))")
+    );
     assert_eq!(requested[0].matches("Name(\"leadership\")").count(), PEOPLE.len());
     assert_eq!(requested[0].matches("Name(\"staffing\")").count(), PEOPLE.len());
 }

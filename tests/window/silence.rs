@@ -77,7 +77,7 @@ fn a_person_is_silent_three_days_after_both_the_question_and_their_last_receipt(
 }
 
 #[test]
-fn answers_that_wait_in_the_folder_for_three_days_call_for_a_file() {
+fn answers_that_wait_in_the_folder_for_three_days_call_for_an_email() {
     for (hours, stage, is_overdue) in [
         (71, DeliveryStage::InFolder, false),
         (72, DeliveryStage::InFolder, true),
@@ -95,7 +95,7 @@ fn answers_that_wait_in_the_folder_for_three_days_call_for_a_file() {
         assert_eq!(shows(&window, "Saved here · answers not picked up"), is_overdue);
         super::press_key(&mut window, egui::Key::Escape);
         go_to(&mut window, Screen::Answer);
-        for text in ["Jonas Weber hasn't picked up", "Save file for Jonas"] {
+        for text in ["Jonas Weber hasn't picked up", "Email my answers to Jonas"] {
             assert_eq!(shows_text(&window, text), is_overdue, "{text}: {hours} {stage:?}");
         }
     }
@@ -111,7 +111,9 @@ fn answers_in_the_folder_may_be_late_while_the_user_is_not_admitted() {
         let synced = Arc::make_mut(node_state.workspaces.values_mut().next().unwrap());
         let delivery = Delivery { facilitator, stage: DeliveryStage::InFolder };
         synced.sync.deliveries.insert(review.id, delivery);
-        let note = describe_delivery(synced, &review, NOW).unwrap();
+        let note =
+            describe_delivery(synced, &review, muster_system::background::BackgroundState::On, NOW)
+                .unwrap();
         assert_eq!(note.sentence.contains("If collecting has ended"), is_provisional);
     }
 }

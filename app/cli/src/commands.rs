@@ -16,7 +16,7 @@ mod export;
 mod finding;
 mod folder;
 pub(crate) mod framework;
-mod import;
+pub(crate) mod import;
 mod init;
 mod invite;
 mod join;

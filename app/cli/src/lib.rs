@@ -94,23 +94,13 @@ fn parse(args: &[OsString]) -> Result<CliArgs, clap::Error> {
     parse_file(args).ok_or(err)
 }
 
-/// Replaces `import` by the command that opens its file, such as `join` for an invitation.
-fn redirect_import(mut args: CliArgs) -> Result<CliArgs, clap::Error> {
-    if let Some(CliCommand::Data(DataCommand::Import(import))) = &args.command
-        && let Some(words) = import.redirection()
-    {
-        args.command = parse(&words)?.command;
-    }
-    Ok(args)
-}
-
 /// Runs the program and returns its exit code.
 pub fn main(args: impl Iterator<Item = OsString>, window: &dyn Window) -> ExitCode {
     if let Some(code) = installation::restart_if_portable() {
         return code;
     }
     let args: Vec<OsString> = args.collect();
-    let args = match parse(&args).and_then(redirect_import) {
+    let args = match parse(&args) {
         Ok(args) => args,
         Err(err)
             if err.use_stderr()
@@ -200,9 +190,51 @@ async fn dispatch_command(
         })) => {
             commands::verify::check_file(&file, from, out)?;
         }
+        CliCommand::Data(DataCommand::Import(args)) => import_each(&args, globals, out).await?,
         CliCommand::Data(command) => run_data_command(command, globals, out).await?,
     }
     Ok(())
+}
+
+/// Opens each of Muster's own files with the command for it, such as `join` for an invitation, and then imports the other
+/// files together. One that fails doesn't hold up the rest.
+async fn import_each(
+    args: &commands::import::Args,
+    globals: &GlobalOptions,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let unpacked = args.unpack()?;
+    let mut result = Ok(());
+    let parts = args.split(&unpacked);
+    let is_batch = parts.len() > 1;
+    if is_batch && out.is_json() {
+        return Err(Failure::usage(
+            "--json describes one sync file at a time",
+            "Import them one by one",
+        ));
+    }
+    for part in parts {
+        if is_batch {
+            out.note(format!("{}:", part.file_names()))?;
+        }
+
+        let redirected =
+            args.redirection(&part, &unpacked).and_then(|words| parse(&words).ok()?.command);
+        let command = if let Some(CliCommand::Data(other)) = redirected {
+            other
+        } else {
+            DataCommand::Import(part)
+        };
+        if let Err(failure) = Box::pin(run_data_command(command, globals, out)).await {
+            if !is_batch {
+                return Err(failure);
+            }
+            drop(out.print_failure(&failure));
+            result =
+                Err(Failure::failed("Some files were not imported", "The reasons are given above"));
+        }
+    }
+    result
 }
 
 /// Runs a command on the data directory. Also prints what the user has to know about the data: repairs, the removal of
@@ -297,7 +329,8 @@ async fn run_in_session(
         waiting::reminders(&synced.workspace).iter().try_for_each(|it| out.note(it))?;
     }
     if let Some(before) = deliveries_before {
-        for line in delivery::describe_changes(&before, &session.node_state()) {
+        for line in delivery::describe_changes(&before, &session.node_state(), session.background())
+        {
             out.note(line)?;
         }
     }

@@ -43,7 +43,10 @@ use muster_sync::{
         state::{NodeState, SyncedWorkspace, unfinished::StepKind},
     },
 };
-use muster_system::{keychain, local_time};
+use muster_system::{
+    background::{BackgroundState, BackgroundSync, Duty},
+    keychain, local_time,
+};
 use tokio::sync::broadcast::error::RecvError;
 
 use crate::{
@@ -324,6 +327,16 @@ impl CliSession {
         Some(format!(
             "{by}'s device said that this device was removed from “{name}”. What you write here no longer reaches others"
         ))
+    }
+
+    /// Reads the state of background sync.
+    pub(super) fn background(&self) -> BackgroundState {
+        match BackgroundSync::of_user(&self.data_dir).map(|it| it.duty(clock::now())) {
+            None => BackgroundState::Unavailable,
+            Some(Duty::Serve) => BackgroundState::On,
+            // The consent may remain, but only the window acts on it.
+            Some(Duty::Yield | Duty::Retire) => BackgroundState::Off,
+        }
     }
 
     /// Returns the data directory.

@@ -1,5 +1,6 @@
 //! The use case that writes to respondents: requests, reminders and thanks, as mail drafts or sheets.
 
+pub mod answers;
 pub mod contact;
 pub mod outbox;
 pub mod people_list;
@@ -129,6 +130,9 @@ pub struct RequestsWritten {
     /// All requests, including the new ones.
     #[serde(skip)]
     pub book: Arc<RequestBook>,
+    /// The user's submissions that the files carry.
+    #[serde(skip)]
+    pub submissions: Vec<EnvelopeId>,
 }
 
 /// A mail draft, sheet, calendar entry or form.
@@ -245,27 +249,70 @@ impl Ask {
         form::find_link_problem(link.unwrap_or(&form.link)).map(str::to_owned)
     }
 
-    /// Writes the files, once `book` contains the requests.
-    pub fn write_files(&self, book: Arc<RequestBook>) -> Result<RequestsWritten, CaseError> {
-        let files = i18n::with_locale(self.language, || self.compose(&book))
-            .map_err(|err| Advice::new(tr!("ask-not-written", why = err.to_string()), ""))?;
-        Ok(RequestsWritten { files: self.target.write(files, self.overwrite)?, book })
+    /// Returns the recipients of each email that carries a sync file. Guests get none.
+    fn sync_file_readers(&self, requests: &RequestBook) -> Vec<Vec<MemberId>> {
+        let mut members: Vec<MemberId> = self.members.iter().map(|it| it.0).collect();
+        members.retain(|it| !self.workspace.is_guest(*it));
+        let mut groups = match (&self.target, &self.purpose) {
+            (AskTarget::Sheets(_), _) => Vec::new(),
+            (_, AskPurpose::Thanks) => {
+                outbox::group_recipients(self.context(&self.framework, requests), &members)
+            }
+            _ => members.into_iter().map(|it| vec![it]).collect(),
+        };
+        let has_device = |id: &MemberId| {
+            self.workspace.members.get(id).is_some_and(|it| it.own_devices().next().is_some())
+        };
+        groups.retain(|it| it.iter().any(has_device));
+        groups
     }
 
-    fn compose(&self, requests: &RequestBook) -> io::Result<Vec<OutgoingFile>> {
+    fn context<'a>(
+        &'a self,
+        framework: &'a Arc<Framework>,
+        requests: &'a RequestBook,
+    ) -> RequestContext<'a> {
+        RequestContext {
+            workspace: &self.workspace,
+            review: &self.review,
+            framework,
+            requests,
+            today: local_time::local_day(self.now),
+        }
+    }
+
+    /// Writes the files, once `book` contains the requests.
+    pub fn write_files(
+        &self,
+        book: Arc<RequestBook>,
+        sync_files: &outbox::SyncFiles,
+    ) -> Result<RequestsWritten, CaseError> {
+        let files = i18n::with_locale(self.language, || self.compose(&book, sync_files))
+            .map_err(|err| Advice::new(tr!("ask-not-written", why = err.to_string()), ""))?;
+        Ok(RequestsWritten {
+            files: self.target.write(files, self.overwrite)?,
+            book,
+            submissions: Vec::new(),
+        })
+    }
+
+    fn compose(
+        &self,
+        requests: &RequestBook,
+        sync_files: &outbox::SyncFiles,
+    ) -> io::Result<Vec<OutgoingFile>> {
         let (workspace, review) = (&*self.workspace, &*self.review);
         let framework = &self.framework.in_language(self.language.code());
         let mut missing = request::missing(workspace, review, framework);
         missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
-        let today = local_time::local_day(self.now);
-        let context = RequestContext { workspace, review, framework, requests, today };
+        let context = self.context(framework, requests);
         if self.purpose == AskPurpose::Thanks {
             let members: Vec<MemberId> = self.members.iter().map(|it| it.0).collect();
-            return Ok(outbox::compose_thanks(context, &members));
+            return Ok(outbox::compose_thanks(context, &members, sync_files));
         }
         match &self.target {
             AskTarget::Outbox(_) | AskTarget::Mails(_) => {
-                outbox::compose(context, &missing, self.now)
+                outbox::compose(context, &missing, sync_files, self.now)
             }
             AskTarget::Sheets(_) => outbox::compose_sheets(context, &missing),
         }
@@ -342,9 +389,13 @@ impl UseCase for Ask {
 
     async fn run(&self, node: &NodeHandle) -> Result<RequestsWritten, CaseError> {
         let (workspace, review) = (self.workspace.id, self.review.id);
-        self.write_files(
-            node.record_requests(workspace, review, self.requests(), self.settings()).await?,
-        )
+        let book =
+            node.record_requests(workspace, review, self.requests(), self.settings()).await?;
+        let mut sync_files = outbox::SyncFiles::new();
+        for readers in self.sync_file_readers(&book) {
+            sync_files.insert(readers.clone(), node.pack_news(workspace, readers).await?);
+        }
+        self.write_files(book, &sync_files)
     }
 
     fn outcome(

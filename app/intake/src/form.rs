@@ -306,7 +306,11 @@ impl UseCase for WriteForm {
             .collect();
         let settings = RequestSettings { opening: None, form: Some(form) };
         let book = node.record_requests(self.workspace.id, self.review.id, asked, settings).await?;
-        Ok(RequestsWritten { files: vec![RequestFile::new(file, path)], book })
+        Ok(RequestsWritten {
+            files: vec![RequestFile::new(file, path)],
+            book,
+            submissions: Vec::new(),
+        })
     }
 
     fn outcome(

@@ -11,6 +11,7 @@ pub(crate) mod html_text;
 pub mod notice;
 pub(crate) mod outlook;
 pub(crate) mod reply;
+pub mod unpack;
 
 use std::collections::BTreeSet;
 

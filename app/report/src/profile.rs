@@ -33,6 +33,8 @@ pub enum ProfileText {
     Name,
     /// The line after “Prepared by”.
     Author,
+    /// The user's email address, which their invitations carry.
+    Email,
 }
 
 impl ProfileText {
@@ -40,6 +42,7 @@ impl ProfileText {
         library::profile_folder(data_dir).join(match self {
             Self::Name => "name.txt",
             Self::Author => "author.txt",
+            Self::Email => "email.txt",
         })
     }
 

@@ -48,7 +48,7 @@ pub enum BackgroundState {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Duty {
     Serve,
-    /// It ends, because an installer or another copy of the program takes over.
+    /// It ends, because an installer or another copy of the program takes over, or the login entry was removed.
     Yield,
     /// It ends and removes the login entry.
     Retire,
@@ -162,7 +162,7 @@ impl BackgroundSync {
         let age = self.last_use().map(|it| Duration::from_millis(it.0.abs_diff(now.0)));
         if age.is_none_or(|it| it >= PERIOD) {
             Duty::Retire
-        } else if self.is_registered() {
+        } else if self.is_registered() && self.launcher.has_login_entry() {
             Duty::Serve
         } else {
             Duty::Yield

@@ -257,6 +257,7 @@ fn current_question(
     }
     let page = AnswerPage::new(context, draft.filter, &draft.flagged, None);
     let unanswered = page.questions().into_iter().find(|it| context.answer(it).is_none());
+    let unanswered = unanswered.filter(|_| page.progress.unanswered() > 0);
     let first = unanswered.or_else(|| page.questions().first().copied());
     first.cloned().or_else(|| context.framework.questions().first().map(|it| it.id.clone()))
 }

@@ -57,7 +57,7 @@ use crate::{
         dropped_files, routing,
     },
     state::{WindowState, settings::WindowSettings, toasts::ToastKind},
-    task::Task,
+    task::{self, Task},
     theme::{self, ThemeSettings},
     widgets::{dialog, focus, palette::PaletteInput},
 };
@@ -218,6 +218,17 @@ impl App {
     /// Queues `effect` as a click would; it is performed before the next frame.
     pub fn push_effect(&mut self, effect: Effect) {
         self.effects.push(effect);
+    }
+
+    /// Returns whether no request, job or first reading of a folder is under way. A file dialog counts as a job.
+    pub fn is_idle(&self, ctx: &egui::Context) -> bool {
+        let joined = self.node_state.workspaces.values().filter(|it| it.sync.joining.is_none());
+        let mut folders = joined.flat_map(|it| &it.sync.folders);
+        self.state.saving == 0
+            && !self.bridge.is_busy()
+            && !task::has_running_job(ctx)
+            && self.node_state.loading_count == 0
+            && folders.all(|it| it.checked.is_some() || it.problem.is_some())
     }
 
     /// Returns how many frames were drawn: an idle window draws none.

@@ -43,6 +43,11 @@ pub trait NodeBridge {
     fn is_alive(&self) -> bool {
         true
     }
+    /// Returns whether a request has no reply yet.
+    fn is_busy(&self) -> bool {
+        false
+    }
+
     /// Returns the current time.
     fn now(&self) -> Timestamp;
     /// Stops the node. Called once, when the window is closed.
@@ -65,6 +70,8 @@ pub enum BridgeError {
 pub struct NodeThread {
     calls: Option<mpsc::Sender<Box<dyn AnyCall>>>,
     replies: mpsc::Receiver<Delivery>,
+    /// Number of requests whose reply hasn't been delivered.
+    unanswered: usize,
     node_state: watch::Receiver<Arc<NodeState>>,
     events: broadcast::Receiver<NodeEvent>,
     drafts: Option<watch::Sender<StoredDrafts>>,
@@ -136,7 +143,16 @@ impl NodeThread {
         let (node_state, events) =
             start_receiver.recv().unwrap_or(Err(BridgeError::Node(CommandError::Stopped)))?;
         let (calls, drafts, thread) = (Some(calls), Some(drafts), Some(thread));
-        Ok(Self { calls, replies, node_state, events, drafts, thread, has_asked_keychain })
+        Ok(Self {
+            calls,
+            replies,
+            unanswered: 0,
+            node_state,
+            events,
+            drafts,
+            thread,
+            has_asked_keychain,
+        })
     }
 }
 
@@ -243,6 +259,7 @@ impl NodeBridge for NodeThread {
         // The node publishes a change before it replies, so the state is read after the replies.
         while let Ok(deliver) = self.replies.try_recv() {
             deliver();
+            self.unanswered = self.unanswered.saturating_sub(1);
         }
         let is_waiting = !self.has_asked_keychain.load(Ordering::Acquire);
         let mut node_state = self.node_state.borrow().clone();
@@ -258,7 +275,10 @@ impl NodeBridge for NodeThread {
     /// Queues a request. If the queue is full, its task fails.
     fn send(&mut self, call: Box<dyn AnyCall>) {
         match self.calls.as_ref().and_then(|it| it.try_reserve().ok()) {
-            Some(permit) => permit.send(call),
+            Some(permit) => {
+                permit.send(call);
+                self.unanswered += 1;
+            }
             None => call.refuse(Advice::new(tr!("state-busy"), tr!("state-busy-remedy"))),
         }
     }
@@ -284,6 +304,10 @@ impl NodeBridge for NodeThread {
 
     fn is_alive(&self) -> bool {
         self.calls.is_none() || !self.replies.is_closed()
+    }
+
+    fn is_busy(&self) -> bool {
+        self.unanswered > 0
     }
 
     fn now(&self) -> Timestamp {

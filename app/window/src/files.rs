@@ -6,6 +6,7 @@ use std::{
     fs,
     io::{self, Read as _},
     path::{Path, PathBuf},
+    sync::mpsc::SyncSender,
 };
 
 use egui::{Context, Ui};
@@ -214,17 +215,36 @@ fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), String> {
     fs::set_permissions(path, permissions).map_err(to_sentence)
 }
 
+/// Receives the files that would be opened or shown, in place of the desktop.
+#[derive(Clone)]
+struct FileSink(SyncSender<PathBuf>);
+
+/// Passes files to `sink` instead of opening or showing them, for tests.
+pub fn launch_into(ctx: &Context, sink: SyncSender<PathBuf>) {
+    ctx.data_mut(|it| it.insert_temp(egui::Id::NULL, FileSink(sink)));
+}
+
 /// Opens the file at `path` with the program that the desktop uses for it.
 pub fn launch_file(ctx: &Context, path: PathBuf) -> Task<(), String> {
-    Task::spawn(ctx.clone(), move || {
-        Some(desktop::open_file(&path).map_err(|err| not_opened(&path, &err)))
-    })
+    pass_to_desktop(ctx, path, desktop::open_file)
 }
 
 /// Shows the file at `path` in the file manager.
 pub fn show_in_folder(ctx: &Context, path: PathBuf) -> Task<(), String> {
-    let show = move || desktop::show_in_folder(&path).map_err(|err| not_opened(&path, &err));
-    Task::spawn(ctx.clone(), move || Some(show()))
+    pass_to_desktop(ctx, path, desktop::show_in_folder)
+}
+
+fn pass_to_desktop(
+    ctx: &Context,
+    path: PathBuf,
+    pass: fn(&Path) -> io::Result<()>,
+) -> Task<(), String> {
+    match ctx.data(|it| it.get_temp(egui::Id::NULL)) {
+        Some(FileSink(sink)) => Task::Done(sink.try_send(path).map_err(|err| err.to_string())),
+        None => Task::spawn(ctx.clone(), move || {
+            Some(pass(&path).map_err(|err| not_opened(&path, &err)))
+        }),
+    }
 }
 
 fn not_opened(path: &Path, err: &io::Error) -> String {

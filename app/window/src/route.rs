@@ -53,12 +53,16 @@ pub enum Route {
     ChooseEarlierReview(Option<FrameworkHash>),
     /// Passes a file to the page that reads its content.
     ReadFile(PathBuf),
+    /// Reads files with replies from guests and from colleagues with Muster.
+    ReadChosenReplies(Vec<PathBuf>),
     /// Reads a table of answers: an earlier review or a reply.
     ReadTable(PathBuf),
     /// Opens the dialog that asks the owners of actions for their status, beginning with this action's.
     AskStatus(Option<ActionId>),
     /// Writes the mail with the result to those who answered.
     Thank,
+    /// Writes the mail with the user's answers to a facilitator.
+    EmailAnswers,
     /// Records bounces, absences and refusals.
     NoteStates(ReviewId, Vec<muster_sync::format::request_book::AskedMember>),
     /// Asks for files with replies.

@@ -21,7 +21,9 @@ mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_core::{
+    collect::late,
     navigation::screen::Screen,
+    setup::silence::Silence,
     text::{explain, i18n::tr, labels, unfinished},
 };
 use muster_sync::node::state::SyncedWorkspace;
@@ -31,6 +33,7 @@ use self::drafts::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
     files, home,
+    route::Route,
     setup::{exchange::switches, folders},
     state::toasts::ToastOffer,
     theme::{self, icon},
@@ -117,6 +120,7 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     after_removal::draw_banner(ui, cx);
     draw_banner(ui, cx);
     versions::draw_needed_update(ui, cx);
+    draw_missed_news(ui, cx);
     erasures::ui(ui, cx);
     if cx.state.details && cx.state.screen.needs_workspace() {
         Panel::right("details")
@@ -161,6 +165,30 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
                 home::ask_to_remove(&mut cx.for_home(), workspace.id);
             }
         });
+    }
+}
+
+/// Says that the review shown may have been overtaken, or offers the answers that went into one that was.
+fn draw_missed_news(ui: &mut Ui, cx: &mut ShellContext<'_>) {
+    let Some((synced, review)) = cx.synced_workspace().zip(cx.review()) else { return };
+    let SyncedWorkspace { workspace, sync } = synced.as_ref();
+    let panel =
+        Panel::top("missed news").frame(Frame::new()).show_separator_line(false).resizable(false);
+    if cx.state.screen == Screen::Answer
+        && !cx.drafts.answer.is_interview()
+        && let Some((sentence, intent)) = late::offer_late_answers(workspace, review)
+    {
+        if panel
+            .show(ui, |ui| feedback::notice(ui, &sentence, Some(tr!("delivery-late-work-use"))))
+            .inner
+        {
+            cx.commit(&intent);
+        }
+    } else if cx.state.screen.needs_workspace()
+        && let Some(sentence) = (Silence { workspace, sync, now: cx.now }).describe_outdated(review)
+        && panel.show(ui, |ui| feedback::notice(ui, &sentence, Some(tr!("join-open-file")))).inner
+    {
+        cx.route(Route::OpenFile);
     }
 }
 

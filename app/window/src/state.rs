@@ -138,7 +138,12 @@ impl WindowState {
 
     /// Returns the author line of this device's profile; empty if there is none.
     pub fn read_author(&self) -> String {
-        self.data_dir.as_deref().and_then(|it| ProfileText::Author.read(it)).unwrap_or_default()
+        self.read_profile(ProfileText::Author)
+    }
+
+    /// Returns a text of this device's profile; empty if there is none.
+    pub fn read_profile(&self, text: ProfileText) -> String {
+        self.data_dir.as_deref().and_then(|it| text.read(it)).unwrap_or_default()
     }
 
     /// Returns the current workspace with its sync status.

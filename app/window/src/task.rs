@@ -6,7 +6,10 @@
 use std::{
     io,
     panic::{AssertUnwindSafe, catch_unwind},
-    sync::mpsc::{self, Receiver, SyncSender, TryRecvError},
+    sync::{
+        Arc,
+        mpsc::{self, Receiver, SyncSender, TryRecvError},
+    },
     thread,
 };
 
@@ -82,11 +85,13 @@ impl<T: Send + 'static> Task<T, String> {
     ) -> Self {
         let (sender, receiver) = mpsc::sync_channel(1);
         let failure = String::interrupted();
+        let job = JobToken::of(&ctx);
         let started = start_thread(Box::new(move || {
             let outcome = catch_unwind(AssertUnwindSafe(work)).unwrap_or(Some(Err(failure)));
             if sender.send(outcome).is_ok() {
                 ctx.request_repaint();
             }
+            drop(job);
         }));
         if let Err(err) = started {
             // The sender is dropped, so the task fails when it is polled.
@@ -94,6 +99,22 @@ impl<T: Send + 'static> Task<T, String> {
         }
         Self::Running(receiver)
     }
+}
+
+/// A value of which each running job of a window holds a clone.
+#[derive(Clone, Default)]
+struct JobToken(Arc<()>);
+
+impl JobToken {
+    fn of(ctx: &egui::Context) -> Self {
+        ctx.data_mut(|it| it.get_temp_mut_or_default::<Self>(egui::Id::NULL).clone())
+    }
+}
+
+/// Returns whether any job from [`Task::spawn`] is running.
+pub(crate) fn has_running_job(ctx: &egui::Context) -> bool {
+    // The context has one clone, and this function another.
+    Arc::strong_count(&JobToken::of(ctx).0) > 2
 }
 
 /// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all tasks.

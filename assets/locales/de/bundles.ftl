@@ -20,8 +20,7 @@ bundles-taking = Die Datei wird importiert
 bundles-taken = Die Datei wurde importiert
 bundles-taken-into = In { $name } gespeichert.
 
-bundles-nothing-new = Nichts Neues
-bundles-only-confirms = Bestätigt, was beim Absender angekommen ist
+bundles-nothing-new = Diese Datei enthält nichts Neues
 bundles-n-answers =
     { $n ->
         [one] { $n } Antwort

@@ -50,4 +50,5 @@ join-other-ticket = Andere Einladung verwenden
 join-expired = Diese Einladung ist am { $day } abgelaufen
 join-expired-remedy = Bitten Sie { $name } um eine neue Einladung
 join-files-wait = { $name } hat Ihre Anhänge noch nicht
-join-files-wait-means = Ihre Antworten sind angekommen. Lassen Sie Muster geöffnet, bis { $name } sie annimmt, oder senden Sie eine Datei.
+join-files-wait-means = Ihre Antworten sind angekommen. Die Anhänge folgen per E-Mail oder bei einem Abgleich, nachdem { $name } Sie aufgenommen hat.
+join-when-online = Ihre Anfrage wird gesendet, sobald Sie beide online sind. Sie können auch eine Datei senden.

@@ -20,8 +20,7 @@ bundles-taking = Importing the file
 bundles-taken = The file was imported
 bundles-taken-into = Saved to { $name } on this device.
 
-bundles-nothing-new = Nothing new
-bundles-only-confirms = Confirms what the sender has received
+bundles-nothing-new = This file has nothing new
 bundles-n-answers =
     { $n ->
         [one] { $n } answer

@@ -50,4 +50,5 @@ join-other-ticket = Use another invitation
 join-expired = This invitation expired on { $day }
 join-expired-remedy = Ask { $name } to invite you again
 join-files-wait = { $name } doesn't have your attachments yet
-join-files-wait-means = Your answers have arrived. Leave Muster open until { $name } accepts them, or send a file.
+join-files-wait-means = Your answers have arrived. The attachments follow at a sync after { $name } has accepted you, or by email.
+join-when-online = Your request goes out when you are both online. You can also send a file.

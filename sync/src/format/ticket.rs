@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! text  = "muster" | ver as a digit | base32, lower case, unpadded, of bytes
-//! bytes = Ticket in postcard | Questionnaire in postcard, or nothing | check:4
+//! bytes = Ticket in postcard | Questionnaire in postcard, or nothing | reply_to in postcard, or nothing | check:4
 //! check = BLAKE3(of what precedes it)[..4]
 //! ```
 //!
@@ -70,6 +70,9 @@ pub struct Ticket {
     /// The review that the holder is asked to answer, if there is one.
     #[serde(skip)]
     pub questionnaire: Option<Arc<Questionnaire>>,
+    /// The inviter's email address; empty if unknown. The text has it only after a questionnaire.
+    #[serde(skip)]
+    pub reply_to: String,
     /// The format of the inviter's program. Only the text states it.
     #[serde(skip, default = "own_format")]
     pub format: u8,
@@ -111,6 +114,7 @@ impl Ticket {
             expires: None,
             heading: TicketHeading::default(),
             questionnaire: None,
+            reply_to: String::new(),
             format: FORMAT,
         }
     }
@@ -174,6 +178,9 @@ impl Ticket {
         let mut bytes = postcard::to_stdvec(&ticket).unwrap_or_default();
         if let Some(questionnaire) = self.questionnaire.as_deref() {
             bytes.extend(postcard::to_stdvec(questionnaire).unwrap_or_default());
+            if !self.reply_to.is_empty() {
+                bytes.extend(postcard::to_stdvec(&self.reply_to).unwrap_or_default());
+            }
         }
         let check = blake3::hash(&bytes);
         bytes.extend(check.as_bytes().iter().take(CHECKSUM_LENGTH));
@@ -184,7 +191,11 @@ impl Ticket {
     fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (mut ticket, rest) = postcard::take_from_bytes::<Self>(bytes).ok()?;
         if rest.len() > CHECKSUM_LENGTH {
-            ticket.questionnaire = Some(Arc::new(postcard::from_bytes(rest).ok()?));
+            let (questionnaire, rest) = postcard::take_from_bytes(rest).ok()?;
+            ticket.questionnaire = Some(Arc::new(questionnaire));
+            if rest.len() > CHECKSUM_LENGTH {
+                ticket.reply_to = postcard::from_bytes(rest).ok()?;
+            }
         }
         (ticket.to_bytes() == bytes).then_some(ticket)
     }

@@ -318,3 +318,13 @@ pub struct NodeOptions {
     /// Returns the English sentence of a refusal. The node sends it to a device whose join request is refused.
     pub describe_refusal: fn(&Refusal) -> String,
 }
+
+/// The attachment of an email with the user's answers.
+#[derive(Debug, Clone, Default)]
+pub struct EmailFile {
+    pub bytes: Vec<u8>,
+    /// Names of the attached files that didn't fit.
+    pub left_out: Vec<String>,
+    /// See [`ExportedFile::submissions`].
+    pub submissions: Vec<EnvelopeId>,
+}

@@ -19,7 +19,7 @@ use super::{
     actor::NodeActor,
     clock,
     command::{
-        Attached, AttachedFile, BundleImportMode, CommandError, Committed, ExportedFile,
+        Attached, AttachedFile, BundleImportMode, CommandError, Committed, EmailFile, ExportedFile,
         ImportedBundle, JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, RestoreRequest,
         RestoreSource, SyncSummary,
     },
@@ -716,6 +716,35 @@ impl NodeHandle {
         passphrase: Option<Passphrase>,
     ) -> Result<ExportedFile, CommandError> {
         self.run_in(workspace, move |open| open.pack_bundle(recipient, passphrase.as_ref())).await
+    }
+
+    /// Packs the attachment of an email to `readers`, which only their devices open. It has the whole log without attached
+    /// files; above 10 MB, only what they aren't known to have.
+    pub async fn pack_news(
+        &self,
+        workspace: WorkspaceId,
+        readers: Vec<MemberId>,
+    ) -> Result<Vec<u8>, CommandError> {
+        self.run_in(workspace, move |open| open.pack_news(&readers)).await
+    }
+
+    /// Packs the attachment of an email with the user's answers in `review`, and their evidence up to 10 MB in all. It is a
+    /// request file until this device has received its admission, and then a bundle.
+    pub async fn pack_answers(
+        &self,
+        workspace: WorkspaceId,
+        review: ReviewId,
+    ) -> Result<EmailFile, CommandError> {
+        self.run_in(workspace, move |open| open.pack_answers(review)).await
+    }
+
+    /// Keeps email addresses of members and invited people, by their names.
+    pub async fn keep_email_addresses(
+        &self,
+        workspace: WorkspaceId,
+        addresses: BTreeMap<String, String>,
+    ) -> Result<(), CommandError> {
+        self.run_in(workspace, |open| open.keep_email_addresses(addresses)).await
     }
 
     /// Notes that a bundle was written to disk. From then on its [`submissions`](ExportedFile::submissions) count as

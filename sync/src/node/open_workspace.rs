@@ -9,6 +9,7 @@ mod attachments;
 mod bundles;
 mod connections;
 mod deliveries;
+mod emails;
 mod erasure;
 mod folders;
 mod introductions;
@@ -150,8 +151,7 @@ pub(super) struct OpenWorkspace {
     introduction: Option<JoinRequest>,
     /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine reasons are left out.
     disconnects: BTreeMap<[u8; 32], DisconnectReason>,
-    /// Time at which a bundle was last exported or imported.
-    last_bundle: Option<Timestamp>,
+    email_addresses: BTreeMap<String, String>,
     folder_totals: FolderSummary,
     precautions: safety::Precautions,
     /// State to publish, as of the last [`Self::process_changes`].
@@ -208,7 +208,7 @@ impl OpenWorkspace {
             join_progress: joining::JoinProgress::default(),
             introduction,
             disconnects: removed_by.into_iter().map(|it| (it, DisconnectReason::Removed)).collect(),
-            last_bundle: None,
+            email_addresses: BTreeMap::new(),
             folder_totals: FolderSummary::default(),
             precautions: safety::Precautions::default(),
             synced: Arc::new(synced),
@@ -362,12 +362,8 @@ impl OpenWorkspace {
         let damaged = self.files.verify_files()?;
         self.has_changed = true;
         let references = self.files.referenced_files();
-        let name_of = |id: &FileId| {
-            let file = references.get(id).and_then(|it| it.file.as_ref());
-            file.map_or_else(|| id.short(), |it| it.name.clone())
-        };
         for file in &damaged {
-            let name = name_of(file);
+            let name = self.file_name(file);
             report.problems.push(VerifyProblem::Other(format!(
                 "the attached file “{name}” is damaged; it is fetched again from whoever has it"
             )));
@@ -377,7 +373,7 @@ impl OpenWorkspace {
         for id in references.keys().filter(|id| !local_files.contains_key(id)) {
             report.files_missing += 1;
             if !damaged.contains(id) {
-                let name = name_of(id);
+                let name = self.file_name(id);
                 let problem = format!("the attached file “{name}” is not on this device");
                 report.problems.push(VerifyProblem::Other(problem));
             }
@@ -399,7 +395,7 @@ impl OpenWorkspace {
         }
         self.settings = local_values::read_value(&mut self.replica, SETTINGS)?;
         self.read_exported_submissions()?;
-        self.read_last_bundle()?;
+        self.read_email_addresses()?;
         self.read_join_progress()?;
         self.read_receipts()?;
         self.read_folders()
@@ -490,7 +486,7 @@ impl OpenWorkspace {
             repair_notice: self.repair_notice.clone(),
             network_problem: health.problem.or_else(|| self.network_problem.clone()),
             is_copy_online: self.network.as_ref().is_some_and(|it| it.peers.is_copy_online()),
-            relies_on_bundles: self.relies_on_bundles(),
+            email_addresses: self.email_addresses.clone(),
             folder_totals: self.folder_totals,
         };
         SyncedWorkspace { workspace: self.visible(), sync }

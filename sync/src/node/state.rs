@@ -239,8 +239,8 @@ pub struct SyncState {
     pub network_problem: Option<String>,
     /// Whether another computer has been online with this device's key in the last minutes.
     pub is_copy_online: bool,
-    /// Whether a bundle was exported or imported in the last thirty days, while no device has connected.
-    pub relies_on_bundles: bool,
+    /// Email addresses by name that only this device keeps: those of people whom it has invited, and its inviter's.
+    pub email_addresses: BTreeMap<String, String>,
     /// Envelopes that went through folders since this process opened the workspace.
     pub folder_totals: FolderSummary,
 }
@@ -251,11 +251,10 @@ impl SyncState {
         self.incoming >= 500
     }
 
-    /// Returns whether changes leave this device without the user: a shared folder works, or the network is on. The
-    /// network doesn't count if it hasn't been used lately, while bundles have.
+    /// Returns whether changes leave this device without the user: a shared folder works, or the network is on.
     pub fn has_automatic_way(&self) -> bool {
         let works = |it: &FolderStatus| it.kind == FolderKind::Shared && it.problem.is_none();
-        (self.mode != NetworkMode::Off && !self.relies_on_bundles) || self.folders.iter().any(works)
+        self.mode != NetworkMode::Off || self.folders.iter().any(works)
     }
 
     /// Returns whether a running Muster has anything to do: the network is on, or there is a shared folder.

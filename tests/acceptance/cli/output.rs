@@ -228,5 +228,5 @@ fn the_json_of_a_framework_preview_names_its_format() {
 #[test]
 fn the_status_of_a_review_begins_with_its_state() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
-    assert!(ana.ok(&["status"]).starts_with("Harbour · 2026 H1: open\n"));
+    assert!(ana.ok(&["status"]).starts_with("Harbour · 2026 H1: open, due "));
 }

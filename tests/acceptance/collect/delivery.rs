@@ -2,7 +2,6 @@
 
 use std::{fs, path::Path};
 
-use expect_test::expect;
 use muster_core::text::advice::english_refusal;
 use muster_sync::{
     node::{self, command::NodeOptions},
@@ -15,12 +14,12 @@ use crate::support::devices::{Device, FRAMEWORK, Team, copy_folder};
 
 const QUESTION: &str = "staffing.capacity";
 
-fn beside(device: &Device, name: &str) -> String {
+pub(super) fn beside(device: &Device, name: &str) -> String {
     device.dir.with_file_name(name).to_str().unwrap().to_owned()
 }
 
 /// Lets `name` join the workspace of `ana` by file, with all questions of the open review.
-fn join_by_file(ana: &Device, name: &str) -> Device {
+pub(super) fn join_by_file(ana: &Device, name: &str) -> Device {
     let device = Device::new(ana.dir.with_file_name(name));
     let ticket = ana.ok(&["--offline", "invite", name, "--out=-", "--dimensions", "all"]);
     let request = beside(ana, &format!("{name}.request"));
@@ -31,7 +30,7 @@ fn join_by_file(ana: &Device, name: &str) -> Device {
 }
 
 /// Returns Ana, who runs a blind review, and Ben, who joined by file and has no network.
-fn ana_and_ben() -> (TempDir, Device, Device) {
+pub(super) fn ana_and_ben() -> (TempDir, Device, Device) {
     let folder = tempfile::tempdir().unwrap();
     let ana = Device::new(folder.path().join("ana"));
     ana.create_org("Harbour", "Ana");
@@ -49,7 +48,7 @@ fn export_for(device: &Device, recipient: &str) -> String {
 }
 
 /// Returns `saved`, `sent` or `delivered`.
-fn state(device: &Device) -> String {
+pub(super) fn state(device: &Device) -> String {
     device.json(&["status"])["delivery"]["state"].as_str().unwrap().to_owned()
 }
 
@@ -79,9 +78,9 @@ fn answers_by_file_are_saved_then_sent_then_delivered() {
     let (_folder, ana, ben) = ana_and_ben();
     assert!(!ben.ok(&["status"]).contains("done"));
     let submitted = answer_and_submit(&ben);
-    assert!(submitted.contains("Send your answers to Ana.") && !submitted.contains("done"));
+    assert!(submitted.contains("Send your answers to Ana:") && !submitted.contains("done"));
     assert!(submitted.contains("`muster export answers.muster-bundle --for Ana`"), "{submitted}");
-    assert!(ben.ok(&["status"]).contains("Send your answers to Ana."));
+    assert!(ben.ok(&["status"]).contains("Send your answers to Ana:"));
     assert_eq!(state(&ben), "saved");
 
     let unwritable = beside(&ben, "missing/answers.muster-bundle");
@@ -92,10 +91,7 @@ fn answers_by_file_are_saved_then_sent_then_delivered() {
     ben.ok(&["import", &export_for(&ana, "Ben")]);
     assert_eq!(state(&ben), "sent", "Ana wrote that bundle before she had the answers");
 
-    expect![[r"
-        Ben may not know that the answers have arrived. Send a small file back to confirm it.
-        `muster export reply.muster-bundle --for Ben` writes the file."]]
-    .assert_eq(&lines_after(&ana.ok(&["import", &answers]), 1));
+    assert_eq!(lines_after(&ana.ok(&["import", &answers]), 1), "");
     let confirmed = ben.run(&["import", &export_for(&ana, "Ben")]);
     assert!(
         confirmed.err.contains("Ana has your answers. Thank you. Your part is done"),
@@ -108,26 +104,22 @@ fn answers_by_file_are_saved_then_sent_then_delivered() {
     assert!(ana.json(&["member", "list"])["members"][1]["last_seen"].is_number());
 
     let changed = ben.run(&["answer", QUESTION, "3"]);
-    assert!(changed.err.contains("Send your answers to Ana."), "{changed:?}");
+    assert!(changed.err.contains("Send your answers to Ana:"), "{changed:?}");
     assert_eq!(state(&ben), "saved");
     assert!(!answer_and_submit(&ana).contains("Send"));
     assert_eq!(state(&ana), "delivered");
 }
 
 #[test]
-fn a_result_and_a_signature_by_file_are_named_until_they_have_arrived() {
+fn a_request_to_sign_and_a_signature_by_file_are_named_until_they_have_arrived() {
     let (_folder, ana, ben) = ana_and_ben();
     answer_and_submit(&ben);
     ana.ok(&["import", &export_for(&ben, "Ana")]);
     assert!(!ana.ok(&["status"]).contains("may need"));
     let finished = ana.run(&["review", "finish", "--yes"]);
-    assert!(finished.err.contains("Ben may need the result as a file"), "{finished:?}");
-    assert!(finished.err.contains("`muster export result.muster-bundle --for Ben`"));
-
-    assert!(
-        ana.run(&["review", "sign", "--ask", "Ben"]).err.contains("may need"),
-        "a new file is due"
-    );
+    assert!(!finished.err.contains("may need"), "{finished:?}");
+    let asked = ana.run(&["review", "sign", "--ask", "Ben"]).err;
+    assert!(asked.contains("`muster export result.muster-bundle --for Ben`"), "{asked}");
     ben.ok(&["import", &export_for(&ana, "Ben")]);
     assert!(!ben.ok(&["status"]).contains("may need"));
     // A network that never reached Ana doesn't bring her the signature.
@@ -139,22 +131,12 @@ fn a_result_and_a_signature_by_file_are_named_until_they_have_arrived() {
 }
 
 #[test]
-fn a_member_who_never_sent_a_file_needs_the_result_too() {
-    let (_folder, ana, _ben) = ana_and_ben();
-    join_by_file(&ana, "Cleo");
-    ana.ok(&["answer", QUESTION, "2"]);
-    let closed = ana.run(&["review", "finish", "--yes"]).err;
-    assert!(closed.contains("Ben") && closed.contains("Cleo"), "{closed}");
-    assert!(closed.contains("`muster export result.muster-bundle` writes"), "{closed}");
-}
-
-#[test]
 fn only_a_facilitators_device_confirms_over_the_network() {
     let team = Team::new(&["--blind"]);
     answer_and_submit(&team.ben);
     team.ben.sync_with(&team.cleo);
     assert_eq!(state(&team.ben), "sent");
-    assert!(team.ben.ok(&["status"]).contains("Cleo has a copy"));
+    assert!(team.ben.ok(&["status"]).contains("Send your answers to Ana:"));
     team.ben.sync_with(&team.ana);
     assert_eq!(state(&team.ben), "delivered");
 }
@@ -264,7 +246,7 @@ fn a_shared_folder_sends_answers_and_a_backup_does_not() {
     let (folder, ana, ben) = ana_and_ben();
     let [shared, backup] = ["shared", "backup"].map(|it| folder.path().join(it));
     add_folder(&ben, &backup, FolderKind::Backup);
-    assert!(answer_and_submit(&ben).contains("saved on this device only"));
+    assert!(answer_and_submit(&ben).contains("Ana doesn't have your answers yet"));
     add_folder(&ben, &shared, FolderKind::Shared);
     assert!(ben.ok(&["status"]).contains("Ana hasn't used that folder yet"));
     add_folder(&ana, &shared, FolderKind::Shared);

@@ -313,6 +313,7 @@ fn answers_in_a_request_file_wait_for_a_facilitator_once_collecting_has_ended() 
     assert!(ana.run(&["review", "finish"]).err.contains("possibly with answers: Ben"));
     ana.ok(&["member", "accept", &file, "--yes"]);
     assert_eq!(ana.json(&["status"])["coverage"]["answered"], 2);
+    ana.ok(&["export", &devices.file("answers.muster-bundle"), "--for", "Ben"]);
     assert!(ben.ok(&["import", &devices.file("answers.muster-bundle")]).contains("You joined"));
 }
 

@@ -4,6 +4,7 @@
 //! `MUSTER_SEEDS=N` sets the number of runs, `MUSTER_SEED=S` the first seed, and `MUSTER_STEPS` the number of steps.
 
 mod device;
+mod sleeping;
 
 use std::{collections::BTreeSet, path::PathBuf};
 

@@ -31,7 +31,7 @@ impl From<RouteArgument> for AnswerRoute {
 }
 
 /// Options that name the guest whose answers are recorded, and how and when they answered.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 pub(crate) struct ForGuest {
     /// Record it for a guest, who doesn't use Muster; `muster member add` adds one
     #[arg(long = "for", value_name = "NAME")]

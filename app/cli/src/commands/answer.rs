@@ -30,7 +30,7 @@ use serde_json::json;
 
 use crate::{
     arguments::{self, UserConsent, files, find, guest::ForGuest},
-    output::{CliOutput, failure::Failure},
+    output::{CliOutput, delivery::silence_now, failure::Failure},
     session::{CliSession, ReviewContext},
     shared::answer::{note_promise, own_answers, own_questions},
 };
@@ -101,6 +101,9 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = args.context(session)?;
+    if let Some(sentence) = silence_now(&context.synced).describe_outdated(&context.review) {
+        out.note(sentence)?;
+    }
     let Some(wanted) = &args.question else {
         context.require_answering()?;
         note_promise(&context, out)?;

@@ -29,7 +29,7 @@ use crate::{
 /// Ask people by email, sheet or form, remind them, and tell them the result
 ///
 /// Muster writes drafts, which you send with your email app. More than 20 questions come as an attached Excel
-/// sheet. `muster import` reads the replies.
+/// sheet. Members with Muster get a sync file instead. `muster import` reads the replies.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster ask\n  muster ask --remind\n  muster ask --form microsoft\n  muster ask --link https://forms.example.com/r/7"
@@ -231,7 +231,7 @@ impl Args {
                 labels::count(file.members.len(), "recipient", "recipients")
             }
             None if path.extension().is_some_and(|it| it == "ics") => "the due date".to_owned(),
-            None => "the sheet that is attached to this draft".to_owned(),
+            None => "the file that is attached to this draft".to_owned(),
         };
         let no_address = file.draft.as_ref().is_some_and(|it| it.address.is_empty());
         let note = if no_address { ", without an address" } else { "" };

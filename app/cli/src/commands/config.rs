@@ -72,6 +72,8 @@ enum Key {
     Proxy,
     /// Your name in new organisations
     Me,
+    /// Your email address, to which invited people can send their answers
+    Email,
     /// Author of the reviews that you finish
     PreparedBy,
     /// Logo for reports, a PNG or JPEG
@@ -99,9 +101,10 @@ pub(super) async fn run(
         match key {
             Key::Sync => set_sync(session, parse_sync(&args, value, out)?, args.yes.into()).await?,
             Key::Relay => set_consent(session, value).await?,
-            Key::Background => set_background(dir, value)?,
+            Key::Background => set_background(session, value)?,
             Key::Proxy => session.node().set_proxy(parse_proxy(value)?).await?,
             Key::Me => ProfileText::Name.write(dir, value).map_err(Failure::Failed)?,
+            Key::Email => ProfileText::Email.write(dir, value).map_err(Failure::Failed)?,
             Key::PreparedBy => ProfileText::Author.write(dir, value).map_err(Failure::Failed)?,
             Key::Logo => set_file(ProfileFile::Logo, dir, value)?,
             Key::Template => set_file(ProfileFile::Template, dir, value)?,
@@ -154,10 +157,10 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
             .as_ref()
             .map_or_else(|| "system".to_owned(), ProxyUrl::to_string),
         Key::Background => {
-            let state = BackgroundSync::of_user(dir).map(|it| it.state());
-            if state == Some(BackgroundState::On) { "on" } else { "off" }.to_owned()
+            if session.background() == BackgroundState::On { "on" } else { "off" }.to_owned()
         }
         Key::Me => ProfileText::Name.read(dir).unwrap_or_default(),
+        Key::Email => ProfileText::Email.read(dir).unwrap_or_default(),
         Key::PreparedBy => ProfileText::Author.read(dir).unwrap_or_default(),
         Key::Logo => path(ProfileFile::Logo),
         Key::Template => path(ProfileFile::Template),
@@ -168,7 +171,7 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
     })
 }
 
-fn set_background(data_dir: &Path, value: &str) -> Result<(), Failure> {
+fn set_background(session: &CliSession, value: &str) -> Result<(), Failure> {
     let consent = match value {
         "on" => Consent::Given,
         "off" => Consent::Declined,
@@ -179,10 +182,19 @@ fn set_background(data_dir: &Path, value: &str) -> Result<(), Failure> {
             ));
         }
     };
-    let background = BackgroundSync::of_user(data_dir).ok_or_else(Failure::no_background)?;
+    let background =
+        BackgroundSync::of_user(session.data_dir()).ok_or_else(Failure::no_background)?;
+    if consent == Consent::Given
+        && !session.node_state().workspaces.values().any(|it| it.sync.can_be_served())
+    {
+        return Err(Failure::failed(
+            "There is nothing to sync yet",
+            "Invite someone or join an organisation first",
+        ));
+    }
     background
         .set_consent(consent, clock::now())
-        .map_err(|err| Failure::failed(tr!("background-refused"), err.to_string()))
+        .map_err(|err| Failure::failed(tr!("delivery-background-refused"), err.to_string()))
 }
 
 fn parse_sync(args: &Args, value: &str, out: &mut CliOutput) -> Result<DirectSync, Failure> {

@@ -3,6 +3,7 @@
 use std::{ffi::OsString, path::PathBuf};
 
 use muster_core::import::open_file::OpenedFile;
+use muster_intake::mail::unpack::UnpackedFiles;
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::node::command::BundleImportMode;
 
@@ -30,9 +31,9 @@ use crate::{
 /// A guest's email or sheet counts if it has the code of their request; otherwise name them with --for. Clear answers are
 /// recorded. Unclear lines wait, and `muster status` lists them.
 ///
-/// A sync file is merged, an invitation is accepted, a request to join is answered, and a backup is restored. Importing a
+/// A sync file is merged, an invitation is accepted, a request to join is answered, and a backup is restored, also from inside an email. Importing a
 /// file twice changes nothing.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster import answers.csv\n  muster import replies/\n  muster import ben.muster-bundle"
 )]
@@ -58,10 +59,43 @@ pub(crate) struct Args {
 }
 
 impl Args {
-    /// Returns the arguments of the command that opens the file, if that is another one.
-    pub(crate) fn redirection(&self) -> Option<Vec<OsString>> {
-        let ([file], false) = (self.files.as_slice(), self.dry_run) else { return None };
+    pub(crate) fn unpack(&self) -> std::io::Result<UnpackedFiles> {
+        UnpackedFiles::read(&self.files)
+    }
+
+    pub(crate) fn file_names(&self) -> String {
+        let names =
+            self.files.iter().filter_map(|it| it.file_name()).map(|it| it.to_string_lossy());
+        names.collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns an import for each of Muster's own files, and one for all others.
+    pub(crate) fn split(&self, unpacked: &UnpackedFiles) -> Vec<Self> {
+        let groups =
+            unpacked.own.iter().map(|it| vec![it.clone()]).chain([unpacked.others.clone()]);
+        groups.filter(|it| !it.is_empty()).map(|files| Self { files, ..self.clone() }).collect()
+    }
+
+    /// Returns the arguments of the command that opens the file of `part`, if that is another one.
+    ///
+    /// Anyone can put a file into a mailbox. So only one that the user has picked, itself or as its email, joins or restores
+    /// an organisation, or is covered by `--yes`.
+    pub(crate) fn redirection(
+        &self,
+        part: &Self,
+        unpacked: &UnpackedFiles,
+    ) -> Option<Vec<OsString>> {
+        let ([file], false) = (part.files.as_slice(), self.dry_run) else { return None };
+        let is_picked = match self.files.as_slice() {
+            [named] => {
+                named == file
+                    || named.is_file() && unpacked.own.len() == 1 && unpacked.others.is_empty()
+            }
+            _ => false,
+        };
         let (command, path) = match OpenedFile::recognise(file) {
+            OpenedFile::Invitation | OpenedFile::Backup(_) if !is_picked => return None,
+
             OpenedFile::Invitation => ("muster join", file.clone()),
             OpenedFile::Request => ("muster member accept", file.clone()),
             OpenedFile::Backup(place) => ("muster restore", place),
@@ -69,9 +103,15 @@ impl Args {
                 return None;
             }
         };
-        let confirms = self.yes && command != "muster join";
-        let words = command.split(' ').chain(confirms.then_some("--yes")).chain(["--"]);
-        Some(words.map(OsString::from).chain([path.into()]).collect())
+        let confirms = self.yes && is_picked && command != "muster join";
+        let mut words: Vec<OsString> =
+            command.split(' ').chain(confirms.then_some("--yes")).map(OsString::from).collect();
+        if command == "muster member accept" && !self.files.contains(file) {
+            words
+                .extend(["--beside".into(), std::path::absolute(self.files.first()?).ok()?.into()]);
+        }
+        words.extend(["--".into(), path.into()]);
+        Some(words)
     }
 }
 
@@ -89,8 +129,11 @@ pub(super) async fn run(
             import_bundle(session, file, mode, out).await
         }
         Some((file, _)) => Err(Failure::usage(
-            format!("{} is one of Muster's own files", file.display()),
-            "Import it alone, and without --dry-run",
+            format!(
+                "{} is one of Muster's own files",
+                file.file_name().unwrap_or_default().display()
+            ),
+            "Import it by itself, and without --dry-run",
         )),
     }
 }

@@ -12,6 +12,7 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{intent::IntentContext, people::RevokeInvitation, snapshot::Workspace};
+use muster_report::profile::ProfileText;
 use muster_sync::{
     format::{direct_sync::Consent, ticket::Ticket},
     node::{clock, state::SyncedWorkspace},
@@ -101,7 +102,8 @@ pub(super) async fn run(
     // Otherwise a valid invitation could be made whose ticket is lost.
     file.map_or(Ok(()), |it| check_replaceable(it, workspace, &terms.name))?;
     prepare_network(session, &synced, args.yes.into(), out).await?;
-    for ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
+    for mut ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
+        ticket.reply_to = ProfileText::Email.read(session.data_dir()).unwrap_or_default();
         hand_out(&ticket, file, out)?;
         if ticket.hosts.len() > 1 && ticket.folder.is_none() {
             // The other hosts take requests while this device is off, once they know the invitation.

@@ -1,12 +1,12 @@
 //! `muster send`.
 
-use muster_core::text::{i18n::tr, labels};
+use muster_core::text::labels;
 use muster_model::{
     review::SubmitAnswers,
     snapshot::{LaneView, progress::Progress},
 };
 use muster_scoring::answer::AnswerRoute;
-use muster_sync::{format::address::NetworkMode, node::state::delivery::DeliveryStage};
+use muster_sync::node::state::delivery::DeliveryStage;
 use serde_json::json;
 
 use crate::{
@@ -87,7 +87,7 @@ fn note_submission_state(
     let stage = synced.sync.deliveries.get(&before.review.id).map(|it| it.stage);
     let is_delivered = before.guest.is_none()
         && stage == Some(DeliveryStage::Delivered)
-        && delivery::describe(&synced, &after.review).is_some();
+        && delivery::describe(&synced, &after.review, session.background()).is_some();
     if !is_delivered
         && let Some(advice) = before.respondent().and_then(|it| late::late_advice(&after, it))
     {
@@ -106,17 +106,7 @@ async fn send_submission(
     crate::shared::network::automatic::deliver_answers(session, context.review.id, out).await?;
     let synced = session.synced_workspace()?;
     let review = synced.workspace.reviews.get(&context.review.id).unwrap_or(&context.review);
-    let is_stuck = synced.sync.mode != NetworkMode::Off
-        && synced
-            .sync
-            .deliveries
-            .get(&review.id)
-            .is_some_and(|it| it.stage == DeliveryStage::Saved);
-    if let Some(status) = synced.sync.joining.as_ref().filter(|it| is_stuck && it.refusal.is_none())
-    {
-        out.line(format!("{}.", tr!("delivery-unreachable", name = &status.inviter)))?;
-    }
-    if let Some(line) = delivery::describe(&synced, review) {
+    if let Some(line) = delivery::describe(&synced, review, session.background()) {
         out.line(line)?;
     }
     Ok(delivery::to_json(&synced, review))

@@ -54,7 +54,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
         let review =
             ReviewStatus::new(&context.synced, &context.framework, &context.review, clock::now());
         print_review(workspace, &review, out)?;
-        print_remarks(context, out)?;
+        print_remarks(session, context, out)?;
         note_unclear_lines(context, out)?;
         status.review = Some(review);
         status.delivery = delivery::to_json(&context.synced, &context.review);
@@ -127,9 +127,13 @@ fn person_row(person: &RespondentStatus<'_>) -> Vec<String> {
 }
 
 /// Prints where the user's answers are, and anything unusual, with the command that helps.
-fn print_remarks(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+fn print_remarks(
+    session: &CliSession,
+    context: &ReviewContext,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
     let (workspace, framework, review) = (context.workspace(), &context.framework, &context.review);
-    out.lines(delivery::describe(&context.synced, review))?;
+    out.lines(delivery::describe(&context.synced, review, session.background()))?;
     out.lines(delivery::describe_silence(&context.synced, review))?;
     let overdue = context.plan_view().overdue().count();
     if overdue > 0 {

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use muster_base::ids::MemberId;
 use muster_core::{
-    collect::delivery::{self, DeliveryNote, ResultPart},
+    collect::delivery::{self, AnswerStatus, DeliveryNote, EmailOffer, ResultPart},
     import::file_kind::FileKind,
     people::updates,
     setup::silence::Silence,
@@ -18,6 +18,7 @@ use muster_sync::{
         state::{NodeState, SyncedWorkspace, delivery::DeliveryStage},
     },
 };
+use muster_system::background::BackgroundState;
 
 use crate::output::quote_for_shell;
 
@@ -35,8 +36,11 @@ pub(crate) fn file_command(
     note: &DeliveryNote,
     stem: &str,
 ) -> Option<String> {
-    let file = note.file.as_ref()?;
-    let name = file.recipient.map(|it| labels::member_name(workspace, it));
+    Some(export_command(workspace, note.file.as_ref()?.recipient, stem))
+}
+
+fn export_command(workspace: &Workspace, recipient: Option<MemberId>, stem: &str) -> String {
+    let name = recipient.map(|it| labels::member_name(workspace, it));
     // Without a name that the command understands, the file has everything.
     let is_unique = |name: &String| {
         workspace.members.values().filter(|it| it.name.eq_ignore_ascii_case(name)).count() == 1
@@ -45,35 +49,57 @@ pub(crate) fn file_command(
     let option = name.map(|it| format!(" --for {}", quote_for_shell(Path::new(&it))));
     let option = option.unwrap_or_default();
     let file_name = FileKind::for_changes_of(workspace).file_name(stem);
-    Some(format!("`muster export {file_name}{option}` writes the file."))
+    format!("`muster export {file_name}{option}` writes the file.")
 }
 
 /// Describes where the user's submission in `review` is, or else who needs a file with the result. Names the commands
 /// that take it further.
-pub(crate) fn describe(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
-    describe_submission(synced, review).or_else(|| describe_result(synced, review))
+pub(crate) fn describe(
+    synced: &SyncedWorkspace,
+    review: &Review,
+    background: BackgroundState,
+) -> Option<String> {
+    describe_submission(synced, review, background).or_else(|| describe_result(synced, review))
 }
 
 fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
     let is_example = muster_demo::is_example(&synced.workspace.name);
     let note = delivery::describe_unsent_result(synced, review).filter(|_| !is_example)?;
     let stem = match ResultPart::of(&synced.workspace, review)? {
-        ResultPart::Result => "result",
+        ResultPart::Request => "result",
         ResultPart::Signature => "signature",
     };
     Some(with_command(&synced.workspace, &note, stem))
 }
 
-fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
-    let note = delivery::describe_delivery(synced, review, clock::now())?;
-    let stage = synced.sync.deliveries.get(&review.id)?.stage;
-    if stage == DeliveryStage::InBundle {
-        return Some(note.to_line());
-    }
-    let mut text = with_command(&synced.workspace, &note, "answers");
-    if note.file.is_some() && synced.sync.mode != NetworkMode::Off {
-        text.push_str(" `muster send` tries again, and `muster serve` keeps trying.");
-    }
+fn describe_submission(
+    synced: &SyncedWorkspace,
+    review: &Review,
+    background: BackgroundState,
+) -> Option<String> {
+    let AnswerStatus { headline, sentence, email } =
+        delivery::describe_delivery(synced, review, background, clock::now())?;
+    let facilitator = synced.sync.deliveries.get(&review.id)?.facilitator;
+    let name = labels::member_name(&synced.workspace, facilitator);
+    let mut text = match email {
+        None => format!("{headline}. {sentence}"),
+        Some(EmailOffer::Instead) => {
+            format!("Your answers will be delivered when you and {name} are both online.")
+        }
+        // `muster export` can't know how its file travels.
+        Some(EmailOffer::Again) => format!(
+            "Your answers are in a file for {name}. Once you have sent it, there is nothing more to do."
+        ),
+        Some(EmailOffer::Needed) => {
+            let command = export_command(&synced.workspace, Some(facilitator), "answers");
+            let retry = if synced.sync.mode == NetworkMode::Off {
+                ""
+            } else {
+                " `muster send` tries again, and `muster serve` keeps trying."
+            };
+            format!("{headline}. {sentence}\nSend your answers to {name}: {command}{retry}")
+        }
+    };
     text.extend(delivery::describe_words(synced).map(|it| format!("\n{it}")));
     Some(text)
 }
@@ -90,7 +116,12 @@ pub(crate) fn describe_silence(synced: &SyncedWorkspace, review: &Review) -> Vec
             .is_some_and(|it| it.stage != DeliveryStage::Delivered);
     let update = if is_named { None } else { updates::describe_needed_update(synced) };
     let found = [update, silence.describe_silent(review), silence.describe_unreadable(review)];
-    found.into_iter().flatten().map(|it| format!("{}. {}", it.headline, it.remedy)).collect()
+    found
+        .into_iter()
+        .flatten()
+        .map(|it| format!("{}. {}", it.headline, it.remedy))
+        .chain(silence.describe_outdated(review))
+        .collect()
 }
 
 pub(crate) fn silence_now(synced: &SyncedWorkspace) -> Silence<'_> {
@@ -99,7 +130,11 @@ pub(crate) fn silence_now(synced: &SyncedWorkspace) -> Silence<'_> {
 
 /// Describes the submissions that have moved on since `before`, or were renewed and have to travel again, and the
 /// results that have to travel now.
-pub(crate) fn describe_changes(before: &NodeState, after: &NodeState) -> Vec<String> {
+pub(crate) fn describe_changes(
+    before: &NodeState,
+    after: &NodeState,
+    background: BackgroundState,
+) -> Vec<String> {
     let mut lines = Vec::new();
     for (id, synced) in &after.workspaces {
         let Some(old) = before.workspaces.get(id) else { continue };
@@ -108,7 +143,11 @@ pub(crate) fn describe_changes(before: &NodeState, after: &NodeState) -> Vec<Str
             // Answers that are about to leave do so before the command ends.
             if old_stage != Some(delivery.stage) && delivery.stage != DeliveryStage::Leaving {
                 lines.extend(
-                    synced.workspace.reviews.get(review).and_then(|it| describe(synced, it)),
+                    synced
+                        .workspace
+                        .reviews
+                        .get(review)
+                        .and_then(|it| describe(synced, it, background)),
                 );
             }
         }

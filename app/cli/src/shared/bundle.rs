@@ -95,8 +95,7 @@ pub(crate) async fn import_bundle(
 /// device can't decrypt.
 fn describe_import(summary: &BundleSummary, unreadable: usize) -> String {
     if summary.new == 0 && summary.new_files == 0 {
-        let confirms = summary.envelopes == 0 && summary.has_new_receipt();
-        return if confirms { "a confirmation" } else { "nothing new" }.to_owned();
+        return "nothing new".to_owned();
     }
     let changes = &summary.changes;
     let mut parts = Vec::new();

@@ -1,4 +1,4 @@
-//! The way of the user's submitted answers to a facilitator, the way of the result back, and the replies that a bundle
+//! The way of the user's submitted answers to a facilitator, the way of signatures, and the replies that a bundle
 //! calls for.
 
 use muster_base::{
@@ -15,8 +15,10 @@ use muster_sync::{
         SyncQuestion, SyncedWorkspace,
         delivery::{Delivery, DeliveryStage, is_facilitator},
     },
-    replica::{BundleSummary, ReplyReason},
+    replica::BundleSummary,
+    store::KeyProtection,
 };
+use muster_system::background::BackgroundState;
 
 use crate::{
     people::updates,
@@ -61,134 +63,192 @@ impl OfferedFile {
     }
 }
 
+/// Time after which the user is asked to email answers that haven't been delivered.
+const MAX_WAIT_MS: u64 = 2 * 24 * 3_600_000;
+
+/// Whereabouts of the user's submitted answers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AnswerStatus {
+    /// A few words, without a full stop.
+    pub headline: String,
+    pub sentence: String,
+    pub email: Option<EmailOffer>,
+}
+
+/// The reason to offer an email with the answers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EmailOffer {
+    /// Nothing else is likely to deliver them.
+    Needed,
+    /// They will arrive without it.
+    Instead,
+    /// The user has sent one.
+    Again,
+}
+
 /// Describes how far the user's submission in `review` has come. `None` if there is none that still has to travel, or
 /// if the user is a facilitator.
 pub fn describe_delivery(
     synced: &SyncedWorkspace,
     review: &Review,
+    background: BackgroundState,
     now: Timestamp,
-) -> Option<DeliveryNote> {
-    let workspace = &synced.workspace;
-    let Delivery { facilitator, stage } = *synced.sync.deliveries.get(&review.id)?;
-    if workspace.me == Some(facilitator) {
-        return None;
-    }
-    if let Some(note) = describe_obstacle(synced, stage) {
-        return Some(note);
+) -> Option<AnswerStatus> {
+    let SyncedWorkspace { workspace, sync } = synced;
+    let Delivery { facilitator, stage } = *sync.deliveries.get(&review.id)?;
+    let me = workspace.own_member().filter(|it| it.id != facilitator)?;
+    if let Some(status) = describe_obstacle(synced, stage) {
+        return Some(status);
     }
     let name = &labels::member_name(workspace, facilitator);
-    let offered = OfferedFile::new(workspace, facilitator);
-    let send = |sentence| (tr!("delivery-send", name = name), sentence, Some(offered.clone()));
-    if let Some(since) = (Silence { workspace, sync: &synced.sync, now }).uncollected_since(review)
-    {
-        return Some(DeliveryNote {
-            headline: tr!("delivery-uncollected", name = name),
-            sentence: tr!("delivery-uncollected-means", day = format_day_of(since)),
-            file: Some(offered),
-        });
+    let status = |headline, sentence, email| Some(AnswerStatus { headline, sentence, email });
+    if let Some(since) = (Silence { workspace, sync, now }).uncollected_since(review) {
+        let sentence = tr!("delivery-uncollected-means", day = format_day_of(since));
+        return status(
+            tr!("delivery-uncollected", name = name),
+            sentence,
+            Some(EmailOffer::Needed),
+        );
     }
-    let (headline, sentence, file) = match stage {
-        DeliveryStage::Saved if lacks_folder(synced) => send(tr!("delivery-locate").to_owned()),
-        DeliveryStage::Saved if synced.sync.mode == NetworkMode::Off => {
-            send(tr!("delivery-send-file").to_owned())
-        }
-        DeliveryStage::Saved if synced.sync.relay_status.problem().is_some() => {
-            send(tr!("delivery-no-relay").to_owned())
-        }
-        DeliveryStage::Saved => send(tr!("delivery-send-network", name = name)),
-        DeliveryStage::InUnusedFolder | DeliveryStage::WithColleague(_)
-            if folder::has_moved(&synced.sync) =>
-        {
-            send(tr!("delivery-send-moved").to_owned())
-        }
-        DeliveryStage::InUnusedFolder => send(tr!("delivery-send-folder", name = name)),
-        DeliveryStage::WithColleague(colleague) => {
-            let colleague = labels::member_name(workspace, colleague);
-            send(tr!("delivery-send-colleague", colleague = colleague, name = name))
+    // The background process can't ask for a passphrase.
+    let keeps_trying =
+        background == BackgroundState::On && sync.safety.key != KeyProtection::Passphrase;
+    match stage {
+        DeliveryStage::Saved | DeliveryStage::InUnusedFolder | DeliveryStage::WithColleague(_) => {
+            let stops = (!keeps_trying).then(|| tr!("delivery-no-background", name = name));
+            match why_stuck(synced, review, name, now).or(stops) {
+                Some(reason) => status(
+                    tr!("delivery-one-more", name = &me.name),
+                    reason,
+                    Some(EmailOffer::Needed),
+                ),
+                None => status(
+                    tr!("delivery-thanks", name = &me.name),
+                    tr!("delivery-later", name = name),
+                    Some(EmailOffer::Instead),
+                ),
+            }
         }
         DeliveryStage::Leaving => {
-            (tr!("delivery-leaving", name = name), tr!("delivery-leaving-means").to_owned(), None)
+            let sentence = if keeps_trying {
+                tr!("delivery-can-close")
+            } else {
+                tr!("delivery-leaving-means")
+            };
+            status(tr!("delivery-leaving", name = name), sentence.to_owned(), None)
         }
-        DeliveryStage::InBundle => (
-            tr!("delivery-in-file", name = name),
-            tr!("delivery-in-file-means", name = name),
-            Some(OfferedFile { label: tr!("delivery-save-again").to_owned(), ..offered.clone() }),
+        DeliveryStage::InBundle => status(
+            tr!("delivery-emailed", name = name),
+            tr!("delivery-emailed-means").to_owned(),
+            Some(EmailOffer::Again),
         ),
-        DeliveryStage::InFolder => {
-            (tr!("delivery-in-folder").to_owned(), describe_pickup(workspace, review, name), None)
-        }
+        DeliveryStage::InFolder => status(
+            tr!("delivery-in-folder").to_owned(),
+            describe_pickup(workspace, review, name),
+            None,
+        ),
         DeliveryStage::Delivered => {
-            (tr!("delivery-delivered", name = name), describe_remainder(review, name), None)
+            status(tr!("delivery-delivered", name = name), describe_remainder(review, name), None)
         }
-    };
-    Some(DeliveryNote { headline, sentence, file })
+    }
+}
+
+/// Returns the reason why a running Muster is unlikely to deliver the user's answers to `facilitator`, if there is one.
+fn why_stuck(
+    synced: &SyncedWorkspace,
+    review: &Review,
+    facilitator: &str,
+    now: Timestamp,
+) -> Option<String> {
+    let sync = &synced.sync;
+    let (sent, _) = review.lanes.get(&synced.workspace.me?)?.submitted.as_ref()?;
+    Some(if lacks_folder(synced) {
+        tr!("delivery-locate").to_owned()
+    } else if folder::has_moved(sync) {
+        tr!("delivery-send-moved").to_owned()
+    } else if sync.deliveries.get(&review.id)?.stage == DeliveryStage::InUnusedFolder {
+        tr!("delivery-send-folder", name = facilitator)
+    } else if sync.mode == NetworkMode::Off {
+        tr!("delivery-no-sync", name = facilitator)
+    } else if sync.relay_status.problem().is_some() {
+        tr!("delivery-no-relay", name = facilitator)
+    } else if now.0.saturating_sub(sent.0) >= MAX_WAIT_MS {
+        tr!("delivery-overdue", name = facilitator, day = format_day_of(*sent))
+    } else if sync.joining.is_none() && !sync.peers.values().any(|it| it.was_connected) {
+        tr!("delivery-never-reached", name = facilitator)
+    } else {
+        return None;
+    })
 }
 
 /// Describes a decision or an update that the user's answers or their request to join wait for at `stage`.
-fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<DeliveryNote> {
+fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<AnswerStatus> {
     let answer = describe_join_answer(synced, stage);
     if answer.is_some() || stage == DeliveryStage::Delivered {
         return answer;
     }
     let update = updates::describe_needed_update(synced)?;
-    // The facilitator may have updated since, so the usual ways are still offered.
-    let way_on = if stage == DeliveryStage::InFolder {
-        format!("{}.", tr!("delivery-in-folder"))
-    } else if synced.sync.mode == NetworkMode::Off {
-        String::new()
-    } else {
-        describe_way_on(synced).to_owned()
-    };
-    let sentence = labels::join_filled(&[&update.remedy, &way_on], " ");
-    let file = OfferedFile { recipient: None, label: tr!("people-write-bundle").to_owned() };
-    Some(DeliveryNote { headline: update.headline, sentence, file: Some(file) })
+    // The facilitator may have updated since, so an email is still offered.
+    let email =
+        if stage == DeliveryStage::InBundle { EmailOffer::Again } else { EmailOffer::Needed };
+    let mut sentence = update.remedy;
+    if stage == DeliveryStage::InFolder {
+        sentence.extend([" ", tr!("delivery-in-folder"), "."]);
+    }
+    Some(AnswerStatus { headline: update.headline, sentence, email: Some(email) })
 }
 
 /// Describes the refusal of this device's request to join, or that a facilitator has its answers and has yet to decide.
-fn describe_join_answer(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<DeliveryNote> {
+fn describe_join_answer(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<AnswerStatus> {
     let status = synced.sync.joining.as_ref()?;
-    let (headline, sentence) = match &status.refusal {
-        Some(why) => {
-            (tr!("join-refused", why = why), tr!("join-refused-means", name = &status.inviter))
-        }
-        None if status.has_files => {
-            // At any later stage, the files are on their way.
-            let name = status.keeper.as_ref().filter(|_| stage == DeliveryStage::Saved)?;
-            return Some(DeliveryNote {
-                headline: tr!("join-files-wait", name = name),
-                sentence: tr!("join-files-wait-means", name = name),
-                file: Some(OfferedFile {
-                    recipient: None,
-                    label: tr!("people-write-bundle").to_owned(),
-                }),
-            });
-        }
-        None => {
-            (tr!("delivery-delivered", name = status.keeper.as_ref()?), tr!("join-kept").to_owned())
-        }
-    };
-    Some(DeliveryNote { headline, sentence, file: None })
+    if let Some(why) = &status.refusal {
+        return Some(AnswerStatus {
+            headline: tr!("join-refused", why = why),
+            sentence: tr!("join-refused-means", name = &status.inviter),
+            email: None,
+        });
+    }
+    let name = status.keeper.as_ref()?;
+    if !status.has_files {
+        return Some(AnswerStatus {
+            headline: tr!("delivery-delivered", name = name),
+            sentence: tr!("join-kept").to_owned(),
+            email: None,
+        });
+    }
+    // At any later stage, the files are on their way.
+    (stage == DeliveryStage::Saved).then(|| AnswerStatus {
+        headline: tr!("join-files-wait", name = name),
+        sentence: tr!("join-files-wait-means", name = name),
+        email: Some(EmailOffer::Needed),
+    })
 }
 
 /// Describes how far this device's request to join has come; `None` once it is admitted.
 pub fn describe_joining(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
     let status = synced.sync.joining.as_ref()?;
     let file = Some(OfferedFile { recipient: None, label: tr!("people-write-bundle").to_owned() });
+    if let Some(AnswerStatus { headline, sentence, email }) =
+        describe_obstacle(synced, DeliveryStage::Saved)
+    {
+        return Some(DeliveryNote { headline, sentence, file: email.and(file) });
+    }
     let (sentence, file) = if status.is_listed {
         (tr!("join-listed"), None)
     } else if status.is_in_folder {
         (tr!("join-in-folder"), None)
-    } else if synced.sync.mode == NetworkMode::Off && !lacks_folder(synced) {
+    } else if lacks_folder(synced) {
+        (tr!("delivery-locate"), file)
+    } else if synced.sync.mode == NetworkMode::Off || synced.sync.relay_status.problem().is_some() {
         (tr!("join-by-file"), file)
     } else {
-        (describe_way_on(synced), file)
+        (tr!("join-when-online"), file)
     };
-    let headline = tr!("join-waits", name = &status.inviter);
-    Some(describe_obstacle(synced, DeliveryStage::Saved).unwrap_or_else(|| DeliveryNote {
-        headline,
+    Some(DeliveryNote {
+        headline: tr!("join-waits", name = &status.inviter),
         sentence: sentence.to_owned(),
         file,
-    }))
+    })
 }
 
 /// Gives the verification words, while this device waits for an admission that needs them.
@@ -200,55 +260,6 @@ pub fn describe_words(synced: &SyncedWorkspace) -> Option<String> {
 /// Returns whether the team has a shared folder that the user has neither located nor declined.
 fn lacks_folder(synced: &SyncedWorkspace) -> bool {
     synced.sync_questions().iter().any(|it| matches!(it, SyncQuestion::Folder(_)))
-}
-
-fn describe_way_on(synced: &SyncedWorkspace) -> &'static str {
-    if lacks_folder(synced) {
-        tr!("delivery-locate")
-    } else if synced.sync.relay_status.problem().is_some() {
-        tr!("delivery-no-relay")
-    } else {
-        tr!("delivery-offline-means")
-    }
-}
-
-/// Like [`describe_delivery`], for the last page of a window, which keeps trying while it is open.
-pub fn describe_live_delivery(
-    synced: &SyncedWorkspace,
-    review: &Review,
-    now: Timestamp,
-) -> Option<DeliveryNote> {
-    let SyncedWorkspace { workspace, sync } = synced;
-    let mut note = describe_delivery(synced, review, now)?;
-    let Delivery { facilitator, stage } = *sync.deliveries.get(&review.id)?;
-    if describe_obstacle(synced, stage).is_some() {
-        return Some(note);
-    }
-    if stage == DeliveryStage::Delivered && review.state == ReviewState::Open {
-        note.sentence = tr!("delivery-thanks", name = &workspace.own_member()?.name);
-    } else if waits_for_connection(synced, review) {
-        let name = labels::member_name(workspace, facilitator);
-        // Without a relay, the facilitator may be online in another network.
-        note.headline = if sync.relay_status == muster_sync::transport::net::RelayStatus::Connected
-        {
-            tr!("delivery-offline", name = name)
-        } else {
-            tr!("delivery-unreachable", name = name)
-        };
-        describe_way_on(synced).clone_into(&mut note.sentence);
-        let label = tr!("people-write-bundle").to_owned();
-        note.file = Some(OfferedFile { recipient: Some(facilitator), label });
-    }
-    Some(note)
-}
-
-/// Returns whether the user's submission in `review` leaves by itself as soon as a facilitator is connected.
-pub fn waits_for_connection(synced: &SyncedWorkspace, review: &Review) -> bool {
-    let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
-    matches!(stage, Some(DeliveryStage::Saved | DeliveryStage::WithColleague(_)))
-        && synced.sync.address.is_some()
-        && synced.sync.has_automatic_way()
-        && !folder::has_moved(&synced.sync)
 }
 
 /// Says what becomes of answers in the shared folder. Before its admission, a device can't tell whether they are late.
@@ -272,8 +283,8 @@ fn describe_remainder(review: &Review, facilitator: &str) -> String {
 /// Part of a result that the user's device has, and that others need.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ResultPart {
-    /// The closed review, or a request to sign.
-    Result,
+    /// A request to sign. The result alone travels with the thanks.
+    Request,
     /// The signature of a respondent.
     Signature,
 }
@@ -288,7 +299,7 @@ impl ResultPart {
             return has_signed.then_some(Self::Signature);
         }
         let is_asking = sign_off.is_some_and(|it| it.waiting_members().next().is_some());
-        (has_signed || is_asking || review.state == ReviewState::Closed).then_some(Self::Result)
+        is_asking.then_some(Self::Request)
     }
 }
 
@@ -309,7 +320,7 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
                 !is_reached && (it.lacks > 0 || it.last_seen.is_none())
             })
     };
-    let is_for_all = part == ResultPart::Result;
+    let is_for_all = part == ResultPart::Request;
     let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
     let recipients = others.filter(|it| it.removed.is_none() && (is_for_all || is_facilitator(it)));
     let behind: Vec<&Member> = recipients.filter(is_behind).collect();
@@ -321,7 +332,7 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
     let names: Vec<&str> = behind.iter().map(|it| it.name.as_str()).collect();
     let names = labels::join_names(&names);
     let headline = match part {
-        ResultPart::Result => tr!("delivery-result", names = names),
+        ResultPart::Request => tr!("delivery-sign-request", names = names),
         ResultPart::Signature => tr!("delivery-signature", names = names),
     };
     Some(DeliveryNote {
@@ -335,23 +346,37 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
 pub fn describe_reply(workspace: &Workspace, summary: &BundleSummary) -> Option<DeliveryNote> {
     let sender = summary.sender?;
     let name = &labels::member_name(workspace, sender.member);
-    let (headline, sentence) = match sender.reply? {
-        ReplyReason::Gap => {
-            (tr!("delivery-gap", name = name), tr!("delivery-gap-means", name = name))
-        }
-        ReplyReason::Submission => {
-            (tr!("delivery-confirm", name = name), tr!("delivery-confirm-means").to_owned())
-        }
-    };
-    Some(DeliveryNote {
-        headline,
-        sentence,
+    sender.has_more.then(|| DeliveryNote {
+        headline: tr!("delivery-gap", name = name),
+        sentence: tr!("delivery-gap-means", name = name),
         file: Some(OfferedFile::new(workspace, sender.member)),
     })
 }
 
-/// Says what has become of the answers that came with the request of the admitted `device`.
-pub fn describe_received_answers(workspace: &Workspace, device: DeviceId) -> &'static str {
+/// Fate of the answers that came with a request to join.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReceivedAnswers {
+    Counted,
+    Late,
+    TooLate,
+    /// This device can't read them, so their sender needs the file with the admission.
+    Unread,
+}
+
+impl ReceivedAnswers {
+    /// Returns the sentence for the facilitator.
+    pub fn describe(self) -> &'static str {
+        match self {
+            Self::Counted => tr!("delivery-reply-counts"),
+            Self::Late => tr!("delivery-reply-late"),
+            Self::TooLate => tr!("delivery-reply-too-late"),
+            Self::Unread => tr!("delivery-reply-unread"),
+        }
+    }
+}
+
+/// Finds out what has become of the answers that came with the request of the admitted `device`.
+pub fn received_answers(workspace: &Workspace, device: DeviceId) -> ReceivedAnswers {
     let member =
         workspace.device_of_member(device).map_or(MemberId::of_first_device(device), |it| it.0.id);
     let submitted = workspace.reviews.values().filter_map(|it| {
@@ -364,15 +389,11 @@ pub fn describe_received_answers(workspace: &Workspace, device: DeviceId) -> &'s
         review.state != ReviewState::Closed && invite.is_none_or(|it| it.expires > review.opened)
     };
     match submitted.max_by_key(|(review, _)| review.ordinal) {
-        Some((review, _)) if review.late_submissions.contains(&member) => {
-            tr!("delivery-reply-late")
-        }
+        Some((review, _)) if review.late_submissions.contains(&member) => ReceivedAnswers::Late,
         Some((review, lane)) if review.state == ReviewState::Open || lane.late.is_empty() => {
-            tr!("delivery-reply-counts")
+            ReceivedAnswers::Counted
         }
-        None if workspace.reviews.values().any(|it| may_take_them(it)) => {
-            tr!("delivery-reply-unread")
-        }
-        Some(_) | None => tr!("delivery-reply-too-late"),
+        None if workspace.reviews.values().any(|it| may_take_them(it)) => ReceivedAnswers::Unread,
+        Some(_) | None => ReceivedAnswers::TooLate,
     }
 }

@@ -8,7 +8,9 @@ use std::collections::BTreeSet;
 use muster_base::ids::{MemberId, Name, NodeId, ReviewId};
 use muster_model::{
     content::agreement::{Agreement, SharedDecision},
+    control::ReviewState,
     document::LateDecision,
+    review::RecordAnswers,
     snapshot::{Review, Workspace, amendments::LateRemedy},
 };
 use muster_scoring::{
@@ -237,4 +239,34 @@ pub fn late_decisions(workspace: &Workspace, review: &Review) -> Vec<String> {
     let name = |it: MemberId| labels::member_label(workspace, it).name;
     let formatter = DecisionFormatter { framework, name: &name };
     review.dossier.late.iter().map(|it| formatter.describe_late(it)).collect()
+}
+
+/// Offers the user's answers that came too late for the previous review, for the questions that are still open in `review`.
+/// Returns the sentence and the intent.
+pub fn offer_late_answers(
+    workspace: &Workspace,
+    review: &Review,
+) -> Option<(String, RecordAnswers)> {
+    let me = workspace.me?;
+    let before = workspace.review_before(review)?;
+    let late = &before.lanes.get(&me)?.late;
+    if review.state != ReviewState::Open || before.state != ReviewState::Closed || late.is_empty() {
+        return None;
+    }
+    let earlier_framework = workspace.framework_of(before)?;
+    let mut answers = Vec::new();
+    for question in review.questions_of(workspace.framework_of(review)?, me) {
+        if late.contains(&question.id)
+            && earlier_framework.node(&question.id) == Some(question)
+            && review.answer_of(me, &question.id).is_none()
+            && let Some(answer) = before.answer_of(me, &question.id)
+        {
+            answers.push((question.id.clone(), Some(answer.clone())));
+        }
+    }
+    if answers.is_empty() {
+        return None;
+    }
+    let sentence = tr!("delivery-late-work", n = answers.len(), review = &before.title);
+    Some((sentence, RecordAnswers { review: review.id, source: None, answers }))
 }

@@ -73,7 +73,8 @@ fn read_start(path: &Path) -> Vec<u8> {
     start
 }
 
-fn kind_of_content(start: &[u8]) -> Option<FileKind> {
+/// Returns the kind of Muster's own file that begins with `start`.
+pub fn kind_of_content(start: &[u8]) -> Option<FileKind> {
     if RequestFile::is_request(start) {
         Some(FileKind::Request)
     } else if BundleCover::check_start(start) != Err(BundleError::NotABundle) {

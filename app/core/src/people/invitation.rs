@@ -120,21 +120,30 @@ pub fn subject(ticket: &Ticket) -> String {
 
 /// Returns the text of that email. It contains the ticket's secret.
 pub fn letter(ticket: &Ticket) -> String {
-    format!("{}\n\n{ticket}\n", paragraphs(ticket).join("\n\n"))
+    format!("{}\n\n{ticket}\n", paragraphs(ticket, tr!("invite-letter-open")).join("\n\n"))
+}
+
+/// Returns the same for an email to which [`file_text`] is attached.
+pub fn covering_letter(ticket: &Ticket) -> String {
+    format!("{}\n\n{ticket}\n", paragraphs(ticket, tr!("invite-letter-attached")).join("\n\n"))
 }
 
 /// Returns the same as the content of a file, in which the sentences are comments. It has room for the framework.
 pub fn file_text(ticket: &Ticket) -> String {
-    let text = format!("{}\n{}", paragraphs(ticket).join("\n"), tr!("invite-letter-command"));
+    let text = format!(
+        "{}\n{}",
+        paragraphs(ticket, tr!("invite-letter-open")).join("\n"),
+        tr!("invite-letter-command")
+    );
     format!("# {}\n{}\n", text.replace('\n', "\n# "), ticket.with_framework())
 }
 
-fn paragraphs(ticket: &Ticket) -> Vec<String> {
+fn paragraphs(ticket: &Ticket, how_to_open: &str) -> Vec<String> {
     let card = InvitationCard::new(ticket);
     let mut paragraphs = vec![
         tr!("ask-hello", name = &ticket.heading.invitee),
         card.to_line(),
-        format!("{} {}", tr!("invite-letter-get"), tr!("invite-letter-open")),
+        format!("{} {how_to_open}", tr!("invite-letter-get")),
     ];
     paragraphs.extend(ticket.folder.as_ref().map(|it| tr!("invite-letter-folder", name = it)));
     paragraphs.push(tr!("invite-letter-secret").to_owned());

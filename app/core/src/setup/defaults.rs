@@ -109,12 +109,18 @@ pub fn change_framework(
     ChangeFramework { review, title: assessment_title(workspace, &to), to }
 }
 
+/// Returns the due date of a review that starts `today`: two weeks ahead.
+fn due_date(today: Date) -> Date {
+    Date::of_days(today.days_since_epoch() + 14)
+}
+
 /// Returns the next review of `assessment` with all defaults.
 ///
 /// Its title names the period, or the quarter if that is taken. Secrecy and people are those of the last review of the
 /// series. The first review is blind, and the user answers all dimensions. Later they get those whose people have left.
 pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date) -> OpenReview {
     let mut open = OpenReview::suggested(workspace, assessment);
+    open.due = Some(due_date(today));
     let last = open.assessment.last_review(workspace);
     let series = open.assessment.series();
     let is_taken = |title: &str| series.is_some_and(|it| workspace.has_review(it, title));

@@ -25,6 +25,9 @@ use crate::{
 /// Time without a receipt after which Muster no longer assumes that changes travel. It is longer than a weekend.
 const MAX_SILENCE_MS: u64 = 3 * 24 * 3_600_000;
 
+/// Time without contact after which a new review may have begun.
+const OUTDATED_MS: u64 = 30 * 24 * 3_600_000;
+
 fn is_long_ago(then: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(then.0) >= MAX_SILENCE_MS
 }
@@ -94,6 +97,26 @@ impl<'a> Silence<'a> {
         self.silent_since(sources.flat_map(|it| peers(self.sync, it)))
     }
 
+    /// Tells a respondent that `review`, the latest one here, may have been overtaken while this device was out of touch.
+    pub fn describe_outdated(self, review: &Review) -> Option<String> {
+        if self.workspace.is_facilitating() {
+            return None;
+        }
+        // Before its admission, a device knows only its invitation.
+        let since =
+            if self.workspace.is_provisional { review.opened } else { self.out_of_touch_since()? };
+        let today = local_time::local_day(self.now);
+        match review.due {
+            Some(due) if due < today && review.state != ReviewState::Closed => {
+                Some(tr!("delivery-past-due", day = labels::format_day(due)))
+            }
+            _ if self.now.0.saturating_sub(since.0) >= OUTDATED_MS => {
+                Some(tr!("delivery-long-ago", day = format_day_of(since)))
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the time of the last report by any of `devices`, if that is long ago.
     fn silent_since(self, devices: impl Iterator<Item = &'a PeerDevice>) -> Option<Timestamp> {
         let last =
@@ -110,7 +133,10 @@ impl<'a> Silence<'a> {
     /// Names the silent members of `review`, and says what to do.
     pub fn describe_silent(self, review: &Review) -> Option<Advice> {
         let silent = self.silent_members(review);
-        let day = format_day_of(*silent.values().max()?);
+        let Some(since) = silent.values().max() else {
+            return self.describe_silent_invitees(review);
+        };
+        let day = format_day_of(*since);
         let members = silent.keys().filter_map(|it| self.workspace.members.get(it));
         let mut names: Vec<&str> = members.map(|it| it.name.as_str()).collect();
         names.sort_unstable();
@@ -125,6 +151,26 @@ impl<'a> Silence<'a> {
             tr!("delivery-silent", names = labels::join_names(&names), day = day),
             remedy,
         ))
+    }
+
+    /// Names those whom the user has invited to answer, and who haven't been heard from days into `review`.
+    fn describe_silent_invitees(self, review: &Review) -> Option<Advice> {
+        let unused = self
+            .workspace
+            .invites
+            .values()
+            .filter(|it| !it.revoked && it.joined.is_empty() && it.expires > self.now);
+        let own = unused.filter(|it| Some(it.by) == self.workspace.me && !it.dimensions.is_empty());
+        let mut names: Vec<&str> = own.map(|it| it.name.as_str()).collect();
+        names.sort_unstable();
+        names.dedup();
+        let is_due = review.state == ReviewState::Open && is_long_ago(review.opened, self.now);
+        (is_due && !names.is_empty()).then(|| {
+            Advice::new(
+                tr!("delivery-silent-invited", names = labels::join_names(&names)),
+                tr!("delivery-silent-invited-means"),
+            )
+        })
     }
 
     /// Names the members with a file in a shared folder that can't be read. A file that may still be on its way counts

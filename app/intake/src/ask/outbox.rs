@@ -1,13 +1,16 @@
 //! Files that ask members for their answers: a mail draft for each member, and a calendar reminder for the due day.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     fs, io,
     path::{Path, PathBuf},
 };
 
 use muster_base::{ids::MemberId, time::Timestamp};
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    import::file_kind::{FileKind, client_file_name},
+    text::{i18n::tr, labels},
+};
 use muster_report::CalendarReminder;
 use muster_sync::{format::request_book::Letter, store::disk};
 use muster_system::output_files::is_device_name;
@@ -29,6 +32,9 @@ pub struct OutgoingFile {
     pub draft: Option<MailDraft>,
 }
 
+/// Sync files, by the recipients of the email that carries each.
+pub type SyncFiles = BTreeMap<Vec<MemberId>, Vec<u8>>;
+
 /// Returns the folder for requests in the folder of a workspace. Its files are replaced each time.
 pub fn folder(workspace: &Path) -> PathBuf {
     workspace.join(muster_sync::node::REQUESTS_FOLDER)
@@ -38,6 +44,7 @@ pub fn folder(workspace: &Path) -> PathBuf {
 pub fn compose(
     context: RequestContext<'_>,
     respondents: &[MissingRespondent<'_>],
+    sync_files: &SyncFiles,
     now: Timestamp,
 ) -> io::Result<Vec<OutgoingFile>> {
     let (mut files, mut names) = (Vec::new(), BTreeSet::new());
@@ -55,6 +62,7 @@ pub fn compose(
                 context,
                 &context.write_for_form(form, letter),
                 &members,
+                sync_files,
                 &mut names,
             ));
         }
@@ -62,29 +70,18 @@ pub fn compose(
     for respondent in by_mail {
         let member = respondent.member;
         let name = unique_name(&member.name, &mut names);
-        let needs_sheet = context.attaches_sheet(respondent);
-        let sheet = if needs_sheet { Some(context.sheet(respondent)?) } else { None };
+        let attachment = if context.attaches_sheet(respondent) {
+            Some(AttachedFile { name: format!("{name}.xlsx"), bytes: context.sheet(respondent)? })
+        } else {
+            sync_files.get(&vec![member.id]).map(|it| name_sync_file(context, &name, it))
+        };
         let draft = MailDraft {
             name: member.name.clone(),
             address: context.requests.address(context.review.id, member.id).to_owned(),
             text: context.write(respondent),
-            sheet: sheet.map(|bytes| AttachedFile { name: format!("{name}.xlsx"), bytes }),
+            attachment,
         };
-        let bytes = draft.to_text().into_bytes();
-        // The sheet is also a file of its own, for programs that can't send the draft.
-        let copy = draft.sheet.clone().map(|it| OutgoingFile {
-            name: it.name,
-            bytes: it.bytes,
-            members: Vec::new(),
-            draft: None,
-        });
-        files.push(OutgoingFile {
-            name: format!("{name}.eml"),
-            bytes,
-            members: vec![member.id],
-            draft: Some(draft),
-        });
-        files.extend(copy);
+        files.extend(draft_files(&name, draft, vec![member.id]));
     }
     if let Some(due) = context.due().filter(|it| *it >= context.today && !files.is_empty()) {
         let names: Vec<&str> = respondents.iter().map(|it| it.member.name.as_str()).collect();
@@ -103,38 +100,80 @@ pub fn compose(
     Ok(files)
 }
 
-/// Composes the thanks to `members`.
-pub fn compose_thanks(context: RequestContext<'_>, members: &[MemberId]) -> Vec<OutgoingFile> {
-    let Some(text) = context.write_thanks() else { return Vec::new() };
-    compose_shared(context, &text, members, &mut BTreeSet::new())
+fn name_sync_file(context: RequestContext<'_>, recipient: &str, bytes: &[u8]) -> AttachedFile {
+    let parts = [context.workspace.name.as_str(), &context.review.title, recipient];
+    AttachedFile {
+        name: client_file_name(&parts, FileKind::Bundle.extension()),
+        bytes: bytes.to_vec(),
+    }
 }
 
-/// Composes one mail for all `members`. Each member without an address gets a draft of their own.
+/// Returns the file of `draft`, and then a copy of its attachment for programs that can't send a draft.
+pub(crate) fn draft_files(
+    name: &str,
+    draft: MailDraft,
+    members: Vec<MemberId>,
+) -> Vec<OutgoingFile> {
+    let copy = draft.attachment.clone().map(|it| OutgoingFile {
+        name: it.name,
+        bytes: it.bytes,
+        members: Vec::new(),
+        draft: None,
+    });
+    let mail = OutgoingFile {
+        name: format!("{name}.eml"),
+        bytes: draft.to_text().into_bytes(),
+        members,
+        draft: Some(draft),
+    };
+    [mail].into_iter().chain(copy).collect()
+}
+
+/// Composes the thanks to `members`.
+pub fn compose_thanks(
+    context: RequestContext<'_>,
+    members: &[MemberId],
+    sync_files: &SyncFiles,
+) -> Vec<OutgoingFile> {
+    let Some(text) = context.write_thanks() else { return Vec::new() };
+    compose_shared(context, &text, members, sync_files, &mut BTreeSet::new())
+}
+
+/// Groups `members` into the recipients of one text: guests, those with Muster, and each one without an address.
+pub(crate) fn group_recipients(
+    context: RequestContext<'_>,
+    members: &[MemberId],
+) -> Vec<Vec<MemberId>> {
+    let (unknown, known): (Vec<MemberId>, Vec<MemberId>) =
+        members.iter().partition(|it| context.requests.address(context.review.id, **it).is_empty());
+    let (guests, with_muster) = known.into_iter().partition(|it| context.workspace.is_guest(*it));
+    let groups = [guests, with_muster].into_iter().chain(unknown.into_iter().map(|it| vec![it]));
+    groups.filter(|it| !it.is_empty()).collect()
+}
+
+/// Composes a mail with `text` for each [group](group_recipients) of `members`.
 fn compose_shared(
     context: RequestContext<'_>,
     text: &RequestText,
     members: &[MemberId],
+    sync_files: &SyncFiles,
     names: &mut BTreeSet<String>,
 ) -> Vec<OutgoingFile> {
     let address_of = |it: &MemberId| context.requests.address(context.review.id, *it);
-    let (unknown, known): (Vec<MemberId>, Vec<MemberId>) =
-        members.iter().partition(|it| address_of(it).is_empty());
     let mut files = Vec::new();
-    for members in [known].into_iter().chain(unknown.into_iter().map(|it| vec![it])) {
+    for members in group_recipients(context, members) {
         let name = match members.as_slice() {
-            [] => continue,
             [only] => labels::member_name(context.workspace, *only),
             several => tr!("ask-people", n = several.len()),
         };
+        let stem = unique_name(&name, names);
         let address = members.iter().map(address_of).collect::<Vec<_>>().join(", ");
-        let draft = MailDraft { name, address, text: text.clone(), sheet: None };
-        let name = format!("{}.eml", unique_name(&draft.name, names));
-        files.push(OutgoingFile {
-            name,
-            bytes: draft.to_text().into_bytes(),
-            members,
-            draft: Some(draft),
-        });
+        let attachment = sync_files.get(&members).map(|it| name_sync_file(context, &stem, it));
+        let mut text = text.clone();
+        if attachment.is_some() {
+            text.body.extend(["\n", tr!("ask-result-attached"), "\n"]);
+        }
+        files.extend(draft_files(&stem, MailDraft { name, address, text, attachment }, members));
     }
     files
 }
@@ -197,12 +236,12 @@ fn unique_name(member: &str, taken: &mut BTreeSet<String>) -> String {
     let is_kept = |it: &char| it.is_alphanumeric() || matches!(it, ' ' | '-' | '\'' | '’');
     let plain: String = member.chars().filter(is_kept).take(60).collect();
     let plain = if plain.trim().is_empty() { "muster" } else { plain.trim() };
+    // The names of sync files differ even less.
+    let key = |name: &str| name.to_lowercase().replace(['-', '\'', '’'], " ");
     let candidates =
         std::iter::once(plain.to_owned()).chain((2..).map(|it| format!("{plain} {it}")));
-    let free = candidates
-        .into_iter()
-        .find(|it| !taken.contains(&it.to_lowercase()) && !is_device_name(it));
+    let free = candidates.into_iter().find(|it| !taken.contains(&key(it)) && !is_device_name(it));
     let name = free.unwrap_or_else(|| plain.to_owned());
-    taken.insert(name.to_lowercase());
+    taken.insert(key(&name));
     name
 }

@@ -36,8 +36,8 @@ pub struct MailDraft {
     /// Address of the recipient; empty if unknown. Several are separated by commas, and get blind copies.
     pub address: String,
     pub text: RequestText,
-    /// A workbook with the questions, if there are many.
-    pub sheet: Option<AttachedFile>,
+    /// A workbook with the questions, an invitation or a sync file.
+    pub attachment: Option<AttachedFile>,
 }
 
 impl MailDraft {
@@ -50,9 +50,13 @@ impl MailDraft {
     pub fn to_text(&self) -> String {
         // `MessageBuilder` would add a date and a message id, which a draft must not have.
         let mut mail = MimePart::new("text/plain", self.text.body.as_str());
-        if let Some(sheet) = &self.sheet {
-            let file =
-                MimePart::new(XLSX, sheet.bytes.as_slice()).attachment(header_text(&sheet.name));
+        if let Some(AttachedFile { name, bytes }) = &self.attachment {
+            let kind = if super::has_extension(name, &["xlsx"]) {
+                XLSX
+            } else {
+                "application/octet-stream"
+            };
+            let file = MimePart::new(kind, bytes.as_slice()).attachment(header_text(name));
             mail = MimePart::new("multipart/mixed", vec![mail, file]);
         }
         // Outlook and others open a mail with this header as a draft.
@@ -120,7 +124,10 @@ mod tests {
                 subject: subject.clone(),
                 body: "Guten Tag Jörg,\nbitte antworten Sie.".to_owned(),
             },
-            sheet: Some(AttachedFile { name: "Jörg.xlsx".to_owned(), bytes: vec![0, 10, 255] }),
+            attachment: Some(AttachedFile {
+                name: "Jörg.xlsx".to_owned(),
+                bytes: vec![0, 10, 255],
+            }),
         };
         let text = draft.to_text();
         let mail = mailparse::parse_mail(text.as_bytes()).unwrap();
@@ -141,7 +148,7 @@ mod tests {
                 name: String::new(),
                 address: "a+b@example.org".to_owned(),
                 text,
-                sheet: None,
+                attachment: None,
             }
             .to_link()
         };

@@ -45,9 +45,9 @@ use crate::{
 };
 
 /// Maximum size of a file, in bytes.
-const MAX_BYTES: u64 = 40 << 20;
+pub(crate) const MAX_BYTES: u64 = 40 << 20;
 /// Maximum number of files in a folder, and of mails in a mailbox.
-const MAX_FILES: usize = 2000;
+pub(crate) const MAX_FILES: usize = 2000;
 
 /// Maximum length of the text that is kept to be shown, in characters.
 const MAX_SHOWN_TEXT: usize = 50_000;
@@ -719,7 +719,7 @@ fn decode_text(name: &str, bytes: &[u8]) -> Option<String> {
 }
 
 /// Returns the mail in a file of Apple Mail, whose first line is its length. Any other file is returned as it is.
-fn without_apple_frame<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
+pub(crate) fn without_apple_frame<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
     let inside = || {
         let (length, rest) =
             bytes.split_at_checked(bytes.iter().position(|it| *it == b'\n')? + 1)?;

@@ -176,7 +176,7 @@ impl StatusMail {
     pub(super) fn into_draft(self, address: &str) -> MailDraft {
         let body = [self.opening, self.prompts, self.closing].concat().join("\n\n") + "\n";
         let text = RequestText { subject: self.subject, body };
-        MailDraft { name: self.name, address: address.to_owned(), text, sheet: None }
+        MailDraft { name: self.name, address: address.to_owned(), text, attachment: None }
     }
 }
 
@@ -234,7 +234,11 @@ impl UseCase for AskStatus {
         for (file, request) in files.iter_mut().zip(requests) {
             file.members.extend(request.sent.member);
         }
-        Ok(RequestsWritten { files: self.target.write(files, self.overwrite)?, book })
+        Ok(RequestsWritten {
+            files: self.target.write(files, self.overwrite)?,
+            book,
+            submissions: Vec::new(),
+        })
     }
 
     fn outcome(

@@ -74,13 +74,20 @@ fn quote(path: &str) -> String {
     format!("\"{escaped}\"")
 }
 
+/// Returns whether a Linux desktop has disabled the login entry. It marks the file, which the library doesn't read.
+fn is_hidden_by_desktop() -> bool {
+    let entry = env::home_dir().unwrap_or_default().join(".config/autostart/Muster.desktop");
+    let text = std::fs::read_to_string(entry).unwrap_or_default();
+    text.lines().any(|it| matches!(it, "Hidden=true" | "X-GNOME-Autostart-enabled=false"))
+}
+
 impl Launcher for SystemLauncher {
     fn program(&self) -> &Path {
         &self.program
     }
 
     fn has_login_entry(&self) -> bool {
-        self.entry.is_enabled().unwrap_or(false)
+        self.entry.is_enabled().unwrap_or(false) && !is_hidden_by_desktop()
     }
 
     fn add_login_entry(&self) -> io::Result<()> {

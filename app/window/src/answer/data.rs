@@ -319,10 +319,14 @@ impl AnswerPage {
     }
 
     /// Returns the first unanswered question after `from`, else the one that follows it; `None` at the end.
+    /// Nothing is skipped once only optional questions are open.
     pub fn next(&self, from: &NodeId) -> Option<&NodeId> {
         let after = || self.rows().skip_while(|it| it.id != *from).skip(1);
         let unanswered = after().find(|it| it.status == AnswerStatus::Unanswered);
-        unanswered.or_else(|| after().next()).map(|it| &it.id)
+        unanswered
+            .filter(|_| self.progress.unanswered() > 0)
+            .or_else(|| after().next())
+            .map(|it| &it.id)
     }
 
     /// Returns the first required question that has no answer.

@@ -6,10 +6,11 @@
 use egui::Ui;
 use muster_base::{ids::NodeId, time::Timestamp};
 use muster_core::{
-    collect::delivery,
+    collect::delivery::{self, EmailOffer},
     navigation::{UserPart, screen::Screen},
     people::devices::DeviceAgreement,
     result::brief::{describe_recalculation, settled_tier},
+    setup::silence::Silence,
     text::{i18n::tr, labels},
 };
 use muster_model::{
@@ -222,10 +223,10 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     });
 }
 
-/// Draws where the user's answers are, with the button that saves them in a file if that helps.
+/// Draws where the user's answers are, with the button that emails them if that helps.
 fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
-    let note = delivery::describe_live_delivery(synced, review, cx.now);
+    let note = delivery::describe_delivery(synced, review, cx.state.background, cx.now);
     let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
     let is_open = review.state == ReviewState::Open;
     let (headline, sentence) = match &note {
@@ -237,24 +238,29 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         None => describe_result(synced, review, cx.now),
     };
     let colors = theme::colors(ui);
-    let is_done = stage.map_or(!is_open, |it| it == DeliveryStage::Delivered);
-    let (icon, pair) =
-        if is_done { (icon::CHECK, colors.good) } else { (icon::CLOCK, colors.info) };
+    let email = note.and_then(|it| it.email);
+    let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
+    let is_done = stage.map_or(!is_open, |it| it == DeliveryStage::Delivered)
+        && silence.describe_outdated(review).is_none();
+    let (icon, pair) = match email {
+        Some(EmailOffer::Needed | EmailOffer::Again) => (icon::MAIL, colors.info),
+        None if is_done => (icon::CHECK, colors.good),
+        Some(EmailOffer::Instead) | None => (icon::CLOCK, colors.info),
+    };
     status::card(ui, &StatusCard { icon, pair, headline: &headline, sentence: &sentence }, |ui| {
         ui.spacing_mut().interact_size.y = theme::FIELD;
-        if let Some(file) = note.and_then(|it| it.file) {
-            let button = if delivery::waits_for_connection(synced, review) {
-                Button::secondary(&file.label)
-            } else {
-                Button::primary(&file.label).ignores_enter()
+        if let Some((offer, delivery)) = email.zip(synced.sync.deliveries.get(&review.id)) {
+            let label = tr!(
+                "delivery-email",
+                name = labels::member_name(&synced.workspace, delivery.facilitator)
+            );
+            let button = match offer {
+                EmailOffer::Needed => Button::primary(&label).ignores_enter(),
+                EmailOffer::Instead => Button::secondary(tr!("delivery-email-instead")),
+                EmailOffer::Again => Button::link(tr!("delivery-email-again")),
             };
-            if button.ui(ui).clicked() {
-                cx.route(Route::SaveBundleFor(file.recipient));
-            }
-            if stage == Some(DeliveryStage::InBundle)
-                && Button::secondary(tr!("delivery-import")).ui(ui).clicked()
-            {
-                cx.route(Route::OpenFile);
+            if button.why_not(cx.read_only()).ui(ui).clicked() {
+                cx.route(Route::EmailAnswers);
             }
         } else if !is_open && Button::primary(tr!("agree-to-result")).ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Result));

@@ -51,8 +51,8 @@ impl App {
             tracing::warn!(%err, "background sync can't be set up");
             self.state.toasts.show(
                 ToastKind::Warning,
-                tr!("background-refused"),
-                tr!("background-use-email"),
+                tr!("delivery-background-refused"),
+                tr!("delivery-background-use-email"),
                 now,
             );
             BackgroundState::Off

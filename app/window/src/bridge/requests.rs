@@ -1,6 +1,6 @@
 //! The requests that the window sends to the node. Most call one method of [`NodeHandle`] with their fields.
 
-use std::{fmt, path::PathBuf, sync::Arc};
+use std::{collections::BTreeMap, fmt, path::PathBuf, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
@@ -82,6 +82,7 @@ requests! {
 
     MakeTickets { workspace: WorkspaceId, changeset: Changeset, invitations: Vec<InvitationTerms> }
         = make_tickets -> Vec<Ticket>;
+    KeepEmailAddresses { workspace: WorkspaceId, addresses: BTreeMap<String, String> } = keep_email_addresses -> ();
     AnswerRequestFile { bytes: Vec<u8>, decision: JoinDecision } = answer_request_file -> JoinFile;
     ReadKeptCode { workspace: WorkspaceId } = kept_recovery_code -> Option<RecoverySecret>;
     ConfirmErasures { workspace: WorkspaceId, orders: Vec<EnvelopeId> } = confirm_erasures -> ();

@@ -21,6 +21,7 @@ use muster_model::{
     rights::Permission,
     snapshot::Workspace,
 };
+use muster_report::profile::ProfileText;
 use muster_scoring::answer::AnswerRoute;
 
 use super::{
@@ -60,6 +61,8 @@ struct AddForm {
     /// The dimension for which people are sought; `None` shares out the questions.
     dimension: Option<NodeId>,
     role: Role,
+    /// The user's email address for the invitations; `None` until its field is drawn.
+    own_address: Option<String>,
 }
 
 impl AddForm {
@@ -76,8 +79,13 @@ enum Additions {
 
 impl AddDraft {
     pub(super) fn open(&mut self, dimension: Option<NodeId>) {
-        self.form =
-            Some(AddForm { list: String::new(), route: None, dimension, role: Role::Respondent });
+        self.form = Some(AddForm {
+            list: String::new(),
+            route: None,
+            dimension,
+            role: Role::Respondent,
+            own_address: None,
+        });
     }
 
     pub(super) fn close(&mut self) {
@@ -100,7 +108,9 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let missing_name = dialog::scrolled(ui, |ui| {
             draw_list(ui, &mut form.list);
             draw_route_choice(ui, cx, workspace, &mut form);
-            names::draw_fields(ui, cx)
+            let missing_name = names::draw_fields(ui, cx);
+            draw_own_address(ui, cx, &mut form);
+            missing_name
         });
         let people = people_list::parse(&form.list);
         let additions = match form.route {
@@ -128,20 +138,45 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         DialogResult::Open => cx.drafts.page.add.form = Some(form),
         DialogResult::Dismissed | DialogResult::With(None) => {}
         DialogResult::With(Some(Additions::Invitations(wanted, shares))) => {
+            save_own_address(cx, &form);
             cx.drafts.page.add.form = Some(form);
-            let renames = names::confirm(cx);
-            match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&shares.own)?))) {
-                Ok(changeset) => {
-                    invite::begin(cx, wanted);
-                    cx.drafts.invite.with = changeset;
-                }
-                Err(reason) => cx.show_failure(Advice::new(reason, "")),
-            }
+            begin_inviting(cx, wanted, &shares);
         }
         DialogResult::With(Some(Additions::Guests(guests, _))) => {
             let renames = names::confirm(cx);
             cx.run(AddPeople::new(workspace, guests, renames));
         }
+    }
+}
+
+fn begin_inviting(
+    cx: &mut PageContext<'_, Drafts>,
+    wanted: Vec<WantedInvitation>,
+    shares: &Shares,
+) {
+    let renames = names::confirm(cx);
+    match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&shares.own)?))) {
+        Ok(changeset) => {
+            invite::begin(cx, wanted);
+            cx.drafts.invite.with = changeset;
+        }
+        Err(reason) => cx.show_failure(Advice::new(reason, "")),
+    }
+}
+
+fn draw_own_address(ui: &mut Ui, cx: &PageContext<'_, Drafts>, form: &mut AddForm) {
+    if form.route.is_none() {
+        let typed =
+            form.own_address.get_or_insert_with(|| cx.state.read_profile(ProfileText::Email));
+        field::field(ui, tr!("delivery-own-address"), tr!("delivery-own-address-hint"), typed);
+    }
+}
+
+fn save_own_address(cx: &mut PageContext<'_, Drafts>, form: &AddForm) {
+    if let Some((typed, data_dir)) = form.own_address.as_ref().zip(cx.state.data_dir.as_ref())
+        && let Err(failure) = ProfileText::Email.write(data_dir, typed)
+    {
+        cx.show_failure(failure);
     }
 }
 
@@ -274,7 +309,7 @@ pub(super) fn replace_invitation(
     let guests = AddGuests {
         people: vec![Contact {
             name: invite.name.clone(),
-            address: cx.drafts.invite.address_of(id),
+            address: invite::address_of(cx, &invite.name),
         }],
         shares: Shares { newcomers: vec![invite.dimensions.clone()], ..Shares::default() },
         route: cx.review().map(|it| (it.id, route)),

@@ -1,5 +1,5 @@
-//! The one dialog for asking: requests, reminders, thanks, and requests for the status of actions. `replies` reads what
-//! comes back.
+//! The one dialog for asking: requests, reminders, thanks, requests for the status of actions, and the user's own
+//! answers. `replies` reads what comes back.
 //!
 //! The user opens each draft in a mail program, and says when they are sent. After an edit, the drafts are written again
 //! before the next one is opened.
@@ -72,7 +72,9 @@ pub fn begin(
     members: Vec<MemberId>,
 ) {
     let Some(workspace) = cx.state.workspace else { return };
-    if let Some(reason) = cx.why_not(Permission::ImportReplies) {
+    if medium != RequestMedium::Answers
+        && let Some(reason) = cx.why_not(Permission::ImportReplies)
+    {
         return cx.show_warning(&reason, "");
     }
     if medium == RequestMedium::Sheets {
@@ -133,6 +135,9 @@ impl AskDialog {
         }
         let mut rows = match medium {
             RequestMedium::Thanks => data::rows_to_thank(workspace, review, &book),
+            RequestMedium::Answers => {
+                vec![data::row_of_facilitator(cx.synced_workspace()?, review)?]
+            }
             RequestMedium::Status => {
                 data::rows_of_owners(workspace, review, &book, local_time::local_day(cx.now))
             }

@@ -14,11 +14,15 @@ use muster_base::ids::{InviteId, NodeId};
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
     people::{assignment, invitation, invite::InvitePerson, members::why_unusable},
-    text::{advice::Advice, i18n::tr, refusal},
+    text::{
+        advice::Advice,
+        i18n::{self, tr},
+        refusal,
+    },
 };
 use muster_intake::{
     ask::{outbox, request::RequestText},
-    mail::draft::MailDraft,
+    mail::{AttachedFile, draft::MailDraft},
 };
 use muster_model::{
     content::edit::Contact,
@@ -26,11 +30,12 @@ use muster_model::{
     people::{CreateTicket, Invitee},
     snapshot::Workspace,
 };
+use muster_report::profile::ProfileText;
 use muster_sync::{format::ticket::Ticket, node::state::SyncedWorkspace};
 
 use super::{Drafts, SyncActivity};
 use crate::{
-    bridge::requests::MakeTickets,
+    bridge::requests::{KeepEmailAddresses, MakeTickets},
     command::Effect,
     files,
     page::PageContext,
@@ -82,11 +87,14 @@ impl InviteDraft {
     fn listed(&self) -> impl Iterator<Item = &(Contact, Ticket)> {
         self.shown.iter().filter_map(|it| self.made.get(it))
     }
+}
 
-    /// Returns the mail address to which an invitation went; empty unless it was made in this session.
-    pub(crate) fn address_of(&self, id: InviteId) -> String {
-        self.made.get(&id).map(|it| it.0.address.clone()).unwrap_or_default()
-    }
+/// Returns the email address of the invited person `name`; empty if this device doesn't know it.
+pub(super) fn address_of(cx: &PageContext<'_, Drafts>, name: &str) -> String {
+    cx.synced_workspace()
+        .and_then(|it| it.sync.email_addresses.get(name))
+        .cloned()
+        .unwrap_or_default()
 }
 
 /// Makes invitations. If the workspace has no way of exchange yet, the user chooses one first.
@@ -124,7 +132,7 @@ pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
     let invitee = invite.member.map_or(Invitee::NewMember(invite.role), Invitee::DeviceOf);
     let ticket =
         CreateTicket { invitee, name: invite.name.clone(), dimensions: invite.dimensions.clone() };
-    let recipient = Contact { name: invite.name.clone(), address: cx.drafts.invite.address_of(id) };
+    let recipient = Contact { name: invite.name.clone(), address: address_of(cx, &invite.name) };
     match data::ticket_terms(workspace, &ticket, cx.now) {
         Ok(terms) => begin(cx, vec![WantedInvitation { recipient, terms }]),
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
@@ -143,7 +151,7 @@ pub(crate) fn change_dimensions(
     match person.prepare(&cx.intent_context(workspace)) {
         Ok((terms, with)) => {
             cx.show_done(tr!("collect-invitation-replaced", name = &name));
-            let recipient = Contact { name, address: cx.drafts.invite.address_of(id) };
+            let recipient = Contact { address: address_of(cx, &name), name };
             begin(cx, vec![WantedInvitation { recipient, terms }]);
             cx.drafts.invite.with = with;
         }
@@ -164,7 +172,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity)
     if cx.drafts.invite.tickets.poll().is_running() {
         return dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
     }
-    receive_tickets(cx);
+    receive_tickets(cx, &synced.workspace);
     if cx.drafts.invite.is_open() {
         draw_invitations(ui, cx, synced);
     }
@@ -180,16 +188,24 @@ fn request_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
         cx.call(MakeTickets { workspace: workspace.id, changeset, invitations });
 }
 
-fn receive_tickets(cx: &mut PageContext<'_, Drafts>) {
+fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let draft = &mut cx.drafts.invite;
     let making = std::mem::take(&mut draft.making);
     match draft.tickets.take() {
         Some(Ok(tickets)) => {
-            for (wanted, ticket) in making.into_iter().zip(tickets) {
+            let mut addresses = BTreeMap::new();
+            for (wanted, mut ticket) in making.into_iter().zip(tickets) {
+                ticket.reply_to = cx.state.read_profile(ProfileText::Email);
+                if !wanted.recipient.address.is_empty() {
+                    addresses.insert(wanted.terms.name, wanted.recipient.address.clone());
+                }
                 draft.shown.push(ticket.invite_id());
                 draft.made.insert(ticket.invite_id(), (wanted.recipient, ticket));
             }
             cx.drafts.page.finish_adding();
+            if !addresses.is_empty() {
+                cx.send(KeepEmailAddresses { workspace: workspace.id, addresses });
+            }
         }
         Some(Err(failure)) => draft.failure = Some(failure),
         None => {}
@@ -290,10 +306,8 @@ fn draw_ticket_buttons(
     let (save, copy, write) =
         (tr!("shell-recovery-save"), tr!("shell-copy"), tr!("invite-write-mail"));
     if Button::icon_only(icon::DOWNLOAD, &name(save)).ui(ui).clicked() {
-        let parts = [tr!("files-name-ticket"), ticket.heading.invitee.as_str()];
-        let file = client_file_name(&parts, FileKind::Ticket.extension());
-        cx.drafts.invite.saving =
-            files::save_bytes(ui.ctx(), &file, invitation::file_text(ticket).into_bytes());
+        let file = ticket_file(ticket);
+        cx.drafts.invite.saving = files::save_bytes(ui.ctx(), &file.name, file.bytes);
     }
     if Button::link(copy).name(&name(copy)).ui(ui).clicked() {
         cx.push_effect(Effect::Copy(invitation::letter(ticket), tr!("invite-letter")));
@@ -315,20 +329,33 @@ fn write_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, id: InviteId) {
         address: recipient.address.clone(),
         text: RequestText {
             subject: invitation::subject(ticket),
-            body: invitation::letter(ticket),
+            body: invitation::covering_letter(ticket),
         },
-        sheet: None,
+        attachment: Some(ticket_file(ticket)),
     };
-    let drafts: Vec<MailDraft> = cx.drafts.invite.listed().map(to_draft).collect();
+    let listed: Vec<_> = cx.drafts.invite.listed().cloned().collect();
+    let locale = cx.state.locale();
+    let compose = move || {
+        i18n::with_locale(locale, || {
+            outbox::mail_files(&listed.iter().map(to_draft).collect::<Vec<_>>())
+        })
+    };
     let (Some(folder), Some(index)) =
         (cx.state.workspace_folder(), cx.drafts.invite.shown.iter().position(|it| *it == id))
     else {
         return;
     };
-    let write =
-        move || match outbox::replace(&outbox::folder(&folder), &outbox::mail_files(&drafts)) {
-            Ok(paths) => paths.into_iter().nth(index).map(|path| Ok((id, path))),
-            Err(err) => Some(Err(tr!("ask-not-written", why = err.to_string()))),
-        };
+    let write = move || match outbox::replace(&outbox::folder(&folder), &compose()) {
+        Ok(paths) => paths.into_iter().nth(index).map(|path| Ok((id, path))),
+        Err(err) => Some(Err(tr!("ask-not-written", why = err.to_string()))),
+    };
     cx.drafts.invite.mailing = Task::spawn(ctx.clone(), write);
+}
+
+fn ticket_file(ticket: &Ticket) -> AttachedFile {
+    let parts = [tr!("files-name-ticket"), ticket.heading.invitee.as_str()];
+    AttachedFile {
+        name: client_file_name(&parts, FileKind::Ticket.extension()),
+        bytes: invitation::file_text(ticket).into_bytes(),
+    }
 }

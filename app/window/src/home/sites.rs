@@ -2,7 +2,10 @@
 
 use egui::{Role, Ui};
 use muster_core::{
-    collect::delivery, plan::dates::join_parts, result::overview::SiteSummary, text::i18n::tr,
+    collect::delivery::{self, EmailOffer},
+    plan::dates::join_parts,
+    result::overview::SiteSummary,
+    text::i18n::tr,
 };
 use muster_model::{control::op::RenameTarget, rights::Permission};
 use muster_sync::node::state::SyncedWorkspace;
@@ -99,9 +102,13 @@ fn draw_row(
     site: &SiteSummary,
 ) {
     let review = site.review.and_then(|it| synced.workspace.reviews.get(&it));
-    let sending = review.and_then(|it| delivery::describe_delivery(synced, it, cx.now));
+    let sending =
+        review.and_then(|it| delivery::describe_delivery(synced, it, cx.state.background, cx.now));
     let notice = match (&synced.sync.read_only, &sending) {
         (Some(_), _) => tr!("home-read-only"),
+        (None, Some(it)) if matches!(it.email, Some(EmailOffer::Needed | EmailOffer::Instead)) => {
+            tr!("delivery-undelivered")
+        }
         (None, Some(it)) => &it.headline,
         (None, None) => "",
     };

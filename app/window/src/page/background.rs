@@ -36,11 +36,11 @@ impl BackgroundTick {
 fn draw_tick(ui: &mut Ui, is_ticked: &mut bool) {
     ui.vertical(|ui| {
         ui.spacing_mut().item_spacing.y = 0.0;
-        field::bare_tick(ui, is_ticked, tr!("background-keep"));
+        field::bare_tick(ui, is_ticked, tr!("delivery-background-keep"));
         ui.spacing_mut().interact_size.y = 0.0;
         ui.horizontal_wrapped(|ui| {
             ui.add_space(ui.spacing().icon_width + ui.spacing().icon_spacing);
-            text::small(ui, tr!("background-means"));
+            text::small(ui, tr!("delivery-background-means"));
         });
     });
 }
@@ -54,6 +54,6 @@ pub fn draw_setting<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
         cx.effects.extend(tick.confirm());
     }
     if cx.node_state.workspaces.values().any(|it| it.sync.safety.key == KeyProtection::Passphrase) {
-        text::small(ui, tr!("background-passphrase"));
+        text::small(ui, tr!("delivery-background-passphrase"));
     }
 }

@@ -8,12 +8,11 @@ use muster_core::{
 };
 use muster_model::{
     control::ReviewState,
-    rights::Permission,
     snapshot::signing::{SignOff, SignOffProgress},
 };
 use muster_system::local_time;
 
-use super::{Detail, Drafts, ResultPage, ShownReview};
+use super::{Drafts, ResultPage, ShownReview};
 use crate::{
     page::{PageContext, remedies},
     route::{Remedy, Route},
@@ -67,7 +66,7 @@ pub(super) fn ui(
     draw_unsent(ui, cx, shown);
 }
 
-/// Offers a file for the members who get the result or a signature in no other way.
+/// Offers a file for the members who get a request to sign or a signature in no other way.
 pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     if muster_demo::is_example(&shown.workspace.name) {
         return;
@@ -82,18 +81,8 @@ pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
         if Button::secondary(&file.label).ui(ui).clicked() {
             cx.route(Route::SaveBundleFor(file.recipient));
         }
-        // A request to sign that comes first saves a file.
-        let sign_off = shown.workspace.sign_off(shown.review.id);
-        let may_ask = cx.why_not(Permission::AskToSign(shown.review.id)).is_none();
-        if sign_off.is_some_and(|it| it.waiting_members().next().is_some()) {
-            if Button::link(tr!("delivery-import")).ui(ui).clicked() {
-                cx.route(Route::OpenFile);
-            }
-        } else if may_ask
-            && sign_off.is_some_and(|it| it.asked.is_empty())
-            && Button::link(tr!("delivery-ask-first")).ui(ui).clicked()
-        {
-            cx.drafts.page.show_detail(Detail::Signing);
+        if Button::link(tr!("delivery-import")).ui(ui).clicked() {
+            cx.route(Route::OpenFile);
         }
     });
 }

@@ -42,6 +42,12 @@ pub struct BundleDraft {
     backup: Option<PathBuf>,
 }
 
+impl BundleDraft {
+    pub(crate) fn is_open(&self) -> bool {
+        !matches!(self.stage, BundleStage::Closed)
+    }
+}
+
 /// Step of the dialog: first those of an export, then those of an import.
 #[derive(Debug, Default)]
 enum BundleStage {
@@ -57,7 +63,7 @@ enum BundleStage {
     Locked(IncomingBundle, Option<Advice>),
     /// The bundle is being imported.
     Importing(IncomingBundle, Task<ImportedBundle>),
-    /// The bundle was imported.
+    /// The bundle was imported, but parts were refused or are missing.
     Imported(WorkspaceId, BundleSummary),
     /// The bundle could not be packed, read or imported. Nothing has changed.
     Failed(Advice),
@@ -77,7 +83,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         BundleStage::Locked(incoming, problem) => {
             import::draw_passphrase_dialog(ui, cx, incoming, problem)
         }
-        BundleStage::Importing(incoming, task) => import::draw_import_progress(ui, incoming, task),
+        BundleStage::Importing(incoming, task) => {
+            import::draw_import_progress(ui, cx, incoming, task)
+        }
         BundleStage::Imported(workspace, summary) => {
             import::draw_import_result(ui, cx, workspace, summary)
         }

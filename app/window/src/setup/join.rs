@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use egui::{Label, RichText, Ui};
 use muster_core::{
-    import::file_kind::FileKind,
+    import::open_file::OpenedFile,
     people::{
         invitation::{InvitationCard, describe_past_due},
         join::{Join, JoinState, check_expiry, parse_ticket},
@@ -118,7 +118,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 /// Reads the file that the user has chosen. Muster's other files are opened as if they were dropped.
 fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
     if let Some(Ok(path)) = cx.drafts.join.choosing.take() {
-        if FileKind::of(&path).is_some() {
+        let content = OpenedFile::recognise(&path);
+        if content.is_own() || content == OpenedFile::Replies {
             cx.route(Route::ReadFile(path));
         } else {
             cx.drafts.join.opening = files::read_dropped(ctx, path);

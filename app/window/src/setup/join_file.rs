@@ -1,10 +1,10 @@
-//! The dialog for an invited person's request file. It offers the bundle that tells their device of the admission.
+//! The dialog for an invited person's request file. If that has no answers, it offers the bundle that tells their device of the admission.
 
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
 use muster_core::{
-    collect::delivery::describe_received_answers,
+    collect::delivery::{ReceivedAnswers, received_answers},
     import::file_kind::FileKind,
     people::waiting::WaitingItem,
     text::{advice::Advice, i18n::tr},
@@ -20,6 +20,7 @@ use crate::{
     command::Effect,
     files::{self, FileContent, FileSaving},
     page::PageContext,
+    state::toasts::ToastKind,
     task::Task,
     theme::icon,
     widgets::{
@@ -36,6 +37,12 @@ const WIDTH: f32 = 500.0;
 #[derive(Debug, Default)]
 pub struct JoinFileDraft {
     stage: JoinFileStage,
+}
+
+impl JoinFileDraft {
+    pub(crate) fn is_open(&self) -> bool {
+        !matches!(self.stage, JoinFileStage::Closed)
+    }
 }
 
 /// Step of the dialog.
@@ -90,7 +97,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             Some(Ok(file)) => answer_request(cx, file.bytes, JoinDecision::AsTicketAllows),
             Some(Err(sentence)) => finish(Vec::new(), Err(Advice::new(sentence, ""))),
         },
-        JoinFileStage::Working(request, task) => draw_progress(ui, request, task),
+        JoinFileStage::Working(request, task) => draw_progress(ui, cx, request, task),
         JoinFileStage::Finished(finished) => draw_finished(ui, cx, finished),
     };
     cx.drafts.join_file.stage = next;
@@ -100,8 +107,31 @@ fn finish(request: Vec<u8>, result: Result<JoinFile, Advice>) -> JoinFileStage {
     JoinFileStage::Finished(FinishedFile { request, result, saving: FileSaving::default() })
 }
 
-fn draw_progress(ui: &mut Ui, request: Vec<u8>, mut task: Task<JoinFile>) -> JoinFileStage {
+fn draw_progress(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    request: Vec<u8>,
+    mut task: Task<JoinFile>,
+) -> JoinFileStage {
     if let Some(result) = task.take() {
+        if let Ok(file @ JoinFile { bytes: Some(_), has_reply: true, .. }) = &result
+            && let Some(synced) = cx.node_state.workspaces.get(&file.workspace)
+            && let answers = received_answers(&synced.workspace, file.device)
+            && answers != ReceivedAnswers::Unread
+        {
+            let kind = if answers == ReceivedAnswers::Counted {
+                ToastKind::Done
+            } else {
+                ToastKind::Warning
+            };
+            cx.push_effect(Effect::Open(file.workspace));
+            cx.push_effect(Effect::ShowMessage(
+                kind,
+                tr!("join-file-answer", name = &file.name),
+                answers.describe().to_owned(),
+            ));
+            return JoinFileStage::Closed;
+        }
         return finish(request, result);
     }
     dialog::progress(ui, tr!("join-file"), tr!("join-file-working"));
@@ -158,7 +188,7 @@ fn draw_file(ui: &mut Ui, cx: &PageContext<'_, Drafts>, file: &JoinFile) -> Opti
     let workspace = &cx.node_state.workspaces.get(&file.workspace)?.workspace;
     if file.bytes.is_some() {
         let sentence = if file.has_reply {
-            describe_received_answers(workspace, file.device)
+            ReceivedAnswers::Unread.describe()
         } else {
             tr!("join-file-answer-about")
         };

@@ -101,7 +101,10 @@ pub fn preload_frameworks() {
 pub fn open_default(cx: &mut PageContext<'_, Drafts>, questions: QuestionSet) {
     let Some((workspace, framework)) = cx.workspace().zip(defaults::framework()) else { return };
     let assessment = defaults::new_assessment(workspace, framework, questions);
-    cx.commit(&defaults::review(workspace, assessment, local_time::local_day(cx.now)));
+    let mut review = defaults::review(workspace, assessment, local_time::local_day(cx.now));
+    // The user answers alone and at once.
+    review.due = None;
+    cx.commit(&review);
 }
 
 /// Shows the page with `framework` chosen.

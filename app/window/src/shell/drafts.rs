@@ -42,6 +42,7 @@ pub struct PageDrafts {
     pub exchange: Task<SyncSummary>,
     /// The choice that “Open a file” began.
     pub chosen_file: Task<std::path::PathBuf, String>,
+    pub file_queue: super::dropped_files::FileQueue,
     /// The check that Verify began.
     pub verification: Task<VerifyReport>,
     /// In the details panel beside a page.
@@ -58,6 +59,7 @@ impl PageDrafts {
         swap(&mut self.recovery_code, &mut other.recovery_code);
         swap(&mut self.recovery_file, &mut other.recovery_file);
         swap(&mut self.home, &mut other.home);
+        swap(&mut self.file_queue, &mut other.file_queue);
         swap(&mut self.setup.join, &mut other.setup.join);
         swap(&mut self.setup.join_file, &mut other.setup.join_file);
         swap(&mut self.setup.bundles, &mut other.setup.bundles);

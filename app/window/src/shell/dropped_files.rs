@@ -1,13 +1,24 @@
 //! Handles files that are dropped on the window or opened with Muster.
 //!
-//! Muster's own files are accepted on every page. The meaning of other files depends on the page:
+//! Muster's own files are accepted on every page, also inside emails. The meaning of other files depends on the page:
 //! evidence on Answer, a framework on Frameworks, actions on Plan, and
 //! replies of guests or an earlier review on most other pages.
 
-use std::path::{Path, PathBuf};
+use std::{
+    collections::VecDeque,
+    path::{Path, PathBuf},
+};
 
 use egui::Ui;
-use muster_core::{import::open_file::OpenedFile, navigation::screen::Screen, text::i18n::tr};
+use muster_core::{
+    import::open_file::OpenedFile,
+    navigation::screen::Screen,
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
+};
+use muster_intake::mail::unpack::UnpackedFiles;
 
 use super::drafts::ShellContext;
 use crate::{
@@ -18,12 +29,88 @@ use crate::{
     intake::answer_table,
     page::rights,
     setup::{bundles, frameworks, join_file, restore, welcome},
+    task::Task,
     theme,
     widgets::text,
 };
 
-/// Handles files that were dropped on the page `screen`, or chosen with “Open a file”.
-pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
+/// The way in which files have reached the window.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Origin {
+    Dropped,
+    Opened,
+    /// They were chosen as replies.
+    Replies,
+}
+
+/// Files that wait to be opened, because Muster's own are opened one after the other.
+#[derive(Debug, Default)]
+pub struct FileQueue(VecDeque<(Origin, Task<UnpackedFiles, String>)>);
+
+/// Opens `paths`. Emails and folders are searched for Muster's own files first.
+pub(super) fn receive(
+    ctx: &egui::Context,
+    cx: &mut ShellContext<'_>,
+    paths: Vec<PathBuf>,
+    origin: Origin,
+) {
+    if paths
+        .iter()
+        .all(|it| matches!(OpenedFile::recognise(it), OpenedFile::Table | OpenedFile::Other))
+    {
+        return open_others(ctx, cx, paths, origin);
+    }
+    let unpack = move || Some(UnpackedFiles::read(&paths).map_err(|err| advice::io_message(&err)));
+    cx.drafts.file_queue.0.push_back((origin, Task::spawn(ctx.clone(), unpack)));
+}
+
+/// Opens the next file of the queue, once the previous one is dealt with.
+fn advance_queue(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
+    let setup = &mut cx.drafts.setup;
+    if setup.bundles.is_open()
+        || setup.join_file.is_open()
+        || setup.join.opening.poll().is_running()
+    {
+        return;
+    }
+    let queue = &mut cx.drafts.file_queue.0;
+    let Some((origin, mut task)) = queue.pop_front_if(|(_, task)| !task.poll().is_running()) else {
+        return;
+    };
+    match task.take() {
+        Some(Ok(files)) if files.own.is_empty() => open_others(ctx, cx, files.others, origin),
+        Some(Ok(mut files)) => {
+            let path = files.own.remove(0);
+            queue.push_front((origin, Task::Done(Ok(files))));
+            open_by_content(ctx, cx, path);
+        }
+        Some(Err(sentence)) => cx.show_failure(Advice::new(tr!("bundles-cant"), sentence)),
+        None => {}
+    }
+    ctx.request_repaint();
+}
+
+fn open_others(
+    ctx: &egui::Context,
+    cx: &mut ShellContext<'_>,
+    paths: Vec<PathBuf>,
+    origin: Origin,
+) {
+    match origin {
+        _ if paths.is_empty() => {}
+        Origin::Dropped => open_on_page(ctx, cx, paths),
+        Origin::Opened => {
+            for path in paths {
+                open_by_content(ctx, cx, path);
+            }
+        }
+        Origin::Replies => ask::receive_replies(ctx, &mut cx.for_collect(), paths),
+    }
+}
+
+/// Handles files that were dropped on the window, or chosen with “Open a file”.
+pub fn handle_dropped(ui: &Ui, cx: &mut ShellContext<'_>) {
+    advance_queue(ui.ctx(), cx);
     if let Some(Ok(path)) = cx.drafts.chosen_file.take() {
         open_file(ui.ctx(), cx, path);
     }
@@ -32,32 +119,36 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
     }
     let dropped = ui.ctx().input_mut(|it| std::mem::take(&mut it.raw.dropped_files));
     let paths: Vec<PathBuf> = dropped.iter().map(|it| it.path().to_owned()).collect();
+    receive(ui.ctx(), cx, paths, Origin::Dropped);
+}
+
+/// Opens files that aren't Muster's own, according to the page shown.
+fn open_on_page(ctx: &egui::Context, cx: &mut ShellContext<'_>, paths: Vec<PathBuf>) {
+    let screen = cx.state.screen;
     let Some(path) = paths.first().cloned() else { return };
-    let content = OpenedFile::recognise(&path);
-    if !content.is_own() && ask::accepts_dropped(screen, &paths) {
+    if ask::accepts_dropped(screen, &paths) {
         return if !is_table(&path) || paths.len() > 1 {
-            ask::receive_replies(ui.ctx(), &mut cx.for_collect(), paths);
+            ask::receive_replies(ctx, &mut cx.for_collect(), paths);
         } else {
-            read_answers(ui.ctx(), cx, path);
+            read_answers(ctx, cx, path);
         };
     }
     // Not translated: file extensions.
     let is_mail =
         |it: &PathBuf| matches!(extension_of(it).as_deref(), Some("eml" | "msg" | "mbox"));
     if screen == Screen::Home && cx.workspace().is_some() && paths.iter().all(is_mail) {
-        return ask::receive_replies(ui.ctx(), &mut cx.for_collect(), paths);
+        return ask::receive_replies(ctx, &mut cx.for_collect(), paths);
     }
     // Not translated: file extensions.
     match (screen, extension_of(&path).as_deref()) {
-        _ if content.is_own() => open_file(ui.ctx(), cx, path),
-        (Screen::Home, _) => open_file(ui.ctx(), cx, path),
+        (Screen::Home, _) => open_by_content(ctx, cx, path),
         (Screen::Welcome, _) if is_table(&path) => {
             welcome::begin_with_table(&mut cx.for_setup(), path);
         }
-        (Screen::NewReview, _) if is_table(&path) => read_answers(ui.ctx(), cx, path),
-        (Screen::Frameworks | Screen::NewReview, _) => import_framework(ui.ctx(), cx, path),
-        (Screen::Join, _) | (Screen::Welcome, Some("txt")) => open_ticket(ui.ctx(), cx, path),
-        (Screen::Answer, _) => answer::attach_dropped(ui.ctx(), &mut cx.for_answer(), path),
+        (Screen::NewReview, _) if is_table(&path) => read_answers(ctx, cx, path),
+        (Screen::Frameworks | Screen::NewReview, _) => import_framework(ctx, cx, path),
+        (Screen::Join, _) | (Screen::Welcome, Some("txt")) => open_ticket(ctx, cx, path),
+        (Screen::Answer, _) => answer::attach_dropped(ctx, &mut cx.for_answer(), path),
         (
             Screen::Welcome
             | Screen::Collect
@@ -71,8 +162,8 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
             warn_unusable_file(cx, &path, screen);
         }
     }
-    if dropped.len() > 1 {
-        let n = dropped.len() - 1;
+    if paths.len() > 1 {
+        let n = paths.len() - 1;
         let headline = tr!("dropped-only-first", n = n);
         cx.show_warning(&headline, tr!("dropped-one-by-one"));
     }
@@ -95,6 +186,10 @@ pub(super) fn choose_file(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
 
 /// Opens a file according to its content, regardless of the page shown.
 pub fn open_file(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
+    receive(ctx, cx, vec![path], Origin::Opened);
+}
+
+fn open_by_content(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
     // Not translated: a file extension.
     let is_text = extension_of(&path).as_deref() == Some("txt");
     let is_in_review = cx.state.screen.needs_workspace() && cx.review().is_some();

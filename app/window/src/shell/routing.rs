@@ -51,7 +51,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     }
     cx.shared.filter.enter_page(screen);
     new_review::continue_opening(&mut cx.for_setup());
-    dropped_files::handle_dropped(screen, ui, cx);
+    dropped_files::handle_dropped(ui, cx);
     answer_table::finish_tasks(ui.ctx(), &mut cx.for_intake());
     // Each page has its own scroll position in each workspace, and Result in each review.
     let review = cx.review().filter(|_| screen == Screen::Result).map(|it| it.id);
@@ -166,9 +166,15 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::SaveBundleFor(recipient) => bundles::save_for(&mut cx.for_setup(), recipient),
         Route::ChooseEarlierReview(it) => answer_table::choose_file(ctx, &mut cx.for_intake(), it),
         Route::ReadFile(path) => dropped_files::open_file(ctx, cx, path),
+        Route::ReadChosenReplies(paths) => {
+            dropped_files::receive(ctx, cx, paths, dropped_files::Origin::Replies);
+        }
         Route::ReadTable(path) => dropped_files::read_answers(ctx, cx, path),
         Route::Thank => {
             ask::begin(ctx, &mut cx.for_collect(), ask::data::RequestMedium::Thanks, Vec::new());
+        }
+        Route::EmailAnswers => {
+            ask::begin(ctx, &mut cx.for_collect(), ask::data::RequestMedium::Answers, Vec::new());
         }
         Route::NoteStates(review, changes) => {
             collect::action::record_contacts(&mut cx.for_collect(), review, changes);

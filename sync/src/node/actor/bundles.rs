@@ -42,15 +42,18 @@ impl NodeActor {
             }
             BundleImportMode::Apply => {
                 let mut summary = open.write(|it| Ok(it.import_records(&opened.records)?))?;
-                open.note_bundle();
+
                 // The imported answers are processed first: whether one refers to a file decides which quota applies to
                 // it.
                 open.process_changes();
                 open.files.import_files(&opened.files, &mut summary)?;
                 if let Some(receipt) = &opened.receipt {
                     summary.sender = open.bundle_sender(receipt);
-                    let reply = open.reply_reason(receipt, &summary);
-                    summary.sender = summary.sender.map(|it| BundleSender { reply, ..it });
+                    let has_more = open.has_gap(receipt, &summary);
+                    summary.sender = summary.sender.map(|it| BundleSender { has_more, ..it });
+                    if let Some(sender) = summary.sender {
+                        open.forget_lost_bundles(sender.member, receipt.written)?;
+                    }
                 }
                 open.note_receipts(opened.receipt)?;
                 summary

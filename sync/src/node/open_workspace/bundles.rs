@@ -9,17 +9,10 @@ use crate::{
     node::{
         clock,
         command::{CommandError, ExportedFile},
-        local_values,
-        state::delivery,
     },
-    replica::{BundleSender, BundleSummary, ReplyReason},
+    replica::{BundleSender, BundleSummary},
     transport::engine::wire::DisconnectReason,
 };
-
-/// Name of the local value with the time at which a bundle was last exported or imported.
-const LAST_BUNDLE: &str = "last-bundle";
-/// Time for which a bundle or a connection indicates how this device syncs.
-const RECENT_MS: u64 = 30 * 24 * 3_600_000;
 
 impl OpenWorkspace {
     /// Packs everything, or what `recipient` isn't known to have, for all members' devices or under a passphrase. A
@@ -42,7 +35,7 @@ impl OpenWorkspace {
         let packed = self.files.pack_files(reader, known.as_ref());
         let bundle = self.replica.pack_bundle(known.as_ref(), passphrase, clock::now(), &packed)?;
         let (bytes, envelopes) = bundle;
-        self.note_bundle();
+
         let (files, left_out) = (packed.files.len(), packed.left_out);
         let (is_partial, submissions) = (known.is_some(), self.submissions_in_bundle(recipient));
         Ok(ExportedFile { bytes, envelopes, files, left_out, is_partial, submissions })
@@ -58,40 +51,28 @@ impl OpenWorkspace {
         let reader = control.member_id_of(device).and_then(|it| control.members.get(&it));
         let files = self.files.pack_files(reader, None).files;
         let bundle = self.replica.pack_for_device(device, clock::now(), &files)?;
-        self.note_bundle();
+
         Ok(bundle)
     }
 
     /// Writes pending automatic operations, such as keys for other members, so that a bundle contains them.
-    fn write_due_operations(&mut self) -> Result<(), CommandError> {
+    pub(super) fn write_due_operations(&mut self) -> Result<(), CommandError> {
         self.replica.refresh()?;
         self.has_changed = true;
         self.process_changes();
         Ok(())
     }
 
-    /// Returns the writer of a bundle with `receipt`, without a reply; `None` unless it is another device of a member.
+    /// Returns the writer of a bundle with `receipt`; `None` unless it is another device of a member.
     pub(in crate::node) fn bundle_sender(&self, receipt: &Receipt) -> Option<BundleSender> {
         let member = self.synced.sync.peers.get(&receipt.device)?.member;
-        Some(BundleSender { member, is_receipt_new: self.is_new_receipt(receipt), reply: None })
+        Some(BundleSender { member, has_more: false })
     }
 
-    /// Returns why the writer of `receipt` should get a bundle back, after theirs was imported with `summary`.
-    pub(in crate::node) fn reply_reason(
-        &self,
-        receipt: &Receipt,
-        summary: &BundleSummary,
-    ) -> Option<ReplyReason> {
+    /// Returns whether the writer of `receipt` has changes that are missing here, after an import with `summary`.
+    pub(in crate::node) fn has_gap(&self, receipt: &Receipt, summary: &BundleSummary) -> bool {
         // Refused envelopes would be refused again.
-        if summary.refused.is_empty() && receipt.holdings.exceeds(self.replica.index()) {
-            return Some(ReplyReason::Gap);
-        }
-        let sender = self.workspace.members.get(&summary.sender?.member)?;
-        let mut reviews = self.workspace.reviews.values();
-        let is_to_confirm = self.workspace.own_member().is_some_and(delivery::is_facilitator)
-            && !delivery::is_facilitator(sender)
-            && reviews.any(|it| delivery::awaits_submission(it, sender.id));
-        is_to_confirm.then_some(ReplyReason::Submission)
+        summary.refused.is_empty() && receipt.holdings.exceeds(self.replica.index())
     }
 
     /// Remembers that this device was removed, if `bundle` proves that. Returns whether this device is known to be
@@ -105,32 +86,5 @@ impl OpenWorkspace {
             self.has_changed = true;
         }
         self.is_removed()
-    }
-
-    /// Records that a bundle was exported or imported.
-    pub(in crate::node) fn note_bundle(&mut self) {
-        if self.read_only.is_some() {
-            return;
-        }
-        self.last_bundle = Some(clock::now());
-        if let Err(err) =
-            local_values::write_value(&mut self.replica, LAST_BUNDLE, &self.last_bundle)
-        {
-            tracing::warn!(%err, "the time of the last bundle could not be stored");
-        }
-        self.has_changed = true;
-    }
-
-    pub(super) fn read_last_bundle(&mut self) -> Result<(), CommandError> {
-        self.last_bundle = local_values::read_value(&mut self.replica, LAST_BUNDLE)?;
-        Ok(())
-    }
-
-    /// Returns whether bundles were used lately, and the network wasn't.
-    pub(super) fn relies_on_bundles(&self) -> bool {
-        let since = clock::now().0.saturating_sub(RECENT_MS);
-        self.last_bundle.is_some_and(|it| it.0 >= since)
-            && self.links.is_empty()
-            && self.last_seen.values().all(|it| it.at.0 < since)
     }
 }

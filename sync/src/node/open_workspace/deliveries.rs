@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId};
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId},
+    time::Timestamp,
+};
 
 use super::OpenWorkspace;
 use crate::{
@@ -44,6 +47,26 @@ impl OpenWorkspace {
             return Ok(());
         }
         self.exported_submissions = exported;
+        self.has_changed = true;
+        local_values::write_value(&mut self.replica, EXPORTED, &self.exported_submissions)
+    }
+
+    /// Notes a bundle that `sender` wrote at `written`. If a facilitator still lacked a submission by then, the file with it is lost.
+    pub(in crate::node) fn forget_lost_bundles(
+        &mut self,
+        sender: MemberId,
+        written: Timestamp,
+    ) -> Result<(), CommandError> {
+        /// Time in which two emails may cross.
+        const CROSSING_MS: u64 = 24 * 3_600_000;
+        let lanes =
+            self.workspace.reviews.values().filter_map(|it| it.lanes.get(&self.workspace.me?));
+        let sent = lanes.filter_map(|it| it.submitted.as_ref()).map(|(time, _)| *time).max();
+        let is_later = sent.is_some_and(|it| written.0.saturating_sub(it.0) >= CROSSING_MS);
+        if !is_later || !self.workspace.members.get(&sender).is_some_and(delivery::is_facilitator) {
+            return Ok(());
+        }
+        self.exported_submissions.clear();
         self.has_changed = true;
         local_values::write_value(&mut self.replica, EXPORTED, &self.exported_submissions)
     }

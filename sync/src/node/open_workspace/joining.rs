@@ -110,6 +110,9 @@ impl OpenWorkspace {
     /// Adopts the hosts of `ticket`, and its way to reach them.
     pub(in crate::node) fn follow_ticket(&mut self, ticket: &Ticket) -> Result<(), CommandError> {
         self.change_join_progress(|it| it.format = Some(ticket.format))?;
+        self.keep_email_addresses(
+            [(ticket.heading.inviter.clone(), printable(&ticket.reply_to))].into(),
+        )?;
         ticket.hosts.iter().try_for_each(|host| self.add_address(host.clone()))?;
         let mode = self
             .context

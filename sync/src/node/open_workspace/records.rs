@@ -181,6 +181,9 @@ impl OpenWorkspace {
             self.delete_erased_files();
         }
         self.continue_erasure();
+        if let Err(err) = self.settle_email_addresses() {
+            tracing::debug!(%err, "an email address stays on this device for now");
+        }
         self.update_access();
     }
 

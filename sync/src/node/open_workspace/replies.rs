@@ -109,19 +109,13 @@ impl OpenWorkspace {
     /// Packs the request file of a provisional workspace, with the answers if they are submitted.
     pub(in crate::node) fn pack_reply(&mut self) -> Result<ExportedFile, CommandError> {
         let (review, submission) = self.replica.provisional_submission().unzip();
-        let wanted = review.map(|it| self.own_files(it)).unwrap_or_default();
-        let (mut files, mut room) = (Vec::new(), MAX_ATTACHED);
-        for file in wanted.iter().filter_map(|it| self.files.export_file(*it).ok()) {
-            if let Some(rest) = room.checked_sub(file.len()) {
-                room = rest;
-                files.push(file);
-            }
-        }
+        let (files, left_out) =
+            review.map(|it| self.pack_own_files(it, MAX_ATTACHED)).unwrap_or_default();
         Ok(ExportedFile {
             bytes: self.replica.pack_reply(&files, clock::now())?,
             envelopes: submission.map_or(0, |_| super::to_usize(self.replica.own_envelopes())),
             files: files.len(),
-            left_out: wanted.len().saturating_sub(files.len()),
+            left_out: left_out.len(),
             is_partial: false,
             submissions: Vec::from_iter(submission),
         })

@@ -69,13 +69,13 @@ impl Sitting {
     }
 
     /// Takes over the answers of an `earlier` sitting. They go to other readers only when the user submits them again.
-    /// The questions of another review wait for the admission.
+    /// The questions of another review wait for the admission, unless it is a later one of the same series.
     fn continue_from(&mut self, earlier: &Self) {
         let Some(old) = &earlier.questionnaire else { return };
-        self.questionnaire.take_if(|it| it.review != old.review);
+        self.questionnaire.take_if(|it| it.review != old.review && !it.follows(old));
         let new = self.questionnaire.get_or_insert_with(|| old.clone());
         new.first_device = old.first_device;
-        if new.group_recipient == old.group_recipient {
+        if new.review == old.review && new.group_recipient == old.group_recipient {
             self.submissions.clone_from(&earlier.submissions);
         }
     }
@@ -207,6 +207,13 @@ impl Ticket {
 }
 
 impl Questionnaire {
+    /// Returns whether it is for a later review of the same series as `other`. Only the due dates tell their order.
+    fn follows(&self, other: &Self) -> bool {
+        self.assessment == other.assessment
+            && self.framework == other.framework
+            && self.due > other.due
+    }
+
     /// Returns a copy with the parts of its pack; `None` if that can't be read.
     fn with_pack(&self) -> Option<Self> {
         let framework = self.read_framework()?;
@@ -348,8 +355,10 @@ impl Replica {
         EnvelopeId::from_bytes(*self.workspace.as_bytes())
     }
 
-    /// Opens an invitation. The answers to an earlier one stay.
+    /// Opens an invitation. The answers to an earlier one stay. In a later review, they are filled in and not yet sent.
     pub fn begin_sitting(&mut self, mut sitting: Sitting) -> Result<(), WriteError> {
+        let now = sitting.began;
+        let earlier_review = self.review_of_sitting();
         self.in_transaction(|it| {
             if let Some(earlier) = &it.state.sitting
                 && it.own_envelopes() > 0
@@ -358,7 +367,39 @@ impl Replica {
             }
             it.write_sealed_value(SITTING, &Some(sitting))
         })?;
-        Ok(self.rebuild_state()?)
+        self.rebuild_state()?;
+        match earlier_review.zip(self.review_of_sitting()) {
+            Some((earlier, review)) if earlier.id != review.id => {
+                self.fill_in_from(&earlier, &review, now)
+            }
+            Some(_) | None => Ok(()),
+        }
+    }
+
+    fn review_of_sitting(&mut self) -> Option<Arc<Review>> {
+        let id = self.state.sitting.as_ref()?.review()?;
+        self.snapshot().reviews.get(&id).cloned()
+    }
+
+    /// Gives the user's answers in `earlier` again, to the questions that `review` asks them.
+    fn fill_in_from(
+        &mut self,
+        earlier: &Review,
+        review: &Review,
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
+        let Some(me) = self.me() else { return Ok(()) };
+        let framework = self.framework_of(review.id)?;
+        let mut answers = Vec::new();
+        for question in review.questions_of(&framework, me) {
+            if let Some(answer) = earlier.answer_of(me, &question.id) {
+                answers.push((question.id.clone(), Some(answer.clone())));
+            }
+        }
+        if !answers.is_empty() {
+            self.in_transaction(|it| it.write_answers(review.id, &answers, now))?;
+        }
+        Ok(())
     }
 
     /// Reads the sitting, which another process may have changed. Adds its keys and pack, and its history while that is needed.

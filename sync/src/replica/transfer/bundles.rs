@@ -59,31 +59,12 @@ pub struct BundleSummary {
     pub sender: Option<BundleSender>,
 }
 
-impl BundleSummary {
-    /// Returns whether it tells more of what its writer has than earlier bundles. That alone is worth an import.
-    pub fn has_new_receipt(&self) -> bool {
-        self.sender.is_some_and(|it| it.is_receipt_new)
-    }
-}
-
 /// The writer of a bundle, by its signed receipt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 pub struct BundleSender {
     pub member: MemberId,
-    /// Whether the receipt is the newest of its device.
-    pub is_receipt_new: bool,
-    /// Set if they should get a bundle back; never in a preview.
-    pub reply: Option<ReplyReason>,
-}
-
-/// Reason to answer a bundle with another one, for the sake of its receipt.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ReplyReason {
-    /// The writer has changes that are still missing here.
-    Gap,
-    /// The writer has submitted answers, and the user is a facilitator.
-    Submission,
+    /// Whether they have changes that the bundle left out and that are missing here; never in a preview.
+    pub has_more: bool,
 }
 
 /// Reason why one part of a bundle was refused.
@@ -202,6 +183,23 @@ impl Replica {
         let lock = BundleLock::Devices(vec![&card.recipient]);
         let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
         Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
+    }
+
+    /// Returns all records if they have at most `limit` bytes, or else those that any of `known` doesn't list.
+    pub(crate) fn records_within(
+        &mut self,
+        limit: usize,
+        known: &[Holdings],
+    ) -> Result<Vec<Vec<u8>>, TransferError> {
+        let all = self.missing_records(None, &[])?;
+        if all.iter().map(Vec::len).sum::<usize>() <= limit {
+            return Ok(all);
+        }
+        let mut missing = BTreeSet::new();
+        for holdings in known {
+            missing.extend(self.missing_records(Some(holdings), &[])?);
+        }
+        Ok(all.into_iter().filter(|it| missing.contains(it)).collect())
     }
 
     /// Returns the records that `known` doesn't list (all without it). Fails if they and `files` exceed the

@@ -28,6 +28,9 @@ const FIRST_CHECK_AFTER: Duration = Duration::from_secs(1);
 const CHECK_INTERVAL: Duration = Duration::from_secs(20);
 /// Interval while a name can't be resolved, as on a network that is still starting. These trials reach no relay.
 const NAME_CHECK_INTERVAL: Duration = Duration::from_secs(5);
+/// Number of checks at those intervals. A network may block the relay for weeks, so later checks are rare.
+const QUICK_CHECKS: usize = 24;
+const IDLE_CHECK_INTERVAL: Duration = Duration::from_mins(2);
 
 /// Result of a trial connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -138,6 +141,7 @@ pub(super) async fn watch_relay(
     loop {
         let find_reason = async {
             sleep(FIRST_CHECK_AFTER).await;
+            let mut checks = 0_usize;
             while let Some(check) = check_relay(&policy).await {
                 report(check.problem.map_or(RelayStatus::Connecting, RelayStatus::Failed));
                 if check.problem.is_none() {
@@ -145,7 +149,9 @@ pub(super) async fn watch_relay(
                 }
                 let lacks_name =
                     matches!(check.problem, Some(RelayProblem::Name | RelayProblem::ProxyName));
-                sleep(if lacks_name { NAME_CHECK_INTERVAL } else { CHECK_INTERVAL }).await;
+                let quick = if lacks_name { NAME_CHECK_INTERVAL } else { CHECK_INTERVAL };
+                checks = checks.saturating_add(1);
+                sleep(if checks < QUICK_CHECKS { quick } else { IDLE_CHECK_INTERVAL }).await;
             }
         };
         tokio::select! {

@@ -7,12 +7,22 @@ use super::*;
 use crate::transport::engine::wire::{MAX_FRAME, MAX_GOSSIP, ReplicaState, SyncMessage};
 
 async fn loopback(secret: u8) -> NetworkEndpoint {
-    NetworkEndpoint::bind([secret; 32], NetworkMode::Loopback, None).await.unwrap()
+    loopback_with([secret; 32]).await
 }
 
-/// Returns a secret whose port is above those that Linux hands to other sockets.
-fn secret_with_high_port(mut candidates: std::ops::Range<u8>) -> u8 {
-    candidates.find(|it| network_policy::port_of(&[*it; 32]) > 61_000).unwrap()
+async fn loopback_with(secret: [u8; 32]) -> NetworkEndpoint {
+    NetworkEndpoint::bind(secret, NetworkMode::Loopback, None).await.unwrap()
+}
+
+/// Returns a random secret whose port is free, and above those that Linux hands to other sockets.
+fn secret_with_free_port() -> [u8; 32] {
+    loop {
+        let secret = crate::format::randomness::random_bytes().unwrap();
+        let port = network_policy::port_of(&secret);
+        if port > 61_000 && std::net::UdpSocket::bind(("127.0.0.1", port)).is_ok() {
+            return secret;
+        }
+    }
 }
 
 /// Returns the output of `future` if it is ready within `ticks` of 10 ms. A stall of the machine costs only one tick.
@@ -220,11 +230,11 @@ async fn messages_sent_just_before_disconnecting_arrive() {
 
 #[tokio::test]
 async fn a_device_keeps_its_port_unless_it_is_in_use() {
-    let secret = secret_with_high_port(140..180);
-    let first = loopback(secret).await;
+    let secret = secret_with_free_port();
+    let first = loopback_with(secret).await;
     let port = first.address().sockets[0].port();
-    assert_eq!(port, network_policy::port_of(&[secret; 32]));
-    let second = loopback(secret).await;
+    assert_eq!(port, network_policy::port_of(&secret));
+    let second = loopback_with(secret).await;
     assert_ne!(second.address().sockets[0].port(), port);
 }
 
@@ -236,10 +246,10 @@ async fn the_port_is_the_same_after_a_restart_despite_an_unanswered_dial() {
         sockets: vec![silent.local_addr().unwrap()],
         relay: None,
     };
-    let secret = secret_with_high_port(180..220);
+    let secret = secret_with_free_port();
     for _ in 0..3 {
-        let endpoint = loopback(secret).await;
-        assert_eq!(endpoint.address().sockets[0].port(), network_policy::port_of(&[secret; 32]));
+        let endpoint = loopback_with(secret).await;
+        assert_eq!(endpoint.address().sockets[0].port(), network_policy::port_of(&secret));
         let dial = timeout(Duration::from_millis(20), endpoint.connect(&unreachable)).await;
         assert!(dial.is_err(), "no device answered, and the dial was given up");
         endpoint.close(Duration::ZERO).await;

@@ -3,7 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use muster_core::{
-    collect::delivery::describe_received_answers, import::file_kind::FileKind,
+    collect::delivery::{ReceivedAnswers, received_answers},
+    import::file_kind::FileKind,
     people::waiting::WaitingItem,
 };
 use muster_model::people::DecideRequest;
@@ -22,7 +23,7 @@ use crate::{
 
 /// Accept a join request
 ///
-/// Answers that came with the request count at once. A request file is answered with a sync file beside it, which only their device can
+/// Answers that came with the request count at once. A request file without answers is answered with a sync file beside it, which only their device can
 /// open. `muster resolve` lists the requests.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
@@ -32,6 +33,9 @@ pub(crate) struct Args {
     /// Accept a file that needs your approval
     #[arg(long)]
     yes: bool,
+    /// The email that the request file came in
+    #[arg(long, hide = true)]
+    beside: Option<PathBuf>,
 }
 
 pub(super) async fn run(
@@ -57,8 +61,6 @@ async fn answer_file(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let path = free_name(Path::new(&args.who));
-    files::check_can_write(&path, false.into())?;
     let decision = if args.yes { JoinDecision::Admit } else { JoinDecision::AsTicketAllows };
     let JoinFile { workspace, device, name, bytes, has_reply } =
         session.node().answer_request_file(bytes, decision).await?;
@@ -74,13 +76,17 @@ async fn answer_file(
             .unwrap_or_else(|| "To accept them, add --yes".to_owned());
         return Err(Failure::decision(headline, remedy));
     };
-    files::write_file(&path, &bundle, false.into())?;
-    let file = path.display().to_string();
-    out.line(if has_reply {
-        format!("{name} is in. {} The file is {file}", describe_received_answers(workspace, device))
-    } else {
-        format!("{name} is in. Send them {file}: only their device can open it")
-    })?;
+    let answers = has_reply.then(|| received_answers(workspace, device));
+    out.line(
+        format!("{name} is in. {}", answers.map_or("", ReceivedAnswers::describe)).trim_end(),
+    )?;
+    let mut file = None;
+    if answers.is_none_or(|it| it == ReceivedAnswers::Unread) {
+        let path = free_name(args.beside.as_deref().unwrap_or(Path::new(&args.who)));
+        files::write_file(&path, &bundle, false.into())?;
+        out.line(format!("Send them {}: only their device can open it", path.display()))?;
+        file = Some(path.display().to_string());
+    }
     waiting::note_admission(workspace, device, out)?;
     out.json(json!({ "accepted": device, "name": name, "file": file }))
 }

@@ -32,7 +32,7 @@ use crate::{
 /// stay as they are, and targets and open actions carry over.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  muster review open --due \"in 2 weeks\"\n  muster review open --site Hamburg --framework nis2"
+    after_help = "Examples:\n  muster review open --due \"in 3 weeks\"\n  muster review open --site Hamburg --framework nis2"
 )]
 pub(crate) struct Args {
     /// Title [default: the half-year]
@@ -49,7 +49,7 @@ pub(crate) struct Args {
     /// Let all members see answers as they come
     #[arg(long)]
     open: bool,
-    /// Due date of the answers
+    /// Due date of the answers [default: in 2 weeks]
     #[arg(long, value_name = "DAY", value_parser = arguments::parse_due_day)]
     due: Option<Date>,
     /// A member and their dimensions, such as me=all, or `none`; can be repeated
@@ -70,7 +70,8 @@ pub(super) async fn run(
     let assessment = find_assessment(&args, session, workspace)?;
     let framework = assessment.framework(workspace)?;
     let mut open = defaults::review(workspace, assessment.clone(), local_time::today());
-    (open.title, open.due) = (args.title.unwrap_or(open.title), args.due);
+    open.title = args.title.unwrap_or(open.title);
+    open.due = args.due.or(open.due);
     if args.blind || args.open {
         open.secrecy = if args.blind { Secrecy::Blind } else { Secrecy::Open };
     }

@@ -1,10 +1,6 @@
 //! `muster serve --background`: the process that the window and the login entry start.
 
-use std::{
-    fs,
-    path::Path,
-    time::{Duration, SystemTime},
-};
+use std::{fs, time::Duration};
 
 use muster_sync::node::clock;
 use muster_system::background::{BackgroundSync, Duty};
@@ -32,8 +28,9 @@ pub(super) async fn run(
     let Some(background) = BackgroundSync::of_user(&globals.data_dir()?) else {
         return Err(Failure::no_background());
     };
-    let installed = modified_at(background.program());
-    let is_replaced = || modified_at(background.program()) != installed;
+    let modified = || fs::metadata(background.program()).and_then(|it| it.modified()).ok();
+    let installed = modified();
+    let is_replaced = || modified() != installed;
     if background.duty(clock::now()) == Duty::Serve {
         let Some(_only_process) = background.lock_process()? else { return Ok(()) };
         let end_of_duty = async {
@@ -60,10 +57,6 @@ pub(super) async fn run(
         Duty::Serve | Duty::Yield => {}
     }
     Ok(())
-}
-
-fn modified_at(program: &Path) -> Option<SystemTime> {
-    fs::metadata(program).ok()?.modified().ok()
 }
 
 /// Waits while the node syncs. Removes the login entry once there is nothing to sync.

@@ -11,7 +11,7 @@ use muster_scoring::framework::{Framework, Node};
 use crate::output::{CliOutput, failure::Failure};
 
 /// Options that settle the rows of replies and tables.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 pub(crate) struct RowOptions {
     /// Accept what Muster proposes: the answers of a reply, or the sheet, columns and levels of a table
     #[arg(long)]

@@ -35,7 +35,7 @@ use crate::{
 };
 
 /// Corrections to the proposed mapping of a table.
-#[derive(Debug, Default, PartialEq, Eq, clap::Args)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, clap::Args)]
 #[command(next_help_heading = "Mapping a table")]
 pub(crate) struct TableArguments {
     /// Change a line of the preview, such as F=level, Tab=2025, Done=Met, 3-5=Implemented or CFO=Ida

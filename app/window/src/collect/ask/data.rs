@@ -11,12 +11,15 @@ use muster_intake::{
     status,
 };
 use muster_model::snapshot::{Review, Workspace};
-use muster_sync::format::request_book::{AskedOwner, Letter, RequestBook};
+use muster_sync::{
+    format::request_book::{AskedOwner, Letter, RequestBook},
+    node::state::SyncedWorkspace,
+};
 
 /// A person who gets a mail.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AskRow {
-    /// The respondent, unless the mail is about actions.
+    /// The respondent, unless the mail is about actions or the user's answers.
     pub member: Option<MemberId>,
     /// The owner with their actions, if it is.
     pub owner: Option<AskedOwner>,
@@ -28,6 +31,8 @@ pub struct AskRow {
     pub is_request: bool,
     /// Whether they get the same text as others: the link to the form, or the thanks.
     pub shares_mail: bool,
+    /// Whether they use Muster, so that their mail carries a sync file.
+    pub has_muster: bool,
     /// Whether the user has got their mail or sheet.
     pub is_opened: bool,
 }
@@ -47,13 +52,10 @@ impl AskRow {
             address: book.address(review.id, member).to_owned(),
             is_request: letter == Letter::Request,
             shares_mail: letter == Letter::Thanks,
+            has_muster: !workspace.is_guest(member),
             is_opened: status.is_opened && status.draft == Some(letter),
             ..Self::default()
         }
-    }
-
-    pub(super) fn is_guest(&self, workspace: Option<&Workspace>) -> bool {
-        workspace.zip(self.member).is_some_and(|(workspace, it)| workspace.is_guest(it))
     }
 }
 
@@ -67,6 +69,8 @@ pub enum RequestMedium {
     Thanks,
     /// Requests for the status of actions.
     Status,
+    /// The user's own answers, to a facilitator.
+    Answers,
 }
 
 /// The part of a mail that the user asks for.
@@ -103,6 +107,14 @@ pub fn rows_to_thank(workspace: &Workspace, review: &Review, book: &RequestBook)
     members.filter(|it| ask::awaits_thanks(book, review, *it)).map(row).collect()
 }
 
+/// Returns the facilitator who should get the user's answers in `review`.
+pub(super) fn row_of_facilitator(synced: &SyncedWorkspace, review: &Review) -> Option<AskRow> {
+    let name =
+        labels::member_name(&synced.workspace, synced.sync.deliveries.get(&review.id)?.facilitator);
+    let address = synced.sync.email_addresses.get(&name).cloned().unwrap_or_default();
+    Some(AskRow { name, address, has_muster: true, ..AskRow::default() })
+}
+
 /// Returns a sentence about the first invalid address, if any.
 pub fn wrong_address(rows: &[AskRow]) -> Option<String> {
     rows.iter().find_map(|it| describe_wrong_address(&it.name, &it.address))
@@ -127,8 +139,9 @@ pub fn rows_of_owners(
 
 /// Returns the indices of the rows that get the same mail as the one at `index`.
 pub(super) fn recipients(rows: &[AskRow], index: usize) -> Vec<usize> {
-    let shared =
-        |it: &AskRow| (it.shares_mail && !it.address.trim().is_empty()).then_some(it.is_request);
+    let shared = |it: &AskRow| {
+        (it.shares_mail && !it.address.trim().is_empty()).then_some((it.is_request, it.has_muster))
+    };
     match rows.get(index).and_then(shared) {
         None => vec![index],
         mail => rows.iter().enumerate().filter(|it| shared(it.1) == mail).map(|it| it.0).collect(),

@@ -1,7 +1,7 @@
 //! Draws the dialog for asking: a row for each person, and a primary button that opens the next draft.
 
 use egui::Ui;
-use muster_core::text::i18n::tr;
+use muster_core::text::{advice::Advice, i18n::tr};
 
 use super::{
     AskDialog,
@@ -11,6 +11,7 @@ use crate::{
     collect::Drafts,
     command::Effect,
     page::PageContext,
+    route::Route,
     state::settings::{MailWay, SettingChange},
     task::Task,
     theme::{self, icon},
@@ -50,7 +51,8 @@ impl AskDialog {
             ui.add_space(theme::S);
             self.draw_way(ui, cx, problem.as_deref());
             feedback::failure(ui, self.written.error());
-            if self.written.value().is_some() {
+            if let Some(outcome) = self.written.value() {
+                feedback::warnings(ui, outcome.warnings.iter().map(|it| Advice::new(it, "")));
                 dialog::mark_saved_text(ui);
             }
             self.draw_buttons(ui, cx, problem.as_deref())
@@ -86,6 +88,7 @@ impl AskDialog {
             RequestMedium::Thanks => {
                 (tr!("ask-result-offer").trim_end_matches('…'), tr!("ask-result-about"))
             }
+            RequestMedium::Answers => (tr!("delivery-email-title"), tr!("delivery-email-about")),
             RequestMedium::Status => (tr!("status-ask"), tr!("status-about")),
         };
         (title, if self.rows.is_empty() { tr!("ask-nobody") } else { about }.to_owned())
@@ -159,13 +162,13 @@ impl AskDialog {
         }
         if way != MailWay::Draft
             && let Some(file) = self.file_of(self.current)
-            && let Some(sheet) = file.draft.as_ref().and_then(|it| it.sheet.as_ref())
-            && Button::link(&tr!("ask-attach-sheet", name = &sheet.name))
+            && let Some(attached) = file.draft.as_ref().and_then(|it| it.attachment.as_ref())
+            && Button::link(&tr!("ask-attach-sheet", name = &attached.name))
                 .icon(icon::PAPERCLIP)
                 .ui(ui)
                 .clicked()
         {
-            cx.push_effect(Effect::ShowInFolder(file.path.with_file_name(&sheet.name)));
+            cx.push_effect(Effect::ShowInFolder(file.path.with_file_name(&attached.name)));
         }
         if let Some(failure) = self.failure {
             feedback::warning_card(ui, failure, tr!("ask-not-opened-remedy"));
@@ -186,9 +189,14 @@ impl AskDialog {
             return dialog::only_button(ui, close).map(|()| false);
         }
         let mut is_sent = false;
+        let mut saves_file = false;
         ui.horizontal(|ui| {
             let options = Button::link(tr!("ask-options")).icon(icon::CHEVRON_DOWN).ui(ui);
-            popup::show(&options, |ui| self.draw_menu(ui, cx));
+            popup::show(&options, |ui| {
+                self.draw_menu(ui, cx);
+                saves_file = self.medium == RequestMedium::Answers
+                    && picker::list_entry(ui, false, tr!("people-write-bundle")).clicked();
+            });
             ui.add_space(theme::S);
             if next.is_some() && n > 0 {
                 is_sent = Button::link(&tr!("status-sent-some", n = n)).ui(ui).clicked();
@@ -196,6 +204,11 @@ impl AskDialog {
                 text::small(ui, &outcome.headline);
             }
         });
+        if saves_file {
+            let delivery = cx.synced_workspace()?.sync.deliveries.get(&cx.review()?.id);
+            cx.route(Route::SaveBundleFor(delivery.map(|it| it.facilitator)));
+            return Some(false);
+        }
         let saves = self.needs_form_file();
         let label = match next {
             _ if saves => tr!("ask-form-save").to_owned(),
@@ -227,7 +240,7 @@ impl AskDialog {
             }
             let switch =
                 if self.form.is_some() { tr!("ask-form-by-mail") } else { tr!("ask-form-instead") };
-            if self.rows.iter().any(|it| it.is_guest(cx.workspace())) && is_chosen(ui, switch) {
+            if self.rows.iter().any(|it| !it.has_muster) && is_chosen(ui, switch) {
                 self.toggle_form(cx);
             }
         }

@@ -78,7 +78,7 @@ impl AskDialog {
             self.form = cx.review().map(|it| FormFields::new(&self.book, it.id));
         }
         for row in &mut self.rows {
-            row.shares_mail = self.form.is_some() && row.is_guest(cx.workspace());
+            row.shares_mail = self.form.is_some() && !row.has_muster;
         }
         self.start_over();
     }

@@ -135,10 +135,7 @@ fn next_stage(
             Some([path]) if files::is_table(path) && rights::may_import_review(cx) => {
                 cx.route(Route::ReadTable(path.clone()));
             }
-            Some([path]) if OpenedFile::recognise(path).is_own() => {
-                cx.route(Route::ReadFile(path.clone()));
-            }
-            Some(paths) => return Ok(ReadingStage::Received(ReplySource::Files(paths.to_vec()))),
+            Some(paths) => cx.route(Route::ReadChosenReplies(paths.to_vec())),
         },
         ReadingStage::Received(source) => {
             let Some(workspace) = cx.workspace().map(|it| it.id) else {

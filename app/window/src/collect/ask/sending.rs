@@ -5,9 +5,10 @@ use std::{sync::Arc, time::Duration};
 use egui::{Context, OpenUrl};
 use muster_core::text::i18n::{self, tr};
 use muster_intake::{
-    ask::{Ask, AskPurpose, AskTarget, RequestFile, contact::ContactStatus},
+    ask::{Ask, AskPurpose, AskTarget, RequestFile, answers::EmailAnswers, contact::ContactStatus},
     status::request::{self, AskStatus},
 };
+use muster_model::content::edit::Contact;
 use muster_sync::format::request_book::{
     AskedMember, AskedOwner, ContactEntry, ContactEvent, Letter,
 };
@@ -18,6 +19,7 @@ use super::{
     data::{self, AskRow, MailPart, RequestMedium},
 };
 use crate::{
+    bridge::requests::NoteBundleSaved,
     collect::{Drafts, action::record_contacts},
     command::Effect,
     files,
@@ -52,7 +54,9 @@ impl AskDialog {
                 (Some(form), _) => AskPurpose::AnswersAt(form.link.clone()),
                 (None, RequestMedium::Thanks) => AskPurpose::Thanks,
                 (None, RequestMedium::Mails) => AskPurpose::AnswersByMail,
-                (None, RequestMedium::Sheets | RequestMedium::Status) => AskPurpose::Answers,
+                (None, RequestMedium::Sheets | RequestMedium::Status | RequestMedium::Answers) => {
+                    AskPurpose::Answers
+                }
             },
             tracks_opening: !is_sheets,
             target,
@@ -89,6 +93,11 @@ impl AskDialog {
                 overwrite,
                 language,
             })
+        } else if let (RequestMedium::Answers, [row]) = (self.medium, self.rows.as_slice()) {
+            let recipient =
+                Contact { name: row.name.clone(), address: row.address.trim().to_owned() };
+            let Ask { workspace, review, target, language, .. } = case;
+            cx.run_quietly(EmailAnswers { workspace, review, recipient, target, language })
         } else {
             cx.run_quietly(case)
         };
@@ -142,6 +151,12 @@ impl AskDialog {
         let Some(draft) = draft else { return cx.push_effect(Effect::OpenFile(path)) };
         (self.current, self.failure) = (index, None);
         let (link, copy) = (draft.to_link(), |it| Effect::Copy(it, tr!("ask-copied")));
+        if part == MailPart::Whole
+            && cx.state.settings.mail_way != MailWay::Draft
+            && let Some(file) = &draft.attachment
+        {
+            cx.push_effect(Effect::ShowInFolder(path.with_file_name(&file.name)));
+        }
         match (part, cx.state.settings.mail_way) {
             (MailPart::Address, _) => cx.push_effect(copy(draft.address)),
             (MailPart::Subject, _) => cx.push_effect(copy(draft.text.subject)),
@@ -196,6 +211,11 @@ impl AskDialog {
     /// Notes that the user has sent the mails that they opened.
     pub(super) fn mark_as_sent(&self, cx: &mut PageContext<'_, Drafts>) {
         self.note(cx, self.rows.iter().filter(|it| it.is_opened), ContactEvent::Sent);
+        if self.medium == RequestMedium::Answers
+            && let Some((workspace, written)) = cx.state.workspace.zip(self.written.value())
+        {
+            cx.send(NoteBundleSaved { workspace, submissions: written.facts.submissions.clone() });
+        }
         if self.medium == RequestMedium::Status
             && let Some(workspace) = cx.workspace()
         {

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use muster_base::time::Timestamp;
 use muster_core::{
-    people::{invite::open_invitation, members::why_unusable},
+    people::{devices, invite::open_invitation, members::why_unusable},
+    setup::folder::shared_folder,
     text::{i18n::tr, labels},
 };
 use muster_model::{
@@ -122,7 +123,9 @@ pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offe
     let SyncedWorkspace { workspace, sync } = synced;
     let (id, is_me) = (member.id, workspace.me == Some(member.id));
     let mut menu = Vec::new();
-    if !sync.has_automatic_way() && !is_me && member.own_devices().next().is_some() {
+    let is_reachable = devices::is_online(synced, member)
+        || shared_folder(sync).is_some_and(|it| it.problem.is_none());
+    if !is_reachable && !is_me && member.own_devices().next().is_some() {
         menu.push(Offer::new(tr!("collect-save-file"), CollectAction::SaveFileFor(id)));
     }
     if !member.is_erased && workspace.may(Permission::Rename(RenameTarget::Member(id))).is_ok() {

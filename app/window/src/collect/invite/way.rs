@@ -94,7 +94,7 @@ fn draw_question(
                 cx.drafts.invite.way.background.ui(ui, cx.state.background);
             }
             if syncs && synced.sync.safety.key == KeyProtection::Passphrase {
-                text::small(ui, tr!("background-passphrase"));
+                text::small(ui, tr!("delivery-background-passphrase"));
             }
         });
         let why_not = why_not.or(cx.drafts.invite.way.parse().err());

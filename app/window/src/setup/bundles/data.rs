@@ -41,10 +41,8 @@ pub fn read_bundle(file: FileContent) -> Result<LockedBundle, String> {
 
 /// Returns the changes in a bundle on one line: answers, people, reviews, decisions and conflicts.
 pub fn describe_changes(summary: &BundleSummary) -> String {
-    if summary.new == 0 {
-        let confirms = summary.has_new_receipt();
-        return if confirms { tr!("bundles-only-confirms") } else { tr!("bundles-nothing-new") }
-            .to_owned();
+    if summary.new == 0 && summary.new_files == 0 {
+        return tr!("bundles-nothing-new").to_owned();
     }
     let changes = &summary.changes;
     let (people, reviews) = (changes.people.len(), changes.reviews.len());
@@ -57,7 +55,7 @@ pub fn describe_changes(summary: &BundleSummary) -> String {
     ];
     let mut parts: Vec<String> = parts.into_iter().flatten().collect();
     if parts.is_empty() {
-        parts.push(tr!("bundles-n-changes", n = summary.new));
+        parts.push(tr!("bundles-n-changes", n = summary.new + summary.new_files));
     }
     format!("+{}", parts.join(", "))
 }

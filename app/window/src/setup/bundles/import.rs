@@ -5,10 +5,9 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
-use muster_base::ids::{MemberId, WorkspaceId};
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     collect::delivery,
-    navigation::screen::Screen,
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
 };
 use muster_sync::{
@@ -27,6 +26,7 @@ use crate::{
     command::Effect,
     page::PageContext,
     setup::Drafts,
+    state::toasts::ToastKind,
     task::Task,
     theme,
     widgets::{
@@ -50,11 +50,8 @@ impl IncomingBundle {
     }
 }
 
-/// Imports the bundle at `path`, unless the node is busy with another one.
+/// Imports the bundle at `path`.
 pub fn open_bundle(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
-    if matches!(cx.drafts.bundles.stage, BundleStage::Importing(..) | BundleStage::Packing(..)) {
-        return;
-    }
     cx.drafts.bundles.backup = Some(path.clone());
     let work = move || Some(data::read_bundle_file(&path));
     cx.drafts.bundles.stage = BundleStage::Opening(Task::spawn(ctx.clone(), work));
@@ -148,6 +145,7 @@ fn draw_summary(ui: &mut Ui, summary: &BundleSummary) {
 
 pub(super) fn draw_import_progress(
     ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
     incoming: IncomingBundle,
     mut task: Task<ImportedBundle>,
 ) -> BundleStage {
@@ -156,7 +154,7 @@ pub(super) fn draw_import_progress(
             dialog::progress(ui, tr!("bundles-bundle"), tr!("bundles-taking"));
             BundleStage::Importing(incoming, task)
         }
-        Some(Ok(imported)) => BundleStage::Imported(imported.workspace, imported.summary),
+        Some(Ok(imported)) => finish_import(cx, imported),
         // The passphrase can be typed again; other errors are final.
         Some(Err(advice)) if incoming.bundle.cover.lock_kind == LockKind::Passphrase => {
             BundleStage::Locked(incoming, Some(advice))
@@ -165,12 +163,32 @@ pub(super) fn draw_import_progress(
     }
 }
 
-/// Step that the user takes after an import.
-#[derive(Clone, Copy)]
-enum AfterImport {
-    OpenWorkspace,
-    ReplyTo(Option<MemberId>),
-    Close,
+/// Goes to the workspace of an imported bundle, and a respondent to their next step. Only a problem needs a dialog.
+fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> BundleStage {
+    let ImportedBundle { workspace, summary } = imported;
+    let Some(synced) = cx.node_state.workspaces.get(&workspace) else { return BundleStage::Closed };
+    let is_leading = synced.workspace.is_facilitating();
+    if !is_leading && let Some(review) = synced.workspace.current_review() {
+        cx.push_effect(Effect::OpenSite(workspace, review.id));
+    } else if cx.state.workspace != Some(workspace) || !cx.state.screen.needs_workspace() {
+        cx.push_effect(Effect::Open(workspace));
+    }
+    if !summary.refused.is_empty() || summary.sender.is_some_and(|it| it.has_more) {
+        return BundleStage::Imported(workspace, summary);
+    }
+    let changes = data::describe_changes(&summary);
+    if summary.new == 0 && summary.new_files == 0 {
+        cx.show_done(changes);
+    } else {
+        // A respondent has no use for the count of other people's changes.
+        let changes = if is_leading { changes } else { String::new() };
+        cx.push_effect(Effect::ShowMessage(
+            ToastKind::Done,
+            tr!("bundles-taken").to_owned(),
+            changes,
+        ));
+    }
+    BundleStage::Closed
 }
 
 pub(super) fn draw_import_result(
@@ -182,7 +200,7 @@ pub(super) fn draw_import_result(
     let synced = cx.node_state.workspaces.get(&workspace);
     let name = synced.map(|it| it.workspace.name.clone()).unwrap_or_default();
     let reply = synced.and_then(|it| delivery::describe_reply(&it.workspace, &summary));
-    let is_elsewhere = cx.state.workspace != Some(workspace) || cx.state.screen == Screen::Home;
+    let file = reply.as_ref().and_then(|it| it.file.as_ref());
     let result = dialog::show(ui, tr!("bundles-taken"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("bundles-taken"), &tr!("bundles-taken-into", name = &name));
         text::heading(ui, &data::describe_changes(&summary));
@@ -191,29 +209,17 @@ pub(super) fn draw_import_result(
             ui.add_space(theme::XS);
             feedback::note_card(ui, &note.headline, &note.sentence);
         }
-        dialog::buttons(ui, |ui| {
-            let open = tr!("home-open", name = &name);
-            let step = match reply.as_ref().and_then(|it| it.file.as_ref()) {
-                Some(file) => Some((&file.label, AfterImport::ReplyTo(file.recipient))),
-                None => is_elsewhere.then_some((&open, AfterImport::OpenWorkspace)),
-            };
-            if let Some((label, step)) = step
-                && Button::primary(label).ui(ui).clicked()
-            {
-                return Some(step);
-            }
-            Button::secondary(tr!("shell-close")).ui(ui).clicked().then_some(AfterImport::Close)
-        })
+        let close = Button::secondary(tr!("shell-close"));
+        match file {
+            Some(file) => dialog::choice(ui, close, Button::primary(&file.label)),
+            None => dialog::only_button(ui, close).map(|()| false),
+        }
     });
     match result {
         DialogResult::Open => BundleStage::Imported(workspace, summary),
-        DialogResult::With(AfterImport::OpenWorkspace) => {
-            cx.push_effect(Effect::Open(workspace));
-            BundleStage::Closed
+        DialogResult::With(true) => {
+            export::begin_reply(cx, workspace, file.and_then(|it| it.recipient))
         }
-        DialogResult::With(AfterImport::ReplyTo(member)) => {
-            export::begin_reply(cx, workspace, member)
-        }
-        DialogResult::Dismissed | DialogResult::With(AfterImport::Close) => BundleStage::Closed,
+        DialogResult::Dismissed | DialogResult::With(false) => BundleStage::Closed,
     }
 }

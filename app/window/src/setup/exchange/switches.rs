@@ -208,9 +208,9 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: Sync
 pub fn draw_background_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let answer = ask_across_top(
         ui,
-        tr!("background-question"),
-        tr!("background-yes"),
-        tr!("background-no"),
+        tr!("delivery-background-question"),
+        tr!("delivery-background-yes"),
+        tr!("delivery-background-no"),
         None,
     );
     cx.effects.extend(answer.map(Effect::SetBackground));

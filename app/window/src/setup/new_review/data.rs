@@ -56,7 +56,7 @@ pub struct NewReviewForm {
     pub baselines: Option<BTreeSet<Name>>,
     /// Visibility of answers before the reveal.
     pub secrecy: Option<Secrecy>,
-    /// Due date, as typed.
+    /// Due date, as typed; empty for the default.
     pub due: String,
     /// Whether the choices behind “More” are shown.
     pub shows_more: bool,
@@ -77,7 +77,7 @@ impl NewReviewForm {
 /// The page.
 #[derive(Debug, Clone)]
 pub struct NewReviewPage {
-    /// The review as entered. A due date that isn't a day is left out.
+    /// The review as entered. A due date that isn't a day gives way to the default.
     pub intent: OpenReview,
     /// Its framework.
     pub framework: Arc<Framework>,
@@ -146,7 +146,7 @@ impl NewReviewPage {
         let default_title = default.title.clone();
         let intent = OpenReview {
             title: or_default(form.title.as_deref().unwrap_or_default(), &default_title),
-            due: day::parse_due_day(&form.due, today),
+            due: day::parse_due_day(&form.due, today).or(default.due),
             secrecy: form.secrecy.unwrap_or(default.secrecy),
             ..default
         };
@@ -161,7 +161,8 @@ impl NewReviewPage {
             same_as: same_as.map(|it| it.title.clone()),
             summary: describe_review(workspace, &intent, &framework, &baselines),
             notes: notes(workspace, &intent, &frameworks, form),
-            is_due_valid: intent.due.is_some() || form.due.trim().is_empty(),
+            is_due_valid: form.due.trim().is_empty()
+                || day::parse_due_day(&form.due, today).is_some(),
             question_sets: QuestionSelection::all(&framework, next_settings(workspace, &intent)),
             intent,
             framework,

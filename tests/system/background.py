@@ -1,0 +1,276 @@
+"""Three cities through two reviews. No two windows are open together, and laptops restart through their login entries.
+
+The windows are operated by the names of their controls, as with a screen reader. tests/system/background runs this.
+"""
+import glob
+import json
+import os
+import random
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from gi.repository import GLib
+
+PLACE = Path(sys.argv[2])
+PROGRAM = PLACE / "my programs/muster"
+BEGAN = time.monotonic()
+QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
+day = 0
+
+
+def say(text):
+    print(f"-- {text} ({time.monotonic() - BEGAN:.0f} s)", flush=True)
+
+
+def picture(name):
+    subprocess.run(["import", "-window", "root", f".ci/out/background-{name}.png"], check=True)
+
+
+def eventually(expected, condition):
+    deadline = time.monotonic() + 180
+    while not (value := condition()):
+        if time.monotonic() > deadline:
+            picture("failure")
+            sys.exit(f"!! this never became true: {expected}\n{list(widgets())}")
+        time.sleep(0.2)
+    return value
+
+
+def widgets():
+    """Returns the widgets of the open window by their names, or none if it is just changing."""
+    def walk(node):
+        for child in filter(None, node):
+            yield child.name, child
+            yield from walk(child)
+    with suppress(GLib.Error, IndexError, ValueError):
+        # A control takes the place of the label with its name.
+        return dict(sorted(walk(pyatspi.Registry.getDesktop(0)), key=lambda it: it[1].getState().contains(pyatspi.STATE_FOCUSABLE)))
+    return {}
+
+
+def sees(text):
+    return eventually(text, lambda: next((it for it in widgets() if text in it), None))
+
+
+def xdotool(*arguments):
+    subprocess.run(["xdotool", *arguments], check=True)
+
+
+def click(*names):
+    def press(name):
+        with suppress(GLib.Error, KeyError, NotImplementedError):
+            control = widgets()[name]
+            return control.getState().contains(pyatspi.STATE_ENABLED) and control.queryAction().doAction(0)
+    for name in names:
+        eventually(name, lambda: press(name))
+        time.sleep(1)
+
+
+def type_into(field, text):
+    eventually(field, lambda: widgets().get(field)).queryComponent().grabFocus()
+    time.sleep(1)
+    xdotool("type", text.replace("\n", "\r"))
+
+
+def answer_all(level):
+    sees("Next")
+    while True:
+        shown = eventually("a question", widgets)
+        click(*[it for it in shown if it.startswith(f"{level} · ")][:1])
+        if "Next" not in shown:
+            return
+        click("Next")
+
+
+class Laptop:
+    def __init__(self, name):
+        self.namespace = f"{sys.argv[3]}-{name}"
+        self.home = PLACE / name
+        self.login_entry = self.home / ".config/autostart/Muster.desktop"
+        self.home.mkdir()
+
+    def start(self, command, **options):
+        variables = [
+            f"HOME={self.home}", f"PATH={PROGRAM.parent}:{os.environ['PATH']}", "MUSTER_LANGUAGE=en",
+            f"LD_PRELOAD={glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')[0]}",
+            f"FAKETIME=+{day}d", "FAKETIME_DONT_FAKE_MONOTONIC=1", "NO_FAKE_STAT=1",
+        ]
+        unset = ["-u", "XDG_DATA_HOME", "-u", "MUSTER_DATA_DIR"]
+        return subprocess.Popen(["ip", "netns", "exec", self.namespace, "env", *unset, *variables, *command], **options)
+
+    def read(self, *arguments):
+        """Runs a command that can't sync, and returns its output."""
+        command = self.start([PROGRAM, "--offline", *arguments], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+        return command.communicate()[0]
+
+    def processes(self):
+        return [int(it) for it in subprocess.check_output(["ip", "netns", "pids", self.namespace]).split()]
+
+    def cut_power(self):
+        for pid in self.processes():
+            with suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGKILL)
+
+    def log_in(self):
+        if self.login_entry.exists():
+            self.start(shlex.split(re.search("^Exec=(.*)", self.login_entry.read_text(), re.M)[1]), **QUIET)
+
+    def has_nothing_left(self):
+        return not self.processes() and not self.login_entry.exists()
+
+    @contextmanager
+    def window(self, *files):
+        process = self.start([PROGRAM, *files], **QUIET)
+        xdotool("search", "--sync", "--onlyvisible", "--name", "^Muster$", "windowfocus", "--sync")
+        yield process
+        xdotool("key", "ctrl+q")
+        eventually("the window closes", lambda: process.poll() is not None)
+
+
+def night(days=1, then=()):
+    """Switches all laptops off. After `days`, the users of `then` log in."""
+    global day
+    for laptop in team:
+        laptop.cut_power()
+        eventually("the laptop is off", lambda: not laptop.processes())
+    day += days
+    for laptop in then:
+        laptop.log_in()
+
+
+def finish_review(level, tier):
+    night(then=team)
+    for laptop in ben, cleo:
+        eventually("the answers arrive", lambda: "Ana has your answers" in laptop.read("status"))
+    night(then=[ana])
+    with ana.window():
+        click("Start answering")
+        answer_all(level)
+        click("Finish", "End collecting")
+        sees("Done: 3 of 3.")
+        click("End now", "Finish review", "Sign and finish")
+        sees("Start the next review")
+    night(then=team)
+    for laptop in team:
+        eventually("the result arrives", lambda: "Signed by 1 person" in laptop.read("result"))
+    assert len({json.loads(it.read("result", "--json"))["fingerprint"] for it in team}) == 1
+    for laptop in team:
+        night(0)
+        with laptop.window():
+            sees(tier)
+            sees("Signed on")
+
+
+def first_review():
+    with ana.window():
+        click("Assess with others", "Start review", "Add people")
+        type_into("Paste names and addresses", "Ben <ben@example.com>\nCleo <cleo@example.com>")
+        type_into("Organisation", "Harbour")
+        type_into("Your name", "Ana")
+        
+        click("Add 2 people")
+        sees("Keep syncing after I close the window")
+        picture("consent")
+        click("Continue")
+        for name in "Ben", "Cleo":
+            click(f"Write email: {name}")
+            eventually("the email", (PLACE / f"{name}.eml").exists)
+        click("Done")
+    for laptop, name in (ben, "Ben"), (cleo, "Cleo"):
+        night()
+        with laptop.window(PLACE / f"{name}.eml"):
+            sees("Ana asks for your view")
+            picture("invitation")
+            click("Join and answer")
+            answer_all(2)
+            click("Send my answers")
+            sees("You can close this window")
+            picture("sent")
+    finish_review(2, "Early-Stage")
+
+
+def second_review():
+    with ana.window():
+        click("Start the review: Next security review", "Start review", "Ask 2 people", "Open the draft for Ben", "Open the draft for Cleo")
+        click("I have sent these 2 emails")
+    for laptop in ben, cleo:
+        night(then=[ana])
+        with laptop.window():
+            sees("Same as last time")
+            ana.cut_power()
+            answer_all(3)
+            click("Send my answers")
+            sees("You can close this window")
+    finish_review(3, "Strategic")
+
+
+def open_and_close(times):
+    """Ana plans an action in each round, which has to reach Ben, whatever is killed."""
+    night(then=[ana, ben])
+    chance = random.Random(1)
+    for number in range(times):
+        ana.read("action", "add", f"Round {number}")
+        ending = chance.choice(["close", "close", "kill the window", "kill all", "kill at the start"])
+        if ending == "kill at the start":
+            window = ana.start([PROGRAM], **QUIET)
+            time.sleep(chance.random())
+            window.kill()
+            window.wait()
+        else:
+            with ana.window() as window:
+                time.sleep(chance.random())
+                if ending == "kill the window":
+                    window.kill()
+                elif ending == "kill all":
+                    ana.cut_power()
+                    ana.log_in()
+        eventually(f"one process after round {number} ({ending})", lambda: len(ana.processes()) == 1)
+    eventually("Ben has every action", lambda: len(set(re.findall(r"Round \d+", ben.read("action", "list")))) == times)
+    assert ana.start([PROGRAM, "verify"], **QUIET).wait() == 0
+
+
+def update_and_remove():
+    before = ana.processes()
+    PROGRAM.unlink()
+    shutil.copy(sys.argv[1], PROGRAM)
+    eventually("the new program takes over", lambda: len(now := ana.processes()) == 1 and now != before)
+    with ben.window():
+        click("Open settings")
+        picture("settings")
+        click("Keep syncing after I close the window")
+    eventually("nothing is left once it is off", ben.has_nothing_left)
+    PROGRAM.unlink()
+    eventually("nothing is left of a removed program", ana.has_nothing_left)
+
+
+subprocess.Popen(["/usr/libexec/at-spi-bus-launcher", "--launch-immediately", "--a11y=1", "--screen-reader=1"], **QUIET)
+subprocess.run(["gdbus", "wait", "--session", "--timeout", "60", "org.a11y.Bus"], check=True)
+import pyatspi  # It connects to the bus.
+
+PROGRAM.parent.mkdir()
+shutil.copy(sys.argv[1], PROGRAM)
+email_app = PROGRAM.with_name("xdg-open")
+email_app.write_text(f'#!/bin/sh\ncp "$1" "{PLACE}"\n')
+email_app.chmod(0o755)
+ana, ben, cleo = team = [Laptop(it) for it in ("ana", "ben", "cleo")]
+
+say("the first review")
+first_review()
+say("a month later, nothing is left")
+night(31, then=team)
+eventually("no process and no login entry", lambda: all(it.has_nothing_left() for it in team))
+say("the second review")
+night(155, then=team)
+second_review()
+say("fifty windows, with kills")
+open_and_close(50)
+say("an update, turning it off, and removing the program")
+update_and_remove()
+say("passed")

@@ -1,0 +1,119 @@
+//! The law of delivery: answers are shown as delivered only if the facilitator has the latest ones, with all their files.
+//!
+//! Three devices wake and sleep at random, also in the middle of a transfer.
+
+use std::time::Duration;
+
+use muster_base::ids::ReviewId;
+use muster_model::{content::edit::Edit, control::op::Role};
+use muster_sync::node::{
+    command::{AttachedFile, AttachedTo},
+    state::delivery::DeliveryStage,
+};
+
+use super::{Device, Team, invitation, question, setting};
+
+/// Changes Ben's answer: to `level`, or by a further file.
+async fn change_answer(ben: &Device, review: ReviewId, level: usize) {
+    let (question, levels) = question();
+    if let Some(answer) = levels.get(level) {
+        return ben
+            .commit(Edit::Answer { review, answers: vec![(question, Some(answer.clone()))] })
+            .await;
+    }
+    let file = AttachedFile {
+        review,
+        to: AttachedTo::Answer(None),
+        question,
+        name: "evidence".to_owned(),
+        bytes: vec![7; level << 18],
+        kind: String::new(),
+        date: None,
+    };
+    ben.node.attach(ben.id(), file).await.unwrap();
+}
+
+/// Checks that `ana` has Ben's answer, and returns the number of its files.
+async fn check_arrival(ben: &Device, ana: &Device, review: ReviewId) -> usize {
+    // Her node publishes what it has received before it replies.
+    ana.node.workspace_names().await.unwrap();
+    let member = ben.workspace().me.unwrap();
+    let answer_at = |device: &Device| {
+        device.synced().workspace.unredacted().reviews[&review]
+            .answer_of(member, &question().0)
+            .cloned()
+    };
+    assert_eq!(answer_at(ana), answer_at(ben));
+    let evidence = answer_at(ben).unwrap().evidence;
+    for piece in &evidence {
+        ana.node.open_file(ana.id(), piece.file_ref().unwrap().id).await.unwrap();
+    }
+    evidence.len()
+}
+
+/// Plays one seed, and returns the number of files that were checked.
+async fn play(seed: u64) -> usize {
+    let mut team = Team::new(seed).await;
+    let homes = [team.leads[0].clone(), team.new_path(), team.new_path()];
+    let ana = Device::start_online(&homes[0]).await;
+    let cleo = ana.admit(invitation("Cleo", Role::Respondent, None), &homes[2]).await;
+    let ticket =
+        ana.node.make_ticket(ana.id(), invitation("Ben", Role::Respondent, None)).await.unwrap();
+    ana.stop().await;
+    cleo.stop().await;
+    let ben = Device::start_online(&homes[1]).await;
+    ben.node.join(ticket, "Ben".into(), "laptop".into()).await.unwrap();
+    change_answer(&ben, team.review, 0).await;
+    ben.commit(Edit::Submit(team.review)).await;
+    // A sleeping device runs without a network, so that its state can be read.
+    let mut devices = [Device::start(&homes[0]).await, ben, Device::start(&homes[2]).await];
+    let mut checked = 0;
+    for _ in 0..setting("MUSTER_STEPS", 20) {
+        let index = team.rng.below(homes.len() + 2);
+        if let Some(home) = homes.get(index) {
+            devices[index].node.stop().await;
+            devices[index] = if team.rng.below(3) == 0 {
+                Device::start(home).await
+            } else {
+                Device::start_online(home).await
+            };
+        } else {
+            change_answer(&devices[1], team.review, team.rng.below(10)).await;
+        }
+        let [ana, ben, _] = &devices;
+        for _ in 0..=team.rng.below(30) {
+            if ben
+                .synced()
+                .sync
+                .deliveries
+                .get(&team.review)
+                .is_some_and(|it| it.stage == DeliveryStage::Delivered)
+            {
+                checked += check_arrival(ben, ana, team.review).await;
+                break;
+            }
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
+    }
+    for device in devices {
+        device.stop().await;
+    }
+    let ben = Device::start_online(&homes[1]).await;
+    change_answer(&ben, team.review, 9).await;
+    let ana = Device::start_online(&homes[0]).await;
+    ben.deliver_to(&ana, team.review).await;
+    checked += check_arrival(&ben, &ana, team.review).await;
+    ben.stop().await;
+    ana.stop().await;
+    checked
+}
+
+#[tokio::test]
+#[expect(clippy::print_stdout, reason = "the seed explains a failure")]
+async fn delivered_is_never_shown_while_an_answer_or_its_file_is_missing() {
+    let first = setting("MUSTER_SEED", 1);
+    for seed in first..first + setting("MUSTER_SEEDS", 2) {
+        println!("seed {seed}");
+        assert!(Box::pin(play(seed)).await > 0);
+    }
+}
