@@ -340,9 +340,6 @@ impl User {
             if !(1..IDLE_FRAMES).contains(&idle_frames) {
                 thread::park_timeout(POLL_INTERVAL);
             }
-            if idle_frames > 500 {
-                break;
-            } //TEMP
         }
         panic!("“{expected}” is missing: {}", self.read());
     }
@@ -370,16 +367,7 @@ fn enabled_controls<'a>(
 
 /// Returns the enabled control called `name`. Of several it returns the last, which is in the dialog if one is open.
 fn find_control<'a>(window: &'a Harness<'_, App>, name: &'a str) -> Option<Node<'a>> {
-    enabled_controls(window, By::new().label(name)).next_back().or_else(|| {
-        enabled_controls(window, By::new()).rfind(|it| {
-            it.accesskit_node().label().is_some_and(|it| {
-                it.starts_with(name) && {
-                    eprintln!("PREFIX {} |{name}|{it}|", thread::current().name().unwrap());
-                    true
-                }
-            })
-        })
-    })
+    enabled_controls(window, By::new().label(name)).next_back()
 }
 
 /// Returns the control of `level`, whose name goes on with the level's text.

@@ -106,7 +106,7 @@ fn a_successor_is_reminded_to_remove_a_founder_who_stays_silent() {
         silence.describe_silent(&device.review()).unwrap().remedy
     };
     assert!(remedy_in_a_week(ben).starts_with("Ana is still an owner"));
-    assert!(remedy_in_a_week(ana).starts_with("If they have answered"));
+    assert!(remedy_in_a_week(ana).starts_with("Send a reminder"));
 }
 
 /// Returns each answer of the record with its question and author, but without its time and route.

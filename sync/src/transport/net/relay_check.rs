@@ -2,9 +2,9 @@
 //!
 //! iroh gives no reason while it has never reached a relay, so the reason comes from a connection of our own.
 
-use std::{io, time::Duration};
+use std::{io, sync::Arc, time::Duration};
 
-use iroh::{Endpoint, SecretKey, Watcher as _};
+use iroh::{Endpoint, RelayConfig, SecretKey, Watcher as _};
 use iroh_relay::{
     client::{ClientBuilder, ConnectError, DialError},
     protos::handshake,
@@ -158,11 +158,35 @@ pub(super) async fn watch_relay(
             true = connected.any(|it| it) => report(RelayStatus::Connected),
             () = find_reason => return,
         }
+        let others = keep_only_home_relay(&endpoint, &policy).await;
         if connected.all(|it| it).await {
             return;
         }
         report(RelayStatus::Connecting);
+        for relay in others {
+            endpoint.insert_relay(relay.url.clone(), relay).await;
+        }
     }
+}
+
+/// Removes the other relays from those that `endpoint` probes, and returns them. Devices can still be dialled there.
+///
+/// iroh 1.4 repeats a handshake with each of its relays every 23 seconds, which costs over 1 MB an hour for each.
+async fn keep_only_home_relay(
+    endpoint: &Endpoint,
+    policy: &NetworkPolicy,
+) -> Vec<Arc<RelayConfig>> {
+    let mut removed = Vec::new();
+    if let Ok(mode) = policy.relay_mode()
+        && let Some(home) = endpoint.home_relay_status().get().first()
+    {
+        for url in mode.relay_map().urls::<Vec<_>>() {
+            if url != *home.url() {
+                removed.extend(endpoint.remove_relay(&url).await);
+            }
+        }
+    }
+    removed
 }
 
 /// Lets `endpoint` try the relays again with the current name servers. iroh reads those only when an interface changes,

@@ -31,7 +31,7 @@ fn a_member_who_stays_in_the_old_folder_is_told_and_loses_nothing() {
 
     shared.answer(&ben, "left behind");
     let sent = ben.run(&["send", "--yes"]);
-    assert!(sent.out.contains("Choose the new folder, or send a file"), "{sent:?}");
+    assert!(sent.out.contains("Choose the new folder, or email your answers"), "{sent:?}");
     assert!(sent.err.contains("Ana has moved from the shared folder “Team Drive” to “Cloud”"));
     assert_eq!(ben.run(&["doctor"]).code, 1);
 

@@ -38,8 +38,9 @@ fn a_lost_peer_is_dialled_again_after_a_delay() {
 /// Lets every dial to Bob fail during `seconds`, and returns the times of those dials.
 fn fail_dials(peers: &mut PeerTable, seconds: std::ops::Range<u64>) -> Vec<u64> {
     let is_dialled = |second: &u64| {
-        peers.handle(ms(second * 1000), PeerInput::DialFailed(BOB));
-        !peers.handle(ms(second * 1000), PeerInput::Tick).is_empty()
+        let mut actions = peers.handle(ms(second * 1000), PeerInput::DialFailed(BOB));
+        actions.extend(peers.handle(ms(second * 1000), PeerInput::Tick));
+        !actions.is_empty()
     };
     seconds.filter(is_dialled).collect()
 }
