@@ -115,7 +115,10 @@ fn one_card_leads_to_a_page_that_follows_the_request_until_the_admission() {
 
     let unreachable = RelayStatus::Failed(RelayProblem::Connection);
     for (state, sentence) in [
-        (joining(|sync, _| sync.relay_status = unreachable), "Send your request as a file"),
+        (
+            joining(|sync, _| sync.relay_status = unreachable),
+            "The relay can't be reached, so try another network or send a file.",
+        ),
         (
             joining(|sync, _| {
                 sync.relay_status = RelayStatus::Failed(RelayProblem::Connection);

@@ -52,3 +52,4 @@ join-expired-remedy = Bitten Sie { $name } um eine neue Einladung
 join-files-wait = { $name } hat Ihre Anhänge noch nicht
 join-files-wait-means = Ihre Antworten sind angekommen. Die Anhänge folgen per E-Mail oder bei einem Abgleich, nachdem { $name } Sie aufgenommen hat.
 join-when-online = Ihre Anfrage wird gesendet, sobald Sie beide online sind. Sie können auch eine Datei senden.
+join-no-relay = Das Relay ist nicht erreichbar: Versuchen Sie ein anderes Netzwerk oder senden Sie eine Datei.

@@ -52,3 +52,4 @@ join-expired-remedy = Ask { $name } to invite you again
 join-files-wait = { $name } doesn't have your attachments yet
 join-files-wait-means = Your answers have arrived. The attachments follow at a sync after { $name } has accepted you, or by email.
 join-when-online = Your request goes out when you are both online. You can also send a file.
+join-no-relay = The relay can't be reached, so try another network or send a file.

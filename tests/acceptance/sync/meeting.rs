@@ -115,7 +115,7 @@ fn an_invited_person_answers_while_the_inviter_is_off_and_sends_once_she_is_back
     for number in 1..=10 {
         ben.ok(&["answer", &format!("S{number}"), "2"]);
     }
-    assert!(run(&ben, "send").contains("Can't reach Ana"));
+    assert!(run(&ben, "send").contains("Ana can't be reached"));
     let _online = ana.serve();
     assert!((0..20).any(|_| run(&ben, "send").contains("Ana has your answers")));
 }

@@ -239,8 +239,10 @@ pub fn describe_joining(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
         (tr!("join-in-folder"), None)
     } else if lacks_folder(synced) {
         (tr!("delivery-locate"), file)
-    } else if synced.sync.mode == NetworkMode::Off || synced.sync.relay_status.problem().is_some() {
+    } else if synced.sync.mode == NetworkMode::Off {
         (tr!("join-by-file"), file)
+    } else if synced.sync.relay_status.problem().is_some() {
+        (tr!("join-no-relay"), file)
     } else {
         (tr!("join-when-online"), file)
     };
