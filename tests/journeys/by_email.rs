@@ -157,3 +157,24 @@ fn a_reminder_shows_that_the_email_with_the_answers_was_lost() {
     let reminder = write_to_ben(mara, "Remind: Ben");
     open_email(&team, "Ben", &reminder).sees("Email my answers to Mara Okonjo");
 }
+
+#[test]
+fn a_repeated_invitation_asks_for_the_answers_that_never_arrived() {
+    let team = Team::offline();
+    let is_reminder = |email: &Path| {
+        let bytes = fs::read(email).unwrap();
+        String::from_utf8_lossy(&bytes).replace("=\r\n", "").contains("all your answers yet")
+    };
+    let first = invite_ben(&team);
+    let answers = reply(join(&team, &first), 2);
+    team.shut_down_for(7);
+    let mut mara = team.start("Mara");
+    mara.click("Collect");
+    mara.sees("No answers from Ben yet");
+    mara.click("Invite again: Ben");
+    assert!(is_reminder(&mara.send_email("Write email: Ben")) && !is_reminder(&first));
+    mara.click("Done");
+    mara.drop_file(&answers);
+    mara.sees("Their answers have arrived and count");
+    assert!(!mara.read().contains("No answers from"));
+}

@@ -71,5 +71,5 @@ delivery-late-work-use = In diesen Durchgang übernehmen
 delivery-own-address = Ihre E-Mail-Adresse
 delivery-own-address-hint = Optional, für Antworten per E-Mail
 delivery-silent-invited = Noch keine Antworten von { $names }
-delivery-silent-invited-means = Vielleicht waren die Computer nie gleichzeitig online. Bitten Sie darum, Muster zu öffnen und die Antworten per E-Mail zu senden.
+delivery-silent-invited-means = Vielleicht waren die Computer nie gleichzeitig online. Laden Sie erneut ein, dann können die Antworten per E-Mail kommen.
 delivery-never-reached = Muster hat { $name } noch nie direkt erreicht.

@@ -71,5 +71,5 @@ delivery-late-work-use = Use in this review
 delivery-own-address = Your email address
 delivery-own-address-hint = Optional, for answers sent by email
 delivery-silent-invited = No answers from { $names } yet
-delivery-silent-invited-means = Your computers may not have been online together. Ask them to open Muster and email their answers.
+delivery-silent-invited-means = Your computers may not have been online together. Invite them again, and they can reply by email.
 delivery-never-reached = Muster has never reached { $name } directly.

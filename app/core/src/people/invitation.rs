@@ -1,7 +1,7 @@
 //! An invitation in words: the letter that carries it, and the card that its holder sees.
 
 use muster_base::time::Date;
-use muster_model::control::op::Secrecy;
+use muster_model::control::{Invite, op::Secrecy};
 use muster_sync::format::{
     address::NetworkMode,
     ticket::{PackSource, Questionnaire, Ticket},
@@ -124,8 +124,16 @@ pub fn letter(ticket: &Ticket) -> String {
 }
 
 /// Returns the same for an email to which [`file_text`] is attached.
-pub fn covering_letter(ticket: &Ticket) -> String {
-    format!("{}\n\n{ticket}\n", paragraphs(ticket, tr!("invite-letter-attached")).join("\n\n"))
+/// After an unused one among `invites`, it also serves as a reminder.
+pub fn covering_letter(ticket: &Ticket, invites: &[Invite]) -> String {
+    let mut paragraphs = paragraphs(ticket, tr!("invite-letter-attached"));
+    let mut others = invites.iter().filter(|it| it.id != ticket.invite_id());
+    if ticket.questionnaire.is_some()
+        && others.any(|it| it.name == ticket.heading.invitee && it.joined.is_empty())
+    {
+        paragraphs.insert(1, tr!("ask-remind-member").to_owned());
+    }
+    format!("{}\n\n{ticket}\n", paragraphs.join("\n\n"))
 }
 
 /// Returns the same as the content of a file, in which the sentences are comments. It has room for the framework.

@@ -164,6 +164,10 @@ impl<'a> Silence<'a> {
         let mut names: Vec<&str> = own.map(|it| it.name.as_str()).collect();
         names.sort_unstable();
         names.dedup();
+        // Someone who was invited twice uses only one of the invitations.
+        names.retain(|name| {
+            self.workspace.invites.values().all(|it| it.name != *name || it.joined.is_empty())
+        });
         let is_due = review.state == ReviewState::Open && is_long_ago(review.opened, self.now);
         (is_due && !names.is_empty()).then(|| {
             Advice::new(

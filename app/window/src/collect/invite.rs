@@ -324,12 +324,14 @@ fn draw_ticket_buttons(
 /// Writes a mail draft for each listed invitation, and opens the one of `id`. Drafts replace all earlier ones, and a mail
 /// program may not have read the previous draft yet.
 fn write_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, id: InviteId) {
-    let to_draft = |(recipient, ticket): &(Contact, Ticket)| MailDraft {
+    let invites: Vec<_> =
+        cx.workspace().iter().flat_map(|it| it.invites.values()).cloned().collect();
+    let to_draft = move |(recipient, ticket): &(Contact, Ticket)| MailDraft {
         name: recipient.name.clone(),
         address: recipient.address.clone(),
         text: RequestText {
             subject: invitation::subject(ticket),
-            body: invitation::covering_letter(ticket),
+            body: invitation::covering_letter(ticket, &invites),
         },
         attachment: Some(ticket_file(ticket)),
     };
@@ -337,7 +339,7 @@ fn write_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, id: InviteId) {
     let locale = cx.state.locale();
     let compose = move || {
         i18n::with_locale(locale, || {
-            outbox::mail_files(&listed.iter().map(to_draft).collect::<Vec<_>>())
+            outbox::mail_files(&listed.iter().map(&to_draft).collect::<Vec<_>>())
         })
     };
     let (Some(folder), Some(index)) =
