@@ -5,21 +5,20 @@
 use std::time::Duration;
 
 use muster_base::ids::ReviewId;
-use muster_model::{content::edit::Edit, control::op::Role};
+use muster_model::{content::edit::Edit, control::op::Role, intent::Changeset};
 use muster_sync::node::{
-    command::{AttachedFile, AttachedTo},
+    command::{AttachedFile, AttachedTo, CommandError},
     state::delivery::DeliveryStage,
 };
 
 use super::{Device, Team, invitation, question, setting};
 
 /// Changes Ben's answer: to `level`, or by a further file.
-async fn change_answer(ben: &Device, review: ReviewId, level: usize) {
+async fn change_answer(ben: &Device, review: ReviewId, level: usize) -> Result<(), CommandError> {
     let (question, levels) = question();
     if let Some(answer) = levels.get(level) {
-        return ben
-            .commit(Edit::Answer { review, answers: vec![(question, Some(answer.clone()))] })
-            .await;
+        let edit = Edit::Answer { review, answers: vec![(question, Some(answer.clone()))] };
+        return ben.node.commit(ben.id(), Changeset::unchecked(vec![edit])).await.map(drop);
     }
     let file = AttachedFile {
         review,
@@ -30,7 +29,7 @@ async fn change_answer(ben: &Device, review: ReviewId, level: usize) {
         kind: String::new(),
         date: None,
     };
-    ben.node.attach(ben.id(), file).await.unwrap();
+    ben.node.attach(ben.id(), file).await.map(drop)
 }
 
 /// Checks that `ana` has Ben's answer, and returns the number of its files.
@@ -63,7 +62,7 @@ async fn play(seed: u64) -> usize {
     cleo.stop().await;
     let ben = Device::start_online(&homes[1]).await;
     ben.node.join(ticket, "Ben".into(), "laptop".into()).await.unwrap();
-    change_answer(&ben, team.review, 0).await;
+    change_answer(&ben, team.review, 0).await.unwrap();
     ben.commit(Edit::Submit(team.review)).await;
     // A sleeping device runs without a network, so that its state can be read.
     let mut devices = [Device::start(&homes[0]).await, ben, Device::start(&homes[2]).await];
@@ -78,7 +77,9 @@ async fn play(seed: u64) -> usize {
                 Device::start_online(home).await
             };
         } else {
-            change_answer(&devices[1], team.review, team.rng.below(10)).await;
+            // Between his admission and the end of his first sync, Ben may lack the review or its framework.
+            let changed = change_answer(&devices[1], team.review, team.rng.below(10)).await;
+            assert!(matches!(changed, Ok(()) | Err(CommandError::Refused(_))), "{changed:?}");
         }
         let [ana, ben, _] = &devices;
         for _ in 0..=team.rng.below(30) {
@@ -99,8 +100,18 @@ async fn play(seed: u64) -> usize {
         device.stop().await;
     }
     let ben = Device::start_online(&homes[1]).await;
-    change_answer(&ben, team.review, 9).await;
     let ana = Device::start_online(&homes[0]).await;
+    ben.deliver_to(&ana, team.review).await;
+    let mut state = ben.node.watch_state();
+    let id = ben.id();
+    let has_questions = state.wait_for(|it| {
+        let workspace = &it.workspaces[&id].workspace;
+        !workspace.is_provisional
+            && workspace.current_review().is_some_and(|it| workspace.framework_of(it).is_some())
+    });
+    drop(tokio::time::timeout(Duration::from_mins(1), has_questions).await.unwrap());
+    change_answer(&ben, team.review, 9).await.unwrap();
+
     ben.deliver_to(&ana, team.review).await;
     checked += check_arrival(&ben, &ana, team.review).await;
     ben.stop().await;
