@@ -99,8 +99,13 @@ async fn play(seed: u64) -> usize {
     for device in devices {
         device.stop().await;
     }
-    let ben = Device::start_online(&homes[1]).await;
-    let ana = Device::start_online(&homes[0]).await;
+    checked
+        + meet(&team, Device::start_online(&homes[1]).await, Device::start_online(&homes[0]).await)
+            .await
+}
+
+/// Both stay awake until a last file has arrived. Returns the number of files that were checked.
+async fn meet(team: &Team, ben: Device, ana: Device) -> usize {
     ben.deliver_to(&ana, team.review).await;
     let mut state = ben.node.watch_state();
     let id = ben.id();
@@ -113,7 +118,7 @@ async fn play(seed: u64) -> usize {
     change_answer(&ben, team.review, 9).await.unwrap();
 
     ben.deliver_to(&ana, team.review).await;
-    checked += check_arrival(&ben, &ana, team.review).await;
+    let checked = check_arrival(&ben, &ana, team.review).await;
     ben.stop().await;
     ana.stop().await;
     checked
