@@ -85,7 +85,10 @@ impl Args {
         part: &Self,
         unpacked: &UnpackedFiles,
     ) -> Option<Vec<OsString>> {
-        let ([file], false) = (part.files.as_slice(), self.dry_run) else { return None };
+        if self.dry_run {
+            return None;
+        }
+        let [file] = part.files.as_slice() else { return None };
         let is_picked = match self.files.as_slice() {
             [named] => {
                 named == file
