@@ -209,6 +209,7 @@ fn lane(framework: &Framework, number: u16) -> LaneView {
         answers,
         late: BTreeSet::new(),
         alarm: None,
+        drafts: None,
         notes: BTreeMap::new(),
     }
 }

@@ -11,7 +11,7 @@ mod review;
 pub use self::{
     fold::{Claimant, ControlState, JoinClaim, fold_history},
     free_text::{ERASED_NAME, FreeTextScope, FreeTextStream},
-    member::{Invite, JoinRequest, Member, WaitReason},
+    member::{InvitationEnd, Invite, JoinRequest, Member, WaitReason},
     review::{
         Amendment, AmendmentKind, Assessment, Correction, FixedNames, MAX_NOTE, ReviewAlarm,
         ReviewState, Visibility,

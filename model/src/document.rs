@@ -4,13 +4,13 @@
 //! applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Dossier`] as shared
 //! decisions.
 
-mod answer_free_text;
+pub(crate) mod answer_free_text;
 mod dossier;
 mod dossier_view;
 mod edit;
 mod export;
 mod known;
-mod lane;
+pub(crate) mod lane;
 mod shared_document;
 
 use muster_base::{

@@ -1,7 +1,7 @@
 //! The immutable snapshot that users are shown: folded control history, lanes, dossiers and results.
 //!
 //! **Invariant:** a snapshot is a pure function of the envelopes a device can open, in any order. Only in a dispute
-//! between owners does it depend on the side that the device follows.
+//! between owners does it depend on the side that the device follows. The user's [drafts] are added afterwards.
 //!
 //! Times “as claimed” come from the clock of the author's device, and aren't verified.
 
@@ -15,6 +15,7 @@ pub mod conflict;
 pub mod continuation;
 pub mod corrections;
 pub mod decisions;
+pub mod drafts;
 pub mod findings;
 pub mod fixed_names;
 pub mod marked_devices;
@@ -462,6 +463,8 @@ pub struct LaneView {
     pub late: BTreeSet<NodeId>,
     /// Problem with this lane in a revealed review.
     pub alarm: Option<ReviewAlarm>,
+    /// Set if `answers` and `notes` include drafts.
+    pub drafts: Option<drafts::LaneDrafts>,
 }
 
 /// Returns the levels of all readable answers that count: question → member → answer.

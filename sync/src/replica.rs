@@ -162,6 +162,7 @@ struct DerivedState {
     /// Edits of lanes and dossiers that aren't applied yet.
     pending_edits: Vec<(EnvelopeKind, DocumentChange)>,
     unsent: UnsentEdits,
+    drafts: write::drafts::StoredDrafts,
     views: WorkspaceViews,
     /// Records that can't be read.
     warnings: Vec<Warning>,
@@ -169,6 +170,8 @@ struct DerivedState {
     stand_ins: BTreeMap<DeviceId, Identity>,
     /// The invitation that this device answers, until the control history has its keys and its submission.
     sitting: Option<Box<Sitting>>,
+    /// Number of times that the key for the free text of a sitting was replaced.
+    reply_generation: u32,
     /// Whether `views` has the made-up history of `sitting`.
     is_provisional: bool,
     /// The requests in all operations that pass one on or admit a device, even in void ones.
@@ -202,10 +205,12 @@ impl DerivedState {
             has_read_failed: Arc::default(),
             pending_edits: Vec::new(),
             unsent: UnsentEdits::default(),
+            drafts: write::drafts::StoredDrafts::default(),
             views,
             warnings: Vec::new(),
             stand_ins: BTreeMap::new(),
             sitting: None,
+            reply_generation: 0,
             is_provisional: false,
             join_requests: BTreeMap::new(),
             replies: Vec::new(),
@@ -336,7 +341,7 @@ impl Replica {
     fn read_log(&mut self) -> Result<(), StoreError> {
         let unsent = self.index_log()?;
         self.open_indexed(&unsent);
-        Ok(())
+        self.read_invitation_pack()
     }
 
     /// Verifies and indexes the new records of the log. Returns the records of the unsent edits.

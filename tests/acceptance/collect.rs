@@ -4,6 +4,7 @@ mod amendments;
 mod blind;
 mod corrections;
 mod delivery;
+mod drafts;
 mod emails;
 pub(crate) mod evidence;
 mod mistakes;

@@ -308,6 +308,9 @@ def open_bundle(bundle, identity):
     signature = inner.bytes()
     if version > 4:
         fields += inner.read(1)  # The format.
+        start = inner.tell()
+        if inner.list(lambda: (inner.bytes(), inner.uint())):  # The numbers of unsent answers.
+            fields += inner.getvalue()[start : inner.tell()]
     require(not inner.read(), "bytes follow the receipt")
     content = H(b"\x20" + device + fields)
     digest = D("muster receipt v1", workspace + written.to_bytes(8, "big") + content)

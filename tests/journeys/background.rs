@@ -16,8 +16,10 @@ fn on_system(mut user: User, system: &Arc<FakeSystem>) -> User {
 
 #[test]
 fn the_tick_counts_only_with_the_consent_and_settings_change_it() {
-    for (steps, is_on) in [(&["Continue", "Done"][..], true), (&[TICK, "Continue", "Done"], false)]
-    {
+    for (steps, is_on) in [
+        (&["Continue", "Print", "Continue", "Done"][..], true),
+        (&[TICK, "Continue", "Print", "Continue", "Done"], false),
+    ] {
         let team = Team::offline();
         let system = Arc::<FakeSystem>::default();
         let mut mara = on_system(add_ben(&team), &system);
@@ -31,10 +33,27 @@ fn the_tick_counts_only_with_the_consent_and_settings_change_it() {
     }
 }
 
+/// Mara skips the recovery code, and leaves the question about background sync open. Returns Ben's invitation.
+fn invite_without_background(team: &Team) -> String {
+    let mut mara = add_ben(team);
+    mara.click("Not now");
+    mara.copy("Copy: Ben")
+}
+
+#[test]
+fn a_skipped_recovery_code_is_offered_until_it_is_printed() {
+    let team = Team::online();
+    invite_without_background(&team);
+    let mut mara = team.start("Mara");
+    mara.click("Show the code");
+    mara.print_code();
+    mara.wait("the end of the reminder", |it| !crate::shows(it, "Show the code"));
+}
+
 #[test]
 fn a_user_who_syncs_already_is_asked_once() {
     let team = Team::online();
-    drop(add_ben(&team));
+    invite_without_background(&team);
     team.start("Mara").click("No, thanks");
     let mut mara = team.start("Mara");
     mara.sees("Add people");
@@ -46,12 +65,12 @@ fn a_user_who_syncs_already_is_asked_once() {
 #[test]
 fn where_a_policy_forbids_it_the_window_says_so_and_offers_email() {
     let team = Team::online();
-    let invitation = add_ben(&team).copy("Copy: Ben");
+    let invitation = invite_without_background(&team);
     let system = Arc::new(FakeSystem { is_locked_down: true, ..FakeSystem::default() });
     let mut ben = on_system(team.start("Ben"), &system);
     ben.click("I was invited");
     ben.paste(&invitation);
-    ben.click("Join and answer");
+    ben.click("I am Ben");
     ben.answer_all(2);
     ben.click("Send my answers");
     ben.sees("Muster doesn't sync in the background here");

@@ -5,6 +5,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_scoring::answer::AnswerValue;
+
 use super::{
     User, assert_no_warnings,
     invited_colleague::{add_ben, counted, end_collecting, lane_of},
@@ -14,6 +16,7 @@ use super::{
 fn invite_ben(team: &Team) -> PathBuf {
     let mut mara = add_ben(team);
     mara.click("Continue");
+    mara.print_code();
     mara.send_email("Write email: Ben")
 }
 
@@ -25,7 +28,7 @@ fn open_email(team: &Team, name: &str, email: &Path) -> User {
 
 fn join(team: &Team, invitation: &Path) -> User {
     let mut ben = open_email(team, "Ben", invitation);
-    ben.click("Join and answer");
+    ben.click("I am Ben");
     ben
 }
 
@@ -38,6 +41,15 @@ fn reply(mut ben: User, level: usize) -> PathBuf {
     ben.sees("Emailed to Mara Okonjo");
     assert!(ben.take_clicks() <= 5);
     email
+}
+
+/// Returns the levels that Ben sees as his own.
+fn entered(ben: &User) -> Vec<AnswerValue> {
+    lane_of(ben, "Ben")
+        .answers
+        .values()
+        .map(|it| it.now.answer.as_ref().unwrap().value.clone())
+        .collect()
 }
 
 fn sign(mara: &mut User, level: usize) {
@@ -109,11 +121,11 @@ fn work_on_a_finished_review_is_warned_of_and_then_offered_for_the_open_one() {
     ben.click("Change my answers");
     ben.answer_all(4);
     ben.sees("and may be finished");
-    let changed = counted(&ben, "Ben");
+    let changed = entered(&ben);
     ben.drop_file(&request);
     ben.click("Use in this review");
     ben.wait("the end of the offer", |it| !crate::shows(it, "Use in this review"));
-    assert_eq!((ben.workspace().reviews.len(), counted(&ben, "Ben")), (2, changed));
+    assert_eq!((ben.workspace().reviews.len(), entered(&ben)), (2, changed));
 }
 
 #[test]
@@ -131,9 +143,11 @@ fn a_second_invitation_opens_its_own_review_and_keeps_the_answers_that_never_arr
     drop(mara);
 
     let mut ben = join(&team, &invitation);
-    ben.sees("All questions");
+    ben.sees("Your answers aren't sent yet");
+    ben.click("Change my answers");
     assert_eq!(ben.workspace().current_review().unwrap().id, second);
-    let kept = counted(&ben, "Ben");
+    let kept = entered(&ben);
+    ben.take_clicks();
     assert!(!kept.is_empty() && lane_of(&ben, "Ben").submitted.is_none());
     let answers = reply(ben, 3);
     assert!(fs::read_to_string(&answers).unwrap().contains("<mara@example.com>"));

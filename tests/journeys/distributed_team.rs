@@ -25,9 +25,10 @@ fn invite_colleagues(team: &Team) {
     mara.give_names();
     mara.click("Add 5 people");
     mara.sync_through_folder(&team.shared_folder());
+    mara.print_code();
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy: {it}")));
     mara.click("Done");
-    assert_eq!(mara.take_clicks(), 8 + COLLEAGUES.len());
+    assert_eq!(mara.take_clicks(), 10 + COLLEAGUES.len());
     drop(mara);
 
     for (name, invitation) in COLLEAGUES.into_iter().zip(invitations) {
@@ -121,6 +122,7 @@ fn a_colleague_answers_after_a_holiday_corrects_a_level_and_need_not_come_back()
     let team = Team::offline();
     let mut mara = add_ben(&team);
     mara.sync_through_folder(&team.shared_folder());
+    mara.print_code();
     let invitation = mara.copy("Copy: Ben");
     drop(mara);
 
@@ -134,7 +136,8 @@ fn a_colleague_answers_after_a_holiday_corrects_a_level_and_need_not_come_back()
     let mistaken = counted(&ben, "Ben");
     ben.click("Change my answers");
     ben.choose_level(4);
-    ben.sees("Staffing");
+    ben.click("Send");
+    ben.sees("Your answers are in the shared folder");
     let mut ben = ben.return_after(0);
     ben.sees("Your answers are in the shared folder");
     let given = counted(&ben, "Ben");

@@ -59,6 +59,7 @@ pub(super) fn team_of_two() -> Team {
     let mut mara = team.start("Mara");
     start_with(&mut mara, "Ben");
     mara.click("Add 1 person");
+    mara.print_code();
 
     let invitation = mara.copy("Copy: Ben");
     mara.click("Done");

@@ -23,6 +23,7 @@ pub(super) fn add_ben(team: &Team) -> User {
 /// Mara invites Ben, and closes the window. Returns the text of the invitation.
 fn invite_ben(team: &Team) -> String {
     let mut mara = add_ben(team);
+    mara.print_code();
     let invitation = mara.copy("Copy: Ben");
     mara.click("Done");
     mara.agree_to_sync();
@@ -33,10 +34,13 @@ pub(super) fn reach_first_question(user: &mut User, invitation: &str, surname: &
     user.click("I was invited");
     user.paste(invitation);
     user.sees("Mara Okonjo asks for your view");
-    if !surname.is_empty() {
-        user.type_into("Your name", surname);
+    if surname.is_empty() {
+        user.click("I am Ben");
+    } else {
+        user.click("Someone else");
+        user.type_into("Your name", &format!("Ben{surname}"));
+        user.click("Join");
     }
-    user.click("Join and answer");
     user.sees("Staffing");
     assert!(user.take_clicks() <= 3);
     assert!(!user.read().contains("Collect"), "there is no sidebar");
@@ -101,15 +105,16 @@ fn the_letter_and_the_card_count_the_questions_of_a_job() {
     mara.type_into("Paste names and addresses", "Ben, CFO\nCleo");
     mara.give_names();
     mara.click("Add 2 people");
+    mara.print_code();
 
     let letter = mara.copy("Copy: Ben");
     drop(mara);
     let mut ben = team.start("Ben");
     ben.click("I was invited");
     ben.paste(&letter);
-    ben.sees("Join and answer");
+    ben.sees("I am Ben");
     let card = ben.read();
-    ben.click("Join and answer");
+    ben.click("I am Ben");
     ben.sees("All questions");
     let workload = format!("{} questions · about", ben.answer_all(2));
     for text in [letter, card] {

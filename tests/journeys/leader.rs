@@ -89,6 +89,15 @@ fn correct_the_title(mara: &mut User) {
     });
 }
 
+/// Adds the person in the dialog, and returns his invitation.
+fn invite_ben(mara: &mut User) -> String {
+    mara.click("Add 1 person");
+    mara.print_code();
+    let invitation = mara.copy("Copy: Ben");
+    mara.click("Done");
+    invitation
+}
+
 #[test]
 fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     let team = Team::online();
@@ -98,10 +107,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.click("Add people");
     mara.type_into("Paste names and addresses", "Ben");
     mara.give_names();
-    mara.click("Add 1 person");
-
-    let invitation = mara.copy("Copy: Ben");
-    mara.click("Done");
+    let invitation = invite_ben(&mut mara);
     mara.agree_to_sync();
     let mut clicks = mara.take_clicks();
     drop(mara);
@@ -151,7 +157,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 46);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 48);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
     // A part of the rise comes from a decision, so Home doesn't say “Up from”.

@@ -156,6 +156,7 @@ fn an_interviewee_who_is_invited_later_stays_one_person() {
     mara.sees("Ben already takes part without Muster");
     mara.click("Add 1 person");
     mara.click("Continue");
+    mara.print_code();
     mara.sees("Copy: Ben");
     let workspace = mara.workspace();
     let ben = workspace.members.values().find(|it| it.guest).unwrap().id;

@@ -67,7 +67,7 @@ impl Team {
         let mut user = self.start(name);
         user.click("I was invited");
         user.paste(invitation);
-        user.click("Join and answer");
+        user.click(&format!("I am {name}"));
         user.sees("All questions");
         user.take_clicks()
     }

@@ -14,10 +14,11 @@ fn invite(team: &Team) -> [String; 2] {
     mara.give_names();
     mara.sees("All questions assigned");
     mara.click("Add 2 people");
+    mara.print_code();
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy: {it}")));
     mara.click("Done");
     mara.agree_to_sync();
-    assert_eq!(mara.take_clicks(), 8);
+    assert_eq!(mara.take_clicks(), 10);
     invitations
 }
 
@@ -65,7 +66,7 @@ fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
         let mut colleague = team.start(name);
         colleague.click("I was invited");
         colleague.paste(&invitation);
-        colleague.click("Join and answer");
+        colleague.click(&format!("I am {name}"));
         assert_eq!(answer(&mut colleague, 2), share);
         colleague.sees("are both online. You can close this window.");
         assert_eq!(colleague.take_clicks(), 3);
@@ -126,4 +127,55 @@ fn a_dimension_that_is_left_without_people_is_marked_and_gets_another_person() {
     team.work_a_day();
     assert_eq!(COLLEAGUES.map(|it| answer(&mut team.start(it), 3)), [18, 10]);
     assert_eq!(sign(&team, 3, "Strategic"), 18);
+}
+
+#[test]
+fn someone_who_forgets_send_is_noticed_by_both_sides_and_can_still_change_his_mind() {
+    let team = Team::online();
+    let [invitation, _] = invite(&team);
+    team.accept("Ben", &invitation);
+    let mut ben = team.start("Ben");
+    ben.choose_level(1);
+    ben.click("Add a note or evidence");
+    ben.replace_text("Mara is out of her depth");
+    ben.answer_all(2);
+    ben.sees("Send my answers");
+    assert!(!crate::closing::closes(&mut ben.window));
+    ben.click("Close without sending");
+    drop(ben);
+    team.work_a_day();
+
+    let mut mara = team.start("Mara");
+    mara.sees("Answered, not sent");
+    mara.sees("18 of 18");
+    assert!(super::invited_colleague::lane_of(&mara, "Ben").answers.is_empty());
+    drop(mara);
+
+    let mut ben = team.start("Ben");
+    ben.sees("Your answers aren't sent yet");
+    ben.click("Change my answers");
+    ben.sees("Saved here");
+    assert!(ben.read().contains("out of her depth"));
+    ben.click("Add a note or evidence");
+    ben.replace_text("We need more people");
+    assert!(!crate::closing::closes(&mut ben.window));
+    ben.click("Send now");
+    ben.sees("Mara Okonjo has your answers");
+    assert!(crate::closing::closes(&mut ben.window));
+    drop(ben);
+
+    let mut mara = team.start("Mara");
+    mara.sees("Done · ");
+    let stored = format!(
+        "{:?}",
+        mara.window
+            .state()
+            .node_state()
+            .workspaces
+            .values()
+            .map(|it| &it.workspace.unredacted().reviews)
+            .collect::<Vec<_>>()
+    );
+    assert!(stored.contains("We need more people") && !stored.contains("out of her depth"));
+    assert_no_warnings();
 }

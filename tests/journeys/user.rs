@@ -225,6 +225,17 @@ impl User {
         self.click("Continue");
     }
 
+    /// Follows the blue buttons of the recovery code, and returns the code on the printed page.
+    pub(super) fn print_code(&mut self) -> String {
+        self.click("Print");
+        self.sees("Continue");
+        let page = std::fs::read_to_string(self.launched.try_recv().unwrap()).unwrap();
+        let code = crate::safety::shown_code(&self.window).unwrap();
+        assert!(page.contains(&code) && !page.contains("My organisation"));
+        self.click("Continue");
+        code
+    }
+
     /// Clicks a button that asks for a file, and chooses `file`.
     pub(super) fn choose_file(&mut self, button: &str, file: &Path) {
         self.choose_path(button, "File path", file);

@@ -179,6 +179,9 @@ def first_review():
         sees("Keep syncing after I close the window")
         picture("consent")
         click("Continue")
+        click("Copy")
+        sees("Continue")
+        click("Continue")
         for name in "Ben", "Cleo":
             click(f"Write email: {name}")
             eventually("the email", (PLACE / f"{name}.eml").exists)
@@ -188,7 +191,7 @@ def first_review():
         with laptop.window(PLACE / f"{name}.eml"):
             sees("Ana asks for your view")
             picture("invitation")
-            click("Join and answer")
+            click(f"I am {name}")
             answer_all(2)
             click("Send my answers")
             sees("You can close this window")

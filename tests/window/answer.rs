@@ -35,12 +35,12 @@ fn open_blind_review() -> (Harness<'static, App>, FakeNode) {
     open_answer_page(TestReview::begin(Secrecy::Blind, ReviewState::Open).node_state())
 }
 
-/// Presses “Done”, which the list of questions offers at any time.
+/// Presses “Done” or “Send”, which the list of questions offers at any time.
 pub(super) fn press_done(window: &mut Harness<'_, App>) {
-    if !shows(window, "Done") {
+    if !shows(window, "Done") && !shows(window, "Send") {
         press(window, "All questions");
     }
-    press(window, "Done");
+    press(window, if shows(window, "Send") { "Send" } else { "Done" });
 }
 
 /// Ends answering, even if questions are left.

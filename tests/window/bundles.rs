@@ -159,8 +159,8 @@ fn other_files_and_bundles_of_unknown_workspaces_are_refused_without_a_request()
     let (mut window, fake_node) = open_people_page();
     let (_folder, path) = write_bundle(fake_node::workspace_id(9));
     drop_file(&mut window, &path);
-    wait_for(&mut window, "This file is from an organisation that this device hasn't joined");
-    press(&mut window, "Close");
+    wait_for(&mut window, "This organisation isn't on this computer yet");
+    press(&mut window, "Cancel");
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("holiday.bundle");
     fs::write(&path, b"not ours").unwrap();

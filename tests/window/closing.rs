@@ -15,13 +15,13 @@ use super::{
 };
 
 /// Requests to close the window, as the desktop does. Returns whether it closes.
-fn closes(window: &mut Harness<'_, App>) -> bool {
+pub(crate) fn closes(window: &mut Harness<'_, App>) -> bool {
     let viewport = window.input_mut().viewports.entry(ViewportId::ROOT).or_default();
     viewport.events.push(ViewportEvent::Close);
     window.step();
     let commands = &window.output().viewport_output[&ViewportId::ROOT].commands;
     let is_cancelled = commands.contains(&ViewportCommand::CancelClose);
-    window.run();
+    window.run_ok();
     !is_cancelled
 }
 

@@ -137,7 +137,7 @@ fn the_progress_in_sealed_answers_is_hidden() {
     let (window, _) = open_page(test_review.node_state());
     assert_eq!(window.query_all_by_label("No answers yet").count(), 3);
     assert!(!shows_text(&window, " · 1 of "));
-    assert!(shows_text(&window, "Answered · not sent yet"));
+    assert!(shows_text(&window, "Answered, not sent"));
 }
 
 #[test]
@@ -488,6 +488,6 @@ fn answers_that_were_complete_before_the_first_colleague_joined_need_no_sending(
         let mut test_review = answer_everything(blind());
         super::silence::admit_jonas(&mut test_review, Timestamp(admitted));
         let (window, _) = open_page(test_review.node_state());
-        assert_eq!(shows_text(&window, "Answered · not sent yet"), is_unsent);
+        assert_eq!(shows_text(&window, "Answered, not sent"), is_unsent);
     }
 }

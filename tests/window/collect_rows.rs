@@ -316,6 +316,7 @@ fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
         let offline = |member: &muster_model::control::Member| {
             let peer = muster_sync::node::state::PeerDevice {
                 has_current_key: true,
+                unsent: [].into(),
                 member: member.id,
                 online: false,
                 last_seen: None,

@@ -423,6 +423,7 @@ pub(super) fn open_review(
             counted: Arc::default(),
             late: BTreeSet::new(),
             alarm: None,
+            drafts: None,
             notes: BTreeMap::new(),
         };
         (*id, lane)
@@ -467,6 +468,7 @@ pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState 
         let is_second = member.seniority == 1;
         let peer = PeerDevice {
             has_current_key: true,
+            unsent: BTreeMap::new(),
             member: member.id,
             online: is_second && mode != NetworkMode::Off,
             last_seen: (member.seniority < 3).then_some(Timestamp(NOW.0 - 3_600_000)),

@@ -149,7 +149,7 @@ fn a_colleague_joins_and_answers_through_a_folder_while_only_one_window_is_open(
 
     let mut window = open_invitation(&ben, home, &invitation);
 
-    press_anywhere(&mut window, "Join and answer");
+    press_anywhere(&mut window, "I am Ben");
     wait_for(&mut window, "All questions");
     drop(window);
     let mut window = open_offline(&ben);
@@ -164,6 +164,8 @@ fn a_colleague_joins_and_answers_through_a_folder_while_only_one_window_is_open(
     wait_for(&mut window, "All questions");
     press_key(&mut window, Key::Num3);
     wait_until(&mut window, is_saved);
+    super::answer::end_answering(&mut window);
+    wait_for_text(&mut window, "in the shared folder");
     drop(window);
 
     let mut window = open_offline(&mara);
@@ -184,7 +186,7 @@ fn a_request_in_the_folder_waits_for_an_owner_after_a_wrong_folder_was_refused()
 
     let ben = home.path().join("ben");
     let mut window = open_invitation(&ben, elsewhere.path(), &invitation);
-    press_anywhere(&mut window, "Join and answer");
+    press_anywhere(&mut window, "I am Ben");
     let choose = "Locate the folder";
     wait_for(&mut window, choose);
     choose_folder(&mut window, choose, elsewhere.path());

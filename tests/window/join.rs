@@ -93,7 +93,7 @@ fn a_ticket_that_is_opened_with_muster_leads_to_join() {
     let (sender, files) = std::sync::mpsc::sync_channel(1);
     sender.send(path).unwrap();
     window.state_mut().open_files(files);
-    wait_for(&mut window, "Your name");
+    wait_for(&mut window, "I am Tom");
     assert_eq!(window.state().state().screen, Screen::Join);
 }
 
@@ -105,7 +105,7 @@ fn one_card_leads_to_a_page_that_follows_the_request_until_the_admission() {
             && shows(&window, "Security at Northwind Hospitals")
     );
     assert_eq!(fake_node.requested(), NO_REQUESTS, "nobody is contacted yet");
-    press(&mut window, "Join");
+    press(&mut window, "I am Tom");
     fake_node.set_node_state(joining(|_, _| {}));
     reply::<Run<Join>>(&mut window, &fake_node, Ok(None));
     assert!(
@@ -150,7 +150,8 @@ fn another_name_than_the_invited_one_is_said_to_need_approval() {
     let (mut window, _) = open_card(other_workspace());
     let sentence = "The invitation is for Tom, so Mara Okafor has to accept you.";
     assert!(!shows(&window, sentence));
-    type_into(&mut window, "Your name", "asina");
+    press(&mut window, "Someone else");
+    type_into(&mut window, "Your name", "Tomasina");
     assert!(shows(&window, sentence));
 }
 
@@ -171,7 +172,7 @@ fn an_invalid_ticket_is_explained_without_a_request_to_the_node() {
         let (mut window, fake_node) = open_join_page(NodeState::default());
         type_into(&mut window, "Invitation", text);
         assert!(shows(&window, sentence), "{sentence}");
-        assert!(!shows(&window, "Your name"));
+        assert!(!shows(&window, "I am Tom"));
         assert_eq!(fake_node.requested(), NO_REQUESTS);
     }
 }
@@ -182,7 +183,7 @@ fn another_ticket_replaces_the_card_of_the_first() {
     press(&mut window, "Use another invitation");
     type_into(&mut window, "Invitation", "x");
     assert!(!shows_text(&window, "Northwind Hospitals"));
-    assert!(!shows(&window, "Join"));
+    assert!(!shows(&window, "I am Tom"));
 }
 
 #[test]
@@ -199,7 +200,7 @@ fn a_member_with_a_ticket_for_their_own_workspace_can_open_it() {
 fn a_member_can_join_by_keyboard_alone() {
     let (mut window, fake_node) = open_card(other_workspace());
 
-    tab_to(&mut window, "Join");
+    tab_to(&mut window, "I am Tom");
     press_key(&mut window, egui::Key::Enter);
     assert!(fake_node.requested()[0].contains("name: Some(\"Tom\")"));
 }

@@ -100,10 +100,7 @@ fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
 fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     press_anywhere(&mut window, "Use the recovery code");
-    assert!(
-        shows(&window, "Choose a backup file")
-            && shows(&window, "Choose a backup or shared folder")
-    );
+    assert!(shows(&window, "Choose a file") && shows(&window, "Choose a backup or shared folder"));
     restore_from_colleague(&mut window);
     let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
     let (workspace, mode) = (restored.id, muster_sync::format::address::NetworkMode::Off);

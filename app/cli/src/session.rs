@@ -143,8 +143,11 @@ impl ReviewContext {
 
     /// Returns the sentence that confirms that answers were saved, and says whether they count.
     pub(super) fn saved_notice(&self) -> String {
-        let Some(ended) = self.review.revealed else { return "Saved here".to_owned() };
-        if !self.workspace().counts_at_once(&self.review) {
+        let is_draft = self.guest.is_none() && self.workspace().keeps_drafts(&self.review);
+        let Some(ended) = self.review.revealed else {
+            return if is_draft { "Saved here until you send" } else { "Saved here" }.to_owned();
+        };
+        if is_draft || !self.workspace().counts_at_once(&self.review) {
             format!(
                 "Saved, but not counted: collecting in “{}” ended on {}. A facilitator can still accept it: `muster status` shows how",
                 self.review.title,

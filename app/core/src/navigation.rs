@@ -69,7 +69,9 @@ pub fn first_page(workspace: &Workspace, review: Option<&Review>) -> Screen {
             Screen::Answer
         }
         (UserPart::Leads, Some(_)) if is_open => Screen::Collect,
-        (UserPart::TakesPart, Some(_)) if is_open => Screen::Answer,
+        (UserPart::TakesPart, Some(review)) if is_open || workspace.has_drafts(review) => {
+            Screen::Answer
+        }
         (UserPart::Alone | UserPart::Leads | UserPart::TakesPart, Some(_)) => Screen::Result,
     }
 }
@@ -93,7 +95,7 @@ pub fn starts_on_home(workspace: &Workspace, today: Date) -> bool {
             && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
     };
     if UserPart::of(workspace) == UserPart::TakesPart
-        && workspace.current_review().is_some_and(|it| is_awaited(it))
+        && workspace.current_review().is_some_and(|it| is_awaited(it) || workspace.has_drafts(it))
     {
         return false;
     }

@@ -34,6 +34,7 @@ use data::{
 
 pub use attached::attach_dropped;
 pub use draft::AnswerDraft;
+pub use ending::{has_unsent_input, is_ready_to_send, send};
 
 /// Width of a question with its levels.
 const WIDTH: f32 = 760.0;
@@ -116,6 +117,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     }
     draw_page(ui, cx, page, question.as_ref());
     save_due_input(ui.ctx(), cx, now);
+    if cx.drafts.is_send_requested {
+        ending::finish(cx, now);
+    }
 }
 
 /// Prepares the draft for this frame, in which `question` may have replaced another one.
@@ -209,6 +213,7 @@ pub fn save_and_leave(cx: &mut PageContext<'_, AnswerDraft>) {
     let draft = &mut *cx.drafts;
     draft.is_at_end = false;
     draft.last_shown = None;
+    draft.is_send_requested &= draft.shown_review.is_none();
     // An interview ends with the page, so that nobody gives their own answers under another name.
     if draft.shown_review.take().is_some() && draft.guest.take().is_some() {
         cx.effects.push(Effect::ShowQuestion(None));

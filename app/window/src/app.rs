@@ -373,7 +373,7 @@ impl App {
             dropped_files::open_file(ui.ctx(), &mut cx, path);
         }
         shell::ui(ui, &mut cx, &mut self.palette_input);
-        self.close_guard.ui(ui);
+        self.close_guard.ui(ui, &mut cx.narrow(|it| &mut it.answer));
         dialog::return_focus(ui.ctx());
         focus::follow_next_pass(ui.ctx());
         self.store_drafts();

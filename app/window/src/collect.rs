@@ -20,7 +20,7 @@ use egui::Ui;
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::{UserPart, screen::Screen},
-    setup::silence::Silence,
+    setup::{folder, silence::Silence},
     text::{i18n::tr, refusal},
 };
 use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
@@ -191,6 +191,12 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPag
     {
         text::muted(ui, &format!("{}.", refusal::headline(&refused)));
     }
+    if synced.workspace.is_facilitating()
+        && let Some(sentence) = folder::unconfirmed_key(&synced.workspace, &synced.sync)
+    {
+        text::muted(ui, &sentence);
+    }
+    invite::draw_code_reminder(ui, cx, synced);
     questions::draw_left_out(ui, cx, page);
     answer_check::draw_notes(ui, &page.answer_check);
 }

@@ -121,11 +121,12 @@ pub fn save_foreign(ctx: &Context, name: &str, bytes: Vec<u8>) -> Task<PathBuf, 
 /// Saves a file like [`save_bytes`], if `check` accepts the chosen path.
 pub fn save_checked(
     ctx: &Context,
+    title: &'static str,
     name: &str,
     bytes: Vec<u8>,
     check: impl FnOnce(&Path) -> Result<(), String> + Send + 'static,
 ) -> Task<PathBuf, String> {
-    let wait_for_path = choose_save_path(ctx, name);
+    let wait_for_path = choose_path(ctx, title, PathKind::NewFile(name.to_owned()));
     Task::spawn(ctx.clone(), move || {
         wait_for_path().map(|path| check(&path).and_then(|()| write_file(&path, &bytes)))
     })

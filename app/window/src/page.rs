@@ -25,6 +25,7 @@ pub mod menus;
 pub mod names;
 pub mod packs;
 pub mod question_list;
+pub mod recovery_code;
 pub mod remedies;
 pub mod rights;
 pub mod use_case;

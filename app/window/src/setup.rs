@@ -7,7 +7,6 @@ pub mod frameworks;
 pub mod join;
 pub mod join_file;
 pub mod new_review;
-pub mod recovery_code;
 pub mod restore;
 pub mod safety;
 pub mod settings;

@@ -21,7 +21,7 @@ mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_core::{
-    collect::late,
+    collect::{delivery, late},
     navigation::screen::Screen,
     setup::silence::Silence,
     text::{explain, i18n::tr, labels, unfinished},
@@ -174,7 +174,14 @@ fn draw_missed_news(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let SyncedWorkspace { workspace, sync } = synced.as_ref();
     let panel =
         Panel::top("missed news").frame(Frame::new()).show_separator_line(false).resizable(false);
-    if cx.state.screen == Screen::Answer
+    if let Some(sentence) = delivery::describe_refusal(synced) {
+        // The page that follows Send says so itself.
+        if cx.state.screen == Screen::Answer
+            && (workspace.has_drafts(review) || cx.state.question.is_some())
+        {
+            panel.show(ui, |ui| feedback::notice(ui, &sentence, None));
+        }
+    } else if cx.state.screen == Screen::Answer
         && !cx.drafts.answer.is_interview()
         && let Some((sentence, intent)) = late::offer_late_answers(workspace, review)
     {

@@ -478,3 +478,5 @@ explain-rejected-not-closed = es geht nicht vom gültigen abgeschlossenen Ergebn
 explain-delivered-reply = { $who } hat die Antworten erhalten, die { $name } zu { $review } gesendet hat
 explain-mark-first = { $by } hat den Gast { $name } zu Muster eingeladen; das Gerät „{ $device }“ kam am { $day } hinzu
 explain-dated = { $event } (am { $day })
+explain-refusal-invitee-removed = die Einladung endete, als die Person entfernt wurde, die sie nutzte
+explain-refusal-invitation-outdated = die Einladung galt für einen Durchgang, der abgeschlossen ist

@@ -33,7 +33,7 @@ folder-how-to-add =
     Klicken Sie in Muster auf den Namen der Organisation, dann auf „{ $page }“ und „{ $button }“, und wählen Sie diesen Ordner. Das ist nur einmal nötig.
 folder-used-by = verwendet von { $names }
 folder-withdraw-access = Entziehen Sie { $removed } auch im Cloud-Dienst den Zugriff auf den Ordner „{ $name }“. Sonst bleibt lesbar, was Geräte schreiben, bevor sie den neuen Schlüssel erhalten.
-folder-key-unconfirmed = Den neuen Schlüssel haben noch nicht bestätigt: { $devices }. Bis er dort ankommt, kann ein entferntes Mitglied mit Zugriff auf den Ordner lesen, was sie schreiben.
+folder-key-unconfirmed = Die letzte Entfernung ist hier noch nicht bestätigt: { $devices }. Bis sie dort ankommt, kann die entfernte Person oder das Gerät noch erhalten, was von dort gesendet wird.
 folder-erasure-limits = Muster löscht den Inhalt auch aus seinen Ordnern. Kopien davon sowie Papierkorb und Versionsverlauf des Anbieters erreicht es nicht: Diese bitte selbst leeren.
 
 folder-file-skipped = { $file } wurde übersprungen: { $why }

@@ -30,16 +30,14 @@ safety-keychain-folder = Ordner: { $path }
 
 safety-title = Sicherung einrichten
 safety-about = Geht dieser Computer verloren, stellen Sie „{ $name }“ mit einer Sicherung und dem Wiederherstellungscode wieder her. Jede Organisation braucht ihre eigenen.
-safety-code-about = Mit diesem Wiederherstellungscode und einer Sicherung holen Sie „{ $name }“ zurück, falls der Computer verloren geht. Bewahren Sie beides getrennt auf, denn zusammen öffnet es die Antworten.
+safety-code-about = Sie brauchen ihn, wenn dieser Computer verloren geht. Bewahren Sie ihn anderswo auf: Sobald Sie ihn haben, vergisst Muster ihn.
 safety-code-confirm = Ich habe den Code
 safety-code-again = Noch einmal anzeigen
 safety-code-erased = Dieser Schritt löscht den Wiederherstellungscode von diesem Gerät.
 safety-code-unread = Der Code wird noch nicht angezeigt
 safety-code-print = Drucken
 safety-code-page-title = Muster: Wiederherstellungscode für „{ $name }“
-safety-code-page-about =
-    Starten Sie Muster auf dem neuen Computer, wählen Sie „Wiederherstellungscode nutzen“, geben Sie den Sicherungsordner an
-    und dann diesen Code ein. Bewahren Sie dieses Blatt sicher und getrennt von der Sicherung auf.
+safety-code-page-about = Starten Sie Muster auf dem neuen Computer, wählen Sie „Wiederherstellungscode nutzen“ und geben Sie diesen Code ein. Dazu brauchen Sie eine Datei aus Ihrem Team oder eine Sicherung. Bewahren Sie diese Seite sicher auf.
 safety-folder-title = Sicherungsordner
 safety-folder-about = Muster hält eine verschlüsselte Kopie aktuell: in einem Cloud-Ordner, auf einer Netzfreigabe oder einem anderen Datenträger.
 safety-folder-choose = Sicherungsordner wählen
@@ -89,3 +87,6 @@ safety-code-replace = Ersetzen
 safety-show-dispute = Konflikt der Leitung anzeigen
 safety-add-backup = Weitere Sicherung hinzufügen
 safety-code-once-more = Wiederherstellungscode nötig
+safety-code-save-title = Auf einem USB-Stick oder in der Cloud speichern
+safety-code-overdue = Ihr Wiederherstellungscode liegt bisher nur auf diesem Computer.
+safety-help-restore = Beim Wiederherstellen helfen

@@ -35,10 +35,10 @@ delivery-reply-file = Send it to { $name }. Only those who lead the review can r
 delivery-locate = Locate your team's shared folder, or send a file.
 delivery-no-relay = Muster can't reach { $name } from this network.
 delivery-background-keep = Keep syncing after I close the window
-delivery-background-means = Runs in the background and starts at login, for a month
+delivery-background-means = Runs in the background and starts at login, until a month after your last use
 delivery-background-refused = Muster can't sync in the background here
 delivery-background-passphrase = Organisations with a passphrase sync only while the window is open.
-delivery-background-question = Keep syncing after you close the window? Muster would run in the background and start at login, for a month.
+delivery-background-question = Keep syncing after you close the window? Muster would run in the background and start at login, until a month after your last use.
 delivery-background-yes = Keep syncing
 delivery-background-no = No, thanks
 delivery-background-use-email = Answers can still be sent by email.
@@ -66,10 +66,11 @@ delivery-long-ago = Last synced { $day }. If you were asked again, open the file
 delivery-late-work = { $n ->
         [one] One of your answers
        *[other] { $n } of your answers
-    } came too late for “{ $review }”.
+    } didn't arrive in time for “{ $review }”.
 delivery-late-work-use = Use in this review
 delivery-own-address = Your email address
 delivery-own-address-hint = Optional, for answers sent by email
 delivery-silent-invited = No answers from { $names } yet
 delivery-silent-invited-means = Your computers may not have been online together. Invite them again, and they can reply by email.
 delivery-never-reached = Muster has never reached { $name } directly.
+delivery-background-stays = Muster may still start at login

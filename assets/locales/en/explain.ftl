@@ -480,3 +480,5 @@ explain-rejected-not-closed = it doesn’t start from the finished result that c
 explain-delivered-reply = { $who } received the answers that { $name } sent for { $review }
 explain-mark-first = { $by } invited the guest { $name } to Muster; the device “{ $device }” joined on { $day }
 explain-dated = { $event } on { $day }
+explain-refusal-invitee-removed = the invitation ended when its holder was removed
+explain-refusal-invitation-outdated = the invitation was for a review that is finished

@@ -33,7 +33,7 @@ folder-how-to-add =
     In Muster, click the organisation's name, then “{ $page }” and “{ $button }”, and choose that folder. You do this only once.
 folder-used-by = used by { $names }
 folder-withdraw-access = In your cloud service, also withdraw access to the folder “{ $name }” from { $removed }. Otherwise what the other devices write stays readable there until they get the new key.
-folder-key-unconfirmed = The new key is not confirmed yet by: { $devices }. Until it arrives there, a removed member with access to the folder can read what they write.
+folder-key-unconfirmed = Not known to have the latest removal: { $devices }. Until it arrives there, the removed person or device may still receive what they send.
 folder-erasure-limits = Muster also deletes the content from its folders. It can't reach copies, or your provider's bin and version history: clear those yourself.
 
 folder-file-skipped = Skipped { $file }: { $why }

@@ -30,16 +30,14 @@ safety-keychain-folder = Folder: { $path }
 
 safety-title = Set up a backup
 safety-about = If this computer is lost, a backup and the recovery code restore “{ $name }”. Each organisation needs its own.
-safety-code-about = If this computer is lost, this recovery code and a backup restore “{ $name }”. Keep the two apart: together they open the answers.
+safety-code-about = You'll need it if you lose this computer. Keep it somewhere else: once you have it, Muster forgets it.
 safety-code-confirm = I have the code
 safety-code-again = Show it again
 safety-code-erased = This step erases the recovery code from this device.
 safety-code-unread = The code isn't shown yet
 safety-code-print = Print
 safety-code-page-title = Muster recovery code for “{ $name }”
-safety-code-page-about =
-    On a new computer, start Muster, choose “Use the recovery code”, select the backup folder and enter this code. Keep this
-    page in a safe place, apart from the backup.
+safety-code-page-about = On a new computer, start Muster, choose “Use the recovery code” and enter this code. You also need a file from a colleague, or a backup. Keep this page in a safe place.
 safety-folder-title = Backup folder
 safety-folder-about = Muster keeps an encrypted copy in a cloud folder, on a network share or on another disk.
 safety-folder-choose = Choose a backup folder
@@ -91,3 +89,6 @@ safety-code-replace = Replace
 safety-show-dispute = Show the owners' conflict
 safety-add-backup = Add another backup
 safety-code-once-more = Recovery code needed
+safety-code-save-title = Save on a USB stick or in a cloud drive
+safety-code-overdue = Your recovery code is still only on this computer.
+safety-help-restore = Help a colleague restore

@@ -66,6 +66,14 @@ pub struct Invite {
     pub by: MemberId,
 }
 
+/// Reason why an invitation can't be used any more, even with a facilitator's consent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum InvitationEnd {
+    Withdrawn,
+    HolderRemoved,
+    ReviewFinished,
+}
+
 /// A device waiting for an owner's decision.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JoinRequest {

@@ -106,6 +106,56 @@ impl AnswerFreeText {
         texts
     }
 
+    /// Returns the texts that are no part of the current answers in `lane`.
+    pub fn replaced_texts(&self, lane: Lane<'_>) -> Vec<&TextContent> {
+        let answers = self.answers(lane);
+        let subjects: BTreeSet<&Subject> =
+            self.streams.iter().flat_map(|it| it.iter()).map(|it| &it.content.subject).collect();
+        let mut replaced = Vec::new();
+        for subject in subjects {
+            let Subject::Answer(question, field) = subject else { continue };
+            let values = answers
+                .get(question)
+                .into_iter()
+                .flat_map(|it| it.conflicting_values.iter().chain([&it.now]));
+            let given: Vec<&Answer> = values.filter_map(|it| it.answer.as_deref()).collect();
+            let mut current = self.current(question, *field, &|_| true);
+            // A removed reason or piece of evidence has no later version.
+            if *field != AnswerField::Note
+                && given.iter().all(|it| field_text(it, *field).is_none())
+            {
+                current.clear();
+            }
+            let mut earlier = self.versions(question, *field);
+            // A text arrives before its level.
+            if earlier.iter().filter_map(|it| it.content.level).any(|it| !lane.0.has_edits(&[it])) {
+                continue;
+            }
+            earlier.retain(|it| !current.contains(it) && !is_confidential(it));
+            replaced.extend(earlier.iter().map(|it| &it.content));
+        }
+        replaced
+    }
+
+    /// Returns a copy of each current text of `lane`, which replaces all versions of its field.
+    pub fn copies_of_current(&self, lane: Lane<'_>) -> Vec<TextContent> {
+        let outdated = self.replaced_texts(lane);
+        let mut copies = Vec::new();
+        for text in self.streams.iter().flat_map(|it| it.iter()).map(|it| &it.content) {
+            if let Subject::Answer(question, field) = &text.subject
+                && !outdated.contains(&text)
+            {
+                let replaces = self.versions(question, *field).iter().map(|it| it.id).collect();
+                copies.push(TextContent {
+                    number: text.number.saturating_add(1),
+                    replaces,
+                    ..text.clone()
+                });
+            }
+        }
+        copies
+    }
+
     /// Returns the answer to `question` that counts in `lane`, with its free text.
     pub fn answer(&self, lane: Lane<'_>, question: &NodeId) -> Option<Answer> {
         let mut state = lane.answer(question)?;
@@ -256,6 +306,14 @@ impl AnswerFreeText {
             ..*version
         }
     }
+}
+
+/// Returns whether a field of `answer` is stored as one of `texts`.
+pub(crate) fn has_any_text(answer: &Answer, texts: &BTreeSet<String>) -> bool {
+    FIELDS
+        .iter()
+        .filter_map(|it| field_text(answer, *it))
+        .any(|it| !it.is_empty() && texts.contains(&it))
 }
 
 /// Returns the text that stores a field; `None` if the answer has no such field, or this device can't read it.

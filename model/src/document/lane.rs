@@ -231,3 +231,18 @@ where
     let value = Value::deserialize(from)?;
     Ok(serde_json::from_value(value).unwrap_or_default())
 }
+
+/// Serialises an answer as a lane stores it, with the keys of its files.
+pub(crate) mod stored {
+    use muster_scoring::answer::Answer;
+    use serde::{Deserialize as _, Deserializer, Serializer, de::Error as _};
+
+    pub(crate) fn serialize<S: Serializer>(answer: &Answer, to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_str(&super::store_answer(Some(answer)))
+    }
+
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Answer, D::Error> {
+        super::read_answer(&String::deserialize(from)?)
+            .ok_or_else(|| D::Error::custom("not an answer"))
+    }
+}

@@ -82,7 +82,7 @@ impl Workspace {
         self.may(Permission::Answer(review, guest))?;
         let review = self.review(review)?;
         let lane = review.lanes.get(&self.respondent(guest)?);
-        let has_late = lane.is_some_and(|it| !it.late.is_empty());
+        let has_late = lane.is_some_and(|it| !it.late.is_empty() || it.drafts.is_some());
         let is_recorded = self.counts_at_once(review)
             && lane.is_some_and(|lane| lane.submitted.is_none() && !lane.answers.is_empty());
         let has_effect = review.state == ReviewState::Open || has_late || is_recorded;

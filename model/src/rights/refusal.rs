@@ -6,8 +6,11 @@ use muster_base::{ids::NodeId, time::Date};
 use muster_scoring::answer::{check::AnswerError, setting::supported::SettingError};
 
 use crate::{
-    content::action::PlanError, control::fold::RejectReason, document::InvalidEdit,
-    rights::Permission, snapshot::warning::EnvelopeFlaw,
+    content::action::PlanError,
+    control::{InvitationEnd, fold::RejectReason},
+    document::InvalidEdit,
+    rights::Permission,
+    snapshot::warning::EnvelopeFlaw,
 };
 
 /// Longest name, in characters.
@@ -104,6 +107,7 @@ pub enum Refusal {
     OtherDevice,
     /// The device has no join request that waits for a decision.
     NotWaiting,
+    InvitationEnded(InvitationEnd),
     FileUnnamed,
     NoAnswerToProve,
     HereAlready,

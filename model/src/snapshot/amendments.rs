@@ -33,7 +33,9 @@ impl Workspace {
     pub fn late_remedy(&self, review: &Review, member: MemberId) -> Option<LateRemedy> {
         let is_submitted = review.late_submissions.contains(&member);
         let is_present = self.members.get(&member).is_some_and(|it| it.removed.is_none());
-        let has_late = review.lanes.get(&member).is_some_and(|it| !it.late.is_empty());
+        let has_late = review.lanes.get(&member).is_some_and(|it| {
+            !it.late.is_empty() || it.drafts.is_some() && review.revealed.is_some()
+        });
         if !review.can_be_amended() || !(is_submitted || has_late && is_present) {
             return None;
         }

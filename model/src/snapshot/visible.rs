@@ -286,6 +286,16 @@ impl QuestionHistory {
         if seen.reviews.get(&review).is_none_or(|it| it.withheld.is_some()) {
             self.lanes.retain(|(member, _)| seen.me == Some(*member));
         }
+        for (member, answers) in &mut self.lanes {
+            if seen.me == Some(*member) || seen.may_record_for(*member) {
+                continue;
+            }
+            // Others see the answer that counts, and a late one that may take its place.
+            let late = answers.pop_if(|it| it.is_late);
+            answers.retain(|it| it.counts && it.value.answer.is_some());
+            answers.extend(late);
+        }
+        self.lanes.retain(|(_, it)| !it.is_empty());
         self
     }
 }

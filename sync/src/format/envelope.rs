@@ -37,6 +37,7 @@ use crate::format::{
 
 mod bytes;
 pub(crate) mod compression;
+pub(crate) mod draft;
 pub mod edit_list;
 pub(crate) mod unsent;
 

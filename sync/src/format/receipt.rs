@@ -162,6 +162,9 @@ pub struct Receipt {
     /// The format that the device writes.
     #[serde(default = "implied_format")]
     pub format: u8,
+    /// The number of answers in each review in which the device's user has begun, and has sent nothing.
+    #[serde(default)]
+    pub unsent: BTreeMap<ReviewId, usize>,
 }
 
 impl Receipt {
@@ -177,8 +180,17 @@ impl Receipt {
         let fingerprints =
             reviews.filter_map(|it| Some((it.id, it.shared_fingerprint()?.to_owned()))).collect();
         let device = signer.device_id();
-        Self { device, written, key, holdings, fingerprints, signature: Vec::new(), format: FORMAT }
-            .with_signature(signer, snapshot.id)
+        Self {
+            device,
+            written,
+            key,
+            holdings,
+            fingerprints,
+            signature: Vec::new(),
+            format: FORMAT,
+            unsent: snapshot.unsent_counts(),
+        }
+        .with_signature(signer, snapshot.id)
     }
 
     fn with_signature(self, signer: &Signer, workspace: WorkspaceId) -> Self {
@@ -213,6 +225,9 @@ impl Receipt {
         let mut content = content.unwrap_or_default();
         if self.format != implied_format() {
             content.push(self.format);
+        }
+        if !self.unsent.is_empty() {
+            content.extend(postcard::to_stdvec(&self.unsent).unwrap_or_default());
         }
         *blake3::hash(&content).as_bytes()
     }
@@ -290,6 +305,7 @@ mod tests {
             fingerprints: Fingerprints::new(),
             signature: Vec::new(),
             format: FORMAT,
+            unsent: BTreeMap::new(),
         }
     }
 

@@ -70,7 +70,6 @@ use crate::{
         engine::{
             files::FileInput, peers::PeerInput, session::SessionInput, wire::DisconnectReason,
         },
-        net::JoinRateLimiter,
     },
 };
 
@@ -124,7 +123,7 @@ pub(super) struct OpenWorkspace {
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
     last_link: LinkId,
-    join_limiter: JoinRateLimiter,
+
     /// Records that aren't stored yet.
     unstored_records: ReceivedRecords,
     /// Whether something may have changed that isn't processed yet.
@@ -173,7 +172,7 @@ impl OpenWorkspace {
         let addresses: Vec<DeviceAddress> = local_values::read_value(&mut replica, ADDRESSES)?;
         let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
         let introduction = local_values::read_value(&mut replica, INTRODUCTION)?;
-        let workspace = Arc::new(replica.snapshot());
+        let workspace = Arc::new(replica.snapshot_with_drafts());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
         let synced = SyncedWorkspace {
             workspace: Visible::for_user(Arc::clone(&workspace)),
@@ -190,7 +189,7 @@ impl OpenWorkspace {
             network: None,
             links: BTreeMap::new(),
             last_link: 0,
-            join_limiter: JoinRateLimiter::default(),
+
             unstored_records: ReceivedRecords::new(),
             has_changed: false,
             pending_replies: PendingReplies::default(),
@@ -516,7 +515,8 @@ impl OpenWorkspace {
     fn file_availability(&self) -> BTreeMap<FileId, FileAvailability> {
         let endpoints = self.member_endpoints();
         let device = |link: LinkId| endpoints.get(&self.links.get(&link)?.endpoint).copied();
-        let availability = self.files.referenced_files().keys().map(|id| {
+        let files = self.files.referenced_files().keys().chain(self.files.files_of_drafts().keys());
+        let availability = files.map(|id| {
             let online_holders = self.files.holders(*id).filter_map(device).collect();
             (*id, FileAvailability { status: self.files.file_status(*id), online_holders })
         });

@@ -15,6 +15,7 @@ use muster_base::{
     version::OtherFormat,
 };
 use muster_model::{
+    control::ReviewState,
     rights::Permission,
     snapshot::{Review, visible::Visible},
 };
@@ -118,6 +119,11 @@ pub struct SyncedWorkspace {
 }
 
 impl SyncedWorkspace {
+    /// Returns the number of changes and drafts that would be lost with this device.
+    pub fn work_only_here(&self) -> usize {
+        self.sync.only_here.saturating_add(self.workspace.draft_count())
+    }
+
     /// Returns whether the user is asked how to sync before they invite the first other device.
     pub fn needs_sync_choice(&self) -> bool {
         self.sync.switches.direct.is_none()
@@ -246,6 +252,17 @@ pub struct SyncState {
 }
 
 impl SyncState {
+    /// Returns the number of answers that wait on a device of `member`, if they have sent none in `review`.
+    pub fn unsent_count(&self, review: &Review, member: MemberId) -> usize {
+        if review.state == ReviewState::Closed
+            || review.lanes.get(&member).is_some_and(|it| it.submitted.is_some())
+        {
+            return 0;
+        }
+        let devices = self.peers.values().filter(|it| it.member == member);
+        devices.filter_map(|it| it.unsent.get(&review.id).copied()).max().unwrap_or(0)
+    }
+
     /// Returns whether so many envelopes are [incoming](Self::incoming) that the user should see the progress.
     pub fn is_catching_up(&self) -> bool {
         self.incoming >= 500
@@ -349,6 +366,8 @@ pub struct PeerDevice {
     /// Whether it is known to have the key that replaced an earlier one after a removal. Until it has, a removed
     /// member with access to the shared folder can read what it writes.
     pub has_current_key: bool,
+    /// The number of answers that its user hasn't sent, by review.
+    pub unsent: BTreeMap<ReviewId, usize>,
     /// Transport while it is connected.
     pub transport: Option<Transport>,
     /// Set if it wrote another format at the last contact. The older of the two devices receives nothing until it is updated.

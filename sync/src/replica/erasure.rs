@@ -16,7 +16,10 @@ mod backups;
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{DeviceId, EnvelopeId, FileId, MemberId, StreamId};
-use muster_model::control::fold::{ControlState, ErasureOrder, WithdrawnTexts};
+use muster_model::control::{
+    fold::{ControlState, ErasureOrder, WithdrawnTexts},
+    op::Role,
+};
 
 use super::{DerivedState, PAGE, Replica};
 use crate::{
@@ -29,7 +32,7 @@ use crate::{
 };
 
 /// Name of a local value that is `[1]` while the log's file may still contain erased content.
-const WIPE_PENDING: &str = "wipe-pending";
+pub(super) const WIPE_PENDING: &str = "wipe-pending";
 
 /// Name of a local value that lists the files which erased free text referred to. An old bundle may bring them again.
 const ERASED_FILES: &str = "erased-files";
@@ -233,21 +236,23 @@ impl Replica {
     fn has_content_to_erase(&self) -> bool {
         let DerivedState { erasures, unsent, .. } = &self.state;
         !erasures.hidden.is_empty()
+            || !self.erased_drafts().is_empty()
             || erasures.ordered.streams.iter().any(|it| unsent.has_stream(*it))
     }
 
     /// Searches the log for envelopes with erased content, and replaces them by bare ones. Deletes unsent edits
-    /// with such content.
+    /// and drafts with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
         self.read_all_reviews()?;
-        let mut files = self.files_of_erased_text()?;
+        let mut files = self.stored_erased_files()?;
         let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
         let texts = self.state.views.received_texts();
         let erased = texts
             .filter(|(id, it)| erasures.is_hidden(id) || erasures.erases_stream(&it.stream.id()));
         files.extend(erased.flat_map(|(_, it)| it.files()));
         let files = postcard::to_stdvec(&files).unwrap_or_default();
-        let unsent = self.state.unsent.ids_in(|it| erasures.erases_stream(it));
+        let mut unsent = self.state.unsent.ids_in(|it| erasures.erases_stream(it));
+        unsent.extend(self.erased_drafts());
         let mut bare = Vec::new();
         let mut page = self.store.records_after(0, PAGE)?;
         while let Some(last) = page.last() {
@@ -315,7 +320,22 @@ impl Replica {
     }
 
     /// Returns the attached files of erased free text.
+    ///
+    /// A respondent's order can overtake the text that replaces the erased one and names the same files. There are none until then.
     pub fn files_of_erased_text(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
+        let control = self.control();
+        let mut orders =
+            control.log.iter().filter(|it| control.erasure_orders.contains_key(&it.op));
+        if orders.any(|it| {
+            control.role_of(&it.device) == Some(Role::Respondent)
+                && self.state.device_logs.has_gap(it.device)
+        }) {
+            return Ok(BTreeSet::new());
+        }
+        self.stored_erased_files()
+    }
+
+    fn stored_erased_files(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
         Ok(self
             .store
             .read_local_value(ERASED_FILES)?

@@ -106,6 +106,9 @@ impl Replica {
         if control.devices.contains_key(&request.card.device) {
             return Ok(JoinAnswer::Admitted { genesis: self.genesis_record()? });
         }
+        if let Some(end) = control.invitation_end(invite.id, now) {
+            return refuse_edit(Refusal::InvitationEnded(end));
+        }
         let is_new =
             control.is_new_request(invite.id, request.card.device).map_err(Refusal::from)?;
         if control.admits_unasked(self.identity.device_id(), invite.id, &request.name, now) {

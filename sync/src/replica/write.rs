@@ -8,6 +8,7 @@
 pub(super) mod amendments;
 mod continuation;
 mod dossier;
+pub(super) mod drafts;
 pub(super) mod founding;
 pub(super) mod free_text;
 mod guest_batches;
@@ -113,6 +114,16 @@ impl Replica {
 
     /// Writes several edits like [`Self::commit_edit`], in one transaction. Each sees the effects of those before it.
     pub fn commit_edits(&mut self, edits: Vec<Edit>, now: Timestamp) -> WriteResult {
+        self.commit_unless(edits, now, |_, _| Ok(false))
+    }
+
+    /// Writes those of `edits` that `is_taken` doesn't take, in the same transaction.
+    fn commit_unless(
+        &mut self,
+        edits: Vec<Edit>,
+        now: Timestamp,
+        is_taken: impl Fn(&mut Self, &Edit) -> Result<bool, WriteError>,
+    ) -> WriteResult {
         self.new_recovery_code = None;
         self.in_transaction(|it| {
             let mut envelopes = Vec::new();
@@ -124,6 +135,9 @@ impl Replica {
                 }
                 if !matches!(edit, Edit::ChooseSide(_)) {
                     it.require_chosen_side()?;
+                }
+                if is_taken(it, &edit)? {
+                    continue;
                 }
                 let judged = judged_review(&edit);
                 envelopes.extend(it.write_with_similar(edit, &mut edits, now)?);
@@ -227,9 +241,10 @@ impl Replica {
             Edit::Assign { review, member, add, remove } => {
                 self.write_assignment(Op::Assign { review, member, add, remove }, now)
             }
-            Edit::Submit(review) => {
-                self.write_in_lane(review, None, now, |it| it.write_submission(review, now))
-            }
+            Edit::Submit(review) => self.write_in_lane(review, None, now, |it| {
+                it.send_drafts(review, now)?;
+                it.write_submission(review, now)
+            }),
             Edit::Reveal(review) => self.write_reveal(review, now),
             Edit::AcceptLate { review, member } => self.accept_late(review, member, now),
             Edit::CloseReview(review) => self.close_review(review, now),

@@ -100,6 +100,23 @@ impl FileStore {
         Self { folder }
     }
 
+    /// Returns the store beside this one for the files of drafts, which no other device gets.
+    pub(crate) fn for_drafts(&self) -> Self {
+        Self::new(self.folder.with_extension("drafts"))
+    }
+
+    /// Moves a file here from the store for drafts, if it is there.
+    pub(crate) fn take_from_drafts(&self, id: FileId) -> Result<(), FileError> {
+        let draft = self.for_drafts().file_path(id);
+        if draft.exists() {
+            folder::make_private(&self.folder)?;
+            // Another process may do the same.
+            disk::rename(&draft, self.file_path(id)).or_else(folder::ignore_missing)?;
+            folder::sync_folder(&self.file_path(id))?;
+        }
+        Ok(())
+    }
+
     fn file_path(&self, id: FileId) -> PathBuf {
         self.folder.join(id.to_string())
     }

@@ -20,6 +20,7 @@ use std::{
 
 use muster_base::ids::{FileId, MemberId};
 use muster_model::snapshot::Workspace;
+use muster_scoring::answer::evidence::FileRef;
 
 pub use self::references::FileReference;
 use self::references::FileReferences;
@@ -112,8 +113,36 @@ impl WorkspaceFiles {
     /// Updates the list of files that answers refer to, and requests missing ones.
     pub fn update_references(&mut self, workspace: &Workspace) {
         if self.references.update_references(workspace) {
+            self.release_sent_files(workspace.me);
             self.request_missing();
         }
+    }
+
+    /// Moves the files of drafts that `me` has sent to the others.
+    fn release_sent_files(&mut self, me: Option<MemberId>) {
+        let own = self.referenced_files().iter().filter(|(_, it)| Some(it.member) == me);
+        let missing: Vec<FileId> =
+            own.map(|(id, _)| *id).filter(|id| !self.local_files.contains_key(id)).collect();
+        for id in missing {
+            if let Err(err) = self.file_store.take_from_drafts(id) {
+                self.handle_write_error(err);
+            } else if let Ok(piece_hashes) = self.file_store.piece_hashes(id) {
+                self.file_arrived(id, piece_hashes.file_size());
+            }
+        }
+    }
+
+    /// Deletes the files that were attached to a draft and removed from it.
+    pub fn delete_unused_draft_files(&self) -> Result<(), FileError> {
+        let is_used = |id: &FileId| {
+            self.files_of_drafts().contains_key(id) || self.referenced_files().contains_key(id)
+        };
+        self.file_store.for_drafts().delete_others(&is_used)
+    }
+
+    /// Returns the files that only the user's drafts refer to.
+    pub fn files_of_drafts(&self) -> &BTreeMap<FileId, FileRef> {
+        &self.references.of_drafts
     }
 
     /// Reads the list of local files again, because another process may have added some.
@@ -139,7 +168,7 @@ impl WorkspaceFiles {
 
     /// Returns the status without reading the disk. An unknown file is [`FileStatus::Missing`].
     pub fn file_status(&self, id: FileId) -> FileStatus {
-        if self.local_files.contains_key(&id) {
+        if self.local_files.contains_key(&id) || self.files_of_drafts().contains_key(&id) {
             return FileStatus::Here;
         }
         let download = self.exchange.downloads().find(|(it, ..)| *it == id);
@@ -168,14 +197,40 @@ impl WorkspaceFiles {
         plain: &[u8],
         key: &ContentKey,
     ) -> Result<FileId, FileError> {
+        let (id, size) = self.seal_into(&self.file_store, member, plain, key)?;
+        self.file_arrived(id, size);
+        Ok(id)
+    }
+
+    /// Stores a file like [`Self::attach_file`], but offers it to others only once a sent answer refers to it.
+    pub fn attach_to_draft(
+        &self,
+        member: MemberId,
+        plain: &[u8],
+        key: &ContentKey,
+    ) -> Result<FileId, FileError> {
+        self.seal_into(&self.file_store.for_drafts(), member, plain, key).map(|(id, _)| id)
+    }
+
+    fn seal_into(
+        &self,
+        store: &FileStore,
+        member: MemberId,
+        plain: &[u8],
+        key: &ContentKey,
+    ) -> Result<(FileId, u64), FileError> {
         let sealed = seal_file(plain, key)?;
         let (id, piece_hashes) = PieceHashes::from_sealed(&sealed).ok_or(FileError::TooLarge)?;
-        if self.used_storage(member).saturating_add(piece_hashes.file_size()) > QUOTA {
+        let used = self
+            .files_of_drafts()
+            .values()
+            .map(|it| it.size)
+            .fold(self.used_storage(member), u64::saturating_add);
+        if used.saturating_add(piece_hashes.file_size()) > QUOTA {
             return Err(FileError::OverQuota);
         }
-        self.file_store.store_file(id, &piece_hashes, &sealed)?;
-        self.file_arrived(id, piece_hashes.file_size());
-        Ok(id)
+        store.store_file(id, &piece_hashes, &sealed)?;
+        Ok((id, piece_hashes.file_size()))
     }
 
     /// Deletes a file whose answer could not be saved, unless another answer refers to it.
@@ -184,6 +239,7 @@ impl WorkspaceFiles {
             return Ok(());
         }
         self.local_files.remove(&id);
+        self.file_store.for_drafts().delete_file(id)?;
         self.file_store.delete_file(id)
     }
 
@@ -214,8 +270,10 @@ impl WorkspaceFiles {
 
     /// Decrypts a local file. A damaged one is requested again.
     pub fn read_file(&mut self, id: FileId, key: &ContentKey) -> Result<Vec<u8>, FileError> {
-        let content = self.file_store.piece_hashes(id).and_then(|piece_hashes| {
-            open_file(&piece_hashes, key, |n| self.file_store.read_piece(id, &piece_hashes, n))
+        let drafts = self.file_store.for_drafts();
+        let store = if self.local_files.contains_key(&id) { &self.file_store } else { &drafts };
+        let content = store.piece_hashes(id).and_then(|piece_hashes| {
+            open_file(&piece_hashes, key, |n| store.read_piece(id, &piece_hashes, n))
         });
         self.refetch_if_damaged(id, content)
     }

@@ -6,7 +6,7 @@
 //! [`NetworkMode::Loopback`] on this machine.
 
 mod connection;
-mod join_rate_limiter;
+
 mod lan_discovery;
 mod listener;
 mod network_policy;
@@ -38,7 +38,6 @@ use tokio::{
 use self::{connection::connection_error, listener::AccessList, protocol::Protocol};
 pub use self::{
     connection::{ConnectionPath, ConnectionReceiver, ConnectionSender, PeerConnection},
-    join_rate_limiter::JoinRateLimiter,
     lan_discovery::service_name,
     listener::IncomingConnection,
     network_policy::{NetworkPolicy, public_relays},

@@ -130,6 +130,7 @@ fn before_the_reveal_other_answers_are_hidden_from_members_who_still_have_to_ans
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     ben.ok(&["answer", QUESTION, "2", "--evidence", "walnut-biscuit"]);
+    ben.ok(&["--offline", "send", "--yes"]);
     ana.sync_with(ben);
     let commands: [&[&str]; 4] = [
         &["result"],

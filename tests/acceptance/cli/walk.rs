@@ -31,10 +31,10 @@ fn run(device: &Device, folder: &Path, args: &[&str]) -> String {
             promise::for_user(&device.snapshot().workspace, &device.review(), None).unwrap();
         remarks = remarks.replace(&format!("{promise}\n"), "");
     }
-    assert!(
-        output.status.success() && remarks.lines().all(|it| it.starts_with("Next: ")),
-        "{args:?}: {remarks}"
-    );
+    // Without a terminal, it only mentions the recovery code.
+    let is_expected =
+        |line: &str| line.starts_with("Next: ") || line.starts_with("Your recovery code");
+    assert!(output.status.success() && remarks.lines().all(is_expected), "{args:?}: {remarks}");
     String::from_utf8(output.stdout).unwrap()
 }
 

@@ -104,7 +104,8 @@ fn answers_by_file_are_saved_then_sent_then_delivered() {
     assert!(ana.json(&["member", "list"])["members"][1]["last_seen"].is_number());
 
     let changed = ben.run(&["answer", QUESTION, "3"]);
-    assert!(changed.err.contains("Send your answers to Ana:"), "{changed:?}");
+    assert!(changed.err.contains("`muster send`"), "{changed:?}");
+    assert!(ben.ok(&["send"]).contains("Send your answers to Ana:"));
     assert_eq!(state(&ben), "saved");
     assert!(!answer_and_submit(&ana).contains("Send"));
     assert_eq!(state(&ana), "delivered");

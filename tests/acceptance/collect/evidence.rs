@@ -25,6 +25,9 @@ pub(crate) fn attach(device: &Device, name: &str, bytes: &[u8]) -> String {
     device.ok(&["--offline", "answer", QUESTION, "--evidence", path.to_str().unwrap()]);
     fs::remove_file(path).unwrap();
     let (review, me) = (device.review(), device.snapshot().workspace.me.unwrap());
+    if review.lanes[&me].drafts.is_some() {
+        device.ok(&["--offline", "send"]);
+    }
     review.lanes[&me].files().filter(|it| it.name == name).last().unwrap().id.to_string()
 }
 
@@ -229,7 +232,7 @@ fn evidence_can_be_added_listed_and_removed_and_invalid_commands_change_nothing(
 }
 
 #[test]
-fn after_the_reveal_evidence_added_or_removed_late_is_marked() {
+fn after_the_reveal_added_evidence_is_marked_as_late_and_removed_evidence_is_erased() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     ben.ok(&["--offline", "answer", QUESTION, "4", "--evidence", "list of December"]);
@@ -239,14 +242,12 @@ fn after_the_reveal_evidence_added_or_removed_late_is_marked() {
     ben.sync_with(ana);
     ben.remove_evidence(QUESTION, None);
     ben.ok(&["--offline", "answer", QUESTION, "--evidence", "https://example.org/new"]);
+    ben.ok(&["--offline", "send"]);
     ben.sync_with(ana);
     for device in [ana, ben] {
         let listing = device.ok(&["discuss", QUESTION]);
-        for part in
-            ["stands\n    Evidence: list of December", "too late to count\n    Evidence: https:"]
-        {
-            assert!(listing.contains(part), "{listing}");
-        }
+        assert!(listing.contains("stands") && !listing.contains("list of December"), "{listing}");
+        assert!(listing.contains("too late to count\n    Evidence: https:"), "{listing}");
     }
 }
 

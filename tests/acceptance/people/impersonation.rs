@@ -93,6 +93,7 @@ fn taking_back_all_answers_of_another_member_is_named_in_the_record() {
     ana.ok(&["member", "edit", "Ben", "--dimensions", "none"]);
     for question in ["S1", "S2"] {
         spare.ok(&["answer", question, "--clear"]);
+        spare.ok(&["--offline", "send", "--yes"]);
     }
     spare.sync_with(ana);
     ana.ok(&["review", "end", "--yes"]);

@@ -118,7 +118,10 @@ fn joining_after_the_review_was_closed_is_reported_to_both_sides() {
     let OfflineDevices { ana, ben, .. } = &devices;
     let request = devices.request(ben, &devices.ticket(&["Ben", "--dimensions", "all"]), "Ben");
     ana.ok(&["answer", "S2", "3"]);
+    ana.ok(&["review", "end", "--yes"]);
+    assert_eq!(ana.run(&["member", "accept", &request]).code, 3);
     ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["member", "accept", "Ben"]);
     let accepted = ana.run(&["member", "accept", "--yes", &request]);
     assert!(accepted.err.contains("Ben joined after the review was finished"), "{accepted:?}");
     let joined = ben.ok(&["import", &devices.file("Ben.muster-bundle")]);
@@ -175,12 +178,12 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     // Cem's device doesn't know of the removal.
     let refused = cem.run(&["--offline", "join", &devices.ticket(&["Cem"])]);
     assert!(refused.code == 1 && refused.err.contains("muster org delete"), "{refused:?}");
-    // No further device gets in unasked with the revoked ticket.
+    // No further device gets in with the revoked ticket.
     let late = devices.request(&devices.device("late"), &revoked, "Late");
     for device in [ana, fay] {
         send_bundle(ana, fay);
         let refused = device.run(&["member", "accept", &late]);
-        assert!(refused.code == 3 && refused.err.contains("was withdrawn"), "{refused:?}");
+        assert!(refused.code == 1 && refused.err.contains("was withdrawn"), "{refused:?}");
     }
 }
 
@@ -235,7 +238,7 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
         writeln!(output, "{} {headline}", result.code).unwrap();
     }
     expect![[r"
-        3 muster: Cleo: Asks to join as a respondent. The invitation for Cleo was withdrawn.
+        1 muster: The request to join was not accepted: the invitation was withdrawn.
         1 muster: There is no such organisation on this device.
         1 muster: There is no such organisation on this device.
         1 muster: The file was not made for this device.
@@ -341,6 +344,6 @@ fn both_sides_learn_that_an_invitation_is_old_even_if_the_next_review_is_open() 
     ana.ok(&["answer", "S2", "3"]);
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "Next"]);
-    let accepted = ana.ok(&["member", "accept", &file, "--yes"]);
-    assert!(accepted.contains("came too late"), "{accepted}");
+    let refused = ana.run(&["member", "accept", &file, "--yes"]);
+    assert!(refused.code == 1 && refused.err.contains("a review that is finished"), "{refused:?}");
 }

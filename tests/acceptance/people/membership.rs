@@ -94,6 +94,7 @@ fn a_member_who_lost_all_devices_can_return_and_read_earlier_answers() {
     let online = ben.serve();
     phone.run_online(&["join", &ticket, "--me", "Ben", "--device", "phone"]);
     phone.ok(&["answer", QUESTION, "2", "--note", "on the phone"]);
+    phone.ok(&["--offline", "send", "--yes"]);
     phone.sync_to(&online);
     drop(online);
     ana.sync_with(ben);
@@ -104,6 +105,7 @@ fn a_member_who_lost_all_devices_can_return_and_read_earlier_answers() {
     ben.ok(&["member", "remove", "--device", "phone", "--yes"]);
     ana.sync_with(ben);
     phone.ok(&["answer", QUESTION, "5", "--note", "by the thief"]);
+    phone.ok(&["--offline", "send", "--yes"]);
     let online = ana.serve();
     run_online_with_input(&phone, "", &["sync", "--to", &online.address]);
     drop(online);
@@ -131,6 +133,7 @@ fn a_member_who_lost_all_devices_can_return_and_read_earlier_answers() {
     let answer = new_laptop.ok(&["answer", QUESTION]);
     assert!(answer.contains("on the phone") && !answer.contains("another device"), "{answer}");
     new_laptop.ok(&["answer", QUESTION, "3", "--note", "on the new one"]);
+    new_laptop.ok(&["--offline", "send", "--yes"]);
     ana.sync_with(&new_laptop);
     assert!(can_read(ana, "on the new one"));
 }

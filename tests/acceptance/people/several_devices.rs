@@ -52,7 +52,9 @@ fn corrections_on_two_devices_both_count_and_a_conflict_is_reported() {
     // laptop     1       2
     // phone          5   4
     answer_all(ben, &[("S1", "1"), ("S3", "2")]);
+    ben.ok(&["--offline", "send"]);
     answer_all(&phone, &[("S2", "5"), ("S3", "4")]);
+    phone.ok(&["--offline", "send"]);
     ben.sync_with(ana);
     phone.sync_with(ana);
 
@@ -136,12 +138,15 @@ fn concurrent_answers_on_an_old_and_a_new_laptop_are_shown_as_a_conflict() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     answer_all(ben, &[("S2", "3")]);
+    ben.ok(&["--offline", "send"]);
     ben.sync_with(ana);
     let ticket = ana.invite(&["Ben"]);
     let laptop = Device::new(ben.dir.with_file_name("laptop"));
     rejoin(ana, &laptop, &ticket);
     answer_all(ben, &[("S1", "2")]);
     answer_all(&laptop, &[("S1", "4")]);
+    ben.ok(&["--offline", "send"]);
+    laptop.ok(&["--offline", "send"]);
     ben.sync_with(ana);
     sync_twice(&[ben, &laptop], ana);
     ben.sync_with(ana);

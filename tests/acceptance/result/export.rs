@@ -58,6 +58,7 @@ fn secret_answers_and_their_result_are_not_exported() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, cleo, .. } = &team;
     cleo.ok(&["--offline", "answer", "staffing.capacity", "5"]);
+    cleo.ok(&["--offline", "send", "--yes"]);
     ben.sync_with(cleo);
     ana.sync_with(cleo);
     let answers = |review: &Value| review["questions"]["staffing.capacity"]["answers"].clone();

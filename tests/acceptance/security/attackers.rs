@@ -131,7 +131,11 @@ impl TestNode {
         let option = framework.scale_of(question).unwrap().options[0].id.clone();
         let answer = Answer { note: note.to_owned(), ..Answer::new(AnswerValue::Option(option)) };
         let answers = vec![(question.id.clone(), Some(answer))];
-        assert!(!self.edit(Edit::Answer { review, answers }).await.is_empty());
+        let mut written = self.edit(Edit::Answer { review, answers }).await;
+        if snapshot.keeps_drafts(&snapshot.reviews[&review]) {
+            written = self.edit(Edit::Submit(review)).await;
+        }
+        assert!(!written.is_empty());
     }
 
     /// Checks that the log is intact and that nothing forged is shown.
@@ -279,15 +283,15 @@ async fn a_stranger_can_neither_connect_nor_learn_anything_nor_send_unlimited_re
         let Some(JoinAnswer::Refused(why)) = JoinAnswer::parse(&reply) else { panic!("{reply:?}") };
         assert!(!why.contains("Harbour") && !why.contains("Ana"), "{why}");
     }
-    // The connection is closed after three invalid requests of any kind.
+
     let mut answered = 0;
-    for _ in 0..6 {
+    for _ in 0..130 {
         answered += usize::from(net.ask_to_join(&ana_address, vec![7; 100]).await.is_ok());
     }
     assert_eq!(answered, 0, "nonsense is not answered");
     let ticket = Ticket::new(scene.workspace, [8; 16]);
     let late = net.ask_to_join(&ana_address, join_request(&ticket, &me).to_bytes()).await;
-    assert_eq!(late.unwrap_err().to_string(), "the other device hung up: not now");
+    assert!(JoinAnswer::parse(&late.unwrap()).is_some(), "nonsense locks nobody out");
     assert_eq!(scene.ana.snapshot(), before, "nothing changed");
     scene.check_unharmed().await;
 }

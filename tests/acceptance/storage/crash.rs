@@ -110,6 +110,36 @@ fn saved_answers_survive_kills_at_any_moment() {
     println!("{} answers reported as saved, {runs} kills: nothing lost", reported.len());
 }
 
+#[test]
+fn drafts_survive_kills_and_a_damaged_file() {
+    crate::support::answering::obey_order();
+    let team = Team::new(&["--blind"]);
+    let ben = team.ana.member("Ben");
+    let notes = || -> BTreeSet<String> {
+        let review = team.ben.review();
+        review.lanes[&ben]
+            .answers
+            .values()
+            .map(|it| it.now.answer.as_ref().unwrap().note.clone())
+            .collect()
+    };
+    let mut rng = SeededRng::new(12);
+    for run in 0..4 {
+        let reported = answer_until_killed(&team.ben, run * 1_000, 5, &mut rng);
+        let saved = notes();
+        // The device goes round the questions, so earlier drafts may be replaced.
+        assert!(
+            reported.iter().rev().take(20).all(|it| saved.contains(&format!("number {it}"))),
+            "{reported:?}: {saved:?}"
+        );
+    }
+    let before = notes();
+    let mut bytes = fs::read(team.ben.log()).unwrap();
+    bytes[..200].fill(0xff);
+    fs::write(team.ben.log(), bytes).unwrap();
+    assert_eq!(notes(), before);
+}
+
 /// Part of the log that survives the damage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ReadableRecords {

@@ -160,7 +160,7 @@ fn a_waiting_request_leads_to_no_step_in_another_organisation() {
 }
 
 #[test]
-fn answers_to_a_withdrawn_invitation_wait_and_go_with_the_next_one() {
+fn answers_to_a_withdrawn_invitation_are_refused_and_go_with_the_next_one() {
     let shared = SharedWorkspace::new();
     let (ana, fay) = (&shared.ana, shared.device("fay"));
     let join = |ticket: String| {
@@ -173,7 +173,8 @@ fn answers_to_a_withdrawn_invitation_wait_and_go_with_the_next_one() {
     fay.ok(&["answer", "S2", "2", "--note", "two vacancies"]);
     fay.ok(&["send"]);
     assert!(!knows_note(ana, "two vacancies"));
-    assert!(ana.run(&["resolve"]).out.contains("for Fay was withdrawn"));
+    assert_eq!(ana.ok(&["resolve"]), "Nothing is waiting.\n");
+    assert!(fay.ok(&["status"]).contains("was withdrawn"));
     join(ana.ok(&["invite", "Fay", "--out=-"]));
     assert_eq!(state(), "sent");
     assert!(knows_note(ana, "two vacancies"));
@@ -258,11 +259,8 @@ fn a_folder_that_is_missing_or_can_not_be_written_is_reported_and_caught_up_late
 
     // Even a command that fails writes at its end.
     assert_eq!(ben.run(&["answer", "no-such-question", "1"]).code, 2);
-    assert!(
-        ["the first", "while it was gone", "while it was read-only"]
-            .iter()
-            .all(|it| knows_note(ana, it))
-    );
+    // An envelope opens only after all earlier ones of its author.
+    assert!(knows_note(ana, "while it was read-only"));
     ben.ok(&["folder", "remove", &shared.folder]);
     let before = shared.files();
     ben.ok(&["answer", "S2", "4"]);

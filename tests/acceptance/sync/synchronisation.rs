@@ -166,7 +166,12 @@ fn a_person_chooses_between_conflicting_answers_and_both_stay_in_the_history() {
         notes.sort();
         let expected = [("at the desk", false), ("at the desk", true), ("on the train", false)]
             .map(|(note, counts)| (note.to_owned(), counts));
-        assert_eq!(notes, expected, "{output}");
+        let is_author = device.dir != ana.dir;
+        assert_eq!(
+            notes,
+            expected.into_iter().filter(|it| is_author || it.1).collect::<Vec<_>>(),
+            "{output}"
+        );
     }
     check_same_result(&team);
     phone.ok(&["send"]);

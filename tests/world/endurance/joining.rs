@@ -90,6 +90,15 @@ struct Person {
     promised: Option<usize>,
 }
 
+impl Person {
+    /// Returns the invitation that they have opened, unless it was withdrawn.
+    fn valid_letter(&self) -> Option<&Letter> {
+        self.opened
+            .as_ref()
+            .filter(|opened| self.letters.iter().any(|it| it.ticket == opened.ticket))
+    }
+}
+
 struct Team {
     root: TempDir,
     rng: SeededRng,
@@ -180,6 +189,9 @@ impl Team {
                     .find(|it| it.is_open() && it.name == person.name)
                 {
                     lead.commit(Edit::RevokeInvite(it.id)).await;
+                    // What was on its way with it is refused, so the person needs another invitation.
+                    person.letters.retain(|letter| letter.ticket.invite_id() != it.id);
+                    person.promised = None;
                 }
                 self.check_lead(&lead.workspace(), person);
                 lead.stop().await;
@@ -208,6 +220,9 @@ impl Team {
 
     /// Lets `person` open any of their invitations, and submit the next level.
     async fn answer(&mut self, person: &mut Person) {
+        if person.letters.is_empty() {
+            return;
+        }
         let (device, (question, levels)) = (Device::start(&person.home).await, question());
         if person.opened.is_none() || device.synced().sync.joining.is_some() {
             let letter = self.rng.one_of(&person.letters).unwrap().clone();
@@ -228,9 +243,7 @@ impl Team {
                     answers: vec![(question, Some(answer.clone()))],
                 })
                 .await;
-            if person.submitted.is_none() {
-                device.commit(Edit::Submit(self.review)).await;
-            }
+            device.commit(Edit::Submit(self.review)).await;
             person.submitted = Some(level);
         }
         self.believe_status(device, person).await;
@@ -247,7 +260,7 @@ impl Team {
     }
 
     async fn send_file(&self, person: &mut Person, to: &std::path::Path) {
-        let Some(letter) = &person.opened else { return };
+        let Some(letter) = person.valid_letter() else { return };
         let (device, lead) = (Device::start(&person.home).await, Device::start(to).await);
         device.submit_if_unsent(self.review).await;
         if lead.workspace().invites.contains_key(&letter.ticket.invite_id())
@@ -262,7 +275,7 @@ impl Team {
 
     /// Has `person` and their inviter online together, if that laptop is still in use.
     async fn connect(&self, person: &mut Person) {
-        if person.opened.as_ref().is_none_or(|it| it.host != self.leads[0]) {
+        if person.valid_letter().is_none_or(|it| it.host != self.leads[0]) {
             return;
         }
         let device = Device::start(&person.home).await;

@@ -23,7 +23,7 @@ use crate::{
 /// changed. `muster agree` records what the group decides.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
-    /// Show every answer to this question, replaced and agreed ones too
+    /// Show everyone's answer to this question, and the agreed ones
     question: Option<String>,
     /// Also list questions that need no decision
     #[arg(long, conflicts_with = "question")]

@@ -26,13 +26,14 @@ use crate::{
     session::CliSession,
     shared::{
         invitation::{RoleArgument, find_dimensions, read_ticket},
-        network,
+        network, safety,
     },
 };
 
 /// Invite a person, for the first time or again
 ///
-/// Send the file to that person only. They can answer right away, whether or not you are online.
+/// Send the file to that person only. They can answer right away, whether or not you are online. Members can see all results.
+/// The invitation ends when you withdraw it, remove the person or finish the review.
 ///
 /// A member, guest or former member of that name gets a new device and keeps their answers. You compare six words before you accept it.
 #[derive(Debug, clap::Args)]
@@ -102,6 +103,7 @@ pub(super) async fn run(
     // Otherwise a valid invitation could be made whose ticket is lost.
     file.map_or(Ok(()), |it| check_replaceable(it, workspace, &terms.name))?;
     prepare_network(session, &synced, args.yes.into(), out).await?;
+    safety::hand_over_code(session, &synced, out).await?;
     for mut ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
         ticket.reply_to = ProfileText::Email.read(session.data_dir()).unwrap_or_default();
         hand_out(&ticket, file, out)?;

@@ -14,7 +14,10 @@ use muster_core::{
     use_case::{CaseContext, UseCase as _},
 };
 use muster_model::rights::refusal::Refusal;
-use muster_sync::node::{clock, command::CommandError};
+use muster_sync::{
+    format::ticket::TicketHeading,
+    node::{clock, command::CommandError},
+};
 use muster_system::{cloud::CloudSearch, local_time};
 
 use crate::{
@@ -38,7 +41,7 @@ pub(crate) struct Args {
     /// File with the invitation, the invitation itself, or - for standard input
     #[arg(value_name = "FILE")]
     ticket: String,
-    /// Your name, as others see it [default: the invited name]
+    /// Your name, as others see it [default: Muster asks; in a script, the invited name]
     #[arg(long, value_name = "NAME")]
     me: Option<String>,
     /// Name of this device [default: the name of this computer]
@@ -54,9 +57,14 @@ pub(super) async fn run(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    let ticket = read_ticket(&args.ticket)?;
+    let name = match args.me {
+        None if out.can_ask() => ask_who(&ticket.heading, out)?,
+        given => given,
+    };
     let case = Join {
-        ticket: read_ticket(&args.ticket)?,
-        name: args.me,
+        ticket,
+        name,
         device: args.device.unwrap_or_else(device_name),
         folder: args.folder,
         places: CloudSearch::of_this_user(),
@@ -104,6 +112,22 @@ pub(super) async fn run(
         ))?;
     }
     out.json(outcome)
+}
+
+/// Asks whether the user is the invited person, and returns their name if they aren't.
+fn ask_who(heading: &TicketHeading, out: &mut CliOutput) -> Result<Option<String>, Failure> {
+    let TicketHeading { invitee, inviter, .. } = heading;
+    let typed = out.ask(format!("Are you {invitee}? [yes/no]"))?;
+    if matches!(typed.to_lowercase().as_str(), "y" | "yes") {
+        Ok(None)
+    } else if heading.is_known {
+        Err(Failure::failed(
+            format!("This invitation works only for {invitee}"),
+            format!("Ask {inviter} for your own"),
+        ))
+    } else {
+        out.ask("Your name:").map(Some)
+    }
 }
 
 /// Explains how to join as a new device if `failure` says that this device was removed or is a member already. Returns

@@ -1,7 +1,11 @@
 //! `muster status`.
 
 use muster_core::{
-    collect::status::{RespondentStatus, ReviewStatus},
+    collect::{
+        delivery::describe_refusal,
+        late::offer_late_answers,
+        status::{RespondentStatus, ReviewStatus},
+    },
     people::{assignment::LeftOut, members},
     text::{explain, labels},
 };
@@ -111,6 +115,11 @@ fn person_row(person: &RespondentStatus<'_>) -> Vec<String> {
     if person.removed {
         remarks.push("removed".to_owned());
     }
+    if person.has_unsent {
+        remarks.push(
+            if person.submitted.is_some() { "changes not sent" } else { "not sent" }.to_owned(),
+        );
+    }
     if person.conflicts > 0 {
         remarks.push(format!(
             "two answers to {}",
@@ -133,7 +142,15 @@ fn print_remarks(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let (workspace, framework, review) = (context.workspace(), &context.framework, &context.review);
-    out.lines(delivery::describe(&context.synced, review, session.background()))?;
+    out.lines(
+        delivery::describe(&context.synced, review, session.background())
+            .or_else(|| describe_refusal(&context.synced)),
+    )?;
+    if let Some((sentence, _)) = offer_late_answers(workspace, review) {
+        out.line(format!(
+            "{sentence} `muster answer QUESTION --confirm` uses one in this review."
+        ))?;
+    }
     out.lines(delivery::describe_silence(&context.synced, review))?;
     let overdue = context.plan_view().overdue().count();
     if overdue > 0 {

@@ -115,6 +115,9 @@ fn while_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep
             return Some(step("send", "passes your answers on for discussion"));
         }
     }
+    if workspace.has_drafts(review) {
+        return Some(step("send", "passes your changes on"));
+    }
     if workspace.is_alone() {
         return after_collecting(context, last);
     }

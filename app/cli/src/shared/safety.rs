@@ -1,15 +1,20 @@
 //! Backup and key of a workspace: findings with their commands, and the steps that are taken once.
 
-use std::sync::Arc;
+use std::{path::Path, sync::Arc};
 
-use muster_core::setup::safety::{SafetyFinding, WorkspaceSafety};
+use muster_core::{
+    setup::safety::{SafetyFinding, WorkspaceSafety, check_code_file, is_code_overdue},
+    tr,
+};
 use muster_sync::{
+    format::keys::identity::RecoverySecret,
     node::state::{SafetyStep, SyncedWorkspace},
     transport::folder::FolderKind,
 };
 use muster_system::{data_location::DataLocation, keychain};
 
 use crate::{
+    arguments::files::{self, Overwrite},
     output::{CliOutput, end_sentence, failure::Failure},
     session::CliSession,
 };
@@ -87,6 +92,9 @@ pub(crate) fn print_status(
         return Ok(());
     }
     let safety = WorkspaceSafety { synced, location: &DataLocation::of(session.data_dir()) };
+    if is_code_overdue(synced) {
+        remind_of_code(out)?;
+    }
     safety.status().iter().try_for_each(|it| out.line(describe(it, safety)))
 }
 
@@ -115,4 +123,64 @@ pub(crate) async fn take_due_steps(
         }
     }
     Ok(())
+}
+
+fn remind_of_code(out: &mut CliOutput) -> Result<(), Failure> {
+    out.note(format!("{} {GET_CODE}.", tr!("safety-code-overdue")))
+}
+
+/// Shows the recovery code while only this device has it. A script gets a reminder instead, because its output may be logged.
+pub(crate) async fn hand_over_code(
+    session: &CliSession,
+    synced: &SyncedWorkspace,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let workspace = &synced.workspace;
+    let Some(code) = session.node().kept_recovery_code(workspace.id).await?.map(|it| it.to_text())
+    else {
+        return Ok(());
+    };
+    if !out.can_ask() {
+        return remind_of_code(out);
+    }
+    out.note(format!("Your recovery code:\n  {code}\n{}", tr!("safety-code-about")))?;
+    loop {
+        let typed = out.ask("Type “done” once you have it, or the path of a file on a USB stick or in a cloud drive. Enter skips:")?;
+        let file = Path::new(&typed);
+        if typed.is_empty() {
+            return remind_of_code(out);
+        } else if file.components().count() > 1 {
+            check_code_path(session, synced, file)?;
+            write_code_file(file, &code, &workspace.name, out)?;
+            break;
+        } else if typed.eq_ignore_ascii_case("done") {
+            break;
+        }
+    }
+    Ok(session.node().erase_recovery_code(workspace.id).await?)
+}
+
+/// Refuses an existing file, and one beside the data that the recovery code opens.
+pub(crate) fn check_code_path(
+    session: &CliSession,
+    synced: &SyncedWorkspace,
+    file: &Path,
+) -> Result<(), Failure> {
+    let folders = synced.sync.folders.iter().map(|it| it.path.as_path());
+    check_code_file(file, folders.chain([session.data_dir()])).map_err(Failure::Failed)?;
+    files::check_can_write(file, Overwrite::Never)
+}
+
+pub(crate) fn write_code_file(
+    file: &Path,
+    code: &str,
+    organisation: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    files::write_file(
+        file,
+        RecoverySecret::file_text(code, organisation).as_bytes(),
+        Overwrite::Never,
+    )?;
+    out.line(format!("The recovery code is in {}. Keep it off this computer.", file.display()))
 }

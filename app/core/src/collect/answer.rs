@@ -15,6 +15,7 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
+use super::late::offer_late_answers;
 use crate::{
     people::marked_devices,
     text::{i18n::tr, labels},
@@ -33,7 +34,7 @@ pub struct AnswerView<'a> {
     pub last_time: Option<LastAnswer>,
 }
 
-/// The answer of the previous review.
+/// The answer of the previous review, or the user's own that didn't arrive in time for it.
 #[derive(Debug, Serialize)]
 pub struct LastAnswer {
     pub answer: Answer,
@@ -84,12 +85,19 @@ impl<'a> AskedQuestion<'a> {
             }
         }
         let previous = self.workspace.previous_answer(self.review, member, question);
+        let missed = offer_late_answers(self.workspace, self.review)
+            .filter(|_| self.workspace.me == Some(member));
+        let missed =
+            missed.and_then(|(_, it)| it.answers.into_iter().find(|(id, _)| id == question)?.1);
         AnswerView {
             question,
             conflict: values.len() > 1 && self.review.state == ReviewState::Open,
             values,
             note: lane.and_then(|it| it.notes.get(question)),
-            last_time: previous.map(|it| LastAnswer { answer: it.answer, question: it.change }),
+            last_time: match missed {
+                Some(answer) => Some(LastAnswer { answer, question: QuestionChange::Same }),
+                None => previous.map(|it| LastAnswer { answer: it.answer, question: it.change }),
+            },
         }
     }
 

@@ -97,7 +97,9 @@ pub fn describe_delivery(
     let SyncedWorkspace { workspace, sync } = synced;
     let Delivery { facilitator, stage } = *sync.deliveries.get(&review.id)?;
     let me = workspace.own_member().filter(|it| it.id != facilitator)?;
-    if let Some(status) = describe_obstacle(synced, stage) {
+    if let Some(status) =
+        describe_unsent_changes(synced, review).or_else(|| describe_obstacle(synced, stage))
+    {
         return Some(status);
     }
     let name = &labels::member_name(workspace, facilitator);
@@ -151,6 +153,22 @@ pub fn describe_delivery(
             status(tr!("delivery-delivered", name = name), describe_remainder(review, name), None)
         }
     }
+}
+
+/// Says that this device's request to join was refused, for a user who is still answering.
+pub fn describe_refusal(synced: &SyncedWorkspace) -> Option<String> {
+    synced.sync.joining.as_ref()?.refusal.as_ref()?;
+    describe_joining(synced).map(|it| it.to_line())
+}
+
+fn describe_unsent_changes(synced: &SyncedWorkspace, review: &Review) -> Option<AnswerStatus> {
+    (synced.workspace.has_drafts(review) && describe_refusal(synced).is_none()).then(|| {
+        AnswerStatus {
+            headline: tr!("answer-changes-unsent").to_owned(),
+            sentence: tr!("answer-changes-unsent-means").to_owned(),
+            email: None,
+        }
+    })
 }
 
 /// Returns the reason why a running Muster is unlikely to deliver the user's answers to `facilitator`, if there is one.

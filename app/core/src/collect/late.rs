@@ -241,7 +241,7 @@ pub fn late_decisions(workspace: &Workspace, review: &Review) -> Vec<String> {
     review.dossier.late.iter().map(|it| formatter.describe_late(it)).collect()
 }
 
-/// Offers the user's answers that came too late for the previous review, for the questions that are still open in `review`.
+/// Offers the user's answers that were sent too late for the previous review or not at all, for the questions that are still open in `review`.
 /// Returns the sentence and the intent.
 pub fn offer_late_answers(
     workspace: &Workspace,
@@ -249,14 +249,17 @@ pub fn offer_late_answers(
 ) -> Option<(String, RecordAnswers)> {
     let me = workspace.me?;
     let before = workspace.review_before(review)?;
-    let late = &before.lanes.get(&me)?.late;
-    if review.state != ReviewState::Open || before.state != ReviewState::Closed || late.is_empty() {
+    let lane = before.lanes.get(&me)?;
+    let missed: BTreeSet<&NodeId> =
+        lane.drafts.iter().flat_map(|it| &it.questions).chain(&lane.late).collect();
+    if review.state != ReviewState::Open || before.state != ReviewState::Closed || missed.is_empty()
+    {
         return None;
     }
     let earlier_framework = workspace.framework_of(before)?;
     let mut answers = Vec::new();
     for question in review.questions_of(workspace.framework_of(review)?, me) {
-        if late.contains(&question.id)
+        if missed.contains(&question.id)
             && earlier_framework.node(&question.id) == Some(question)
             && review.answer_of(me, &question.id).is_none()
             && let Some(answer) = before.answer_of(me, &question.id)

@@ -17,6 +17,11 @@ pub fn describe(secrecy: Secrecy) -> String {
     format!("{readers} {}", tr!("ask-promise-reports"))
 }
 
+/// Returns the promise to a respondent whose answers stay on their device until they send them.
+pub fn describe_with_drafts(secrecy: Secrecy) -> String {
+    format!("{} {}", tr!("ask-promise-drafts"), describe(secrecy))
+}
+
 /// Returns the promise to the user, or the one that they read out to `guest`. There is none in a closed review, or for
 /// a user who works alone and so chooses all readers.
 pub fn for_user(workspace: &Workspace, review: &Review, guest: Option<MemberId>) -> Option<String> {
@@ -28,7 +33,13 @@ pub fn for_user(workspace: &Workspace, review: &Review, guest: Option<MemberId>)
         ReviewState::Revealed => Secrecy::Open,
         ReviewState::Closed => return None,
     };
-    let Some(guest) = guest else { return Some(describe(secrecy)) };
+    let Some(guest) = guest else {
+        return Some(if workspace.keeps_drafts(review) {
+            describe_with_drafts(secrecy)
+        } else {
+            describe(secrecy)
+        });
+    };
     let promise = describe_interview();
     Some(tr!("ask-promise-tell", name = labels::member_name(workspace, guest), promise = promise))
 }
@@ -48,11 +59,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_promise_has_two_sentences_and_says_that_replaced_levels_stay_readable() {
+    fn every_promise_has_two_sentences() {
         let written = [Secrecy::Open, Secrecy::Blind].map(describe);
         for promise in written.into_iter().chain([describe_interview()]) {
             assert_eq!(promise.matches('.').count(), 2, "{promise}");
-            assert!(promise.contains("even replaced ones"), "{promise}");
         }
     }
 }

@@ -87,7 +87,7 @@ impl<'a> ReviewStatus<'a> {
         now: Timestamp,
     ) -> Self {
         let workspace = &synced.workspace;
-        let person = |lane| RespondentStatus::new(workspace, framework, review, lane);
+        let person = |lane| RespondentStatus::new(synced, framework, review, lane);
         let mut people: Vec<_> = review.lanes.values().map(person).collect();
         people.sort_by_key(|it| workspace.members.get(&it.member).map(|it| it.seniority));
         Self {
@@ -118,6 +118,8 @@ pub struct RespondentStatus<'a> {
     /// `None` if it isn't visible here. Without an assignment, all their answers count.
     pub answered: Option<usize>,
     pub submitted: Option<Timestamp>,
+    /// Whether they are known to have answers that they haven't sent.
+    pub has_unsent: bool,
     /// Number of questions with two answers.
     pub conflicts: usize,
     /// Questions that were answered too late to count.
@@ -127,16 +129,19 @@ pub struct RespondentStatus<'a> {
 
 impl<'a> RespondentStatus<'a> {
     fn new(
-        workspace: &Workspace,
+        synced: &SyncedWorkspace,
         framework: &Framework,
         review: &Review,
         lane: &'a LaneView,
     ) -> Self {
+        let workspace = &synced.workspace;
         let member = lane.member;
         let Progress { mut answered, total } = review.progress_of(framework, member);
         if total == 0 {
             answered = lane.answers.values().filter(|it| it.now.answer.is_some()).count();
         }
+        let unsent = synced.sync.unsent_count(review, member);
+        answered = answered.max(unsent);
         Self {
             member,
             name: labels::lane_name(workspace, review, member),
@@ -146,6 +151,8 @@ impl<'a> RespondentStatus<'a> {
             assigned: total,
             answered: workspace.shows_progress(review, lane).then_some(answered),
             submitted: lane.submitted.as_ref().map(|(at, _)| *at),
+            has_unsent: lane.drafts.is_some()
+                || unsent > 0 && workspace.shows_progress(review, lane),
             conflicts: lane.counted.values().filter(|it| it.is_conflict()).count(),
             late: &lane.late,
             alarm: lane.alarm.map(describe_alarm),

@@ -21,7 +21,7 @@ pub struct InvitationCard {
     /// The number of questions, their time and the due date; `None` if there are no questions before the admission.
     pub workload: Option<String>,
     /// Two sentences about the readers of the answers; may be empty.
-    pub promise: &'static str,
+    pub promise: String,
     /// The same in full.
     pub full_promise: String,
     /// Sentences about questions that open later, and about the relay and the folder that joining uses; may be empty.
@@ -43,11 +43,15 @@ impl InvitationCard {
             origin: tr!("join-origin", name = &ticket.heading.workspace),
             workload: ticket.answerable_questionnaire().and_then(describe_workload),
             promise: match secrecy {
-                Some(Secrecy::Blind) => tr!("join-promise-blind"),
-                Some(Secrecy::Open) => tr!("join-promise-open"),
-                None => "",
+                Some(Secrecy::Blind) => tr!("join-promise-blind", name = &ticket.heading.inviter),
+                Some(Secrecy::Open) => tr!("join-promise-open", name = &ticket.heading.inviter),
+                None => String::new(),
             },
-            full_promise: secrecy.map(promise::describe).unwrap_or_default(),
+            full_promise: match secrecy {
+                Some(Secrecy::Blind) => promise::describe_with_drafts(Secrecy::Blind),
+                Some(Secrecy::Open) => promise::describe(Secrecy::Open),
+                None => String::new(),
+            },
             ways: describe_other_edition(ticket)
                 .into_iter()
                 .chain(describe_relay(ticket))

@@ -122,9 +122,8 @@ pub fn advise_withdrawing_access(sync: &SyncState, removed: &str) -> Option<Stri
     Some(tr!("folder-withdraw-access", removed = removed, name = name(&shared_folder(sync)?.path)))
 }
 
-/// Names the devices that may still write to the shared folder under a key that a removed member has.
+/// Names the devices that may still write under a key that a removed member has.
 pub fn unconfirmed_key(workspace: &Workspace, sync: &SyncState) -> Option<String> {
-    shared_folder(sync)?;
     let unconfirmed = sync.peers.iter().filter(|(_, it)| !it.has_current_key);
     let devices: Vec<String> =
         unconfirmed.map(|(device, _)| labels::device_name(workspace, Some(*device))).collect();

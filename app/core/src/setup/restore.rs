@@ -21,6 +21,7 @@ use muster_sync::{
 };
 use serde::Serialize;
 
+use super::folder;
 use crate::{
     setup::folder::skipped_files,
     text::{advice::Advice, i18n::tr, labels},
@@ -65,6 +66,12 @@ impl UseCase for Restore {
             summary.has_earlier_device = false;
             let others = workspace.owners().filter(|it| Some(it.id) != workspace.me);
             details.extend(others.map(|it| tr!("succession-still-owner", name = &it.name)));
+        }
+        let invited =
+            workspace.current_review().map(|it| workspace.invited_people(it)).unwrap_or_default();
+        if !invited.is_empty() && folder::shared_folder(&synced.sync).is_none() {
+            let names: Vec<&str> = invited.iter().map(String::as_str).collect();
+            details.insert(0, tr!("welcome-restored-invited", names = labels::join_names(&names)));
         }
         for review in workspace.reviews.values() {
             let title = tr!("labels-quoted", text = &review.title);

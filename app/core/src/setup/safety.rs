@@ -156,6 +156,11 @@ pub fn has_something_to_lose(workspace: &Workspace) -> bool {
         || lanes.map(|it| it.answers.len()).sum::<usize>() >= MANY_ANSWERS
 }
 
+/// Returns whether people are invited although the recovery code is still on this device only.
+pub fn is_code_overdue(synced: &SyncedWorkspace) -> bool {
+    synced.sync.safety.keeps_recovery_code && !synced.workspace.invites.is_empty()
+}
+
 /// Returns the folders to restore from: the backup folders, or else the shared folders that are in use.
 pub fn backup_folders(synced: &SyncedWorkspace) -> impl Iterator<Item = &FolderStatus> {
     let folders = &synced.sync.folders;

@@ -2,7 +2,10 @@
 
 use muster_base::ids::Name;
 use muster_model::{
-    control::op::{RenameTarget, Role},
+    control::{
+        InvitationEnd,
+        op::{RenameTarget, Role},
+    },
     document::InvalidEdit,
     rights::{
         Permission,
@@ -73,6 +76,15 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::CodeReplaced => tr!("explain-refusal-code-replaced"),
         Refusal::OtherDevice => tr!("explain-refusal-other-device"),
         Refusal::NotWaiting => tr!("explain-refusal-not-waiting"),
+        Refusal::InvitationEnded(InvitationEnd::Withdrawn) => {
+            tr!("explain-rejected-invite-revoked")
+        }
+        Refusal::InvitationEnded(InvitationEnd::HolderRemoved) => {
+            tr!("explain-refusal-invitee-removed")
+        }
+        Refusal::InvitationEnded(InvitationEnd::ReviewFinished) => {
+            tr!("explain-refusal-invitation-outdated")
+        }
         Refusal::FileUnnamed => tr!("explain-refusal-file-unnamed"),
         Refusal::NoAnswerToProve => tr!("explain-refusal-no-answer-to-prove"),
         Refusal::HereAlready => tr!("explain-refusal-here-already"),

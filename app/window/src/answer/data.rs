@@ -102,6 +102,13 @@ impl<'a> AnswerContext<'a> {
         labels::sealed_note(self.workspace, self.review).filter(|_| self.guest.is_none())
     }
 
+    /// Returns whether the user has drafts to send, including those that aren't saved yet.
+    pub fn has_drafts(&self) -> bool {
+        let is_saving = self.workspace.keeps_drafts(self.review)
+            && self.pending.keys().any(|it| self.contains(it));
+        self.guest.is_none() && (is_saving || self.workspace.has_drafts(self.review))
+    }
+
     /// Returns the place of the answer to `question`.
     pub fn place(&self, question: &NodeId) -> AnswerPlace {
         let (workspace, review) = (self.workspace.id, self.review.id);
@@ -260,6 +267,8 @@ pub struct AnswerPage {
     pub source: Option<String>,
     /// Whether the respondent has submitted, and nothing is left to submit.
     pub is_submitted: bool,
+    /// Whether there are changes since a submission, which wait for the next one.
+    pub has_unsent_changes: bool,
 }
 
 impl AnswerPage {
@@ -281,11 +290,11 @@ impl AnswerPage {
         let lines = answer_lines(context, &listed, flagged);
         let scope = labels::scope(context.workspace, context.review);
         let changed = changed_since_submission(context);
-        // An answer that changes after submitting is submitted again automatically. So `changed` is above 0 only if the
-        // answer was changed on a device that didn't know of the submission yet.
+        // A change that is no draft is submitted again automatically, unless its device didn't know of the submission yet.
         let may_submit =
             context.workspace.may(Permission::Submit(context.review.id, context.guest)).is_ok();
-        let is_submitted = changed.is_some_and(|it| it == 0 || !may_submit);
+        let is_submitted =
+            !context.has_drafts() && changed.is_some_and(|it| it == 0 || !may_submit);
         let required = required_questions(context.framework, &asked);
         Self {
             scope: if scope.is_empty() {
@@ -302,6 +311,7 @@ impl AnswerPage {
             promise: promise::for_user(context.workspace, context.review, context.guest),
             source: context.respondent().and_then(|it| labels::source_name(context.review, it)),
             is_submitted,
+            has_unsent_changes: changed.is_some() && context.has_drafts(),
         }
     }
 

@@ -56,6 +56,8 @@ pub struct AnswerDraft {
     pub(super) flagged: BTreeSet<AnswerPlace>,
     /// Whether the ending is shown while no question is chosen.
     pub(super) is_at_end: bool,
+    /// Whether answering ends as soon as the page is shown and no file is being attached.
+    pub(super) is_send_requested: bool,
     /// The field that gets the focus as soon as it is drawn.
     pub(super) requested_field: Option<EditorField>,
     /// The question that shows the field “last done or tested on”, even if its answer isn't marked as tested.

@@ -40,12 +40,39 @@ use crate::{
 /// Width of the page.
 const WIDTH: f32 = 560.0;
 
-/// Returns whether the page opens on its ending: for a respondent who has submitted, and for an observer.
+/// Returns whether the page opens on its ending: for a respondent who has submitted or has only that left to do, and for an
+/// observer.
 pub(super) fn comes_first(context: &AnswerContext<'_>) -> bool {
     let has_submitted = context.lane().is_some_and(|it| it.submitted.is_some());
     let may_answer = context.workspace.own_member().is_some_and(Member::may_answer);
-    let is_done = (has_submitted && context.sealed_note().is_none()) || !may_answer;
+    let is_ready = context.has_drafts() && context.progress(&context.mine()).is_complete();
+    let is_done = (has_submitted && context.sealed_note().is_none()) || is_ready || !may_answer;
     UserPart::of(context.workspace) == UserPart::TakesPart && is_done
+}
+
+/// Returns whether the user has entered something in the review shown that only Send passes on.
+pub fn has_unsent_input(cx: &PageContext<'_, AnswerDraft>) -> bool {
+    let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return false };
+    let context =
+        AnswerContext { workspace, review, framework, guest: None, pending: &cx.drafts.pending };
+    let is_typing = cx.drafts.typed.iter().any(|(place, it)| it.dirty && context.contains(place));
+    context.refusal().is_none()
+        && (context.has_drafts() || is_typing && workspace.keeps_drafts(review))
+}
+
+/// Returns whether the user has answered all their questions, or has sent them before.
+pub fn is_ready_to_send(cx: &PageContext<'_, AnswerDraft>) -> bool {
+    let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return false };
+    let context =
+        AnswerContext { workspace, review, framework, guest: None, pending: &cx.drafts.pending };
+    let page = AnswerPage::new(&context, None, &cx.drafts.flagged, None);
+    page.progress.is_complete() || page.is_submitted || page.has_unsent_changes
+}
+
+/// Shows Answer, and does there what its last button does.
+pub fn send(cx: &mut PageContext<'_, AnswerDraft>) {
+    cx.drafts.is_send_requested = true;
+    cx.push_effect(Effect::Go(Screen::Answer));
 }
 
 /// Returns the label of the button that follows the last answer.
@@ -60,6 +87,11 @@ pub(super) fn last_step_label(cx: &PageContext<'_, AnswerDraft>) -> &'static str
 
 /// Ends answering if nothing is missing. Otherwise shows what is.
 pub(super) fn finish(cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
+    // No text is saved while a file is being attached.
+    cx.drafts.is_send_requested = cx.state.attaching > 0;
+    if cx.drafts.is_send_requested {
+        return;
+    }
     // All typed text is saved first, so that a submission includes it.
     super::save_typed(cx, now, |_, _| true);
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else {
@@ -73,7 +105,10 @@ pub(super) fn finish(cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
     let can_save_all = draft.find_unsaveable(&context, local_time::local_day(cx.now)).is_empty();
     let is_untouched_interview = draft.guest.is_some() && page.progress.answered == 0;
     if page.why_not.is_some()
-        || (can_save_all && (page.progress.unanswered() == 0 || is_untouched_interview))
+        || (can_save_all
+            && (page.progress.unanswered() == 0
+                || page.has_unsent_changes
+                || is_untouched_interview))
     {
         go_on(cx, &page);
     } else {
@@ -201,11 +236,24 @@ fn draw_unsaveable(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, first: No
 /// Draws the choice between the unanswered questions and going on without them.
 fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let n = page.progress.unanswered();
-    if n == 0 {
-        draw_message(ui, tr!("answer-all-answered"), tr!("answer-can-change"));
-        if Button::primary(last_step_label(cx)).ui(ui).clicked() {
-            go_on(cx, page);
+    if n == 0 || page.has_unsent_changes {
+        if page.has_unsent_changes {
+            draw_message(ui, tr!("answer-changes-unsent"), tr!("answer-changes-unsent-means"));
+        } else if has_unsent_input(cx) {
+            draw_message(ui, tr!("answer-unsent"), tr!("answer-unsent-means"));
+        } else {
+            draw_message(ui, tr!("answer-all-answered"), tr!("answer-can-change"));
         }
+        ui.horizontal_wrapped(|ui| {
+            ui.spacing_mut().interact_size.y = theme::FIELD;
+            if Button::primary(last_step_label(cx)).ui(ui).clicked() {
+                go_on(cx, page);
+            }
+            if Button::link(tr!("answer-change")).ui(ui).clicked() {
+                cx.drafts.shows_list = true;
+                return_to(cx, page.questions().first().copied());
+            }
+        });
         return;
     }
     draw_message(ui, &tr!("answer-missing", n = n), tr!("answer-missing-means"));

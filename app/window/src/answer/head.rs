@@ -87,10 +87,16 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     let list = if is_wide { Button::secondary(name) } else { Button::icon_only(icon::LIST, name) };
     let key = if draft.is_interview() { "" } else { "F" };
     draft.shows_list ^= list.selected(draft.shows_list).key(key).ui(ui).clicked();
-    let label =
-        if draft.guest.is_some() { tr!("answer-end-interview") } else { tr!("answer-done") };
     let may_stop = draft.shows_list
+        || page.has_unsent_changes
         || (!draft.is_interview() && (page.progress.is_complete() || page.is_submitted));
+    let label = if draft.guest.is_some() {
+        tr!("answer-end-interview")
+    } else if ending::has_unsent_input(cx) {
+        tr!("answer-send-short")
+    } else {
+        tr!("answer-done")
+    };
     if may_stop && Button::secondary(label).ui(ui).clicked() {
         ending::finish(cx, ui.input(|it| it.time));
     }

@@ -43,6 +43,16 @@ impl App {
     pub(super) fn set_background(&mut self, consent: Consent, now: f64) {
         let Some(Background { sync, .. }) = &self.background else { return };
         let result = sync.set_consent(consent, self.bridge.now()).map(|()| sync.state());
+        if let (Consent::Declined, Err(err)) = (consent, &result) {
+            self.state.background = sync.state();
+            self.state.toasts.show(
+                ToastKind::Warning,
+                tr!("delivery-background-stays"),
+                &err.to_string(),
+                now,
+            );
+            return;
+        }
         self.show_background(result, now);
     }
 

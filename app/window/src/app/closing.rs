@@ -1,11 +1,15 @@
-//! Asks before the window closes while it holds typed text that isn't stored.
+//! Asks before the window closes while it holds typed text that isn't stored, or answers that aren't sent.
 
 use egui::{Context, Id, Ui, ViewportCommand};
 use muster_core::text::i18n::tr;
 
-use crate::widgets::{
-    Button,
-    dialog::{self, DialogResult},
+use crate::{
+    answer::{self, AnswerDraft},
+    page::PageContext,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+    },
 };
 
 /// Mark in egui's memory: the window closes without asking.
@@ -24,15 +28,21 @@ pub fn close_without_asking(ctx: &Context) {
 pub(super) struct CloseGuard {
     /// Whether unsaved text was marked in the last frame.
     has_unsaved_text: bool,
+    /// Whether the user had answers to send in the last frame.
+    has_unsent_answers: bool,
     is_asking: bool,
 }
 
 impl CloseGuard {
-    /// Cancels a request to close the window if text would be lost, and opens the question.
+    /// Cancels a request to close the window if there is a question, and opens it. Unsent answers are saved,
+    /// so a second request goes through.
     pub(super) fn check_request(&mut self, ctx: &Context) {
         let is_requested = ctx.input(|it| it.viewport().close_requested());
         let is_confirmed = ctx.data(|it| it.get_temp::<ConfirmedClose>(Id::NULL)).is_some();
-        if is_requested && self.has_unsaved_text && !is_confirmed {
+        if is_requested
+            && (self.has_unsaved_text || self.has_unsent_answers && !self.is_asking)
+            && !is_confirmed
+        {
             ctx.send_viewport_cmd(ViewportCommand::CancelClose);
             ctx.send_viewport_cmd(ViewportCommand::Minimized(false));
             ctx.send_viewport_cmd(ViewportCommand::Focus);
@@ -41,9 +51,14 @@ impl CloseGuard {
     }
 
     /// Draws the question while it is open. Called after everything else is drawn.
-    pub(super) fn ui(&mut self, ui: &mut Ui) {
+    pub(super) fn ui(&mut self, ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
+        self.has_unsent_answers = cx.read_only().is_none() && answer::has_unsent_input(cx);
         self.has_unsaved_text = dialog::take_unsaved_mark(ui.ctx());
         if !self.is_asking {
+            return;
+        }
+        if self.has_unsent_answers && !self.has_unsaved_text {
+            self.is_asking = offer_send(ui, cx);
             return;
         }
         let title = tr!("widgets-quit");
@@ -57,4 +72,27 @@ impl CloseGuard {
             close_without_asking(ui.ctx());
         }
     }
+}
+
+/// Offers to send the user's answers, and returns whether the question is still open. After Send the window stays, because
+/// the answers may need an email.
+fn offer_send(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) -> bool {
+    let title = tr!("answer-unsent");
+    let result = dialog::show(ui, title, 460.0, |ui| {
+        dialog::head(ui, title, tr!("answer-unsent-means"));
+        if answer::is_ready_to_send(cx) {
+            let send = Button::primary(tr!("answer-send-now")).ignores_enter();
+            dialog::choice(ui, Button::secondary(tr!("answer-close-unsent")), send)
+        } else {
+            let close = Button::primary(tr!("answer-close-unfinished"));
+            dialog::choice(ui, Button::secondary(tr!("answer-send-now")), close)
+                .map(|closes| !closes)
+        }
+    });
+    match result {
+        DialogResult::With(true) => answer::send(cx),
+        DialogResult::With(false) => close_without_asking(ui.ctx()),
+        DialogResult::Open | DialogResult::Dismissed => {}
+    }
+    result == DialogResult::Open
 }

@@ -108,6 +108,9 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let missing_name = dialog::scrolled(ui, |ui| {
             draw_list(ui, &mut form.list);
             draw_route_choice(ui, cx, workspace, &mut form);
+            if form.route.is_none() && workspace.invites.is_empty() {
+                text::small(ui, tr!("collect-add-sees-results"));
+            }
             let missing_name = names::draw_fields(ui, cx);
             draw_own_address(ui, cx, &mut form);
             missing_name

@@ -1,4 +1,4 @@
-//! Dialogs that invite people or devices, on any page: the question how to sync, and then each invitation as
+//! Dialogs that invite people or devices, on any page: the question how to sync, the recovery code, and then each invitation as
 //! email, text or file.
 
 pub mod data;
@@ -14,6 +14,7 @@ use muster_base::ids::{InviteId, NodeId};
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
     people::{assignment, invitation, invite::InvitePerson, members::why_unusable},
+    setup::safety,
     text::{
         advice::Advice,
         i18n::{self, tr},
@@ -35,10 +36,13 @@ use muster_sync::{format::ticket::Ticket, node::state::SyncedWorkspace};
 
 use super::{Drafts, SyncActivity};
 use crate::{
-    bridge::requests::{KeepEmailAddresses, MakeTickets},
+    bridge::{
+        requests::{KeepEmailAddresses, MakeTickets},
+        safety::SecureWorkspace,
+    },
     command::Effect,
     files,
-    page::PageContext,
+    page::{PageContext, recovery_code::CodeDialog},
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -56,6 +60,10 @@ const DIALOG_WIDTH: f32 = 520.0;
 #[derive(Debug, Default)]
 pub struct InviteDraft {
     way: way::WayQuestion,
+    code: Option<CodeDialog>,
+    /// Whether the user has seen the recovery code in this session.
+    has_seen_code: bool,
+    erasing_code: Task<Option<Advice>>,
     /// Invitations that wait until the way of exchange is chosen.
     wanted: Vec<WantedInvitation>,
     /// Edits that are saved with them.
@@ -173,8 +181,49 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity)
         return dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
     }
     receive_tickets(cx, &synced.workspace);
-    if cx.drafts.invite.is_open() {
+    if hand_over_code(ui, cx, synced) && cx.drafts.invite.is_open() {
         draw_invitations(ui, cx, synced);
+    }
+}
+
+/// Shows the recovery code before an invitation, while only this device has it. Returns whether invitations can be shown now.
+fn hand_over_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> bool {
+    if let Some(Err(failure)) = cx.drafts.invite.erasing_code.take() {
+        cx.show_failure(failure);
+    }
+    let draft = &mut cx.drafts.invite;
+    let is_due =
+        synced.sync.safety.keeps_recovery_code && !draft.shown.is_empty() && !draft.has_seen_code;
+    let Some(mut dialog) = draft.code.take().or_else(|| is_due.then(CodeDialog::default)) else {
+        return true;
+    };
+    draft.has_seen_code = true;
+    match dialog.ui(ui, cx, synced, None) {
+        DialogResult::Open => cx.drafts.invite.code = Some(dialog),
+        DialogResult::With(true) => {
+            cx.drafts.invite.erasing_code = cx.call(SecureWorkspace {
+                workspace: synced.workspace.id,
+                has_code: true,
+                key: None,
+            });
+        }
+        DialogResult::With(false) | DialogResult::Dismissed => {}
+    }
+    cx.drafts.invite.code.is_none()
+}
+
+/// Offers the recovery code again to a user who has skipped it.
+pub(super) fn draw_code_reminder(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+) {
+    if safety::is_code_overdue(synced)
+        && !cx.drafts.invite.is_open()
+        && !muster_demo::is_example(&synced.workspace.name)
+        && feedback::notice(ui, tr!("safety-code-overdue"), Some(tr!("safety-code-show")))
+    {
+        cx.drafts.invite.code = Some(CodeDialog::default());
     }
 }
 

@@ -50,7 +50,7 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, item: &WaitingIte
     let (accept, decline) = (item.subject.accept_label(), tr!("people-waiting-decline"));
     let name = |label| format!("{label}: {}", item.name);
     if let Some(intent) = item.subject.decline()
-        && Button::link(decline).name(&name(decline)).why_not(why_not).ui(ui).clicked()
+        && Button::secondary(decline).name(&name(decline)).why_not(why_not).ui(ui).clicked()
     {
         cx.commit(&*intent);
     }

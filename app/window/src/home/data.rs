@@ -74,7 +74,7 @@ pub(super) fn describe_loss(synced: &SyncedWorkspace) -> String {
     if muster_demo::is_example(&synced.workspace.name) {
         return tr!("home-lost-example").to_owned();
     }
-    match synced.sync.only_here {
+    match synced.work_only_here() {
         0 if synced.sync.folders.is_empty()
             || synced.sync.peers.values().any(|it| it.has_everything) =>
         {

@@ -44,6 +44,11 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         }
         draw_command(ui, cx, WindowCommand::SyncAndBackup);
         draw_command(ui, cx, WindowCommand::OpenFile);
+        let has_other_owner =
+            !workspace.is_provisional && workspace.owners().any(|it| Some(it.id) != workspace.me);
+        if has_other_owner && picker::list_entry(ui, false, tr!("safety-help-restore")).clicked() {
+            cx.route(Route::SaveBundleFor(None));
+        }
         let may_rename = cx.why_not(Permission::Rename(RenameTarget::Workspace)).is_none();
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));

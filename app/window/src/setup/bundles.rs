@@ -67,6 +67,8 @@ enum BundleStage {
     Imported(WorkspaceId, BundleSummary),
     /// The bundle could not be packed, read or imported. Nothing has changed.
     Failed(Advice),
+    /// The file belongs to a workspace that this device doesn't have.
+    NotJoined,
 }
 
 /// Draws the dialog, whatever page is shown.
@@ -90,7 +92,21 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             import::draw_import_result(ui, cx, workspace, summary)
         }
         BundleStage::Failed(problem) => draw_failure(ui, cx, problem),
+        BundleStage::NotJoined => draw_not_joined(ui, cx),
     };
+}
+
+fn draw_not_joined(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) -> BundleStage {
+    let result = dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
+        dialog::head(ui, tr!("bundles-not-here"), tr!("bundles-not-here-remedy"));
+        dialog::confirm(ui, Button::primary(tr!("welcome-restore")))
+    });
+    if result == DialogResult::With(true)
+        && let Some(path) = cx.drafts.bundles.backup.take()
+    {
+        restore::open_backup(ui.ctx(), cx, path);
+    }
+    if result == DialogResult::Open { BundleStage::NotJoined } else { BundleStage::Closed }
 }
 
 fn draw_failure(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, problem: Advice) -> BundleStage {

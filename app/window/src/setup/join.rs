@@ -1,4 +1,4 @@
-//! Join: the field for an invitation, and then its card with the one button that opens the questions.
+//! Join: the field for an invitation, and then its card, which asks who the user is.
 
 use std::path::PathBuf;
 
@@ -12,7 +12,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::{CaseContext, Outcome},
 };
-use muster_sync::format::ticket::{Ticket, TicketError};
+use muster_sync::format::ticket::{Ticket, TicketError, TicketHeading};
 use muster_system::{input_files::decode_text, local_time};
 
 use super::Drafts;
@@ -50,6 +50,8 @@ pub struct JoinDraft {
     problem: Option<Advice>,
     /// Name of the user.
     me: String,
+    /// Whether the user has said that they aren't the invited person.
+    is_someone_else: bool,
     shows_full_promise: bool,
     background: BackgroundTick,
     joining: Task<Outcome<JoinState>>,
@@ -147,7 +149,8 @@ fn parse_text(cx: &mut PageContext<'_, Drafts>) {
     (draft.invitation, draft.problem, draft.joining) = (None, None, Task::Idle);
     match parse_ticket(&draft.text).and_then(|it| check_expiry(&it, context).map(|()| it)) {
         Ok(ticket) => {
-            draft.me.clone_from(&ticket.heading.invitee);
+            draft.me.clear();
+            draft.is_someone_else = false;
             let card = InvitationCard::new(&ticket);
             draft.invitation = Some((ticket, card));
         }
@@ -180,32 +183,73 @@ fn draw_card(
     text::optional(ui, text::strong, &past_due.unwrap_or_default());
     form::begin(ui, "names");
     let draft = &mut cx.drafts.join;
-    if ticket.heading.is_known {
-        text::body(ui, &tr!("join-as", name = &draft.me));
-    } else {
-        field::field(ui, tr!("join-me"), tr!("join-me-hint"), &mut draft.me);
-    }
-    ui.add_space(theme::XS);
     draw_promise(ui, invitation, &mut draft.shows_full_promise);
     if !ticket.hosts.is_empty() || ticket.folder.is_some() {
         draft.background.ui(ui, cx.state.background);
     }
     feedback::failure(ui, draft.joining.error());
     ui.add_space(theme::S);
-    let (name, device) = (draft.me.trim().to_owned(), cx.state.settings.device_name());
-    let unnamed = name.is_empty().then_some(tr!("join-name-first"));
     let joining = draft.joining.is_running().then_some(tr!("join-joining"));
-    let label = if invitation.workload.is_some() { tr!("join-start") } else { tr!("join-join") };
-    let why_not = cx.state.read_only.as_deref().or(joining).or(unnamed);
-    let is_pressed = Button::primary(label).large().wide().why_not(why_not).ui(ui).clicked();
-    let places = cx.state.location.cloud_search.clone();
-    let case = Join { ticket, name: Some(name.clone()), device, folder: None, places };
-    text::optional(ui, text::small, &case.describe_other_name().unwrap_or_default());
-    if is_pressed {
-        cx.remember_names(&name, &case.device);
+    let why_not = cx.state.read_only.as_deref().or(joining);
+    let name = if draft.is_someone_else {
+        ask_for_name(ui, draft, &ticket.heading, why_not)
+    } else {
+        ask_who(ui, draft, &ticket.heading.invitee, why_not)
+    };
+    if let Some(name) = name {
+        let device = cx.state.settings.device_name();
+        let places = cx.state.location.cloud_search.clone();
+        cx.remember_names(&name, &device);
         cx.effects.extend(cx.drafts.join.background.confirm());
-        cx.drafts.join.joining = cx.run_quietly(case);
+        cx.drafts.join.joining =
+            cx.run_quietly(Join { ticket, name: Some(name), device, folder: None, places });
     }
+}
+
+/// Returns the name `invitee` once the user says that it is theirs.
+fn ask_who(
+    ui: &mut Ui,
+    draft: &mut JoinDraft,
+    invitee: &str,
+    why_not: Option<&str>,
+) -> Option<String> {
+    ui.columns_const(|[left, right]| {
+        draft.is_someone_else =
+            Button::secondary(tr!("join-someone-else")).large().wide().ui(left).clicked();
+        let label = tr!("join-i-am", name = invitee);
+        Button::primary(&label)
+            .large()
+            .wide()
+            .why_not(why_not)
+            .ui(right)
+            .clicked()
+            .then(|| invitee.to_owned())
+    })
+}
+
+/// Returns the name of a user who isn't the invited person, once they ask to join. They can't act for a member.
+fn ask_for_name(
+    ui: &mut Ui,
+    draft: &mut JoinDraft,
+    heading: &TicketHeading,
+    why_not: Option<&str>,
+) -> Option<String> {
+    let TicketHeading { invitee, inviter, .. } = heading;
+    let mut name = None;
+    if heading.is_known {
+        text::body(ui, &tr!("join-own-invitation", invitee = invitee, name = inviter));
+    } else {
+        form::begin(ui, "other name");
+        field::field(ui, tr!("join-me"), tr!("join-me-hint"), &mut draft.me);
+        text::small(ui, &tr!("join-other-name", invitee = invitee, name = inviter));
+        let typed = draft.me.trim();
+        let why_not = why_not.or(typed.is_empty().then_some(tr!("join-name-first")));
+        if Button::primary(tr!("join-join")).large().wide().why_not(why_not).ui(ui).clicked() {
+            name = Some(typed.to_owned());
+        }
+    }
+    draft.is_someone_else = !Button::link(tr!("join-back")).ui(ui).clicked();
+    name
 }
 
 fn draw_head(ui: &mut Ui, inviter: &str, invitation: &InvitationCard) {
@@ -222,7 +266,7 @@ fn draw_head(ui: &mut Ui, inviter: &str, invitation: &InvitationCard) {
 }
 
 fn draw_promise(ui: &mut Ui, invitation: &InvitationCard, is_full: &mut bool) {
-    let promise = if *is_full { &invitation.full_promise } else { invitation.promise };
+    let promise = if *is_full { &invitation.full_promise } else { &invitation.promise };
     text::optional(ui, text::muted, format!("{promise} {}", invitation.ways).trim());
     if !*is_full && !promise.is_empty() {
         *is_full = Button::link(tr!("join-more")).ui(ui).clicked();

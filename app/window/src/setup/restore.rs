@@ -182,7 +182,9 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             feedback::waiting(ui, sentence);
         }
         let restore = Button::primary(tr!("welcome-restore-button"));
-        dialog::confirm(ui, restore.why_not(waiting.or(problem.as_deref())))
+        let unnamed = (!is_here && !draft.is_locked && draft.owner.trim().is_empty())
+            .then_some(tr!("join-name-first"));
+        dialog::confirm(ui, restore.why_not(waiting.or(problem.as_deref()).or(unnamed)))
     });
     match result {
         DialogResult::Open => {}

@@ -14,25 +14,15 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
-use muster_sync::{
-    format::keys::identity::RecoverySecret, node::state::SafetyStep, store::KeyProtection,
-    transport::folder::FolderKind,
-};
+use muster_sync::{node::state::SafetyStep, store::KeyProtection, transport::folder::FolderKind};
 use muster_system::data_location::DataFolderKind;
 
 use self::data::SafetyForm;
-use super::{
-    Drafts,
-    recovery_code::{CodeCopies, ShownCode},
-};
+use super::Drafts;
 use crate::{
-    bridge::{
-        requests::ReadKeptCode,
-        safety::{MoveKeyToKeychain, SecureWorkspace},
-    },
-    command::Effects,
+    bridge::safety::{MoveKeyToKeychain, SecureWorkspace},
     files,
-    page::{PageContext, rights::shown_safety},
+    page::{PageContext, recovery_code::CodeDialog, rights::shown_safety},
     task::Task,
     theme::icon,
     widgets::{
@@ -73,8 +63,7 @@ pub enum Subject {
 struct SafetyDialog {
     form: SafetyForm,
     subject: Subject,
-    code: Task<Option<RecoverySecret>>,
-    copies: CodeCopies,
+    code: CodeDialog,
     /// The search for a cloud folder, or the user's choice of a folder.
     choosing: Task<PathBuf, String>,
     /// Reason why the last attempt failed.
@@ -84,9 +73,6 @@ struct SafetyDialog {
 /// Opens the dialog for the workspace shown.
 pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>, subject: Subject) {
     let Some(safety) = shown_safety(cx) else { return };
-    let workspace = safety.synced.workspace.id;
-    let keeps_code = safety.synced.sync.safety.keeps_recovery_code;
-    let code = if keeps_code { cx.call(ReadKeptCode { workspace }) } else { Task::Idle };
     let search = safety.location.cloud_search.clone();
     let find = move || search.find_folder().map(|it| Ok(it.path));
     let choosing = if subject == Subject::Backup && safety.needs_backup() {
@@ -94,9 +80,9 @@ pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>, subject: Subject) {
     } else {
         Task::Idle
     };
-    let (form, copies) = (SafetyForm::new(safety), CodeCopies::default());
+    let form = SafetyForm::new(safety);
     cx.drafts.safety.dialog =
-        Some(SafetyDialog { form, subject, code, copies, choosing, problem: None });
+        Some(SafetyDialog { form, subject, code: CodeDialog::default(), choosing, problem: None });
 }
 
 /// Moves the key into the keychain when that is due, and reports the outcome of the dialog.
@@ -149,7 +135,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
     open.poll();
     if safety.synced.sync.safety.keeps_recovery_code && !open.form.has_code {
-        let result = open.draw_code(ui, cx.effects, safety);
+        let result = open.code.ui(ui, cx, safety.synced, open.form.folder.as_deref());
         open.form.has_code = result == DialogResult::With(true);
         if open.form.has_code || result == DialogResult::Open {
             cx.drafts.safety.dialog = Some(open);
@@ -185,35 +171,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 impl SafetyDialog {
     fn poll(&mut self) {
-        self.code.poll();
         self.form.folder = self.choosing.take().and_then(Result::ok).or(self.form.folder.take());
-    }
-
-    /// Draws the first step. The result says whether the user has the code.
-    fn draw_code(
-        &mut self,
-        ui: &mut Ui,
-        effects: &mut Effects,
-        safety: WorkspaceSafety<'_>,
-    ) -> DialogResult<bool> {
-        dialog::show(ui, tr!("safety-title"), 560.0, |ui| {
-            dialog::head(
-                ui,
-                tr!("safety-title"),
-                &tr!("safety-code-about", name = &safety.synced.workspace.name),
-            );
-            let code = self.code.value().and_then(Option::as_ref).map(RecoverySecret::to_text);
-            if let Some(code) = &code {
-                let (synced, new_folder) = (Some(safety.synced), self.form.folder.as_deref());
-                dialog::scrolled(ui, |ui| {
-                    self.copies.ui(ui, effects, ShownCode { code, synced, new_folder });
-                });
-            }
-            feedback::failure(ui, self.code.error());
-            let confirm = Button::primary(tr!("safety-code-confirm")).ignores_enter();
-            let why_not = code.is_none().then_some(tr!("safety-code-unread"));
-            dialog::choice(ui, Button::secondary(tr!("safety-later")), confirm.why_not(why_not))
-        })
     }
 
     fn draw_sections(&mut self, ui: &mut Ui, safety: WorkspaceSafety<'_>) {

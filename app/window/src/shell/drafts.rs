@@ -11,9 +11,8 @@ use muster_sync::{
 use super::{continuation, correct, details, erasures};
 use crate::{
     answer, collect, discuss, home, intake,
-    page::PageContext,
-    plan, result,
-    setup::{self, recovery_code},
+    page::{PageContext, recovery_code},
+    plan, result, setup,
     task::Task,
 };
 

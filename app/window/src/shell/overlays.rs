@@ -12,7 +12,7 @@ use super::{drafts::ShellContext, guide, search};
 use crate::{
     command::{Effect, WindowCommand},
     files,
-    setup::recovery_code::{CodeCopies, ShownCode},
+    page::recovery_code::{CodeCopies, ShownCode},
     shell::timeline,
     state::{
         Overlay,
@@ -51,11 +51,14 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
 /// Only its confirmation button closes it. Enter is ignored, because it may be meant for the previous form.
 fn draw_recovery_code(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: WorkspaceId, code: &str) {
     let synced = cx.node_state.workspaces.get(&workspace).map(AsRef::as_ref);
-    let shown = ShownCode { code, synced, new_folder: None };
+    let shown =
+        ShownCode { code, synced, new_folder: None, data_dir: cx.state.data_dir.as_deref() };
     let result = dialog::show(ui, tr!("shell-recovery-dialog"), 520.0, |ui| {
         dialog::head(ui, tr!("shell-recovery-title"), tr!("shell-recovery-about"));
         cx.drafts.recovery_file.ui(ui, cx.effects, shown);
-        dialog::only_button(ui, Button::primary(tr!("shell-recovery-done")).ignores_enter())
+        let style =
+            if cx.drafts.recovery_file.has_any() { Button::primary } else { Button::secondary };
+        dialog::only_button(ui, style(tr!("shell-recovery-done")).ignores_enter())
     });
     // Escape and a click beside the dialog don't close it.
     if result == DialogResult::With(()) {

@@ -45,7 +45,7 @@ impl WithdrawnTexts {
 
 impl ControlState {
     /// Returns whether an owner erased the notes of `review`, and it takes no new ones. No reply to it is kept then.
-    pub(crate) fn has_erased_notes(&self, review: ReviewId) -> bool {
+    pub fn has_erased_notes(&self, review: ReviewId) -> bool {
         self.erasure.erased_reviews.contains(&review)
             && self
                 .reviews

@@ -11,7 +11,7 @@ use super::{
     state::{ControlState, FoldedReview, LaneSubmission},
 };
 use crate::control::{
-    Invite, WaitReason,
+    InvitationEnd, Invite, ReviewState, WaitReason,
     op::{ReplyClaim, Role},
 };
 
@@ -54,6 +54,42 @@ impl ControlState {
                     lasting.reviews.iter().filter_map(end_of).max().unwrap_or(lasting.made);
             }
         }
+    }
+
+    /// Returns the reason why no device takes requests or replies with `invite` any more. The fold doesn't depend on it.
+    ///
+    /// The removal of the inviter's device ends nothing: the holder may have answers, and waits for a decision.
+    pub fn invitation_end(&self, invite: InviteId, now: Timestamp) -> Option<InvitationEnd> {
+        let invite = self.invites.get(&invite)?;
+        let (made, _) = self.invited_by.get(&invite.id)?;
+        let is_later = |op: EnvelopeId| {
+            self.log.iter().rev().take_while(|it| it.op != *made).any(|it| it.op == op)
+        };
+        let devices = self.invitations_like(invite).flat_map(|it| &it.joined);
+        let holders =
+            devices.filter_map(|(device, _)| self.member_id_of(device)).chain(invite.member);
+        let mut removals = holders.filter_map(|it| self.members.get(&it)?.removed.as_ref());
+        if self.withdrawn_invites.contains(&invite.id) {
+            return Some(InvitationEnd::Withdrawn);
+        }
+        if removals.any(|it| is_later(it.op)) {
+            return Some(InvitationEnd::HolderRemoved);
+        }
+        let is_over =
+            |id: &ReviewId| self.review(*id).is_none_or(|it| it.state == ReviewState::Closed);
+        let is_finished = match self.lasting_invites.get(&invite.id) {
+            Some(lasting) if !lasting.reviews.is_empty() => lasting.reviews.iter().all(is_over),
+            // It names no review, so it is for the first one to be finished after it.
+            Some(_) | None => {
+                invite.expires <= now
+                    && self
+                        .reviews
+                        .values()
+                        .filter_map(|it| it.finishes.first())
+                        .any(|it| is_later(it.op))
+            }
+        };
+        is_finished.then_some(InvitationEnd::ReviewFinished)
     }
 
     /// Notes why each request waits.

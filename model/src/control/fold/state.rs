@@ -101,6 +101,8 @@ pub struct ControlState {
     pub(super) invite_order: Vec<InviteId>,
     /// The first operation that revoked each invitation.
     pub(super) revoked_by: BTreeMap<InviteId, EnvelopeId>,
+    /// Those of them that a member took back. The others were revoked by a removal or a change of role.
+    pub(super) withdrawn_invites: BTreeSet<InviteId>,
     pub(super) lasting_invites: BTreeMap<InviteId, LastingInvite>,
     pub(super) admissions: BTreeMap<DeviceId, DeviceAdmission>,
     /// Refused devices, which stay refused under the same invitation.

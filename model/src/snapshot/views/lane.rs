@@ -146,6 +146,7 @@ impl CachedLane {
             counted,
             late: late_questions,
             alarm: folded_lane.and_then(|it| it.alarm).or(not_received),
+            drafts: None,
         };
         Self { summary: AnswerSummary::of(&view), view, heads, is_incomplete, cache_key }
     }

@@ -11,7 +11,7 @@ use muster_model::{
     content::free_text::Text,
     snapshot::{views::DocumentChange, warning::EnvelopeFlaw},
 };
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use zeroize::Zeroizing;
 
 use super::{
@@ -77,20 +77,41 @@ impl EditToSend {
         key: &LocalKey,
         nonce: [u8; 24],
     ) -> Result<Vec<u8>, EnvelopeFlaw> {
-        let draft = EnvelopeDraft { seq: 1, prev: NO_PREV, stream, kind: self.kind(), nonce };
-        let payload = postcard::to_stdvec(self).map_err(|_err| EnvelopeFlaw::Damaged)?;
-        let (key, payload) = (key.unsent_edit_key(), Zeroizing::new(payload));
-        Ok(seal_envelope(author, Some(NO_WORKSPACE), &draft, &key, &payload)?.record().to_vec())
+        seal_locally(self, &local_header(stream, self.kind(), nonce), author, key)
     }
+}
+
+pub(super) fn local_header(stream: StreamId, kind: EnvelopeKind, nonce: [u8; 24]) -> EnvelopeDraft {
+    EnvelopeDraft { seq: 1, prev: NO_PREV, stream, kind, nonce }
+}
+
+pub(super) fn seal_locally(
+    content: &impl Serialize,
+    header: &EnvelopeDraft,
+    author: &Signer,
+    key: &LocalKey,
+) -> Result<Vec<u8>, EnvelopeFlaw> {
+    let payload =
+        Zeroizing::new(postcard::to_stdvec(content).map_err(|_err| EnvelopeFlaw::Damaged)?);
+    Ok(seal_envelope(author, Some(NO_WORKSPACE), header, &key.unsent_edit_key(), &payload)?
+        .record()
+        .to_vec())
+}
+
+pub(super) fn open_locally<T: DeserializeOwned>(
+    record: &[u8],
+    key: &LocalKey,
+) -> Result<(EnvelopeHeader, T), EnvelopeFlaw> {
+    let verified = verify(record)?;
+    let payload = Zeroizing::new(verified.open_payload(&key.unsent_edit_key())?);
+    Ok((*verified.header(), decode_exact(&payload).ok_or(EnvelopeFlaw::Damaged)?))
 }
 
 impl UnsentEdit {
     /// Reads `record`. Fails unless the device with the local `key` wrote it.
     pub(crate) fn open(record: &[u8], key: &LocalKey) -> Result<Self, EnvelopeFlaw> {
-        let verified = verify(record)?;
-        let payload = Zeroizing::new(verified.open_payload(&key.unsent_edit_key())?);
-        let mut edit: EditToSend = decode_exact(&payload).ok_or(EnvelopeFlaw::Damaged)?;
-        let EnvelopeHeader { author, stream, kind, .. } = *verified.header();
+        let (EnvelopeHeader { author, stream, kind, .. }, mut edit) =
+            open_locally::<EditToSend>(record, key)?;
         edit.is_text = kind == EnvelopeKind::FreeText;
         Ok(Self { id: record_id(record), author, stream, edit })
     }

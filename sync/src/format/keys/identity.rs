@@ -114,8 +114,12 @@ impl Identity {
     }
 
     /// Derives the key of the free text that goes with those levels.
-    pub(crate) fn reply_text_key(&self, review: ReviewId) -> keys::ContentKey {
-        keys::ContentKey::from_bytes(*derive_secret(&self.seed, &format!("reply words {review}")))
+    pub(crate) fn reply_text_key(&self, review: ReviewId, generation: u32) -> keys::ContentKey {
+        let purpose = match generation {
+            0 => format!("reply words {review}"),
+            n => format!("reply words {review} {n}"),
+        };
+        keys::ContentKey::from_bytes(*derive_secret(&self.seed, &purpose))
     }
 
     /// Returns the invitation from which a stand-in device was derived; `None` for a real device.

@@ -2,7 +2,7 @@
 
 use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_model::{
-    content::edit::Edit,
+    content::{edit::Edit, free_text::FreeTextEdit},
     control::op::RenameTarget,
     people::InvitationTerms,
     rights::refusal::{NamedItem, Refusal},
@@ -102,7 +102,12 @@ impl NodeActor {
             }
         }
         let open = self.open_workspace(id)?;
-        let envelopes = open.write(|it| it.commit_edits(edits, clock::now()))?;
+        let withdraws =
+            edits.iter().any(|it| matches!(it, Edit::FreeText(FreeTextEdit::Withdraw { .. })));
+        let envelopes = open.write(|it| it.save_edits(edits, clock::now()))?;
+        if withdraws {
+            open.erase_withdrawn_drafts()?;
+        }
         Ok(Committed { envelopes, recovery_code: open.replica.take_new_recovery_code() })
     }
 

@@ -23,7 +23,7 @@ use crate::{
         address::{DeviceAddress, NetworkMode},
         attachment::FileError,
         bundle::{self, BundleCover, BundleError, BundleKeys, Passphrase},
-        envelope::{SealedEnvelope, VerifiedEnvelope, is_control_record},
+        envelope::{SealedEnvelope, VerifiedEnvelope, draft::is_draft, is_control_record},
         join_request::JoinRequest,
         keys::identity::{Identity, RecoverySecret},
         randomness,
@@ -102,7 +102,7 @@ impl WorkspaceCopy {
         }
         match Identity::load(&dir.key_path()) {
             Ok(device) => self.records.extend(Replica::seal_in_copy(dir.workspace(), device, log)?),
-            Err(_) => self.locked_edits = log.unsent.len(),
+            Err(_) => self.locked_edits = log.unsent.iter().filter(|it| !is_draft(it)).count(),
         }
         Ok(())
     }
@@ -317,8 +317,7 @@ impl NodeActor {
         Ok(workspace)
     }
 
-    /// Prepares the request that asks the host which workspace the code restores. It is made with keys of its own, so
-    /// that it doesn't count towards the host's limit of requests by this device.
+    /// Prepares the request that asks the host which workspace the code restores.
     fn first_attempt(
         &self,
         ticket: Ticket,

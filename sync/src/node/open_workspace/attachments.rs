@@ -95,7 +95,17 @@ impl OpenWorkspace {
         }
         let AttachedFile { review, to, question, name, bytes, kind, date } = attached;
         let key = randomness::random_bytes()?;
-        let file = self.files.attach_file(respondent, &bytes, &ContentKey::from_bytes(key))?;
+        let is_draft = matches!(to, AttachedTo::Answer(None))
+            && self
+                .workspace
+                .reviews
+                .get(&review)
+                .is_some_and(|it| self.workspace.keeps_drafts(it));
+        let file = if is_draft {
+            self.files.attach_to_draft(respondent, &bytes, &ContentKey::from_bytes(key))?
+        } else {
+            self.files.attach_file(respondent, &bytes, &ContentKey::from_bytes(key))?
+        };
         let size = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
         let piece = Evidence::of_file(FileRef { id: file, key, size, name }, &kind, date);
         let now = clock::now();
@@ -114,7 +124,7 @@ impl OpenWorkspace {
             }
         };
         let edits = changeset.map(Changeset::into_edits).map_err(CommandError::from);
-        match edits.and_then(|edits| self.write(|it| it.commit_edits(edits, now))) {
+        match edits.and_then(|edits| self.write(|it| it.save_edits(edits, now))) {
             Ok(envelopes) => Ok(Attached { file, envelopes }),
             Err(err) => {
                 self.files.discard_unreferenced(file)?;
@@ -139,7 +149,10 @@ impl OpenWorkspace {
     pub(in crate::node) fn open_file(&mut self, file: FileId) -> Result<OpenedFile, CommandError> {
         self.files.refresh();
         self.has_changed = true;
-        let find = |it: &Self| it.files.referenced_files().get(&file)?.file.clone();
+        let find = |it: &Self| match it.files.referenced_files().get(&file) {
+            Some(reference) => reference.file.clone(),
+            None => it.files.files_of_drafts().get(&file).cloned(),
+        };
         if find(self).is_none() {
             self.read_all_reviews()?;
         }

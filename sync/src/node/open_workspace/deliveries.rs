@@ -104,7 +104,7 @@ impl OpenWorkspace {
     pub(super) fn own_files(&self, review: ReviewId) -> Vec<FileId> {
         let lane = self.workspace.reviews.get(&review).zip(self.workspace.me);
         let lane = lane.and_then(|(review, me)| review.lanes.get(&me));
-        let answers = lane.into_iter().flat_map(|it| it.answers.values());
+        let answers = lane.into_iter().flat_map(|it| it.sent_answers().values());
         let evidence = answers.filter_map(|it| it.now.answer.as_ref()).flat_map(|it| &it.evidence);
         let files = evidence.filter_map(|it| Some(it.file_ref()?.id));
         files.filter(|it| self.files.local_files().contains_key(it)).collect()

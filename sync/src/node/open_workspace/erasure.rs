@@ -25,6 +25,15 @@ impl OpenWorkspace {
         }
     }
 
+    /// Removes the remains of free text that the user has withdrawn from a draft. No order covers it.
+    pub(in crate::node) fn erase_withdrawn_drafts(&mut self) -> Result<(), CommandError> {
+        self.process_changes();
+        if !self.is_unfinished(StepKind::WipeLog) {
+            self.wipe_log();
+        }
+        Ok(self.files.delete_unused_draft_files()?)
+    }
+
     pub(super) fn wipe_log(&mut self) {
         self.unfinished.retain(|it| it.kind != StepKind::WipeLog);
         if let Err(err) = self.replica.finish_erasure() {

@@ -50,9 +50,6 @@ impl OpenWorkspace {
         introduction: &[u8],
         reply: oneshot::Sender<Vec<u8>>,
     ) {
-        if !self.join_limiter.try_acquire(remote, self.context.now()) {
-            return;
-        }
         let accepted = self.write(|it| Ok(it.accept_introduction(remote, introduction)?));
         // The access list must contain the new device before it receives the answer.
         self.process_changes();

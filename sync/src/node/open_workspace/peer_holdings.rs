@@ -202,6 +202,7 @@ impl OpenWorkspace {
                 .is_some_and(|it| it.holdings.envelope_count() > to_usize(index.count())),
             fingerprints: receipt.map(|it| it.fingerprints.clone()).unwrap_or_default(),
             lacks: lacks.map_or(0, |it| it.saturating_add(unsent)),
+            unsent: receipt.map(|it| it.unsent.clone()).unwrap_or_default(),
             has_current_key: self.has_current_key(device),
             transport: link.map(|it| it.path.transport()),
             other_format: self.other_format_of(device, endpoint),

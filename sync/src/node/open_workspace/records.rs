@@ -181,6 +181,11 @@ impl OpenWorkspace {
             self.delete_erased_files();
         }
         self.continue_erasure();
+        if self.read_only.is_none()
+            && let Err(err) = self.delete_declined_files()
+        {
+            self.warn_of(&err);
+        }
         if let Err(err) = self.settle_email_addresses() {
             tracing::debug!(%err, "an email address stays on this device for now");
         }
@@ -195,7 +200,7 @@ impl OpenWorkspace {
     pub(super) fn read_all_reviews(&mut self) -> Result<(), StoreError> {
         self.replica.read_all_reviews()?;
         self.has_changed |= self.snapshot_revision != Some(self.replica.revision());
-        self.files.update_references(&self.replica.read_fully(Replica::snapshot)?);
+        self.files.update_references(&self.replica.read_fully(Replica::snapshot_with_drafts)?);
         Ok(())
     }
 
@@ -204,7 +209,7 @@ impl OpenWorkspace {
         if self.snapshot_revision != Some(self.replica.revision())
             || self.replica.has_review_to_read()
         {
-            match self.replica.read_fully(Replica::snapshot) {
+            match self.replica.read_fully(Replica::snapshot_with_drafts) {
                 Ok(workspace) => {
                     let previous = std::mem::replace(&mut self.workspace, Arc::new(workspace));
                     if previous.name != self.workspace.name {

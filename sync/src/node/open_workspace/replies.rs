@@ -1,5 +1,8 @@
 //! Request files with their replies: packing this device's own, and receiving those of invited people.
 
+use std::collections::BTreeMap;
+
+use muster_base::ids::{DeviceId, FileId};
 use tokio::sync::oneshot;
 
 use super::OpenWorkspace;
@@ -8,6 +11,7 @@ use crate::{
     node::{
         clock,
         command::{CommandError, ExportedFile},
+        local_values,
         state::NodeEvent,
     },
     replica::{BundleSummary, JoinAnswer, OpenedReply},
@@ -15,9 +19,13 @@ use crate::{
 
 /// Most bytes of attached files in a reply. Further ones follow when the admitted device exchanges changes.
 const MAX_ATTACHED: usize = 54 << 20;
+/// Name of the local value with the files that came from each device while it waited for its admission.
+const WAITING_FILES: &str = "files of waiting devices";
+
+type WaitingFiles = BTreeMap<DeviceId, Vec<FileId>>;
 
 impl OpenWorkspace {
-    /// Answers a request that came by a connection. A malformed or rate-limited one gets no answer: `reply` is dropped.
+    /// Answers a request that came by a connection. A malformed one gets no answer: `reply` is dropped.
     pub(super) fn answer_join_request(
         &mut self,
         remote: &[u8; 32],
@@ -26,9 +34,6 @@ impl OpenWorkspace {
     ) {
         let (was_member, had_asked) =
             (self.is_member_endpoint(remote), self.replica.has_request_from(remote));
-        if !was_member && !had_asked && !self.join_limiter.try_acquire(remote, self.context.now()) {
-            return;
-        }
         let Some((request, answer)) = self.answer_connection(remote, bytes) else { return };
         // The access list must contain the new device before it receives the answer.
         self.process_changes();
@@ -101,9 +106,30 @@ impl OpenWorkspace {
         self.process_changes();
         // The answers may have come by a connection, which carries no files before the admission.
         if is_kept || self.workspace.device_of_member(opened.sender()).is_some() {
+            let before = self.files.local_files().clone();
             self.files.import_files(&opened.files, &mut BundleSummary::default())?;
+            if !opened.files.is_empty() && self.workspace.requests.contains_key(&opened.sender()) {
+                let mut waiting: WaitingFiles =
+                    local_values::read_value(&mut self.replica, WAITING_FILES)?;
+                let new = self.files.local_files().keys().filter(|it| !before.contains_key(it));
+                waiting.entry(opened.sender()).or_default().extend(new);
+                local_values::write_value(&mut self.replica, WAITING_FILES, &waiting)?;
+            }
         }
         Ok(is_kept)
+    }
+
+    /// Deletes the files that came from devices which were declined.
+    pub(super) fn delete_declined_files(&mut self) -> Result<(), CommandError> {
+        for device in self.replica.control().refused_devices().collect::<Vec<_>>() {
+            let mut waiting: WaitingFiles =
+                local_values::read_value(&mut self.replica, WAITING_FILES)?;
+            if let Some(files) = waiting.remove(&device) {
+                files.into_iter().try_for_each(|it| self.files.discard_unreferenced(it))?;
+                local_values::write_value(&mut self.replica, WAITING_FILES, &waiting)?;
+            }
+        }
+        Ok(())
     }
 
     /// Packs the request file of a provisional workspace, with the answers if they are submitted.

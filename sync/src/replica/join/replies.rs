@@ -6,6 +6,8 @@
 //!
 //! **Invariant:** the keys of a reply open nothing before its author is admitted.
 
+use std::collections::BTreeSet;
+
 use muster_base::{
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
     time::Timestamp,
@@ -178,7 +180,10 @@ impl Replica {
                 ProofPurpose::Reply(&claim),
             ),
             lane_key: *self.identity.reply_lane_key(claim.review).as_bytes(),
-            text_key: *self.identity.reply_text_key(claim.review).as_bytes(),
+            text_key: *self
+                .identity
+                .reply_text_key(claim.review, self.state.reply_generation)
+                .as_bytes(),
             invite,
             card,
             claim,
@@ -243,7 +248,7 @@ impl Replica {
     /// Returns whether it is there, and still to be delivered.
     pub fn keep_reply(&mut self, opened: &OpenedReply, now: Timestamp) -> Result<bool, WriteError> {
         let (reply, device) = (&opened.reply, opened.reply.card.device);
-        if self.is_settled(reply) || !self.may_keep(reply) {
+        if self.is_settled(reply) || !self.may_keep(reply, now) {
             return Ok(false);
         }
         if self.accept_records(&reply.records)?.iter().any(Result::is_err) {
@@ -262,7 +267,7 @@ impl Replica {
 
     /// Returns whether the sender is admitted, or waits and has written as the invited person. Those who wait may fill half
     /// the quota of unknown devices.
-    fn may_keep(&self, reply: &Reply) -> bool {
+    fn may_keep(&self, reply: &Reply, now: Timestamp) -> bool {
         let (control, device) = (self.control(), reply.card.device);
         let Some(request) = control.requests.get(&device) else {
             return control.devices.contains_key(&device);
@@ -271,6 +276,7 @@ impl Replica {
         let mut quota = self.state.quota.for_batch(|it| self.is_known(it));
         quota.max_unknown /= 2;
         reply.claim.member == known.unwrap_or_else(|| MemberId::of_first_device(device))
+            && control.invitation_end(reply.invite, now).is_none()
             && self.replies_of(device).count() < MAX_KEPT
             && quota.count_record(None, reply.records.iter().map(Vec::len).sum())
     }
@@ -323,10 +329,15 @@ impl Replica {
         let (review, member) = (reply.claim.review, reply.claim.member);
         self.write_op(reply.to_op(), now)?;
         self.announce_key(review, member, &ContentKey::from_bytes(reply.lane_key), now)?;
-        self.share_personal_key(
-            Personal::Notes(member),
-            &ContentKey::from_bytes(reply.text_key),
-            now,
-        )
+        // The keys of earlier replies are in the log, so their text has to be found and erased.
+        let kept = self.replies_of(reply.card.device).filter(|it| it.claim.review == review);
+        for key in kept.map(|it| it.text_key).collect::<BTreeSet<_>>() {
+            self.share_personal_key(Personal::Notes(member), &ContentKey::from_bytes(key), now)?;
+        }
+        // Otherwise its author gives the order, on learning of the admission.
+        if self.my_role() == Some(Role::Owner) {
+            self.erase_replaced_text(review, member, now)?;
+        }
+        Ok(())
     }
 }

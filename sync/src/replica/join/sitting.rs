@@ -45,6 +45,10 @@ use crate::{
 
 /// Name of the local value with the [`Sitting`].
 const SITTING: &str = "sitting";
+/// Name of the local value with the generation of the key for free text.
+const REPLY_GENERATION: &str = "reply generation";
+/// Name of the local value with the [`Questionnaire`] of a sitting that has ended.
+const INVITATION_PACK: &str = "invitation pack";
 /// Most bytes of a compressed pack in a ticket.
 const MAX_PACK: usize = 256 << 10;
 
@@ -209,9 +213,7 @@ impl Ticket {
 impl Questionnaire {
     /// Returns whether it is for a later review of the same series as `other`. Only the due dates tell their order.
     fn follows(&self, other: &Self) -> bool {
-        self.assessment == other.assessment
-            && self.framework == other.framework
-            && self.due > other.due
+        self.assessment == other.assessment && self.due.is_some() && self.due >= other.due
     }
 
     /// Returns a copy with the parts of its pack; `None` if that can't be read.
@@ -361,7 +363,8 @@ impl Replica {
         let earlier_review = self.review_of_sitting();
         self.in_transaction(|it| {
             if let Some(earlier) = &it.state.sitting
-                && it.own_envelopes() > 0
+                && (it.own_envelopes() > 0
+                    || earlier.review().is_some_and(|id| it.state.drafts.has_any(id)))
             {
                 sitting.continue_from(earlier);
             }
@@ -369,22 +372,23 @@ impl Replica {
         })?;
         self.rebuild_state()?;
         match earlier_review.zip(self.review_of_sitting()) {
-            Some((earlier, review)) if earlier.id != review.id => {
-                self.fill_in_from(&earlier, &review, now)
+            Some(((earlier, framework), (review, _))) if earlier.id != review.id => {
+                self.fill_in_from(&earlier, &framework, &review, now)
             }
             Some(_) | None => Ok(()),
         }
     }
 
-    fn review_of_sitting(&mut self) -> Option<Arc<Review>> {
+    fn review_of_sitting(&mut self) -> Option<(Arc<Review>, Arc<Framework>)> {
         let id = self.state.sitting.as_ref()?.review()?;
-        self.snapshot().reviews.get(&id).cloned()
+        self.snapshot_with_drafts().reviews.get(&id).cloned().zip(self.framework_of(id).ok())
     }
 
-    /// Gives the user's answers in `earlier` again, to the questions that `review` asks them.
+    /// Gives the user's answers in `earlier` again, to the same questions in `review`.
     fn fill_in_from(
         &mut self,
         earlier: &Review,
+        earlier_framework: &Framework,
         review: &Review,
         now: Timestamp,
     ) -> Result<(), WriteError> {
@@ -392,12 +396,14 @@ impl Replica {
         let framework = self.framework_of(review.id)?;
         let mut answers = Vec::new();
         for question in review.questions_of(&framework, me) {
-            if let Some(answer) = earlier.answer_of(me, &question.id) {
+            if let Some(answer) = earlier.answer_of(me, &question.id)
+                && earlier_framework.node(&question.id) == Some(question)
+            {
                 answers.push((question.id.clone(), Some(answer.clone())));
             }
         }
         if !answers.is_empty() {
-            self.in_transaction(|it| it.write_answers(review.id, &answers, now))?;
+            self.in_transaction(|it| it.draft_answers(review.id, &answers, now))?;
         }
         Ok(())
     }
@@ -426,7 +432,13 @@ impl Replica {
         let mut questions = Vec::new();
         if let Some(asked) = &sitting.questionnaire {
             self.state.keys.keyring.insert(self.identity.reply_lane_key(asked.review));
-            self.state.keys.keyring.insert(self.identity.reply_text_key(asked.review));
+            self.state.reply_generation = self.read_sealed_value(REPLY_GENERATION)?;
+            for generation in 0..=self.state.reply_generation {
+                self.state
+                    .keys
+                    .keyring
+                    .insert(self.identity.reply_text_key(asked.review, generation));
+            }
             // The pack's envelopes may arrive after the admission.
             let views = &mut self.state.views;
             if let Some(framework) =
@@ -444,6 +456,35 @@ impl Replica {
             self.state.views.add_operation(entry);
         }
         Ok(())
+    }
+
+    /// Adds the pack of the invitation if the log lacks one. The admission arrives before the packs do.
+    pub(in crate::replica) fn read_invitation_pack(&mut self) -> Result<(), StoreError> {
+        if self
+            .control()
+            .assessments
+            .values()
+            .all(|it| self.state.views.framework(it.framework).is_some())
+        {
+            return Ok(());
+        }
+        let asked: Option<Questionnaire> = self.read_sealed_value(INVITATION_PACK)?;
+        let missing = asked.filter(|it| self.state.views.framework(it.framework).is_none());
+        if let Some(framework) = missing.and_then(|it| it.read_framework()) {
+            self.state.views.add_framework(framework);
+        }
+        Ok(())
+    }
+
+    /// Replaces the key for free text. A reply has the whole log, but only the latest key.
+    pub(in crate::replica) fn replace_reply_key(
+        &mut self,
+        review: ReviewId,
+    ) -> Result<(), WriteError> {
+        let generation = self.state.reply_generation.saturating_add(1);
+        self.state.reply_generation = generation;
+        self.state.keys.keyring.insert(self.identity.reply_text_key(review, generation));
+        self.write_sealed_value(REPLY_GENERATION, &generation)
     }
 
     /// Stores a submission of a provisional replica, and refuses any other operation.
@@ -505,6 +546,9 @@ impl Replica {
                 Some((sitting, review)) => it.repeat_sitting(&sitting, review, me, now)?,
                 None => {}
             }
+            if let Some(asked) = it.state.sitting.as_ref().and_then(|it| it.questionnaire.clone()) {
+                it.write_sealed_value(INVITATION_PACK, &Some(asked))?;
+            }
             it.write_sealed_value(SITTING, &None::<Sitting>)
         })?;
         self.state.sitting = None;
@@ -518,12 +562,13 @@ impl Replica {
         now: Timestamp,
     ) -> Result<(), WriteError> {
         let (me, device) = (sitting.member(), self.identity.device_id());
-        let text_key = self.identity.reply_text_key(review);
+        let text_key = self.identity.reply_text_key(review, self.state.reply_generation);
         self.share_personal_key(Personal::Notes(me), &text_key, now)?;
         if self.state.device_logs.last_in_lane(StreamId::lane(review, me), device).is_none() {
             return Ok(());
         }
         self.announce_key(review, me, &self.identity.reply_lane_key(review), now)?;
+        self.erase_replaced_text(review, me, now)?;
         if let Some(claim) = sitting.submissions.last()
             && !self.control().is_reply_settled(sitting.request.invite, device, claim)
         {
@@ -546,8 +591,9 @@ impl Replica {
         now: Timestamp,
     ) -> Result<(), WriteError> {
         let mut store = SqliteStore::in_memory()?;
-        store
-            .set_local_value(SITTING, &self.store.read_local_value(SITTING)?.unwrap_or_default())?;
+        for name in [SITTING, REPLY_GENERATION] {
+            store.set_local_value(name, &self.store.read_local_value(name)?.unwrap_or_default())?;
+        }
         let mut copy = Self::open(self.workspace, self.identity.clone(), Box::new(store))?;
         copy.accept_records(&self.own_records()?)?;
         let snapshot = copy.snapshot();

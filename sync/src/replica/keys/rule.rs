@@ -131,9 +131,9 @@ impl Replica {
                 self.state.keys.keyring.get(self.control().control_keys.last()?)?.clone()
             }
             Audience::Facilitators => return None,
-            Audience::Personal(Personal::Notes(_)) => {
-                self.identity.reply_text_key(self.pending_sitting()?.review()?)
-            }
+            Audience::Personal(Personal::Notes(_)) => self
+                .identity
+                .reply_text_key(self.pending_sitting()?.review()?, self.state.reply_generation),
             Audience::Personal(Personal::Levels(..)) => {
                 self.identity.reply_lane_key(self.pending_sitting()?.review()?)
             }

@@ -1,5 +1,7 @@
 //! Tests of joining by file: a device sends a request, and a member answers with a bundle.
 
+use muster_model::control::InvitationEnd;
+
 use super::*;
 use crate::{
     format::bundle::{self, BundleError, BundleKeys, RequestFile},
@@ -100,7 +102,7 @@ fn a_request_file_needs_a_known_ticket_that_is_not_revoked() {
     ana.commit_edit(Edit::RevokeInvite(revoked.invite_id()), NOW).unwrap();
     assert_eq!(
         refusal(answer_request_file(&mut ana, &revoked_file, NOW).unwrap()),
-        RejectReason::InviteRevoked.into()
+        Refusal::InvitationEnded(InvitationEnd::Withdrawn)
     );
 
     let unknown = Ticket { secret: [9; 16], ..valid.clone() };

@@ -2,7 +2,7 @@
 
 use muster_model::{
     content::free_text::FreeTextEdit,
-    control::{AmendmentKind, Invite, op::ControlOp},
+    control::{AmendmentKind, InvitationEnd, Invite, op::ControlOp},
     snapshot::LaneView,
 };
 
@@ -18,6 +18,8 @@ use crate::{
     },
     replica::{OpenedReply, Reply, Sitting},
 };
+
+mod drafts;
 
 /// Ana owns the workspace, and Cleo is a respondent. `ticket` asks for three questions.
 struct Invited {
@@ -108,6 +110,16 @@ fn receive(host: &mut Replica, bytes: &[u8]) -> bool {
     }
     host.write_due_operations(NOW).unwrap();
     matches!(answer, JoinAnswer::Admitted { .. })
+}
+
+/// Returns the reason why `host` refuses the reply of `device`, and checks that it stores nothing.
+fn turn_away(host: &mut Replica, device: &mut Replica) -> Refusal {
+    let before = host.index().count();
+    let (request, reply) = open(host, &pack(device)).unwrap();
+    let why = refusal(host.answer_join_request(&request, NOW));
+    assert!(!host.keep_reply(&reply.unwrap(), NOW).unwrap());
+    assert_eq!(host.index().count(), before);
+    why
 }
 
 fn lane(replica: &mut Replica, member: MemberId) -> LaneView {
@@ -245,9 +257,10 @@ fn a_waiting_reply_counts_whoever_admits_its_author() {
 fn a_reply_leaves_a_finished_review_as_it_is() {
     let mut it = Invited::new(Secrecy::Open);
     let mut ben = it.answered("Ben", 2);
+    it.commit(Edit::Reveal(it.review));
+    assert!(!receive(&mut it.ana, &pack(&mut ben)));
     it.commit(Edit::CloseReview(it.review));
     let before = it.ana.snapshot();
-    assert!(!receive(&mut it.ana, &pack(&mut ben)));
     it.commit(Edit::Accept(ben.identity().device_id()));
     sync(&mut it.ana, &mut ben);
     assert_eq!(only_review(&it.ana.snapshot()).lanes, only_review(&before).lanes);
@@ -306,7 +319,10 @@ fn a_replaced_invitation_keeps_the_answers() {
     let mut it = Invited::new(Secrecy::Blind);
     let mut ben = it.answered("Ben", 2);
     it.commit(Edit::RevokeInvite(it.ticket.invite_id()));
-    assert!(!receive(&mut it.ana, &pack(&mut ben)));
+    assert_eq!(
+        turn_away(&mut it.ana, &mut ben),
+        Refusal::InvitationEnded(InvitationEnd::Withdrawn)
+    );
     open_again(&mut ben, &invite_to_answer(&mut it.ana, 10));
     assert!(receive(&mut it.ana, &pack(&mut ben)));
     assert_counts(&mut it.ana, member_id(&mut ben), &answer(1, "said:note"));
@@ -459,4 +475,67 @@ fn a_facilitator_can_neither_forge_a_submission_nor_bring_back_an_earlier_one() 
     assert_eq!(lane(&mut it.ana, member_id(&mut ben)).submitted, submitted);
     sync(&mut it.ana, &mut it.cleo);
     assert_eq!(refusal(it.cleo.commit_op(first.to_op(), NOW)), RejectReason::NotFacilitator.into());
+}
+
+#[test]
+fn a_removal_ends_all_earlier_invitations_of_the_person() {
+    let mut it = Invited::new(Secrecy::Blind);
+    let reminder = invite_to_answer(&mut it.ana, 10);
+    let mut ben = it.answered("Ben", 2);
+    assert!(receive(&mut it.ana, &pack(&mut ben)));
+    it.commit(Edit::Remove(member_id(&mut ben)));
+    for ticket in [it.ticket.clone(), reminder] {
+        it.ticket = ticket;
+        let mut at_home = it.answered("IT Service Desk", 4);
+        assert_eq!(
+            turn_away(&mut it.ana, &mut at_home),
+            Refusal::InvitationEnded(InvitationEnd::HolderRemoved)
+        );
+    }
+    it.ticket = invite_to_answer(&mut it.ana, 11);
+    let mut invited_again = it.answered("Ben", 5);
+    receive(&mut it.ana, &pack(&mut invited_again));
+    assert_eq!(it.ana.snapshot().requests.len(), 1);
+}
+
+#[test]
+fn an_invitation_does_not_revive_with_the_next_review_whose_own_offers_the_answers() {
+    let mut it = Invited::new(Secrecy::Blind);
+    let mut ben = it.answered("Ben", 2);
+    answer_all(&mut it.ana, it.review, 1);
+    it.commit(Edit::CloseReview(it.review));
+    let assessment = only_review(&it.ana.snapshot()).assessment;
+    it.commit(Edit::OpenReview {
+        assessment,
+        title: "Next".to_owned(),
+        secrecy: Secrecy::Blind,
+        due: Some(NOW.date()),
+        assignments: Vec::new(),
+    });
+    assert_eq!(
+        turn_away(&mut it.ana, &mut ben),
+        Refusal::InvitationEnded(InvitationEnd::ReviewFinished)
+    );
+
+    open_again(&mut ben, &invite_to_answer(&mut it.ana, 10));
+    let next = only_review(&ben.snapshot()).id;
+    assert!(receive(&mut it.ana, &pack(&mut ben)));
+    sync(&mut it.ana, &mut ben);
+    assert_eq!(decryptable(&mut it.ana), "");
+    ben.save_edits(vec![Edit::Submit(next)], NOW).unwrap();
+    sync(&mut it.ana, &mut ben);
+    assert_eq!(
+        it.ana.snapshot().reviews[&next].answer_of(member_id(&mut ben), &question(0)),
+        Some(&answer(1, "said:note"))
+    );
+}
+
+#[test]
+fn the_questions_stay_open_between_the_admission_and_the_first_sync() {
+    let mut it = Invited::new(Secrecy::Blind);
+    let mut ben = sit(&it.ticket, "Ben", 2);
+    assert!(receive(&mut it.ana, &pack(&mut ben)));
+    assert!(ben.accept_admission(&it.ana.control_records().unwrap()).unwrap());
+    ben.write_due_operations(NOW).unwrap();
+    write(&mut restart(ben), it.review, answer(1, ""));
 }

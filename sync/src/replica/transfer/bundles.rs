@@ -87,7 +87,7 @@ impl Replica {
         files: impl IntoIterator<Item = &'a FileId>,
         now: Timestamp,
     ) -> Result<Receipt, StoreError> {
-        let snapshot = self.read_fully(Self::snapshot)?;
+        let snapshot = self.read_fully(Self::snapshot_with_drafts)?;
         Ok(self.sign_receipt(&snapshot, files, now))
     }
 

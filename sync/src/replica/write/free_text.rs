@@ -11,11 +11,12 @@ use muster_model::{
     control::{
         FreeTextScope, FreeTextStream,
         fold::{FoldedReview, RejectReason},
-        op::{ControlOp, Role},
+        op::{ControlOp, Role, Secrecy},
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
     intent::check_answer,
     rights::refusal::Refusal,
+    snapshot::drafts::Draft,
 };
 use muster_scoring::answer::{Answer, AnswerRoute, AnswerValue};
 
@@ -24,13 +25,16 @@ use crate::replica::{Replica, WriteError};
 
 /// Most envelopes that one operation names, so that it fits into an envelope itself.
 const MAX_ERASED_AT_ONCE: usize = 4_096;
+/// Most drafts in one edit, for the same reason.
+const MAX_SENT_AT_ONCE: usize = 100;
 
 /// A change of one question. With an answer, `note` takes the place of its note.
 struct AnswerChange {
     question: NodeId,
     answer: Option<Answer>,
-    /// Set if only the note changes.
     note: Option<String>,
+    /// Whether only the note changes.
+    is_note: bool,
 }
 
 /// Changes of answers, in the form in which they are stored.
@@ -71,11 +75,23 @@ impl Replica {
         answers: &[(NodeId, Option<Answer>)],
         now: Timestamp,
     ) -> WriteResult {
+        self.check_answers(review, answers, now)?;
+        let to_change =
+            |(question, answer)| AnswerChange { question, answer, note: None, is_note: false };
+        self.write_and_renew(review, answers.iter().cloned().map(to_change).collect(), now)
+    }
+
+    pub(super) fn check_answers(
+        &self,
+        review: ReviewId,
+        answers: &[(NodeId, Option<Answer>)],
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
         self.me().ok_or(Refusal::NotAdmitted)?;
         let framework = self.framework_of(review)?;
         // `now` is in UTC, and the user's local date may be one day ahead.
         let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
-        let (mut changes, mut questions) = (Vec::new(), BTreeSet::new());
+        let mut questions = BTreeSet::new();
         for (question, answer) in answers {
             if let Some(answer) = answer {
                 check_answer(&framework, question, answer, tomorrow).map_err(Refusal::from)?;
@@ -83,16 +99,79 @@ impl Replica {
             if !questions.insert(question) {
                 return refuse_edit(InvalidEdit::Twice(question.clone()));
             }
-            changes.push(AnswerChange {
-                question: question.clone(),
-                answer: answer.clone(),
-                note: None,
-            });
         }
-        if changes.is_empty() {
-            return refuse_edit(InvalidEdit::Empty);
+        if answers.is_empty() { refuse_edit(InvalidEdit::Empty) } else { Ok(()) }
+    }
+
+    pub(super) fn check_note(
+        &self,
+        review: ReviewId,
+        question: &NodeId,
+        note: &str,
+    ) -> Result<(), WriteError> {
+        self.framework_of(review)?
+            .check_answer(question, &only_note(note))
+            .map_err(Refusal::from)?;
+        Ok(())
+    }
+
+    /// Writes exactly what `drafts` hold, and submits nothing.
+    pub(super) fn write_drafted(
+        &mut self,
+        review: ReviewId,
+        drafts: BTreeMap<NodeId, Draft>,
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
+        let mut changes = drafts
+            .into_iter()
+            .map(|(question, draft)| AnswerChange {
+                question,
+                answer: draft.answer().cloned(),
+                note: Some(draft.note().to_owned()),
+                is_note: false,
+            })
+            .peekable();
+        while changes.peek().is_some() {
+            self.write_changes(review, changes.by_ref().take(MAX_SENT_AT_ONCE).collect(), now)?;
         }
-        self.write_changes(review, changes, now)
+        Ok(())
+    }
+
+    /// Orders the erasure of the free text that `member` has replaced in a blind review. Before the admission, no order can be
+    /// written. The current text then moves to a new key, so that the next reply opens nothing else.
+    pub(in crate::replica) fn erase_replaced_text(
+        &mut self,
+        review: ReviewId,
+        member: MemberId,
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
+        if self.control().review(review).is_none_or(|it| it.secrecy != Secrecy::Blind) {
+            return Ok(());
+        }
+        // An order names envelopes.
+        self.write_unsent_edits()?;
+        self.state.views.process_pending();
+        let views = &self.state.views;
+        let free_text = views.answer_free_text(review, member);
+        let Some(lane) = views.lane(review, member) else { return Ok(()) };
+        let replaced = free_text.replaced_texts(lane);
+        if self.is_provisional() && !replaced.is_empty() {
+            let copies = free_text.copies_of_current(lane);
+            self.replace_reply_key(review)?;
+            return copies.iter().try_for_each(|it| self.write_text(it).map(drop));
+        }
+        let envelopes: Vec<_> = views
+            .received_texts()
+            .filter(|(_, it)| replaced.contains(it))
+            .map(|(id, _)| id)
+            .collect();
+        for some in envelopes.chunks(MAX_ERASED_AT_ONCE) {
+            self.write_erasure_order(
+                ControlOp::WithdrawFreeText { review, member, envelopes: some.to_vec() },
+                now,
+            )?;
+        }
+        Ok(())
     }
 
     fn write_note(
@@ -103,15 +182,29 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
-        self.framework_of(review)?
-            .check_answer(&question, &only_note(&note))
-            .map_err(Refusal::from)?;
+        self.check_note(review, &question, &note)?;
         let views = &mut self.state.views;
         views.process_pending();
         let answer = views
             .lane(review, me)
             .and_then(|it| views.answer_free_text(review, me).answer(it, &question));
-        self.write_changes(review, vec![AnswerChange { question, answer, note: Some(note) }], now)
+        let change = AnswerChange { question, answer, note: Some(note), is_note: true };
+        self.write_and_renew(review, vec![change], now)
+    }
+
+    /// Writes changes that count at once.
+    fn write_and_renew(
+        &mut self,
+        review: ReviewId,
+        changes: Vec<AnswerChange>,
+        now: Timestamp,
+    ) -> WriteResult {
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
+        let mut ids = self.write_changes(review, changes, now)?;
+        if !ids.is_empty() && self.state.views.lane(review, me).is_some() {
+            ids.extend(self.renew_submission(review, me, now)?);
+        }
+        Ok(ids)
     }
 
     /// Writes the free text first, so that no device has a level without it.
@@ -151,9 +244,7 @@ impl Replica {
                 now,
             )?);
         }
-        if !ids.is_empty() && self.state.views.lane(review, me).is_some() {
-            ids.extend(self.renew_submission(review, me, now)?);
-        }
+
         Ok(ids)
     }
 
@@ -170,10 +261,10 @@ impl Replica {
         let is_guest = self.identity.guest_invite().is_some();
         let is_pinned = self.control().review(review).is_some_and(FoldedReview::is_pinned);
         let mut split = SplitAnswers::default();
-        for AnswerChange { question, answer, note } in changes {
+        for AnswerChange { question, answer, note, is_note } in changes {
             let stored = lane.and_then(|it| it.answer(&question));
             let stored_level = stored.as_ref().and_then(|it| it.now.answer.as_deref());
-            let is_note = note.is_some();
+
             let mut new = answer.clone().unwrap_or_else(|| {
                 only_note(free_text.independent_note(&question).unwrap_or_default())
             });
@@ -269,15 +360,17 @@ impl Replica {
             }
         }
         // An answer that is confirmed in the next review takes its free text along.
-        let wordings: BTreeSet<&str> =
-            texts.iter().filter(|it| it.0 == review).map(|it| it.2).collect();
+        let wordings: BTreeSet<String> =
+            texts.iter().filter(|it| it.0 == review).map(|it| it.2.to_owned()).collect();
         let mut withdrawn: BTreeMap<ReviewId, Vec<_>> = BTreeMap::new();
         for (of_review, envelope, text) in texts {
             if of_review == review || !text.is_empty() && wordings.contains(text) {
                 withdrawn.entry(of_review).or_default().push(envelope);
             }
         }
-        if withdrawn.is_empty() {
+        let has_draft = self.me() == Some(member)
+            && self.withdraw_from_drafts(review, question, &wordings, now)?;
+        if withdrawn.is_empty() && !has_draft {
             return refuse_edit(Refusal::NothingToWithdraw);
         }
         let named: Vec<_> = withdrawn.values().flatten().copied().collect();

@@ -30,6 +30,7 @@ use crate::{
         crypto_provider::SystemCrypto,
         envelope::{
             EnvelopeKind,
+            draft::is_draft,
             edit_list::{self, MAX_EDITS},
             is_control_record,
             unsent::{EditToSend, UnsentEdit, record_id},
@@ -156,6 +157,10 @@ impl Replica {
         self.read_new_records()?;
         let (key, mut count) = (self.identity.local_key(), 0_usize);
         for record in records {
+            if is_draft(record) {
+                count = count.saturating_add(usize::from(self.adopt_draft(record)?));
+                continue;
+            }
             let Ok(unsent) = UnsentEdit::open(record, &key) else { continue };
             self.read_review_of(unsent.stream)?;
             let sealed = self.state.views.sealed_edits(unsent.stream);
@@ -196,6 +201,7 @@ impl Replica {
     /// Applies the unsent edits among `stored` that are new, and takes out those that another process has sealed.
     pub(in crate::replica) fn update_unsent(&mut self, stored: &[LogRecord]) {
         let ids: Vec<EnvelopeId> = stored.iter().map(|it| record_id(&it.record)).collect();
+        self.state.drafts.keep_only(&ids);
         let gone = self.state.unsent.edits.extract_if(.., |it| !ids.contains(&it.id));
         let gone: Vec<UnsentEdit> = gone.collect();
         if !gone.is_empty() {
@@ -207,12 +213,15 @@ impl Replica {
             if self.is_unsent(&id) || self.state.unsent.unreadable.contains(&id) {
                 continue;
             }
-            match UnsentEdit::open(record, &self.own_identity.local_key()) {
-                Ok(unsent) => self.state.add_unsent(unsent),
-                Err(why) => {
-                    self.state.unsent.unreadable.insert(id);
-                    self.state.warnings.push(Warning::InvalidRecord { row: *row, why });
-                }
+            let read = if is_draft(record) {
+                self.read_draft(id, record)
+            } else {
+                UnsentEdit::open(record, &self.own_identity.local_key())
+                    .map(|it| self.state.add_unsent(it))
+            };
+            if let Err(why) = read {
+                self.state.unsent.unreadable.insert(id);
+                self.state.warnings.push(Warning::InvalidRecord { row: *row, why });
             }
         }
     }

@@ -50,6 +50,8 @@ pub(super) struct FileReferences {
     /// Result of the last search in each lane.
     lanes: BTreeMap<(ReviewId, MemberId), LaneFiles>,
     references: BTreeMap<FileId, FileReference>,
+    /// Files that only the user's drafts refer to.
+    pub(super) of_drafts: BTreeMap<FileId, FileRef>,
     /// If set, `references` relies on summaries, which may omit files.
     pub(super) has_unread_reviews: bool,
 }
@@ -75,12 +77,17 @@ impl FileReferences {
         let (unread, read): (Vec<_>, Vec<_>) =
             workspace.reviews.values().partition(|it| it.is_unread());
         self.has_unread_reviews = !unread.is_empty();
+        self.of_drafts.clear();
         for review in read {
             for (member, file) in review.files_of_checks() {
                 add(file.id, FileReference::new(file, member, FileOrigin::Check));
             }
             for lane in review.lanes.values() {
-                let answers = [Arc::clone(&lane.answers), Arc::clone(&lane.counted)];
+                if lane.drafts.is_some() {
+                    let files = find_files(std::slice::from_ref(&lane.answers));
+                    self.of_drafts.extend(files.into_iter().map(|(file, _)| (file.id, file)));
+                }
+                let answers = [Arc::clone(lane.sent_answers()), Arc::clone(&lane.counted)];
                 let is_unchanged = |it: &LaneFiles| {
                     it.answers.iter().zip(&answers).all(|(old, new)| Arc::ptr_eq(old, new))
                 };
@@ -101,6 +108,7 @@ impl FileReferences {
                 FileReference { file: None, size: it.size, member: it.member, origin: it.origin },
             );
         }
+        self.of_drafts.retain(|id, _| !references.contains_key(id));
         let changed = references != self.references;
         self.references = references;
         changed
@@ -112,7 +120,7 @@ impl FileReferences {
 }
 
 /// Returns the files that answers refer to, also those of conflicting answers.
-fn find_files(answers: &[LaneAnswers; 2]) -> Vec<(FileRef, FileOrigin)> {
+fn find_files(answers: &[LaneAnswers]) -> Vec<(FileRef, FileOrigin)> {
     let states = answers.iter().flat_map(|it| it.values());
     let values = states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
     let mut files = Vec::new();

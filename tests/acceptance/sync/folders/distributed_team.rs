@@ -161,7 +161,7 @@ fn remove_fay_and_replace_a_laptop(company: &Company) {
     assert!(removed.code == 0 && removed.err.contains("access to the folder"), "{removed:?}");
     assert!(!removed.err.contains("network"), "the folder was read, which is enough: {removed:?}");
     let listed = ana.ok(&["member"]);
-    let unconfirmed = listed.lines().find(|it| it.contains("new key")).unwrap();
+    let unconfirmed = listed.lines().find(|it| it.contains("latest removal")).unwrap();
     assert!(unconfirmed.contains("Cleo") && !unconfirmed.contains("Fay"), "{listed}");
 
     let ticket = ana.ok(&["invite", "--out=-", "Eli"]);

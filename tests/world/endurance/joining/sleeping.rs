@@ -32,6 +32,11 @@ async fn change_answer(ben: &Device, review: ReviewId, level: usize) -> Result<(
     ben.node.attach(ben.id(), file).await.map(drop)
 }
 
+async fn send_change(ben: &Device, review: ReviewId, level: usize) {
+    change_answer(ben, review, level).await.unwrap();
+    ben.commit(Edit::Submit(review)).await;
+}
+
 /// Checks that `ana` has Ben's answer, and returns the number of its files.
 async fn check_arrival(ben: &Device, ana: &Device, review: ReviewId) -> usize {
     // Her node publishes what it has received before it replies.
@@ -62,8 +67,7 @@ async fn play(seed: u64) -> usize {
     cleo.stop().await;
     let ben = Device::start_online(&homes[1]).await;
     ben.node.join(ticket, "Ben".into(), "laptop".into()).await.unwrap();
-    change_answer(&ben, team.review, 0).await.unwrap();
-    ben.commit(Edit::Submit(team.review)).await;
+    send_change(&ben, team.review, 0).await;
     // A sleeping device runs without a network, so that its state can be read.
     let mut devices = [Device::start(&homes[0]).await, ben, Device::start(&homes[2]).await];
     let mut checked = 0;
@@ -77,9 +81,7 @@ async fn play(seed: u64) -> usize {
                 Device::start_online(home).await
             };
         } else {
-            // Between his admission and the end of his first sync, Ben may lack the review or its framework.
-            let changed = change_answer(&devices[1], team.review, team.rng.below(10)).await;
-            assert!(matches!(changed, Ok(()) | Err(CommandError::Refused(_))), "{changed:?}");
+            send_change(&devices[1], team.review, team.rng.below(10)).await;
         }
         let [ana, ben, _] = &devices;
         for _ in 0..=team.rng.below(30) {
@@ -107,15 +109,7 @@ async fn play(seed: u64) -> usize {
 /// Both stay awake until a last file has arrived. Returns the number of files that were checked.
 async fn meet(team: &Team, ben: Device, ana: Device) -> usize {
     ben.deliver_to(&ana, team.review).await;
-    let mut state = ben.node.watch_state();
-    let id = ben.id();
-    let has_questions = state.wait_for(|it| {
-        let workspace = &it.workspaces[&id].workspace;
-        !workspace.is_provisional
-            && workspace.current_review().is_some_and(|it| workspace.framework_of(it).is_some())
-    });
-    drop(tokio::time::timeout(Duration::from_mins(1), has_questions).await.unwrap());
-    change_answer(&ben, team.review, 9).await.unwrap();
+    send_change(&ben, team.review, 9).await;
 
     ben.deliver_to(&ana, team.review).await;
     let checked = check_arrival(&ben, &ana, team.review).await;

@@ -45,7 +45,7 @@ pub(super) async fn run(
     find::check_full_name("organisation", name, &synced.workspace.name, &workspace.short())?;
     muster_demo::may_delete(&synced.workspace)?;
     if !args.yes {
-        let lost = match synced.sync.only_here {
+        let lost = match synced.work_only_here() {
             0 => "Others have all of your changes".to_owned(),
             n => {
                 format!(

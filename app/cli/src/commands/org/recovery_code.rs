@@ -2,20 +2,18 @@
 
 use std::path::PathBuf;
 
-use muster_core::setup::safety::check_code_file;
 use muster_model::rights::Permission;
-use muster_sync::format::keys::identity::RecoverySecret;
 use serde_json::json;
 
 use crate::{
-    arguments::files::{self, Overwrite},
     output::{CliOutput, failure::Failure, recovery_code},
     session::CliSession,
+    shared::safety,
 };
 
 /// Show the recovery code, or replace one that was shown before
 ///
-/// With the code and a backup, `muster restore` brings everything back. A replaced code stops working on each device
+/// With the code and a backup or a colleague's copy, `muster restore` brings everything back. A replaced code stops working on each device
 /// once it syncs. If an owner's device was stolen, remove that first.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
@@ -32,9 +30,7 @@ pub(super) async fn run(
     let (node, workspace, name) = (session.node(), synced.workspace.id, &synced.workspace.name);
     synced.workspace.may(Permission::ReplaceRecoveryCode)?;
     if let Some(file) = &args.file {
-        let folders = synced.sync.folders.iter().map(|it| it.path.as_path());
-        check_code_file(file, folders).map_err(Failure::Failed)?;
-        files::check_can_write(file, Overwrite::Never)?;
+        safety::check_code_path(session, &synced, file)?;
     }
     let code = if let Some(kept) = node.kept_recovery_code(workspace).await? {
         kept.to_text()
@@ -44,15 +40,7 @@ pub(super) async fn run(
         new.text
     };
     if let Some(file) = &args.file {
-        files::write_file(
-            file,
-            RecoverySecret::file_text(&code, name).as_bytes(),
-            Overwrite::Never,
-        )?;
-        out.line(format!(
-            "The recovery code is in {}. Move it off this computer.",
-            file.display()
-        ))?;
+        safety::write_code_file(file, &code, name, out)?;
     } else {
         recovery_code::print(&code, out)?;
     }

@@ -188,6 +188,15 @@ fn invitation_row(context: &CollectContext<'_>, invite: &Invite) -> CollectRow {
     }
 }
 
+/// Returns the progress of `member`, including answers that they haven't sent.
+fn progress_of(context: &CollectContext<'_>, member: MemberId) -> Progress {
+    let CollectContext { review, framework, synced, .. } = *context;
+    let questions = questions_for(review, framework, member);
+    let Progress { answered, total } =
+        Progress::count(framework, &questions, |it| review.answer_of(member, it).is_some());
+    Progress { answered: synced.sync.unsent_count(review, member).clamp(answered, total), total }
+}
+
 fn member_row(
     context: &CollectContext<'_>,
     member: &Member,
@@ -205,15 +214,15 @@ fn member_row(
     let (assigned, in_words) =
         if may_answer { describe_nodes(context, nodes) } else { Default::default() };
     let route = member.guest.then(|| guest_route(context, member.id));
-    let questions = questions_for(review, context.framework, member.id);
-    let progress = Progress::count(context.framework, &questions, |it| {
-        review.answer_of(member.id, it).is_some()
-    });
+    let progress = progress_of(context, member.id);
     let (stage, description) = member_state(context, member, route, progress);
     let shows_progress = progress.answered > 0
         && member.removed.is_none()
         && matches!(stage, RowStage::Waiting | RowStage::Done)
-        && review.lanes.get(&member.id).is_some_and(|it| workspace.shows_progress(review, it));
+        && review
+            .lanes
+            .get(&member.id)
+            .map_or(workspace.is_facilitating(), |it| workspace.shows_progress(review, it));
     let has_device = member.removed.is_none() && member.own_devices().next().is_some();
     let is_source = review.is_source(member.id);
     let mut row = CollectRow {
@@ -264,6 +273,7 @@ fn needs_telling(context: &CollectContext<'_>, member: &Member) -> bool {
         && member.joined <= review.opened
         && !admissions.any(|(device, op)| Some(*device) == first_device && op.at > review.opened)
         && lane.is_none_or(|it| it.answers.is_empty())
+        && context.synced.sync.unsent_count(review, member.id) == 0
         && context.is_collecting()
         && context.may(Permission::Ask(review.id))
         && workspace.review_before(review).is_some()
@@ -393,7 +403,8 @@ fn member_state(
     let is_submitted = has_submission(workspace, review, member);
     // A guest, or a user who works alone, has nothing to submit.
     let is_awaited = workspace.awaited_members(review).contains(&member.id);
-    let is_done = is_submitted || (progress.is_complete() && !is_awaited);
+    let has_unsent = context.synced.sync.unsent_count(review, member.id) > 0;
+    let is_done = is_submitted || (progress.is_complete() && !is_awaited && !has_unsent);
     let is_remote =
         matches!(route, Some(AnswerRoute::Mail | AnswerRoute::Sheet | AnswerRoute::WebPage));
     let unassigned =
@@ -417,6 +428,8 @@ fn member_state(
     } else if progress.total == 0 {
         let state = if is_me { labels::role(member.role) } else { tr!("collect-no-questions") };
         (RowStage::Unassigned, state.to_owned())
+    } else if is_known && has_unsent && progress.is_complete() {
+        (RowStage::Waiting, tr!("collect-ready").to_owned())
     } else if let Some(text) = describe_silence(context, member) {
         (RowStage::Waiting, text)
     } else if !is_known || (!is_me && !member.guest && progress.answered == 0) {

@@ -79,16 +79,19 @@ pub(super) fn poll_opening(
     if is_workspace_here {
         cx.drafts.bundles.backup = None;
     }
+    if !cx.node_state.workspaces.contains_key(&bundle.cover.workspace)
+        && cx.node_state.unopened.is_empty()
+        && cx.node_state.loading_count == 0
+    {
+        return BundleStage::NotJoined;
+    }
     let lock_kind = bundle.cover.lock_kind;
     let incoming = IncomingBundle { bundle, passphrase: String::new() };
     match (is_workspace_here, lock_kind) {
         (true, LockKind::Passphrase) => BundleStage::Locked(incoming, None),
         // Without the workspace, the bundle may be the reply to this device's request to join.
         (_, LockKind::Members) => begin_import(cx, incoming),
-        (false, LockKind::Passphrase) => {
-            let remedy = tr!("bundles-not-here-remedy");
-            BundleStage::Failed(Advice::new(tr!("bundles-not-here"), remedy))
-        }
+        (false, LockKind::Passphrase) => BundleStage::NotJoined,
     }
 }
 

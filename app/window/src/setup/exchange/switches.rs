@@ -231,7 +231,7 @@ fn ask_across_top(
         ui.horizontal_wrapped(|ui| {
             for (button, consent) in [
                 (Button::secondary(accept), Consent::Given),
-                (Button::ghost(decline), Consent::Declined),
+                (Button::secondary(decline), Consent::Declined),
             ] {
                 if button.why_not(why_not).ui(ui).clicked() {
                     answer = Some(consent);

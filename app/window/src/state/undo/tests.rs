@@ -47,6 +47,7 @@ fn lane(option: Option<&str>) -> LaneView {
         counted: Arc::default(),
         late: BTreeSet::new(),
         alarm: None,
+        drafts: None,
         notes: BTreeMap::new(),
     }
 }

@@ -124,6 +124,7 @@ impl PendingOperation<'_> {
             self.check_may_decide(author, found.member, found.role)?;
         }
         self.revoke_invites(|it| it.id == invite);
+        self.control.withdrawn_invites.insert(invite);
         Ok(())
     }
 

@@ -4,7 +4,7 @@ use muster_base::version::OtherFormat;
 use muster_formats::{ImportFault, ImportHint};
 use muster_model::{
     content::action::PlanError,
-    control::fold::RejectReason,
+    control::{InvitationEnd, fold::RejectReason},
     document::InvalidEdit,
     rights::refusal::{NamedItem, Refusal},
 };
@@ -191,6 +191,8 @@ fn refusals_exist_in_both_languages() {
         Refusal::CodeReplaced,
         Refusal::OtherDevice,
         Refusal::NotWaiting,
+        Refusal::InvitationEnded(InvitationEnd::HolderRemoved),
+        Refusal::InvitationEnded(InvitationEnd::ReviewFinished),
         Refusal::FileUnnamed,
         Refusal::NoAnswerToProve,
         Refusal::HereAlready,

@@ -8,12 +8,18 @@ use muster_sync::{format::keys::identity::RecoverySecret, node::state::SyncedWor
 use tempfile::TempDir;
 
 use crate::{
+    bridge::requests::ReadKeptCode,
     command::{Effect, Effects},
     files,
+    page::PageContext,
     state::toasts::ToastKind,
     task::Task,
     theme::icon,
-    widgets::{Button, feedback, layout, text},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, layout, text,
+    },
 };
 
 // Not translated: names of files.
@@ -29,6 +35,7 @@ pub struct ShownCode<'a> {
     pub synced: Option<&'a SyncedWorkspace>,
     /// A backup folder that is chosen, and not added yet.
     pub new_folder: Option<&'a Path>,
+    pub data_dir: Option<&'a Path>,
 }
 
 impl ShownCode<'_> {
@@ -38,12 +45,19 @@ impl ShownCode<'_> {
 
     fn save(&self, ctx: &Context) -> Task<PathBuf, String> {
         let added = self.synced.iter().flat_map(|it| &it.sync.folders).map(|it| it.path.as_path());
-        let folders: Vec<PathBuf> = added.chain(self.new_folder).map(Path::to_owned).collect();
+        let folders: Vec<PathBuf> =
+            added.chain(self.new_folder).chain(self.data_dir).map(Path::to_owned).collect();
         let text = RecoverySecret::file_text(self.code, self.workspace_name());
-        files::save_checked(ctx, CODE_FILE, text.into_bytes(), move |path| {
-            safety::check_code_file(path, folders.iter().map(PathBuf::as_path))
-                .map_err(|it| it.headline)
-        })
+        files::save_checked(
+            ctx,
+            tr!("safety-code-save-title"),
+            CODE_FILE,
+            text.into_bytes(),
+            move |path| {
+                safety::check_code_file(path, folders.iter().map(PathBuf::as_path))
+                    .map_err(|it| it.headline)
+            },
+        )
     }
 
     /// Returns a web page that opens the browser's print dialog.
@@ -69,9 +83,15 @@ pub struct CodeCopies {
     printing: Task<(TempDir, PathBuf), String>,
     /// Folder of the page that is printed. It is deleted with this value, when the dialog closes.
     page_folder: Option<TempDir>,
+    is_copied: bool,
 }
 
 impl CodeCopies {
+    /// Returns whether the code was printed, saved or copied.
+    pub fn has_any(&self) -> bool {
+        self.is_copied || self.page_folder.is_some() || matches!(self.saved, Some(Ok(_)))
+    }
+
     /// Draws the code and its buttons.
     pub fn ui(&mut self, ui: &mut Ui, effects: &mut Effects, shown: ShownCode<'_>) {
         self.poll(effects);
@@ -79,7 +99,13 @@ impl CodeCopies {
             text::big_code(ui, shown.code);
         });
         ui.horizontal_wrapped(|ui| {
-            if Button::secondary(tr!("safety-code-print")).icon(icon::FILE_TEXT).ui(ui).clicked() {
+            let style = if self.has_any() { Button::secondary } else { Button::primary };
+            if style(tr!("safety-code-print"))
+                .ignores_enter()
+                .icon(icon::FILE_TEXT)
+                .ui(ui)
+                .clicked()
+            {
                 let page = shown.to_page().into_bytes();
                 self.printing = files::copy_read_only(ui.ctx(), PAGE_FILE, page);
             }
@@ -87,6 +113,7 @@ impl CodeCopies {
                 self.saving = shown.save(ui.ctx());
             }
             if Button::secondary(tr!("shell-copy")).icon(icon::COPY).ui(ui).clicked() {
+                self.is_copied = true;
                 effects.push(Effect::Copy(shown.code.to_owned(), tr!("shell-recovery-dialog")));
             }
         });
@@ -114,5 +141,53 @@ impl CodeCopies {
             }
             None => {}
         }
+    }
+}
+
+/// The dialog that hands over the recovery code which this device still keeps.
+#[derive(Debug, Default)]
+pub struct CodeDialog {
+    code: Option<Task<Option<RecoverySecret>>>,
+    copies: CodeCopies,
+}
+
+impl CodeDialog {
+    /// Draws the dialog. The result says whether the user has the code. `new_folder` is about to become a backup.
+    pub fn ui<D>(
+        &mut self,
+        ui: &mut Ui,
+        cx: &mut PageContext<'_, D>,
+        synced: &SyncedWorkspace,
+        new_folder: Option<&Path>,
+    ) -> DialogResult<bool> {
+        let reading = self
+            .code
+            .get_or_insert_with(|| cx.call(ReadKeptCode { workspace: synced.workspace.id }));
+        reading.poll();
+        let code = reading.value().and_then(Option::as_ref).map(RecoverySecret::to_text);
+        let title = tr!("shell-recovery-title");
+        dialog::show(ui, title, 560.0, |ui| {
+            dialog::head(ui, title, tr!("safety-code-about"));
+            if let Some(code) = &code {
+                let shown = ShownCode {
+                    code,
+                    synced: Some(synced),
+                    new_folder,
+                    data_dir: cx.state.data_dir.as_deref(),
+                };
+                dialog::scrolled(ui, |ui| self.copies.ui(ui, cx.effects, shown));
+            }
+            feedback::failure(ui, reading.error());
+            let label = if self.copies.has_any() {
+                tr!("state-direct-continue")
+            } else {
+                tr!("safety-code-confirm")
+            };
+            let style = if self.copies.has_any() { Button::primary } else { Button::secondary };
+            let confirm = style(label)
+                .ignores_enter()
+                .why_not(code.is_none().then_some(tr!("safety-code-unread")));
+            dialog::choice(ui, Button::secondary(tr!("safety-later")), confirm)
+        })
     }
 }
