@@ -183,6 +183,8 @@ fn read_slowly(
         read.insert(entry.id);
     }
     control.apply_finishes();
+    control.expire_lasting_invites();
+    control.explain_requests();
     let followed: BTreeSet<EnvelopeId> =
         read.iter().flat_map(|it| entries[it].body.parents.clone()).collect();
     control.heads = read.difference(&followed).copied().collect();
