@@ -276,3 +276,19 @@ fn add_folder(device: &Device, path: &Path, kind: FolderKind) {
         node.stop().await;
     });
 }
+
+#[test]
+fn a_file_for_a_member_leaves_out_what_they_have_and_one_for_all_serves_everyone() {
+    let (_folder, ana, ben) = ana_and_ben();
+    let cleo = join_by_file(&ana, "Cleo");
+    ana.ok(&["answer", QUESTION, "3"]);
+    let for_all = ana.export_bundle("all");
+    let size = |path: &str| std::fs::metadata(path).unwrap().len();
+    for device in [&ben, &cleo] {
+        device.ok(&["import", &for_all]);
+        let reply = export_for(device, "Ana");
+        assert!(size(&reply) * 4 < size(&for_all), "the framework doesn't travel back");
+        ana.ok(&["import", &reply]);
+    }
+    assert!(ana.snapshot().sync.peers.values().all(|it| it.has_everything));
+}

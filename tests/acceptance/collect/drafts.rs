@@ -116,6 +116,24 @@ fn an_invitation_from_a_lost_and_removed_laptop_still_delivers() {
     let code = ana.new_recovery_code();
     let ticket = ana.ok(&["--offline", "invite", "Cleo", "--out=-", "--dimensions", "all"]);
     hand_over(&ana, &ben);
+    let other = Device::new(folder.path().join("other"));
+    other.create_org("Quay", "Zoe");
+    fs::write(beside(&ana, "wrong.txt"), other.new_recovery_code()).unwrap();
+    let restore = [
+        "restore",
+        &ben.export_bundle("copy"),
+        "--me",
+        "Ana",
+        "--code",
+        &beside(&ana, "wrong.txt"),
+    ];
+    let refused = Device::new(folder.path().join("new")).run(&restore);
+    assert!(
+        refused.code == 1
+            && refused.err.contains("recovery code")
+            && refused.err.lines().count() == 2,
+        "{refused:?}"
+    );
     let new = ana.restore_beside("new", &code, &[&ben.export_bundle("copy"), "--me", "Ana"]);
     new.ok(&["member", "remove", "--device", &ana.snapshot().workspace.device.short(), "--yes"]);
     let cleo = Device::new(folder.path().join("cleo"));

@@ -162,13 +162,19 @@ pub fn describe_refusal(synced: &SyncedWorkspace) -> Option<String> {
 }
 
 fn describe_unsent_changes(synced: &SyncedWorkspace, review: &Review) -> Option<AnswerStatus> {
-    (synced.workspace.has_drafts(review) && describe_refusal(synced).is_none()).then(|| {
-        AnswerStatus {
-            headline: tr!("answer-changes-unsent").to_owned(),
-            sentence: tr!("answer-changes-unsent-means").to_owned(),
-            email: None,
-        }
-    })
+    let can_send = synced.workspace.has_drafts(review) && describe_refusal(synced).is_none();
+    can_send.then(|| describe_drafts(&synced.workspace, review))
+}
+
+/// Says that the user's drafts in `review` wait for Send.
+pub fn describe_drafts(workspace: &Workspace, review: &Review) -> AnswerStatus {
+    let lane = workspace.me.and_then(|me| review.lanes.get(&me));
+    let [headline, sentence] = if lane.is_some_and(|it| it.submitted.is_some()) {
+        [tr!("answer-changes-unsent"), tr!("answer-changes-unsent-means")]
+    } else {
+        [tr!("answer-unsent"), tr!("answer-unsent-means")]
+    };
+    AnswerStatus { headline: headline.to_owned(), sentence: sentence.to_owned(), email: None }
 }
 
 /// Returns the reason why a running Muster is unlikely to deliver the user's answers to `facilitator`, if there is one.

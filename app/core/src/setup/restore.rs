@@ -67,8 +67,9 @@ impl UseCase for Restore {
             let others = workspace.owners().filter(|it| Some(it.id) != workspace.me);
             details.extend(others.map(|it| tr!("succession-still-owner", name = &it.name)));
         }
-        let invited =
+        let mut invited =
             workspace.current_review().map(|it| workspace.invited_people(it)).unwrap_or_default();
+        invited.retain(|name| workspace.requests.values().all(|it| it.name != *name));
         if !invited.is_empty() && folder::shared_folder(&synced.sync).is_none() {
             let names: Vec<&str> = invited.iter().map(String::as_str).collect();
             details.insert(0, tr!("welcome-restored-invited", names = labels::join_names(&names)));

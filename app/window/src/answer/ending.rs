@@ -237,10 +237,11 @@ fn draw_unsaveable(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, first: No
 fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let n = page.progress.unanswered();
     if n == 0 || page.has_unsent_changes {
-        if page.has_unsent_changes {
-            draw_message(ui, tr!("answer-changes-unsent"), tr!("answer-changes-unsent-means"));
-        } else if has_unsent_input(cx) {
-            draw_message(ui, tr!("answer-unsent"), tr!("answer-unsent-means"));
+        if has_unsent_input(cx)
+            && let Some(ShownReview { workspace, review, .. }) = cx.shown()
+        {
+            let status = delivery::describe_drafts(workspace, review);
+            draw_message(ui, &status.headline, &status.sentence);
         } else {
             draw_message(ui, tr!("answer-all-answered"), tr!("answer-can-change"));
         }

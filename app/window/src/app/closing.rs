@@ -1,7 +1,7 @@
 //! Asks before the window closes while it holds typed text that isn't stored, or answers that aren't sent.
 
 use egui::{Context, Id, Ui, ViewportCommand};
-use muster_core::text::i18n::tr;
+use muster_core::{collect::delivery, text::i18n::tr};
 
 use crate::{
     answer::{self, AnswerDraft},
@@ -77,9 +77,10 @@ impl CloseGuard {
 /// Offers to send the user's answers, and returns whether the question is still open. After Send the window stays, because
 /// the answers may need an email.
 fn offer_send(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) -> bool {
-    let title = tr!("answer-unsent");
-    let result = dialog::show(ui, title, 460.0, |ui| {
-        dialog::head(ui, title, tr!("answer-unsent-means"));
+    let Some(shown) = cx.shown() else { return false };
+    let status = delivery::describe_drafts(shown.workspace, shown.review);
+    let result = dialog::show(ui, &status.headline, 460.0, |ui| {
+        dialog::head(ui, &status.headline, &status.sentence);
         if answer::is_ready_to_send(cx) {
             let send = Button::primary(tr!("answer-send-now")).ignores_enter();
             dialog::choice(ui, Button::secondary(tr!("answer-close-unsent")), send)
