@@ -20,6 +20,7 @@ use muster_model::control::{
     fold::{ControlState, ErasureOrder, WithdrawnTexts},
     op::Role,
 };
+use serde::de::DeserializeOwned;
 
 use super::{DerivedState, PAGE, Replica};
 use crate::{
@@ -36,6 +37,8 @@ pub(super) const WIPE_PENDING: &str = "wipe-pending";
 
 /// Name of a local value that lists the files which erased free text referred to. An old bundle may bring them again.
 const ERASED_FILES: &str = "erased-files";
+/// Name of a local value that lists those of them which were erased while their author's log had a gap, with that author.
+const OVERTAKEN_FILES: &str = "overtaken-files";
 
 /// Content that one or more orders erase.
 #[derive(Debug, Clone, Default)]
@@ -244,12 +247,21 @@ impl Replica {
     /// and drafts with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
         self.read_all_reviews()?;
-        let mut files = self.stored_erased_files()?;
+        let mut files = self.read_set(ERASED_FILES)?;
+        let mut overtaken = self.read_set(OVERTAKEN_FILES)?;
         let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
         let texts = self.state.views.received_texts();
         let erased = texts
             .filter(|(id, it)| erasures.is_hidden(id) || erasures.erases_stream(&it.stream.id()));
-        files.extend(erased.flat_map(|(_, it)| it.files()));
+        for (id, text) in erased {
+            files.extend(text.files());
+            if let Some(author) = erasures.find(&id).map(|it| it.entry.author)
+                && self.awaits_answers_of(author)
+            {
+                overtaken.extend(text.files().into_iter().map(|it| (author, it)));
+            }
+        }
+        let overtaken = postcard::to_stdvec(&overtaken).unwrap_or_default();
         let files = postcard::to_stdvec(&files).unwrap_or_default();
         let mut unsent = self.state.unsent.ids_in(|it| erasures.erases_stream(it));
         unsent.extend(self.erased_drafts());
@@ -266,6 +278,7 @@ impl Replica {
         done = done.and_then(|()| self.store.remove_unsent(&unsent));
         done = done.and_then(|()| self.store.set_local_value(WIPE_PENDING, &[1]));
         done = done.and_then(|()| self.store.set_local_value(ERASED_FILES, &files));
+        done = done.and_then(|()| self.store.set_local_value(OVERTAKEN_FILES, &overtaken));
         match done {
             Ok(()) => self.store.commit(),
             Err(err) => {
@@ -321,26 +334,27 @@ impl Replica {
 
     /// Returns the attached files of erased free text.
     ///
-    /// A respondent's order can overtake the text that replaces the erased one and names the same files. There are none until then.
+    /// A respondent's order can overtake the text that replaces the erased one and names the same files. Those wait for it.
     pub fn files_of_erased_text(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
-        let control = self.control();
-        let mut orders =
-            control.log.iter().filter(|it| control.erasure_orders.contains_key(&it.op));
-        if orders.any(|it| {
-            control.role_of(&it.device) == Some(Role::Respondent)
-                && self.state.device_logs.has_gap(it.device)
-        }) {
-            return Ok(BTreeSet::new());
+        let mut files = self.read_set(ERASED_FILES)?;
+        for (author, file) in self.read_set(OVERTAKEN_FILES)? {
+            if self.awaits_answers_of(author) {
+                files.remove(&file);
+            }
         }
-        self.stored_erased_files()
+        Ok(files)
     }
 
-    fn stored_erased_files(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
-        Ok(self
-            .store
-            .read_local_value(ERASED_FILES)?
-            .and_then(|it| decode_exact(&it))
-            .unwrap_or_default())
+    fn awaits_answers_of(&self, device: DeviceId) -> bool {
+        self.control().role_of(&device) == Some(Role::Respondent)
+            && self.state.device_logs.has_gap(device)
+    }
+
+    fn read_set<T: Ord + DeserializeOwned>(
+        &mut self,
+        name: &str,
+    ) -> Result<BTreeSet<T>, StoreError> {
+        Ok(self.store.read_local_value(name)?.and_then(|it| decode_exact(&it)).unwrap_or_default())
     }
 
     /// Returns the content of all orders to erase.

@@ -53,11 +53,8 @@ fn run_commands(device: &Device, commands: &[&[&str]]) -> Vec<(String, String)> 
         move || {
             let output = device.run(&args);
             assert!(matches!(output.code, 0 | 3), "{args:?}: {output:?}");
-            // The copies that are compared send and sync at different times.
-            let out = output
-                .out
-                .split_inclusive('\n')
-                .filter(|it| !it.contains("\"last_seen\"") && !it.contains("\"submitted\""));
+            // The copies that are compared sync at different times.
+            let out = output.out.split_inclusive('\n').filter(|it| !it.contains("\"last_seen\""));
             (args.join(" "), out.chain([output.err.as_str()]).collect())
         }
     }))
@@ -167,9 +164,6 @@ fn output_does_not_depend_on_the_answers_of_others() {
     for device in team.all() {
         device.ok(&["--offline", "answer", QUESTION, "3"]);
     }
-    for device in [&team.ben, &team.cleo] {
-        device.ok(&["--offline", "send"]);
-    }
     team.ana.ok(&["--offline", "review", "edit", "--target", "staffing=4"]);
     team.ana.ok(&["--offline", "action", "add", "Hire", "--about", QUESTION]);
     // With a submission, the facilitator reads everything. Only her files are compared then.
@@ -183,7 +177,6 @@ fn output_does_not_depend_on_the_answers_of_others() {
         let Team { ana, ben, cleo, .. } = &team.copy();
         let answer = ["--offline", "answer", QUESTION, level, "--note", note, "--evidence", note];
         cleo.ok(&answer);
-        cleo.ok(&["--offline", "send", "--yes"]);
         for device in [ben, ana] {
             device.sync_with(cleo);
         }
@@ -194,7 +187,6 @@ fn output_does_not_depend_on_the_answers_of_others() {
 
         let Team { ana: reader, cleo, .. } = &submitted.copy();
         cleo.ok(&answer);
-        cleo.ok(&["--offline", "send", "--yes"]);
         reader.sync_with(cleo);
         assert!(reader.ok(&["discuss", QUESTION]).contains(note));
         for args in [["report", "-", "--full"], ["export", "-", "--record"]] {

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_base::ids::FileId;
 use muster_model::snapshot::drafts::Draft;
-use muster_scoring::answer::evidence::Evidence;
+use muster_scoring::answer::evidence::{Evidence, FileRef};
 use proptest::prelude::*;
 
 use super::*;
@@ -223,4 +224,23 @@ fn a_draft_conflicts_with_what_another_device_has_sent_since() {
     assert_eq!(only_review(&it.cleo.snapshot_with_drafts()).members_with_conflicts(), [member]);
     draft(&mut it.cleo, it.review, 0, "said:old");
     assert_eq!(only_review(&it.cleo.snapshot_with_drafts()).members_with_conflicts(), []);
+}
+
+#[test]
+fn a_file_stays_while_an_erasure_has_overtaken_the_text_that_names_it_again() {
+    let Invited { mut ana, mut cleo, review, .. } = Invited::new(Secrecy::Blind);
+    let id = FileId::from_bytes([1; 32]);
+    let file = FileRef { id, key: [2; 32], size: 3, name: "minutes".to_owned() };
+    let mut given = answer(1, "");
+    for piece in [Evidence::of_file(file, "", None), Evidence::new("page 4".to_owned())] {
+        sync(&mut ana, &mut cleo);
+        given.evidence.push(piece);
+        let answers = vec![(question(0), Some(given.clone()))];
+        cleo.save_edits(vec![Edit::Answer { review, answers }, Edit::Submit(review)], NOW).unwrap();
+    }
+    ana.accept_records(&cleo.control_records().unwrap()).unwrap();
+    assert_eq!(ana.files_of_erased_text().unwrap(), BTreeSet::new());
+    sync(&mut ana, &mut cleo);
+    assert_eq!(ana.files_of_erased_text().unwrap(), BTreeSet::from([id]));
+    assert_counts(&mut ana, member_id(&mut cleo), &given);
 }
