@@ -207,7 +207,7 @@ fn a_client_takes_over_from_a_consultant_by_file() {
 
     let mut tom = team.start("Tom");
     tom.choose_file("Open a file", &file);
-    tom.sees("opens with its recovery code");
+    tom.sees("The recovery code restores it");
     tom.click("Use the recovery code");
     tom.type_into("Recovery code", &code);
     tom.type_into("Your own name", "Tom");

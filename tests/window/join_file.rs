@@ -80,5 +80,5 @@ fn the_buttons_that_choose_a_file_also_open_requests_and_bundles() {
     let (mut window, _node) = open(NodeState::default());
     go_to(&mut window, Screen::Join);
     choose_path(&mut window, "Open a file", "File path", &bundle);
-    wait_for(&mut window, "This organisation isn't on this computer yet");
+    wait_for(&mut window, "This file can't be used");
 }

@@ -66,6 +66,7 @@ fn older_data_is_refused_in_one_sentence_and_the_user_starts_afresh() {
     wait_until(&mut window, |it| !shows_text(it, "Folder path") && shows_text(it, "0.2.0"));
     let code = fs::read_to_string(old.join("recovery-code.txt")).unwrap();
     type_into(&mut window, "Recovery code", code.lines().find(|it| !it.starts_with('#')).unwrap());
+    type_into(&mut window, "Your own name", "Ana");
     window.get_by_label("Use the code").click();
     wait_until(&mut window, |it| shows_text(it, &refusal("This folder")));
     drop(window);

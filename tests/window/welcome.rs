@@ -65,6 +65,7 @@ fn restore_from_colleague(window: &mut Harness<'_, App>) -> String {
     assert!(window.get_by_label("Use the code").accesskit_node().is_disabled());
     let code = RecoverySecret::from_bytes([7; 16]).to_text();
     type_into(window, "Recovery code", &code);
+    type_into(window, "Your own name", "Mara Okafor");
     window.get_by_label("Use the code").click();
     window.run_steps(2);
     code

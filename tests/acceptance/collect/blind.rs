@@ -160,10 +160,14 @@ fn respondents_can_read_each_other_only_after_the_reveal() {
 #[test]
 fn output_does_not_depend_on_the_answers_of_others() {
     let team = Team::new(&["--blind"]);
+    // A facilitator's answers travel without a submission, whose time would differ between the copies.
+    team.ana.promote(&["Cleo"]);
+    team.cleo.sync_with(&team.ana);
     // Cleo begins before the copies are made, because the history has the time of that.
     for device in team.all() {
         device.ok(&["--offline", "answer", QUESTION, "3"]);
     }
+    team.ben.ok(&["--offline", "send"]);
     team.ana.ok(&["--offline", "review", "edit", "--target", "staffing=4"]);
     team.ana.ok(&["--offline", "action", "add", "Hire", "--about", QUESTION]);
     // With a submission, the facilitator reads everything. Only her files are compared then.

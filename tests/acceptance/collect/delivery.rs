@@ -283,7 +283,7 @@ fn a_file_for_a_member_leaves_out_what_they_have_and_one_for_all_serves_everyone
     let cleo = join_by_file(&ana, "Cleo");
     ana.ok(&["answer", QUESTION, "3"]);
     let for_all = ana.export_bundle("all");
-    let size = |path: &str| std::fs::metadata(path).unwrap().len();
+    let size = |path: &str| fs::metadata(path).unwrap().len();
     for device in [&ben, &cleo] {
         device.ok(&["import", &for_all]);
         let reply = export_for(device, "Ana");
