@@ -241,8 +241,8 @@ pub fn late_decisions(workspace: &Workspace, review: &Review) -> Vec<String> {
     review.dossier.late.iter().map(|it| formatter.describe_late(it)).collect()
 }
 
-/// Offers the user's answers that were sent too late for the previous review or not at all, for the questions that are still open in `review`.
-/// Returns the sentence and the intent.
+/// Offers the user's answers that were sent too late for the previous review or not at all, for the questions that are
+/// still open in `review`. Returns the sentence and the intent.
 pub fn offer_late_answers(
     workspace: &Workspace,
     review: &Review,
