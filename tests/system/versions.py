@@ -138,6 +138,9 @@ def admit(ana, device, route):
     if route == by_file:
         device.run("export", f"{device.name}.muster-request", "--force")
         ana.run("member", "accept", f"{device.name}.muster-request")
+        # A request with answers needs no file in return, so the admission travels with the next one.
+        if not Path(f"{device.name}.muster-bundle").exists():
+            ana.run("export", f"{device.name}.muster-bundle")
         device.run("import", f"{device.name}.muster-bundle")
     else:
         route(device, ana)

@@ -86,6 +86,9 @@ fn describe_submission(
         Some(EmailOffer::Instead) => {
             format!("Your answers will be delivered when you and {name} are both online.")
         }
+        Some(EmailOffer::Again) if updates::describe_needed_update(synced).is_some() => {
+            format!("{headline}. {sentence}")
+        }
         // `muster export` can't know how its file travels.
         Some(EmailOffer::Again) => format!(
             "Your answers are in a file for {name}. Once you have sent it, there is nothing more to do."
