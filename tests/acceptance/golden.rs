@@ -12,7 +12,7 @@ use tempfile::TempDir;
 
 use crate::support::{
     devices::{Device, copy_folder, read_files},
-    window_steps::{comments, record_status},
+    window_steps::comments,
 };
 
 const VERSIONS: &[&str] = &["0.3.0"];
@@ -122,13 +122,14 @@ fn the_data_folder_opens_with_its_plan_and_its_unsent_answer() {
 }
 
 #[test]
-fn a_recorded_status_is_kept_and_a_later_reply_finds_its_request() {
+fn a_status_request_is_kept_and_its_reply_is_recognised() {
     for golden in Golden::all() {
         let ana = golden.ana();
         let action = &offline(&ana, &["action", "list"])["actions"][0];
-        assert_eq!([&action["asked"], &action["heard"]], ["2026-01-15"; 2]);
-        record_status(&ana, &golden.path("status.eml"));
-        assert!(ana.action("Name a deputy").is_closed());
+        assert_eq!(action["asked"], "2026-01-15");
+        let refusal = ana.run(&["--offline", "import", &golden.path("status.eml")]).err;
+        assert!(refusal.contains("doesn't read status replies"), "{refusal}");
+        assert!(!ana.action("Name a deputy").is_closed());
     }
 }
 

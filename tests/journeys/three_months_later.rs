@@ -64,72 +64,37 @@ fn write_drafts(mara: &mut User) {
     mara.click("In the browser");
 }
 
-/// Returns the reply of `name`, with `words` above the quoted request.
-fn reply(name: &str, words: &str, request: &str) -> String {
-    let quoted = request.replace('\n', "\n> ");
-    format!(
-        "From: {name}@example.com\nSubject: Re: status\nContent-Type: text/plain; charset=utf-8\n\n{words}\n\n> {quoted}"
-    )
-}
-
-/// Asks the five owners, and opens their replies three days later.
-fn open_replies(home: &Path, from_tom: &str) -> User {
-    let mut mara = return_to_plan(home);
+#[test]
+fn five_owners_reply_and_the_board_gets_a_true_page() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = return_to_plan(home.path());
     write_drafts(&mut mara);
-    let requests = OWNERS.map(|it| mara.copy(&format!("Copy the text for {it}")));
+    for name in OWNERS {
+        assert!(mara.copy(&format!("Copy the text for {name}")).contains("in your own words"));
+    }
     assert!(plan(&mara).actions().all(|it| it.asked.is_none()));
     mara.click("I have sent these 5 emails");
     mara.sees("Share");
     assert!(plan(&mara).actions().all(|it| it.asked.is_some()));
 
     let mut mara = mara.return_after(3);
-    let moved = format!("1: {}\n2: im Plan", in_days(20));
-    let words = [
-        "1 done\n2 on track\n\nThe offer is higher than planned.",
-        &moved,
-        "Done, thanks",
-        from_tom,
-        "On track",
-    ];
-    let replies = tempfile::tempdir().unwrap();
-    for ((name, words), request) in OWNERS.iter().zip(words).zip(&requests) {
-        fs::write(replies.path().join(format!("{name}.eml")), reply(name, words, request)).unwrap();
-    }
     mara.click("Plan");
-    mara.drop_file(replies.path());
-    mara.sees("The offer is higher than planned.");
-    mara
-}
-
-#[test]
-fn an_unclear_status_waits_and_holds_nothing_up() {
-    let home = tempfile::tempdir().unwrap();
-    let mut mara = open_replies(home.path(), "almost done");
-    mara.click("Reply from Tom");
-    mara.sees("almost done");
-    mara.click("Record 6 answers");
-    mara.sees("Check 1 unclear line");
+    for title in ["Restore the booking system", "Agree an on-call rota", "Replace shared accounts"]
+    {
+        mara.click(&format!("Done: {title}"));
+    }
+    mara.sees("1 overdue");
     mara.click("Share");
-    mara.sees("\noverdue");
-    let counts = plan(&mara).counts();
-    assert_eq!((counts.done, counts.overdue, counts.not_yet_due), (2, 1, 4));
-}
-
-#[test]
-fn five_owners_reply_and_the_board_gets_a_true_page() {
-    let home = tempfile::tempdir().unwrap();
-    let mut mara = open_replies(home.path(), "Done");
-    mara.click_each(&["Record 7 answers", "Share"]);
     mara.save("Save the page");
     let counts = plan(&mara).counts();
-    assert_eq!((counts.done, counts.overdue, counts.not_yet_due), (3, 0, 4));
+    assert_eq!((counts.done, counts.overdue, counts.not_yet_due), (3, 1, 3));
     let clicks = mara.take_clicks() - OWNERS.len();
     assert!(clicks <= 10, "{clicks} clicks besides sending");
     assert_no_warnings();
 }
 
 #[test]
-fn a_reply_that_was_recorded_as_done_by_mistake_is_put_right() {
+fn a_pasted_status_reply_changes_nothing() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = return_to_plan(home.path());
     write_drafts(&mut mara);
@@ -137,34 +102,8 @@ fn a_reply_that_was_recorded_as_done_by_mistake_is_put_right() {
     mara.click("I have sent only the ticked email");
     mara.sees("Share");
     assert!(plan(&mara).actions().all(|it| it.asked.is_some() == (it.owner_name == "Tom")));
-    let text = request.replace("):", "): not done, I need another month");
-    mara.paste(&text);
-    mara.sees("The unclear line can wait.");
-    mara.click("Done");
-    mara.sees("Check 1 unclear line");
-
-    let mut mara = mara.return_after(1);
-    mara.click_each(&["Plan", "Check 1 unclear line"]);
-    let done_on = in_days(-9);
-    mara.type_into("New date: Replace shared accounts", &done_on.to_string());
-    mara.sees("Please confirm");
-    mara.click("Done: Replace shared accounts");
-    mara.click("Record 1 answer");
-    mara.sees("1 answer recorded");
-    assert!(
-        mara.workspace()
-            .plans
-            .values()
-            .flat_map(|it| it.work())
-            .any(|it| it.status.closed_on() == Some(done_on))
-    );
-    assert_eq!(plan(&mara).counts().done, 1);
-    mara.click("Undo");
-    mara.sees("4 overdue");
-    mara.paste(&text);
-    mara.type_into("New date: Replace shared accounts", &in_days(30).to_string());
-    mara.click("Record 1 answer");
-    mara.sees("3 overdue");
+    mara.paste(&format!("Done\n\n{request}"));
+    mara.sees("doesn't read status replies");
     assert_eq!(plan(&mara).counts().done, 0);
 }
 

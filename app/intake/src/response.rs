@@ -24,10 +24,7 @@ use serde::Serialize;
 pub use self::reader::{
     FileProblem, FileProblemReason, IntakeContext, ReceivedFiles, is_reply, read_files, read_pasted,
 };
-use crate::{
-    mail::{AttachedFile, notice},
-    status,
-};
+use crate::mail::{AttachedFile, notice};
 pub use received::{
     AnswerChoice, AnswerDoubt, ReceivedAnswer, RepeatedRest, UnreadLine, UnreadReason,
 };
@@ -77,8 +74,6 @@ pub struct ResponseContext {
     pub candidates: Vec<MemberId>,
     /// A line that repeats the previous review's answers to all other questions.
     pub repeats_rest: Option<RepeatedRest>,
-    /// Present if it replies to a request for the status of actions. It has no answers then.
-    pub status: Option<status::StatusReply>,
     /// States that a mail without answers suggests.
     pub notices: Vec<notice::Notice>,
     /// Parts that weren't read.
@@ -107,11 +102,6 @@ impl ReceivedResponse {
     /// Returns whether the response contains words about any question. “Same as last time” counts.
     pub fn has_answers(&self) -> bool {
         !self.answers.is_empty() || self.context.repeats_rest.is_some()
-    }
-
-    /// Returns whether it replies to a request for the status of actions.
-    pub fn is_status(&self) -> bool {
-        self.context.status.is_some()
     }
 
     /// Adds an answer, in place of the former one to its question.

@@ -174,12 +174,8 @@ struct PlanRequests {
     comment: Option<(ActionId, String)>,
 }
 
-/// Draws Plan. `draw_replies` names the replies that wait to be checked.
-pub fn ui(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    draw_replies: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
-) {
+/// Draws Plan.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.page.keep_early_text(ui);
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let workspace = synced.workspace.as_ref();
@@ -212,7 +208,6 @@ pub fn ui(
                 PageHead { title: tr!("plan-title"), subtitle: &data::subtitle(&context, &view) };
             layout::header(ui, &head, |ui| draw_head_buttons(ui, cx, rights));
             text::optional(ui, text::small, rights.why_not.unwrap_or_default());
-            draw_replies(ui, cx);
             let actions = context.plan().into_iter().flat_map(|it| it.actions.values());
             for conflict in actions.flat_map(|it| data::describe_conflicts(&context, it)) {
                 feedback::warning_card(ui, tr!("plan-conflict"), &conflict);

@@ -65,8 +65,6 @@ pub enum Route {
     EmailAnswers,
     /// Records bounces, absences and refusals.
     NoteStates(ReviewId, Vec<muster_sync::format::request_book::AskedMember>),
-    /// Asks for files with replies.
-    ChooseReplies,
     /// Reads a file with replies.
     ReadReplies(PathBuf),
     /// Previews a table as a list of questions.

@@ -1,23 +1,16 @@
 //! Asking owners for the status of their actions between two reviews, and tables with states from other tools.
 
-use std::{fs, path::PathBuf, sync::Arc};
+use std::{fs, sync::Arc};
 
 use muster_core::text::i18n::Locale;
 use muster_intake::{
     ask::AskTarget,
-    response::{IntakeContext, ReceivedResponse, read_files, record::RecordReplies, waiting},
-    status::{
-        StatusChoice,
-        preview::StatusPreview,
-        request::{self, AskStatus},
-    },
+    status::request::{self, AskStatus},
 };
 use muster_model::{
     content::action::{ActionAssignee, ActionEntry},
     plan::ChangeActions,
-    snapshot::GuestHistory,
 };
-use muster_sync::node::clock;
 use muster_system::{local_time::today, output_files::Overwrite};
 use serde_json::Value;
 use tempfile::TempDir;
@@ -80,30 +73,6 @@ fn write_reply(ana: &Device, sender: &str, day: u8, words: &str, request: &str) 
     write_file(ana, &format!("{sender}{day}.eml"), &mail)
 }
 
-pub(crate) fn read(ana: &Device, files: &[&str]) -> Vec<ReceivedResponse> {
-    let context = IntakeContext {
-        workspace: &ana.snapshot().workspace,
-        requests: &request_book(ana),
-        review: ana.review().id,
-        is_review_chosen: false,
-        today: today(),
-        now: clock::now(),
-    };
-    read_files(context, &files.iter().map(PathBuf::from).collect::<Vec<_>>()).responses
-}
-
-/// Records the clear lines of `replies`. Returns what the user saw before.
-pub(crate) fn record(ana: &Device, replies: &[ReceivedResponse]) -> StatusPreview {
-    let case =
-        RecordReplies::new(&ana.snapshot().workspace, &GuestHistory::new(), replies, today());
-    ana.run_case(&case).unwrap();
-    case.status
-}
-
-fn notes(case: &StatusPreview) -> String {
-    case.replies.iter().flat_map(|it| &it.rows).map(|it| it.note.as_str()).collect()
-}
-
 /// Returns title, status and due date of each action.
 fn states(ana: &Device) -> Vec<String> {
     let list = ana.json(&["action", "list", "--all"]);
@@ -116,7 +85,7 @@ fn states(ana: &Device) -> Vec<String> {
 }
 
 #[test]
-fn an_owner_counts_as_asked_once_the_mail_is_sent_and_replies_in_german() {
+fn an_owner_counts_as_asked_once_the_mail_is_sent_and_their_reply_records_nothing() {
     let (_folder, ana) = plan_with(&["Alarm", "Badge", "Camera"]);
     ana.add_offered_routine("Restore");
     let owner = ActionEntry::Owner(Some(ActionAssignee::Member(ana.member("Ben"))));
@@ -130,75 +99,17 @@ fn an_owner_counts_as_asked_once_the_mail_is_sent_and_replies_in_german() {
     mark_as_sent(&ana);
     assert!(plan()["other_actions"][0]["asked"].is_string());
 
-    let words = "1: erledigt\n2: 15.5.\n3: fast fertig\n4: erledigt, 6,5 Stunden\n\nRuf mich an.";
-    let file = write_reply(&ana, "ben", 12, words, &request);
-    let shown = record(&ana, &read(&ana, &[&file]));
-    assert_eq!((shown.count_taken(), shown.count_waiting()), (3, 1));
-    assert_eq!(shown.replies[0].response.context.remarks, ["Ruf mich an."]);
-    assert_eq!(
-        states(&ana),
-        ["Alarm done 2020-03-31", "Badge open 2020-05-15", "Camera open 2020-03-31"]
-    );
-    assert_eq!(plan()["routines"][0]["history"][0]["figure"]["value"], "6.5 hours");
-    assert_eq!(notes(&record(&ana, &read(&ana, &[&file]))).matches("Already recorded").count(), 3);
-    let waiting = || waiting::about_actions(&ana.snapshot().workspace, &ana.review());
-    let mut open = waiting().remove(0);
-    open.context.status.as_mut().unwrap().lines[0].choice =
-        shown.replies[0].rows[2].parse("2020-06-01").map(StatusChoice::Take);
-    record(&ana, &[open]);
-    assert_eq!(waiting(), []);
-    assert_eq!(states(&ana)[2], "Camera open 2020-06-01");
-}
-
-#[test]
-fn a_reply_about_actions_that_changed_meanwhile_changes_nothing_unasked() {
-    let (_folder, ana) = plan_with(&["Alarm", "Badge", "Camera", "Door", "Exit"]);
-    let request = ask(&ana, Locale::English);
-    ana.ok(&["action", "edit", "Alarm", "--status", "dropped"]);
-    ana.ok(&["action", "edit", "Badge", "--title", "Badges for all sites"]);
-    ana.ok(&["action", "edit", "Camera", "--due", "2020-09-01"]);
-    ana.ok(&["action", "edit", "Door", "--owner", "Ida"]);
-    ana.ok(&["action", "delete", "Exit"]);
-    // A later request numbers its lines differently.
-    ask(&ana, Locale::English);
+    assert!(request.contains("formlos") && request.contains("das Ergebnis"), "{request}");
+    ana.ok(&["review", "open", "Second"]);
     let before = states(&ana);
-    let file = write_reply(&ana, "ben", 12, "", &request.replace("):", "): done"));
-    let shown = record(&ana, &read(&ana, &[&file]));
-    for reason in [
-        "as dropped",
-        "to “Badges for all sites”",
-        "Moved to 1 September",
-        "owner has changed",
-        "Deleted",
-    ] {
-        assert!(notes(&shown).contains(reason), "{reason}: {}", notes(&shown));
+    let mail = write_reply(&ana, "ben", 12, "1: erledigt\nL1: 4", &request);
+    let text = write_file(&ana, "reply.txt", &format!("L1: 4\n\n{request}"));
+    for file in [mail, text] {
+        let refusal = ana.run(&["import", &file]).err;
+        assert_eq!(refusal.matches("doesn't read status replies").count(), 1, "{refusal}");
     }
-    assert!(shown.count_waiting() > 0);
     assert_eq!(states(&ana), before);
-}
-
-#[test]
-fn an_older_reply_and_one_from_another_address_need_a_decision() {
-    let (_folder, ana) = plan_with(&["Alarm"]);
-    let request = ask(&ana, Locale::English);
-    let older = write_reply(&ana, "ben", 10, "done", &request);
-    let newer = write_reply(&ana, "ben", 12, "on track", &request);
-    assert!(notes(&record(&ana, &read(&ana, &[&newer, &older]))).contains("Another reply differs"));
-    assert!(notes(&record(&ana, &read(&ana, &[&older]))).contains("The recorded reply of"));
-    let other = write_reply(&ana, "eve", 14, "done", &request);
-    let mut doubted = read(&ana, &[&other]);
-    assert!(
-        record(&ana, &doubted).replies[0]
-            .doubt
-            .as_ref()
-            .unwrap()
-            .contains("asked at another address")
-    );
-    assert!(ana.run(&["import", &other]).err.contains("open it in the window"));
-    assert_eq!(states(&ana), ["Alarm open 2020-03-31"]);
-    doubted[0].context.status.as_mut().unwrap().doubt = None;
-    record(&ana, &doubted);
-    assert_eq!(states(&ana), ["Alarm done 2020-03-31"]);
+    assert!(ana.review().lanes.values().all(|it| it.answers.is_empty()));
 }
 
 #[test]
@@ -260,30 +171,4 @@ fn a_ticket_named_after_a_finding_updates_its_only_action() {
     ana.ok(&["action", "add", "--finding", "1", "Name a deputy"]);
     ana.import_actions(&ana.read_actions("Summary,Status\nAccountability for security,Done\n"));
     assert_eq!(states(&ana), ["Name a deputy done -"]);
-}
-
-#[test]
-fn an_undelivered_request_no_longer_counts_as_asked() {
-    let (_folder, ana) = plan_with(&["Alarm"]);
-    let request = ask(&ana, Locale::English);
-    mark_as_sent(&ana);
-    let code = request.split_whitespace().last().unwrap();
-    let mail = format!("From: postmaster@example.com\nSubject: Undeliverable: [{code}]\n\ndone\n");
-    record(&ana, &read(&ana, &[&write_file(&ana, "returned.eml", &mail)]));
-    let action = &ana.json(&["finding", "list"])["other_actions"][0];
-    assert_eq!(action["title"], "Alarm");
-    assert!(action["asked"].is_null() && action["heard"].is_null(), "{action}");
-}
-
-#[test]
-fn a_date_outside_the_lines_keeps_an_unanswered_action_open() {
-    let (_folder, ana) = plan_with(&["Alarm", "Badge"]);
-    let request = ask(&ana, Locale::English);
-    for (rest, open) in
-        [("2 TBC", 1), ("Badges: end of March", 1), ("Ben\nThis email may be private", 0)]
-    {
-        let reply = write_reply(&ana, "ben", 6, &format!("1 done\n{rest}"), &request);
-        let preview = StatusPreview::new(&ana.snapshot().workspace, &read(&ana, &[&reply]));
-        assert_eq!((preview.count_taken(), preview.count_waiting()), (1, open), "{rest}");
-    }
 }

@@ -39,15 +39,8 @@ fn take_window_step() {
             fs::write(file, status_requests::ask(&device, Locale::English)).unwrap();
             status_requests::mark_as_sent(&device);
         }
-        ["record-status", file] => record_status(&device, file),
         ref unknown => panic!("unknown step: {unknown:?}"),
     }
-}
-
-/// Records a status reply, which must have a clear line.
-pub(crate) fn record_status(device: &Device, file: &str) {
-    let shown = status_requests::record(device, &status_requests::read(device, &[file]));
-    assert!(shown.count_taken() > 0, "nothing was recorded from {file}");
 }
 
 /// Returns the comments on all questions and actions as `author: text`, sorted.

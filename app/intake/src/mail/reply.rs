@@ -15,7 +15,6 @@ mod parser;
 mod reply_line;
 mod request_words;
 mod statement;
-pub(crate) mod status_lines;
 
 use crate::response::{AnswerDoubt, RepeatedRest};
 use line_text::{LineText, OwnedLineText, words_of};

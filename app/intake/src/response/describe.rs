@@ -43,11 +43,10 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
 /// Names the person whom a response is from or about. Until that is known, its address or file stands for them.
 pub fn sender_name(workspace: &Workspace, response: &ReceivedResponse) -> String {
     let member = response.respondent.or(response.context.notices.first().map(|it| it.member));
-    match (&response.context.status, member) {
-        (Some(status), _) => crate::status::owner_name(workspace, &status.owner),
-        (None, Some(member)) => labels::member_name(workspace, member),
-        (None, None) if response.address.is_empty() => response.source.clone(),
-        (None, None) => response.address.clone(),
+    match member {
+        Some(member) => labels::member_name(workspace, member),
+        None if response.address.is_empty() => response.source.clone(),
+        None => response.address.clone(),
     }
 }
 
@@ -78,7 +77,7 @@ pub fn doubt(workspace: &Workspace, response: &ReceivedResponse) -> Option<Strin
 }
 
 /// Explains why a reply with the code of `name` may be from another person.
-pub(crate) fn doubt_reason(name: &str, reason: &DoubtReason) -> String {
+fn doubt_reason(name: &str, reason: &DoubtReason) -> String {
     match reason {
         DoubtReason::SharedCode => tr!("ask-doubt-shared-code", name = name),
         DoubtReason::NoAddress => tr!("ask-doubt-no-address", name = name),
@@ -209,6 +208,7 @@ pub fn file_problem(problem: &FileProblem) -> String {
     let name = &problem.source;
     match &problem.reason {
         FileProblemReason::Unreadable(why) => tr!("ask-file-unreadable", name = name, why = why),
+        FileProblemReason::StatusReply => tr!("status-reply-unread", name = name),
         FileProblemReason::Table => tr!("tables-import-alone", name = name),
         FileProblemReason::TooLarge => tr!("ask-file-large", name = name),
         FileProblemReason::TooManyFiles => tr!("ask-file-many", name = name),

@@ -21,7 +21,7 @@ use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
     framework::{Framework, Node, OpenAnswerKind},
 };
-use muster_sync::format::request_book::{RequestBook, SentRequest, StatusRequest};
+use muster_sync::format::request_book::{RequestBook, SentRequest};
 use muster_system::{
     input_files::{self, ListingError},
     local_time,
@@ -89,6 +89,8 @@ pub enum FileProblemReason {
     Table,
     /// The framework of its review isn’t on this device.
     NoFramework,
+    /// It replies to a request for the status of actions.
+    StatusReply,
 }
 
 /// Data for reading responses.
@@ -328,6 +330,9 @@ impl ResponseReader<'_> {
     /// Reads the responses in a mail: its text, attachments and forwarded mails. `outer` is the delivery of the file or
     /// mail that contains it.
     fn read_mail_responses(&mut self, source: &str, mail: &ReceivedMail, outer: ReplyDelivery<'_>) {
+        if self.is_status_reply(&mail.subject, &mail.texts) {
+            return self.add_problem(source, FileProblemReason::StatusReply);
+        }
         // A time in the future is from a wrong clock.
         let sent = mail.sent_ms.map(Timestamp).filter(|it| *it <= self.context.now);
         let (sender, address) = (mail.sender.as_str(), mail.address.as_str());
@@ -336,11 +341,10 @@ impl ResponseReader<'_> {
         let first = self.received.responses.len();
         let mut unread = Vec::new();
         if mail.unread.is_none() {
-            let is_status = self.find_status_request(&mail.subject, &[]).is_some();
             unread = mail
                 .attachments
                 .iter()
-                .filter(|it| is_status || !self.read_attachment(&origin, mail, it))
+                .filter(|it| !self.read_attachment(&origin, mail, it))
                 .collect();
             for inner in &mail.forwarded {
                 self.read_mail_responses(source, inner, delivery);
@@ -423,8 +427,7 @@ impl ResponseReader<'_> {
         mut text: ReceivedResponse,
     ) -> Option<ReceivedResponse> {
         let is_answer = |it: &ReceivedAnswer| it.entry.value.is_some() || it.repeats_last;
-        let has_status = text.context.status.as_ref().is_some_and(status::StatusReply::has_words);
-        if has_status || text.answers.iter().any(is_answer) || text.context.repeats_rest.is_some() {
+        if text.answers.iter().any(is_answer) || text.context.repeats_rest.is_some() {
             return Some(text);
         }
         if self.received.responses.len() <= first {
@@ -463,12 +466,11 @@ impl ResponseReader<'_> {
         self.read_typed_response(origin, subject, texts)
     }
 
-    /// Returns the request for status that a mail replies to. A code in the subject outranks one in a quotation.
-    fn find_status_request(&self, subject: &str, texts: &[String]) -> Option<&StatusRequest> {
+    /// Returns whether a mail replies to a request for status. A code in the subject outranks one in a quotation.
+    fn is_status_reply(&self, subject: &str, texts: &[String]) -> bool {
         let written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let mut searched = written.take_while(|it| self.codes.find(it).is_none());
-        let (sent, _) = searched.find_map(|it| self.status_codes.find(it))?;
-        self.context.requests.status_requests.iter().find(|it| it.sent == *sent)
+        searched.any(|it| self.status_codes.find(it).is_some())
     }
 
     /// Reads the answers that the sender typed.
@@ -478,14 +480,9 @@ impl ResponseReader<'_> {
         subject: &str,
         texts: &[String],
     ) -> Option<ReceivedResponse> {
-        if let Some(request) = self.find_status_request(subject, texts) {
-            let context = status::read_reply(self.context, request, origin.delivery, texts);
-            return Some(ReceivedResponse {
-                respondent: request.sent.member,
-                doubt: None,
-                context: ResponseContext { text: shown_text(texts), ..context },
-                ..self.empty_response(origin, Some(&request.sent), AnswerRoute::Mail)
-            });
+        if self.is_status_reply(subject, texts) {
+            self.add_problem(origin.source, FileProblemReason::StatusReply);
+            return None;
         }
         let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let found = written.find_map(|it| self.codes.find(it));

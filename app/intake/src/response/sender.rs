@@ -88,7 +88,7 @@ pub(crate) fn identify_respondent(
 }
 
 /// Returns the reason why a mail may not be from the address `expected`.
-pub(crate) fn find_mail_doubt(delivery: ReplyDelivery<'_>, expected: &str) -> Option<DoubtReason> {
+fn find_mail_doubt(delivery: ReplyDelivery<'_>, expected: &str) -> Option<DoubtReason> {
     Some(match delivery {
         ReplyDelivery::File => return None,
         ReplyDelivery::Mail("") => DoubtReason::NoAddress,

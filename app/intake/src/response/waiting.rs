@@ -1,21 +1,16 @@
 //! Unclear lines that wait for a facilitator. They are stored with their senders' [free text](muster_model::content::free_text), so they are
 //! synced, backed up and erased like notes.
 
-use muster_base::{
-    ids::MemberId,
-    names::{is_same_name, printable_lines},
-};
+use muster_base::{ids::MemberId, names::printable_lines};
 use muster_model::{
     content::free_text::{LineTopic, UnclearLine},
     control::ReviewState,
     snapshot::{Review, Workspace},
 };
 use muster_scoring::answer::AnswerRoute;
-use muster_sync::format::request_book::AskedAction;
 use muster_system::local_time;
 
 use super::{AnswerDoubt, ReceivedAnswer, ReceivedResponse, ResponseContext};
-use crate::status::{self, StatusLine, StatusReply};
 
 /// Maximum length of a line that is kept, in characters.
 const MAX_LINE: usize = 2000;
@@ -49,33 +44,6 @@ pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedRe
         }
     }
     replies
-}
-
-/// Returns a reply for each waiting line about an open action, if it was requested since the review before `review`.
-pub fn about_actions(workspace: &Workspace, review: &Review) -> Vec<ReceivedResponse> {
-    let to_reply = |line: &UnclearLine| {
-        let LineTopic::Action(id, name) = &line.topic else { return None };
-        let action = status::find_action(workspace, line.review, *id)?;
-        let (owner, mut reply) = (action.owner.clone()?, empty_reply(line, AnswerRoute::Mail));
-        let is_theirs = is_same_name(&status::owner_name(workspace, &owner), name);
-        if action.is_closed() || action.heard > Some(reply.on) || !is_theirs {
-            return None;
-        }
-        let asked = AskedAction { id: *id, title: action.title.clone(), due: action.due };
-        let lines = vec![StatusLine {
-            asked,
-            words: line.text.clone(),
-            is_quoted: false,
-            typed: String::new(),
-            choice: None,
-        }];
-        reply.context.status =
-            Some(StatusReply { owner, requested: line.sent, doubt: None, lines });
-        Some(reply)
-    };
-    let earlier =
-        workspace.review_before(review).into_iter().flat_map(|it| &it.dossier.unclear_lines);
-    earlier.chain(&review.dossier.unclear_lines).filter_map(to_reply).collect()
 }
 
 /// Returns whether a line of `member` about a question waits.

@@ -21,7 +21,6 @@ use muster_model::{
     rights::Permission,
     snapshot::{Review, Workspace},
 };
-use muster_scoring::framework::FigureUnit;
 use muster_sync::{
     format::request_book::{AskedAction, AskedOwner, RequestBook, StatusRequest},
     node::NodeHandle,
@@ -107,87 +106,41 @@ pub(crate) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = 
         .flatten()
 }
 
-/// The parts of a request's mail, in one language.
-#[derive(Debug, Clone)]
-pub(crate) struct StatusMail {
-    /// Name of the recipient.
-    pub name: String,
-    pub subject: String,
-    /// Paragraphs above the actions.
-    pub opening: Vec<String>,
-    /// A numbered line for each action.
-    pub prompts: Vec<String>,
-    /// Paragraphs below them.
-    pub closing: Vec<String>,
-}
-
-impl StatusMail {
-    /// Writes the mail in the current language.
-    pub(super) fn new(workspace: &Workspace, request: &StatusRequest) -> Self {
-        let (name, code) = (owner_name(workspace, &request.owner()), request.sent.code());
-        let today = local_time::local_day(request.written);
-        let example = labels::format_day(today.plus_months(1).unwrap_or(today));
-        let opening = vec![
-            tr!("ask-hello", name = spoken_name(&name)),
-            tr!("status-mail-intro", organisation = &workspace.name),
-            tr!("status-mail-how", day = example),
-        ];
-        let (mut prompts, mut closing) = (Vec::new(), Vec::new());
-        for (asked, n) in request.actions.iter().zip(1_usize..) {
-            let due = match asked.due {
-                Some(day) if day < today => {
-                    tr!("status-mail-overdue", day = labels::format_day(day))
-                }
-                Some(day) => tr!("status-mail-due", day = labels::format_day(day)),
-                None => tr!("status-mail-undated").to_owned(),
-            };
-            prompts.push(format!("{n}. {} ({due}):", asked.title));
-            let action = find_action(workspace, request.sent.review, asked.id);
-            if let Some(figure) = action.and_then(figure_of) {
-                let caption = FigureText::caption_of(figure);
-                let example = describe_figure("12", figure.unit);
-                closing.push(tr!(
-                    "status-mail-figure",
-                    n = n,
-                    caption = caption,
-                    example = example
-                ));
-            }
+/// Writes the mail for `request` in the current language.
+fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> MailDraft {
+    let name = owner_name(workspace, &request.owner());
+    let code = request.sent.code();
+    let today = local_time::local_day(request.written);
+    let mut paragraphs = vec![
+        tr!("ask-hello", name = spoken_name(&name)),
+        tr!("status-mail-intro", organisation = &workspace.name),
+    ];
+    for (asked, n) in request.actions.iter().zip(1_usize..) {
+        let due = match asked.due {
+            Some(day) if day < today => tr!("status-mail-overdue", day = labels::format_day(day)),
+            Some(day) => tr!("status-mail-due", day = labels::format_day(day)),
+            None => tr!("status-mail-undated").to_owned(),
+        };
+        let mut lines = vec![format!("{n}. {} ({due})", asked.title)];
+        if let Some(figure) =
+            find_action(workspace, request.sent.review, asked.id).and_then(figure_of)
+        {
+            lines.push(tr!("status-mail-figure", caption = FigureText::caption_of(figure)));
         }
-        if request.sent.member.is_some_and(|it| !workspace.is_guest(it)) {
-            closing.push(tr!("status-mail-member").to_owned());
-        }
-        let sender = workspace.own_member().map_or("", |it| it.name.as_str());
-        closing.push(format!("{}\n{sender}", tr!("ask-thanks")));
-        closing.push(format!("{} {code}", tr!("ask-reference")));
-        let subject =
-            format!("{} [{code}]", tr!("status-mail-subject", organisation = &workspace.name));
-        Self { name, subject, opening, prompts, closing }
+        paragraphs.push(lines.join("\n"));
     }
-
-    /// Returns all texts except the lines of the actions.
-    pub(crate) fn other_texts(&self) -> impl Iterator<Item = &str> {
-        // Another facilitator may have signed the request, so the line above the name also counts alone.
-        let first_lines = self.closing.iter().filter_map(|it| Some(it.split_once('\n')?.0));
-        let whole = self.opening.iter().chain(&self.closing).chain([&self.subject]);
-        whole.map(String::as_str).chain(first_lines)
+    paragraphs.push(tr!("status-mail-how").to_owned());
+    if request.sent.member.is_some_and(|it| !workspace.is_guest(it)) {
+        paragraphs.push(tr!("status-mail-member").to_owned());
     }
-
-    pub(super) fn into_draft(self, address: &str) -> MailDraft {
-        let body = [self.opening, self.prompts, self.closing].concat().join("\n\n") + "\n";
-        let text = RequestText { subject: self.subject, body };
-        MailDraft { name: self.name, address: address.to_owned(), text, attachment: None }
-    }
-}
-
-/// Returns a number with the symbol of its unit, which is the same in all languages.
-pub(super) fn describe_figure(number: &str, unit: FigureUnit) -> String {
-    match unit {
-        FigureUnit::Percent => format!("{number} %"),
-        FigureUnit::Minutes => format!("{number} min"),
-        FigureUnit::Hours => format!("{number} h"),
-        FigureUnit::Count => number.to_owned(),
-    }
+    let sender = workspace.own_member().map_or("", |it| it.name.as_str());
+    paragraphs.push(format!("{}\n{sender}", tr!("ask-thanks")));
+    // The code keeps a reply from being read as answers to a review.
+    paragraphs.push(format!("{} {code}", tr!("ask-reference")));
+    let subject =
+        format!("{} [{code}]", tr!("status-mail-subject", organisation = &workspace.name));
+    let text = RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
+    MailDraft { name, address: address.to_owned(), text, attachment: None }
 }
 
 /// Writes a mail draft for each owner. They count as asked once the user has [sent](mark_as_sent) it.
@@ -226,7 +179,7 @@ impl UseCase for AskStatus {
         let requests = last_written(&book);
         let write = |request: &StatusRequest| {
             let address = book.owner_address(self.review, &request.owner());
-            StatusMail::new(&self.workspace, request).into_draft(address)
+            write_mail(&self.workspace, request, address)
         };
         let drafts: Vec<MailDraft> =
             i18n::with_locale(self.language, || requests.iter().map(write).collect());

@@ -1,8 +1,7 @@
 //! The page of replies: the senders, and one reply's text beside the answers that were read from it.
 //!
-//! One button records all of them. It takes the place of Collect, or of Plan if all replies are about actions.
+//! One button records all of them. It takes the place of Collect.
 
-mod action_row;
 mod answer_row;
 mod reply;
 mod split_row;
@@ -48,8 +47,6 @@ const NARROW_PAGE: f32 = 880.0;
 #[derive(Debug, Default)]
 pub struct RepliesDraft {
     responses: Vec<ReceivedResponse>,
-    /// The page whose place they take.
-    screen: Option<Screen>,
     /// Files that contain no reply, each with the reason.
     problems: Vec<String>,
     history: Task<Arc<GuestHistory>>,
@@ -70,7 +67,7 @@ pub struct RepliesDraft {
 impl RepliesDraft {
     /// Returns whether replies take the place of `screen`.
     pub(crate) fn covers(&self, screen: Screen) -> bool {
-        self.screen == Some(screen) && !self.responses.is_empty()
+        screen == Screen::Collect && !self.responses.is_empty()
     }
 
     /// Closes the page without recording anything.
@@ -101,12 +98,11 @@ pub fn show(
     responses.retain(|new| !draft.responses.iter().any(|it| it.is_same_reply(new)));
     draft.selected = draft.responses.len();
     draft.responses.append(&mut responses);
-    let is_about_plan = draft.responses.iter().all(ReceivedResponse::is_status);
-    let screen = if is_about_plan { Screen::Plan } else { Screen::Collect };
-    (draft.screen, draft.problems, draft.preview) = (Some(screen), problems, None);
+    draft.problems = problems;
+    draft.preview = None;
     (draft.shows_all_questions, draft.shows_whole_text) = (false, false);
     draft.times_opened += 1;
-    cx.push_effect(Effect::Go(screen));
+    cx.push_effect(Effect::Go(Screen::Collect));
 }
 
 /// Opens a copied attachment, and takes the replies off the page once they are recorded.
@@ -137,25 +133,13 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-/// Draws a link to the unclear lines that wait on Collect or Plan. Plan also says where expected replies go.
+/// Draws a link to the unclear lines that wait.
 pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let (Some(shown), None) = (cx.shown(), cx.why_not(Permission::ImportReplies)) else { return };
-    let is_plan = cx.state.screen == Screen::Plan;
-    let find = if is_plan { waiting::about_actions } else { waiting::about_questions };
-    let replies = find(shown.workspace, shown.review);
-    let n: usize = replies.iter().map(|it| it.answers.len().max(1)).sum();
-    let mut actions = shown.plan().into_iter().flat_map(|it| it.actions.values());
-    if n > 0 {
-        if Button::link(&tr!("reply-check", n = n)).icon(icon::MAIL).ui(ui).clicked() {
-            cx.route(Route::PreviewReplies(replies, Vec::new()));
-        }
-    } else if is_plan && actions.any(|it| !it.is_closed() && it.asked > it.heard) {
-        ui.horizontal_wrapped(|ui| {
-            text::muted(ui, tr!("collect-drop"));
-            if Button::link(tr!("collect-choose-files")).ui(ui).clicked() {
-                cx.route(Route::ChooseReplies);
-            }
-        });
+    let replies = waiting::about_questions(shown.workspace, shown.review);
+    let n: usize = replies.iter().map(|it| it.answers.len()).sum();
+    if n > 0 && Button::link(&tr!("reply-check", n = n)).icon(icon::MAIL).ui(ui).clicked() {
+        cx.route(Route::PreviewReplies(replies, Vec::new()));
     }
 }
 
@@ -181,9 +165,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         return cx.show_failure(failure);
     }
     let (Some(workspace), Some(preview)) = (cx.workspace(), current_preview(cx)) else { return };
-    let answers = preview.answers.responses.iter().map(ShownReply::Answers);
     let replies: Vec<_> =
-        answers.chain(preview.status.replies.iter().map(ShownReply::Status)).collect();
+        preview.answers.responses.iter().map(|previewed| ShownReply { previewed }).collect();
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         let (page, draft) = (cx.state.screen.title(), &mut cx.drafts.replies);
         layout::column(ui, theme::WIDE, |ui| {
@@ -275,7 +258,8 @@ fn draw_sender(
 }
 
 fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordReplies) {
-    let (n, waiting) = (preview.count_taken(), preview.count_waiting());
+    let n = preview.answers.count_changes();
+    let waiting = preview.answers.count_waiting();
     let label = if n == 0 { tr!("reply-done").to_owned() } else { tr!("reply-record", n = n) };
     let is_blocked = n == 0 && preview.left_over().len() == cx.drafts.replies.responses.len();
     let why_not = cx.read_only().or(is_blocked.then_some(tr!("reply-not-recorded")));

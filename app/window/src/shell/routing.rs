@@ -123,8 +123,7 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
 }
 
 fn draw_plan(ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
-    let (mut page, intake) = cx.split(|it| (&mut it.plan, &mut it.intake));
-    plan::ui(ui, &mut page, |ui, cx| replies::draw_waiting(ui, &mut cx.with(intake)));
+    plan::ui(ui, &mut cx.for_plan());
     ask::receive_pasted(ui.ctx(), &mut cx.for_collect());
 }
 
@@ -180,7 +179,6 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
             collect::action::record_contacts(&mut cx.for_collect(), review, changes);
         }
         Route::AskStatus(action) => ask::begin_status(ctx, &mut cx.for_collect(), action),
-        Route::ChooseReplies => ask::choose_reply(ctx, &mut cx.for_collect()),
         Route::ReadReplies(path) => ask::receive_replies(ctx, &mut cx.for_collect(), vec![path]),
         Route::ReadQuestions(path) => answer_table::read_questions(ctx, &mut cx.for_intake(), path),
         Route::ChooseActions => answer_table::choose_actions(ctx, &mut cx.for_intake()),

@@ -64,7 +64,7 @@ async fn record(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let ReceivedFiles { mut responses, problems } = received;
-    let problems = list_problems(&problems, &mut responses);
+    let problems: Vec<String> = problems.iter().map(describe::file_problem).collect();
     if !problems.is_empty() && responses.is_empty() {
         let remedy = "No reply could be read. Nothing was changed";
         return Err(Failure::failed(problems.join("\n"), remedy));
@@ -103,17 +103,6 @@ async fn record(
     }
     out.json(serde_json::json!({ "responses": preview.responses, "problems": problems, "changed": changed }))?;
     undecided.map_or(Ok(()), Err)
-}
-
-/// Returns a sentence for each of `problems`, and for each reply about actions, which is taken out of `responses`.
-fn list_problems(
-    problems: &[response::FileProblem],
-    responses: &mut Vec<ReceivedResponse>,
-) -> Vec<String> {
-    let about_actions = responses.extract_if(.., |it| it.is_status());
-    let hints =
-        about_actions.map(|it| format!("{} is about actions: open it in the window", it.source));
-    problems.iter().map(describe::file_problem).chain(hints).collect()
 }
 
 /// Gives responses to the guest whom `--for` names, or sheets without a code to the user.

@@ -7,7 +7,7 @@ use super::{
     AnswerForm, AskedLevel, AskedQuestion, as_last_time,
     line_text::{LineText, words_of},
 };
-use crate::{response::AnswerDoubt, status::statement::is_full_month};
+use crate::response::AnswerDoubt;
 
 /// An answer as a guest typed it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -50,6 +50,10 @@ pub(super) const SEPARATORS: &[char] =
 const MAX_HEDGE_WORDS: usize = 3;
 /// Maximum number of digits in a level or percentage. Years are longer.
 const MAX_DIGITS: usize = 3;
+
+/// Names of months, except “may”, which is also a verb.
+const MONTHS: &str = "january february march april june july august september october november december \
+    januar februar märz mai juni juli oktober dezember";
 
 /// The words for levels and for other answers that requests use.
 const LEVEL: &[&str] = &["level", "stufe", "reifegrad"];
@@ -199,8 +203,8 @@ fn continues_number(rest: LineText<'_>) -> bool {
     let is_number = |word: &str| {
         word.parse::<u8>().is_ok() || is_numeral(word) || matches!(word, "ten" | "zehn")
     };
-    let is_date =
-        rest.normalized().starts_with('.') && words.first().is_some_and(|it| is_full_month(it));
+    let is_date = rest.normalized().starts_with('.')
+        && words.first().is_some_and(|word| MONTHS.split(' ').any(|it| it == *word));
     let is_range = words.split(|it| HEDGES.contains(it)).any(|part| {
         matches!(*part, [.., low, link, high] if is_numeral(low) && RANGE.contains(&link) && is_numeral(high))
     });

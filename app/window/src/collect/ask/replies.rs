@@ -194,7 +194,7 @@ fn show_replies(
     if cx.state.screen == Screen::Plan {
         let unknown =
             received.responses.extract_if(.., |it| !it.is_review_named && !it.has_answers());
-        problems.extend(unknown.map(|it| tr!("status-no-reference", name = &it.source)));
+        problems.extend(unknown.map(|it| tr!("status-reply-unread", name = &it.source)));
     }
     if received.responses.is_empty() {
         return Err(if problems.is_empty() {

@@ -5,17 +5,14 @@ use muster_core::text::{
     i18n::{self, tr},
     labels,
 };
-use muster_intake::{
-    response::{
-        ReceivedResponse, describe,
-        preview::{PreviewRow, PreviewedResponse},
-    },
-    status::preview::{ComparedReply, StatusRowState},
+use muster_intake::response::{
+    ReceivedResponse, describe,
+    preview::{PreviewRow, PreviewedResponse},
 };
 use muster_model::snapshot::Workspace;
 
 use super::{
-    RepliesDraft, action_row,
+    RepliesDraft,
     answer_row::AnswerRow,
     split_row::{self, RowKind},
 };
@@ -30,45 +27,30 @@ const MAX_LINES_ABOVE: usize = 4;
 /// Largest number of lines below the answers. The menu offers the whole text.
 const MAX_LINES_BELOW: usize = 100;
 
-/// A reply as it compares with the answers or with the plan.
+/// A reply as it compares with the recorded answers.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum ShownReply<'a> {
-    Answers(&'a PreviewedResponse),
-    Status(&'a ComparedReply),
+pub(super) struct ShownReply<'a> {
+    pub previewed: &'a PreviewedResponse,
 }
 
 impl<'a> ShownReply<'a> {
     pub(super) fn response(self) -> &'a ReceivedResponse {
-        match self {
-            Self::Answers(it) => &it.response,
-            Self::Status(it) => &it.response,
-        }
+        &self.previewed.response
     }
 
     /// Counts its clear answers, or names the state that it reports.
     pub(super) fn summary(self) -> String {
-        let n = match self {
-            Self::Answers(it) => it.changes.len() + it.same,
-            Self::Status(it) => {
-                it.rows.iter().filter(|it| it.state == StatusRowState::Taken).count()
-            }
-        };
+        let n = self.previewed.changes.len() + self.previewed.same;
         let notice = self.response().context.notices.iter().find(|it| it.is_ticked);
         notice.map_or_else(|| tr!("bundles-n-answers", n = n), |it| it.state.label().to_owned())
     }
 
     /// Says what needs the user's attention, if anything does.
     pub(super) fn open_matter(self) -> Option<String> {
-        let (is_blocked, n) = match self {
-            Self::Answers(it) => (
-                it.obstacle.is_some() && it.response.has_answers(),
-                it.count_open() + it.outdated.len(),
-            ),
-            Self::Status(it) => (it.doubt.is_some(), it.count_open()),
-        };
-        if is_blocked {
+        if self.previewed.obstacle.is_some() && self.response().has_answers() {
             return Some(tr!("reply-on-hold").to_owned());
         }
+        let n = self.previewed.count_open() + self.previewed.outdated.len();
         (n > 0).then(|| tr!("reply-open-lines", n = n))
     }
 
@@ -100,21 +82,17 @@ impl<'a> ShownReply<'a> {
     fn draw_doubt(self, ui: &mut Ui, workspace: &Workspace, edited: &mut ReceivedResponse) {
         let is_automatic = !edited.has_answers()
             && (!edited.context.unread.is_empty() || !edited.context.notices.is_empty());
-        let reason = match self {
-            Self::Answers(_) if is_automatic => None,
-            Self::Answers(it) => describe::obstacle(workspace, it),
-            Self::Status(it) => it.doubt.clone(),
-        };
-        let Some(reason) = reason else { return };
+        if is_automatic {
+            return;
+        }
+        let Some(reason) = describe::obstacle(workspace, self.previewed) else { return };
         let confirms = |ui: &mut Ui, name: &str| {
             Button::secondary(&tr!("reply-give", name = name)).ui(ui).clicked()
         };
         layout::callout(ui, theme::colors(ui).warn, icon::CIRCLE_USER, |ui| {
             text::body(ui, &reason);
             ui.horizontal_wrapped(|ui| {
-                if let (Self::Status(reply), Some(status)) = (self, &mut edited.context.status) {
-                    status.doubt.take_if(|_| confirms(ui, &reply.owner));
-                } else if edited.respondent.is_none() || edited.is_foreign {
+                if edited.respondent.is_none() || edited.is_foreign {
                     let mut candidates = self.response().context.candidates.iter();
                     if let Some(member) =
                         candidates.find(|it| confirms(ui, &labels::member_name(workspace, **it)))
@@ -174,7 +152,7 @@ impl<'a> ShownReply<'a> {
         if picker::list_entry(ui, false, tr!("reply-discard")).clicked() {
             draft.replace(self.response(), None);
         }
-        let Self::Answers(previewed) = self else { return };
+        let previewed = self.previewed;
         let n = previewed.rows.iter().filter(|it| it.is_proposal()).count();
         if n > 1 && picker::list_entry(ui, false, &tr!("reply-confirm-all", n = n)).clicked() {
             *edited = previewed.with_proposals_taken();
@@ -201,20 +179,9 @@ impl<'a> ShownReply<'a> {
         if !above.is_empty() {
             split_row::draw(ui, RowKind::Plain, |ui| draw_lines(ui, above), |_| {});
         }
-        match (self, &mut edited.context.status) {
-            (Self::Answers(previewed), _) => draw_answers(ui, draft, workspace, previewed, edited),
-            (Self::Status(reply), status) => {
-                for (row, line) in
-                    reply.rows.iter().zip(status.iter_mut().flat_map(|it| &mut it.lines))
-                {
-                    layout::keyed(ui, row.action, |ui| action_row::draw(ui, row, line));
-                }
-            }
-        }
-        let has_nothing_else = context.remarks.is_empty()
-            && !edited.is_status()
-            && edited.answers.is_empty()
-            && edited.respondent.is_none();
+        draw_answers(ui, draft, workspace, self.previewed, edited);
+        let has_nothing_else =
+            context.remarks.is_empty() && edited.answers.is_empty() && edited.respondent.is_none();
         let below = if draft.shows_whole_text || has_nothing_else {
             std::slice::from_ref(&context.text)
         } else {
@@ -239,7 +206,7 @@ impl<'a> ShownReply<'a> {
     /// Names the parts that weren't read. Documents can be opened.
     fn draw_unread(self, ui: &mut Ui, draft: &mut RepliesDraft) {
         let context = &self.response().context;
-        for line in if let Self::Answers(it) = self { &it.unread } else { &context.unread } {
+        for line in &self.previewed.unread {
             text::muted(ui, &describe::unread(line));
             if let Some(file) = context
                 .attachments
