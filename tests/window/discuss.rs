@@ -17,7 +17,10 @@ use muster_model::{
         decisions::{AgreementStatus, PastAgreement},
     },
 };
-use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
+use muster_scoring::{
+    answer::{Answer, AnswerValue, judgement::Decision},
+    framework::shipped_framework,
+};
 use muster_window::{app::App, bridge::requests::History};
 
 use super::{
@@ -396,5 +399,22 @@ fn finishing_warns_of_an_unsaved_check() {
         go_to(&mut window, Screen::Result);
         press(&mut window, "Finish review");
         assert_eq!(shows_text(&window, "still editing a check"), has_text);
+    }
+}
+
+#[test]
+fn the_reason_for_an_exclusion_is_offered_and_recorded_only_with_it() {
+    for (keys, is_recorded) in
+        [(&[Key::Enter][..], true), (&[Key::Num2, Key::Enter], false), (&[LEAVE_UNDECIDED], false)]
+    {
+        let iso = shipped_framework("iso-27001-2022").unwrap();
+        let answer = Answer::new(AnswerValue::NotApplicable { reason: "No premises".to_owned() });
+        let test_review = TestReview::begin_with(iso, Secrecy::Blind, ReviewState::Revealed);
+        let (mut window, fake_node) = open_page(test_review.answer(JONAS, "A.7.2", answer));
+        assert!(shows_text(&window, "the report prints the agreed reason"));
+        for key in keys {
+            press_key(&mut window, *key);
+        }
+        assert_eq!(fake_node.requested()[0].contains("No premises"), is_recorded);
     }
 }

@@ -79,9 +79,16 @@ pub(super) struct TestReview {
 impl TestReview {
     /// Creates a review without answers.
     pub(super) fn begin(secrecy: Secrecy, state: ReviewState) -> Self {
+        Self::begin_with(framework(), secrecy, state)
+    }
+
+    pub(super) fn begin_with(
+        framework: Arc<Framework>,
+        secrecy: Secrecy,
+        state: ReviewState,
+    ) -> Self {
         let mut workspace = fake_node::workspace(1, "Northwind Hospitals", &PEOPLE);
         fake_node::open_review(&mut workspace, "2026 H2", secrecy, state);
-        let framework = framework();
         let hash = framework.hash();
         workspace.frameworks.insert(hash, Arc::clone(&framework));
         for it in workspace.assessments.values_mut() {

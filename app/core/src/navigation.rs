@@ -52,6 +52,9 @@ pub fn offered_pages(workspace: &Workspace, review: Option<&Review>) -> &'static
         UserPart::TakesPart if review.state == ReviewState::Revealed => {
             &[Screen::Answer, Screen::Discuss, Screen::Result, Screen::Plan]
         }
+        UserPart::Alone if review.disagreements.iter().any(|it| it.is_exclusion) => {
+            &[Screen::Answer, Screen::Discuss, Screen::Result, Screen::Plan]
+        }
         UserPart::Alone | UserPart::TakesPart => &[Screen::Answer, Screen::Result, Screen::Plan],
     }
 }

@@ -78,6 +78,9 @@ fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
         ReportSection::Gaps => gaps::compose_gaps(facts),
         ReportSection::Actions => actions::compose_actions(facts),
         ReportSection::Trend => result::compose_trend(facts),
+        ReportSection::Questions if applicability::applicability_table(facts).is_some() => {
+            Vec::new()
+        }
         ReportSection::Questions => appendix::compose_values(facts),
         ReportSection::Benchmarks => context::compose_context(facts),
         ReportSection::People => appendix::compose_participants(facts),

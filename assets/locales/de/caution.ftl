@@ -75,3 +75,7 @@ caution-later-means = Ein freigegebener Durchgang behält Bewertungen und Vergle
 caution-late-decisions = Entscheidungen, die nach dem Abschluss eintrafen: { $n }
 caution-late-decisions-means = In der neuen Fassung zählen sie.
 caution-invited-means = Bereits gesendete Antworten können nur zählen, wenn die Person vor dem Abschluss aufgenommen wird.
+caution-exclusions = Für { $n ->
+    [one] einen Ausschluss
+   *[other] { $n } Ausschlüsse
+} fehlt die vereinbarte Begründung für den Bericht

@@ -76,3 +76,7 @@ caution-later-means = A signed review keeps its ratings and its comparison. If i
 caution-late-decisions = Decisions that arrived after the review was finished: { $n }
 caution-late-decisions-means = They count in the new version.
 caution-invited-means = Any answers they have sent can count only if they are accepted before the review is finished.
+caution-exclusions = { $n ->
+    [one] One exclusion has
+   *[other] { $n } exclusions have
+} no agreed reason for the report

@@ -90,7 +90,8 @@ fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution>
         return Some(Caution::NeedsCheck(review.id, question));
     }
     if let Some(it) = disputed.next() {
-        return Some(Caution::Disagreement(review.id, it.question.clone(), disputed.count()));
+        let others = disputed.filter(|other| other.is_exclusion == it.is_exclusion).count();
+        return Some(Caution::Disagreement(review.id, it.question.clone(), others));
     }
     let (question, _) = agreed.iter().find(|(question, all)| {
         review.check_of(question).is_none()

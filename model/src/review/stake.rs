@@ -16,11 +16,16 @@ pub enum Stake {
     Finding,
     /// The figure in a headline that names no tier.
     Score,
+    /// The justification of an exclusion. Reports print only an agreed one.
+    Exclusion,
 }
 
 impl Review {
     /// Returns the reason to decide a question; `None` if its `answers` can count as they are.
     pub fn stake_of(&self, answers: &Disagreement) -> Option<Stake> {
+        if answers.is_exclusion && !self.is_imported() {
+            return Some(Stake::Exclusion);
+        }
         if answers.has_consensus() {
             return None;
         }

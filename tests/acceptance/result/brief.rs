@@ -145,10 +145,15 @@ fn the_statement_of_applicability_has_every_control_with_its_justification() {
     ana.ok(&["answer", "A.7.2", "--na", "We have no premises."]);
     ana.ok(&["review", "end", "--yes"]);
     assert!(ana.record().contains(">We have no premises.<"));
+    assert!(ana.report().contains("| No | Declared not applicable; no reason agreed yet |"));
+    assert!(ana.ok(&["discuss"]).contains("We have no premises."));
+    assert!(ana.run(&["review", "finish"]).err.contains("One exclusion has no agreed reason"));
     ana.ok(&["agree", "A.7.2", "--na", "We have no premises.", "--kind", "agreed"]);
     let report = sections(&ana.report(), &["Statement of Applicability"]);
     assert_eq!(report.lines().filter(|it| it.starts_with("| A.")).count(), 93, "{report}");
     assert!(report.contains("| No | We have no premises. |"), "{report}");
+    assert_eq!(report.matches("| Yes | Assessed as applicable |").count(), 92, "{report}");
+    assert_eq!(ana.report().matches("| A.7.2 ").count(), 1);
 }
 
 #[test]

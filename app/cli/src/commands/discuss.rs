@@ -19,8 +19,8 @@ use crate::{
 
 /// List the questions that the group should decide, or all answers to one
 ///
-/// These are disagreements that would change the headline, an essential or a finding, and decisions whose answers have
-/// changed. `muster agree` records what the group decides.
+/// These are disagreements that would change the headline, an essential or a finding, excluded controls, and decisions
+/// whose answers have changed. `muster agree` records what the group decides.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Show everyone's answer to this question, and the agreed ones

@@ -115,6 +115,7 @@ pub fn describe_stake(stake: Stake) -> &'static str {
         Stake::Essential => tr!("agree-stake-essential"),
         Stake::Finding => tr!("agree-stake-finding"),
         Stake::Score => tr!("agree-stake-score"),
+        Stake::Exclusion => tr!("agree-stake-exclusion"),
     }
 }
 

@@ -63,6 +63,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             tr!("caution-two-agreed", questions = list_questions(workspace, *review, questions)),
             tr!("caution-two-agreed-means"),
         ),
+        Caution::Disagreement(review, id, others) if is_exclusion(workspace, *review, id) => {
+            Advice::new(tr!("caution-exclusions", n = others + 1), "")
+        }
         Caution::Disagreement(review, id, 0) => {
             Advice::new(tr!("caution-disagreement", subject = subject(review, id)), "")
         }
@@ -181,4 +184,9 @@ fn list_questions(workspace: &Workspace, review: ReviewId, questions: &[NodeId])
     let name =
         |id: &NodeId| framework.map_or_else(|| id.to_string(), |it| labels::question_label(it, id));
     questions.iter().map(name).collect::<Vec<_>>().join(", ")
+}
+
+fn is_exclusion(workspace: &Workspace, review: ReviewId, question: &NodeId) -> bool {
+    let Some(review) = workspace.reviews.get(&review) else { return false };
+    review.disagreements.iter().any(|it| it.question == *question && it.is_exclusion)
 }

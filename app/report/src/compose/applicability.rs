@@ -1,6 +1,6 @@
 //! The Statement of Applicability: every control, whether it applies, the justification and its status.
 
-use muster_core::text::i18n::tr;
+use muster_core::text::{i18n::tr, labels::join_filled};
 use muster_scoring::answer::AnswerValue;
 
 use super::{QuestionFacts, RecordFacts, ReportFacts, cells, columns, describe_level};
@@ -14,8 +14,8 @@ pub(super) fn compose_applicability(facts: &ReportFacts) -> Vec<Block> {
     vec![Block::Aside(tr!("reports-justifications").to_owned()), Block::Table(table)]
 }
 
-/// Returns the statement of a deliverable, with only the facilitator's justifications.
-fn applicability_table(facts: &ReportFacts) -> Option<Table> {
+/// Returns the statement of a deliverable. It has no words of a respondent.
+pub(super) fn applicability_table(facts: &ReportFacts) -> Option<Table> {
     statement(facts, |it| it.justification.clone())
 }
 
@@ -40,13 +40,35 @@ fn statement(facts: &ReportFacts, justify: impl Fn(&CountedValue) -> String) -> 
         (tr!("brief-justification"), 40, CellAlign::Start),
         (tr!("reports-status"), 24, CellAlign::Start),
     ]);
-    let rows: Vec<_> = facts.values.iter().map(|it| control_row(it, justify(it))).collect();
+    let row = |value: &CountedValue| match justify(value) {
+        reason if reason.is_empty() => control_row(value, describe_basis(facts, value).to_owned()),
+        reason => control_row(value, reason),
+    };
+    let rows: Vec<_> = facts.values.iter().map(row).collect();
     (!rows.is_empty()).then(|| Table { caption: String::new(), columns, rows })
+}
+
+/// Names the basis on which a control without a written reason is included or excluded.
+fn describe_basis(facts: &ReportFacts, value: &CountedValue) -> &'static str {
+    let mut checks = facts.brief.iter().flat_map(|it| &it.checks);
+    match value.state {
+        ValueState::Blank | ValueState::NotScored => tr!("reports-control-unrated"),
+        ValueState::Value | ValueState::NotApplicable if facts.review.imported => {
+            tr!("reports-control-imported")
+        }
+        ValueState::NotApplicable => tr!("reports-control-excluded"),
+        ValueState::Value if checks.any(|it| it.question == value.id) => {
+            tr!("reports-control-checked")
+        }
+        ValueState::Value => tr!("reports-control-rated"),
+    }
 }
 
 fn control_row(value: &CountedValue, justification: String) -> Vec<DocumentCell> {
     let (applies, status) = match value.state {
-        ValueState::Value => (tr!("brief-yes"), describe_level(value)),
+        ValueState::Value => {
+            (tr!("brief-yes"), join_filled(&[&describe_level(value), value.remark], ". "))
+        }
         ValueState::NotApplicable => (tr!("brief-no"), "–".to_owned()),
         ValueState::Blank | ValueState::NotScored => ("–", describe_level(value)),
     };

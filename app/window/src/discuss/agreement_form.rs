@@ -41,18 +41,21 @@ pub(super) struct CurrentQuestion<'a> {
 
 impl CurrentQuestion<'_> {
     fn form(&self, cx: &PageContext<'_, Drafts>) -> AgreementForm {
-        let form = cx.drafts.page.forms.get(&self.place).filter(|_| self.why_not.is_none());
-        form.cloned().unwrap_or_default()
+        if self.why_not.is_some() {
+            return AgreementForm::default();
+        }
+        let form = cx.drafts.page.forms.get(&self.place);
+        form.cloned().unwrap_or_else(|| AgreementForm::proposed(self.card))
     }
 
     fn store(&self, cx: &mut PageContext<'_, Drafts>, form: AgreementForm) {
         if self.why_not.is_some() {
             return;
         }
-        if form.is_begun() {
-            cx.drafts.page.forms.insert(self.place.clone(), form);
-        } else {
+        if form == AgreementForm::proposed(self.card) {
             cx.drafts.page.forms.remove(&self.place);
+        } else {
+            cx.drafts.page.forms.insert(self.place.clone(), form);
         }
     }
 
@@ -89,7 +92,7 @@ pub(super) fn handle_keys(
     let digit = keys::pressed_digit(ui.ctx(), cx.state).map(|it| it.to_string());
     let level = digit.and_then(|digit| card.levels.iter().find(|it| it.key == digit));
     match (level, keys::pressed_key(ui.ctx(), cx.state, &[Key::N, Key::L])) {
-        (Some(level), _) => form.choice = Some(AgreementChoice::Level(level.option.clone())),
+        (Some(level), _) => form.choose(card, Some(AgreementChoice::Level(level.option.clone()))),
         (None, Some(Key::N)) if card.na_why_not.is_none() => {
             form.choice = Some(AgreementChoice::NotApplicable);
         }
@@ -117,7 +120,7 @@ pub(super) fn ui(
     let chosen = card.levels.iter().position(|it| Some(&it.option) == chosen);
     let pressed = answers::draw_levels(ui, card, chosen, height - theme::FIELD - theme::S);
     if let Some(level) = pressed.and_then(|it| card.levels.get(it)) {
-        form.choice = Some(AgreementChoice::Level(level.option.clone()));
+        form.choose(card, Some(AgreementChoice::Level(level.option.clone())));
         focus::release(ui.ctx());
     }
     if question.why_not.is_some() {
@@ -188,7 +191,7 @@ fn draw_details(
             let button =
                 Button::secondary(tr!("agree-not-applicable")).key("N").selected(is_chosen);
             if button.why_not(card.na_why_not).ui(ui).clicked() {
-                form.choice = (!is_chosen).then_some(AgreementChoice::NotApplicable);
+                form.choose(card, (!is_chosen).then_some(AgreementChoice::NotApplicable));
             }
             if !card.recorded_agreements.is_empty()
                 && Button::secondary(tr!("agree-take-back")).ui(ui).clicked()
@@ -331,7 +334,8 @@ fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'
 /// Records that the group found no common answer.
 fn leave_undecided(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
     if question.awaits_decision() {
-        let form = AgreementForm { choice: None, ..question.form(cx) };
+        let mut form = question.form(cx);
+        form.choose(question.card, None);
         record(cx, question, &form);
     }
 }

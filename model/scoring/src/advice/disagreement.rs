@@ -44,6 +44,8 @@ pub struct Disagreement {
     pub unsure: usize,
     /// Number of respondents who answered “not applicable”; 0 if no level was chosen.
     pub not_applicable: usize,
+    /// Whether the answers exclude a control from a Statement of Applicability, which needs a justification for that.
+    pub is_exclusion: bool,
 }
 
 /// The weight of a question whose answers lie on both sides of its expected level.
@@ -112,6 +114,10 @@ pub fn find_disagreements(framework: &Framework, inputs: &ScoringInputs) -> Vec<
         let Some(mut disagreement) = collect_choices(&live.scheme, inputs, node_index) else {
             continue;
         };
+        let state = live.evaluation.items.get(position).map(|it| &it.state);
+        disagreement.is_exclusion = framework.pack().statement_of_applicability
+            && matches!(state, Some(QuestionState::NotApplicable(_)))
+            && framework.node(&disagreement.question).is_some_and(|it| inputs.asks(framework, it));
         let extremes = extreme_choices(&live.scheme, node_index, &disagreement.choices);
         if let Some([low, high]) = extremes
             && low.option != high.option
@@ -258,6 +264,7 @@ fn collect_choices(
         range,
         splits_tier: false,
         splits_goal: None,
+        is_exclusion: false,
         unsure,
         not_applicable,
         choices,

@@ -38,6 +38,8 @@ pub struct AgreeCard {
     pub levels: Vec<AgreeLevel>,
     /// Reason why “not applicable” can't be agreed on, if so.
     pub na_why_not: Option<&'static str>,
+    /// A reason that was given for excluding this control, until an answer is agreed.
+    pub exclusion_reason: Option<String>,
     /// Recorded agreed answers; the first one counts.
     pub recorded_agreements: Vec<RecordedAgreement>,
     pub check: Option<BriefCheck>,
@@ -112,6 +114,7 @@ impl AgreeCard {
                 Some(AnswerValue::Option(level)) => Some(level.clone()),
                 Some(_) | None => None,
             },
+            exclusion_reason: exclusion_reason(review, question),
             na_why_not: denied.then_some(tr!("agree-no-na")),
             recorded_agreements: recorded_agreements(workspace, review, framework, node),
             last_agreement: last_agreement(workspace, review, framework, node),
@@ -134,6 +137,20 @@ impl AgreeCard {
         let differ = self.chosen_levels.iter().filter(|(_, level)| level.as_ref() != agreed_level);
         differ.map(|(who, _)| who).collect()
     }
+}
+
+fn exclusion_reason(review: &Review, question: &NodeId) -> Option<String> {
+    let answers = review.disagreements.iter().find(|it| it.question == *question)?;
+    if !answers.is_exclusion || review.dossier.agreed.contains_key(question) {
+        return None;
+    }
+    review.scored_lanes().find_map(|lane| {
+        let version = &lane.counted.get(question)?.now;
+        let AnswerValue::NotApplicable { reason } = &version.answer.as_ref()?.value else {
+            return None;
+        };
+        (!reason.is_empty() && !version.is_confidential).then(|| reason.clone())
+    })
 }
 
 /// Returns the level of `question` in the previous result, as a number.

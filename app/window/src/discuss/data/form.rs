@@ -27,7 +27,7 @@ pub enum AgreementChoice {
     NotApplicable,
 }
 
-/// Input for an agreed answer. Nothing is preselected.
+/// Input for an agreed answer. No level is preselected.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AgreementForm {
     /// The agreed answer.
@@ -38,6 +38,22 @@ pub struct AgreementForm {
 }
 
 impl AgreementForm {
+    /// Returns the form before any input: empty, or with the reason that was given for an exclusion.
+    pub fn proposed(card: &AgreeCard) -> Self {
+        let Some(reason) = card.exclusion_reason.clone() else { return Self::default() };
+        Self { choice: Some(AgreementChoice::NotApplicable), reason, ..Self::default() }
+    }
+
+    /// Changes the choice. The reason for an exclusion isn't kept for any other outcome.
+    pub fn choose(&mut self, card: &AgreeCard, choice: Option<AgreementChoice>) {
+        if card.exclusion_reason.as_ref() == Some(&self.reason)
+            && choice != Some(AgreementChoice::NotApplicable)
+        {
+            self.reason.clear();
+        }
+        self.choice = choice;
+    }
+
     /// Returns the intent that records the form. The kind of decision follows from the dissent. Without a choice, it
     /// leaves the question undecided.
     pub fn intent(&self, review: &Review, card: &AgreeCard) -> Agree {
