@@ -116,7 +116,7 @@ fn first_plan(nora: &mut Consultant) {
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
     nora.assert_page(&[
         "From the January review: The depots",
-        "January: 2.3 of 5",
+        "January: 2.2 of 5",
         "was March",
         "72",
     ]);

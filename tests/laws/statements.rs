@@ -32,9 +32,12 @@ pub(crate) fn number(text: &str) -> Exact {
         .unwrap()
 }
 
-/// Returns whether `text` is `value`, rounded to some number of places.
+/// Returns whether `text` is `value`, rounded down to at most one decimal place.
 pub(crate) fn shows(text: &str, value: Option<&Exact>) -> bool {
-    value.is_some_and(|it| it.rounded(count_decimals(text).try_into().unwrap()) == number(text))
+    count_decimals(text) <= 1
+        && value.is_some_and(|it| {
+            it.rounded_down(count_decimals(text).try_into().unwrap()) == number(text)
+        })
 }
 
 fn count_decimals(text: &str) -> usize {
@@ -221,12 +224,16 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
     }
 }
 
-/// Returns whether `text` is the number of the level that `question` has, or a fraction beside it.
+/// Returns whether `text` is the name or number of the level that `question` has, or a fraction beside it.
 fn is_level_of(text: &str, round: &Round, question: &NodeId) -> bool {
     let framework = &round.ledger.framework;
     let scale = framework.scale_of(framework.node(question).unwrap()).unwrap();
     let levels = round.ledger.levels(question);
-    let level = scale.level_number(&levels[round.ratings[question].0].id).unwrap();
+    let reached = levels[round.level(question).unwrap()];
+    if levels.iter().any(|it| it.met.is_some()) {
+        return text.eq_ignore_ascii_case(framework.localized(&reached.label));
+    }
+    let level = scale.level_number(&reached.id).unwrap();
     let (stated, level, one) = (number(text), Exact::count(level), Exact::count(1));
     &level - &one < stated && stated < &level + &one
 }
@@ -255,6 +262,6 @@ fn is_beside_limit(now: &Round, tier: &str, distance: &Exact) -> bool {
     rung.require.iter().any(|it| {
         let Condition::Measure(it) = it else { return false };
         let Some(ConditionLimit::Number(limit)) = &it.min else { return false };
-        (1..6).any(|digits| now.score().unwrap().rounded(digits) == limit + distance)
+        (0..=1).any(|digits| now.score().unwrap().rounded_down(digits) == limit + distance)
     })
 }

@@ -98,3 +98,4 @@ agree-check-day = Prüfdatum
 agree-quote = Im Bericht zitieren
 agree-quote-about = Der Bericht zitiert nur, was Sie ankreuzen, und zwar ohne Namen. Lassen Sie weg, was die Person verraten würde: Ein Zitat lässt sich nicht löschen.
 agree-stake-exclusion = die vereinbarte Begründung steht im Bericht
+agree-on-named = „{ $label }“ festhalten

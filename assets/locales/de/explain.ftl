@@ -1,6 +1,5 @@
 # Sätze über Ergebnisse, Ereignisse, Ablehnungen und Warnungen
 
-explain-rounded-exactly = { $rounded } (genau { $exactly })
 
 explain-of-questions = { $n ->
     [one] { $n } Frage
@@ -65,8 +64,6 @@ explain-reaches-everywhere = { $ladder } erreicht überall { $rung }
 explain-or = { $one } oder { $other }
 
 explain-nothing-applies = hier ist nichts anwendbar
-explain-rounded-below = gerundet { $rounded }, genau { $exactly }: unter { $limit }
-explain-rounded-above = gerundet { $rounded }, genau { $exactly }: nicht unter { $limit }
 explain-places-below = darunter: { $places }
 explain-cant-change = { $n ->
     [one] { $n } Stelle hat keinen Wert und kann daran nichts ändern

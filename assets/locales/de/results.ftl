@@ -128,7 +128,6 @@ results-range-most = { $worst } bis höchstens { $best }
 results-next = Noch nicht { $rung }: { $why }
 results-is = { $condition } (ist { $value })
 results-is-margin = { $condition } (ist { $value }, Abstand { $margin })
-results-rounded = { $figure } ist { $rounded }, genau { $exactly }
 
 results-no-result = kein Ergebnis
 

@@ -98,3 +98,4 @@ agree-check-day = Check date
 agree-quote = Quote in the report
 agree-quote-about = The report quotes only what you tick, without a name. Quotes can't be erased, so avoid any that identify their author.
 agree-stake-exclusion = the report prints the agreed reason
+agree-on-named = Record “{ $label }”

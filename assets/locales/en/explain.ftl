@@ -1,6 +1,5 @@
 # Sentences about results, events, refusals and warnings. The command line and JSON files use the English ones.
 
-explain-rounded-exactly = { $rounded } (exactly { $exactly })
 
 explain-of-questions = { $n ->
     [one] { $n } question
@@ -65,8 +64,6 @@ explain-reaches-everywhere = { $ladder } reaches { $rung } everywhere
 explain-or = { $one }, or { $other }
 
 explain-nothing-applies = nothing here applies
-explain-rounded-below = rounded { $rounded }, exactly { $exactly }: below { $limit }
-explain-rounded-above = rounded { $rounded }, exactly { $exactly }: not below { $limit }
 explain-places-below = below: { $places }
 explain-cant-change = { $n ->
     [one] one place has no value and can't change that

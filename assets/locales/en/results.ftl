@@ -126,7 +126,6 @@ results-range-most = { $worst } to { $best } at most
 results-next = Not { $rung } yet: { $why }
 results-is = { $condition } (is { $value })
 results-is-margin = { $condition } (is { $value }, margin { $margin })
-results-rounded = { $figure } is { $rounded }, exactly { $exactly }
 
 results-no-result = no result
 

@@ -150,6 +150,13 @@ impl Exact {
         Self::from_rational((self.to_rational() * &unit).trunc() / unit)
     }
 
+    /// Returns the greatest number with `digits` decimal places that isn't above it.
+    #[must_use]
+    pub fn rounded_down(&self, digits: u32) -> Self {
+        let unit = ten_to(digits);
+        Self::from_rational((self.to_rational() * &unit).floor() / unit)
+    }
+
     /// Rounds a number in small form; `None` if it or the result is too large for that form.
     fn round_small(&self, digits: u32, direction: RoundingDirection) -> Option<Self> {
         let (numerator, denominator) = self.small_parts()?;

@@ -11,7 +11,6 @@
 mod due_evidence;
 mod evaluation;
 pub mod explanation;
-mod figure;
 mod firmness;
 mod group_scores;
 mod imported;
@@ -47,7 +46,6 @@ use crate::{
     framework::{Framework, Node},
 };
 use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
-pub use figure::{FigureLimits, RoundedFigure};
 pub use firmness::{DecisiveAgreements, Firmness, NarrowMargin};
 pub use scored_review::ScoredReview;
 pub use stored::{NodeFigures, Rating, StoredResult};

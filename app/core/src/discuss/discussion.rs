@@ -8,7 +8,7 @@ use muster_model::{
 use muster_scoring::{
     advice::disagreement::Disagreement,
     answer::{AnswerRoute, judgement::Decision},
-    framework::Node,
+    framework::{Framework, Node},
 };
 
 use crate::text::{i18n::tr, labels};
@@ -130,7 +130,11 @@ pub fn describe_unlisted(review: &Review) -> String {
 }
 
 /// Returns sentences about the answers to a question: their number, median and range, and those without a level.
-pub fn describe_disagreement(disagreement: &Disagreement) -> Vec<String> {
+pub fn describe_disagreement(
+    framework: &Framework,
+    question: &Node,
+    disagreement: &Disagreement,
+) -> Vec<String> {
     let mut out = Vec::new();
     if disagreement.n == 1 {
         out.push(tr!("compare-one-answer").to_owned());
@@ -139,7 +143,7 @@ pub fn describe_disagreement(disagreement: &Disagreement) -> Vec<String> {
         out.push(tr!(
             "compare-n-median",
             n = disagreement.n,
-            median = labels::format_figure(median)
+            median = labels::format_level(framework, question, median)
         ));
     }
     if let Some((low, high)) = disagreement.range.as_ref().filter(|_| disagreement.n > 1) {
@@ -148,8 +152,8 @@ pub fn describe_disagreement(disagreement: &Disagreement) -> Vec<String> {
         } else {
             tr!(
                 "compare-from-to",
-                low = labels::format_figure(low),
-                high = labels::format_figure(high)
+                low = labels::format_level(framework, question, low),
+                high = labels::format_level(framework, question, high)
             )
         });
     }

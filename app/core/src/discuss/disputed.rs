@@ -91,7 +91,7 @@ impl<'a> DisputedQuestion<'a> {
             stake: review.stake_of(row),
             is_pending: state.is_pending(),
             outcome,
-            spread: discussion::describe_disagreement(row),
+            spread: discussion::describe_disagreement(framework, question, row),
             choices: review.scored_lanes().filter_map(choice).collect(),
             without_answer: missing.iter().map(|it| it.name.clone()).collect(),
         })

@@ -46,7 +46,7 @@ pub use self::{
     statement::{Statement, Trend, to_lines},
 };
 pub(crate) use self::{
-    scores::{format_past_score, format_score},
+    scores::{ScoreFormat, format_past_score, format_score},
     statement::{join_counts, list_some},
 };
 use crate::text::labels;

@@ -107,7 +107,10 @@ impl ComparedReview {
         measures
             .find(|it| it.node.as_ref() == Some(node) && it.value.as_ref() == Some(figure))
             .and_then(|it| brief::format_score(&self.framework, it))
-            .or_else(|| Some(labels::format_figure(&self.framework.as_level_number(node, figure))))
+            .or_else(|| {
+                let number = self.framework.as_level_number(node, figure);
+                Some(labels::format_level(&self.framework, self.framework.node(node)?, &number))
+            })
     }
 
     fn level_label(&self, question: &NodeId) -> Option<&str> {

@@ -14,21 +14,22 @@ use muster_scoring::{
     framework::{BenchmarkFigure, Framework},
     score::{
         ConditionOutcome, DimensionOutcome, LadderOutcome, MeasureOutcome, QuestionValue,
-        ReviewOutcome, RungOutcome, Tier,
+        ReviewOutcome, RungOutcome, Tier, explanation::ConditionText,
     },
 };
 
 use crate::{
     charts::bars::ChartBar,
+    result::brief::ScoreFormat,
     text::{
         explain,
-        i18n::{self, tr},
+        i18n::tr,
         labels::{self, capitalize},
     },
 };
 
 pub use ladders::SideLadder;
-use ladders::{describe_range, misleading_figures, other_ladders, range_ends};
+use ladders::{describe_range, other_ladders, range_ends};
 
 /// Stands in the place of a figure that a condition doesn't have.
 const NO_FIGURE: &str = "–";
@@ -98,8 +99,6 @@ pub struct ReviewResult {
     pub rungs: Vec<RungResult>,
     /// Results of all other ladders, such as the tier of each dimension.
     pub ladders: Vec<SideLadder>,
-    /// Figures that rounding would move across a limit, as sentences with the rounded and the exact value.
-    pub rounded: Vec<String>,
     /// Origin of each figure.
     pub figures: Vec<FigureTrace>,
     /// Unanswered questions.
@@ -335,10 +334,14 @@ impl ReviewResult {
             } else {
                 review.fingerprint.clone()
             },
-            dimensions: outcome.dimensions.iter().map(|it| dimension_result(it, outcome)).collect(),
+            dimensions: outcome
+                .dimensions
+                .iter()
+                .map(|it| dimension_result(it, outcome, framework))
+                .collect(),
             rungs: main_rungs(outcome),
             ladders: other_ladders(outcome, framework),
-            rounded: misleading_figures(outcome, framework),
+
             figures: outcome.measures.iter().map(|it| figure_trace(it, framework)).collect(),
             missing: missing_answers(outcome, framework),
             agreed: outcome.questions.values().filter(|it| it.how.is_agreed()).count(),
@@ -359,24 +362,33 @@ fn describe_tier_range(outcome: &ReviewOutcome) -> Option<String> {
     })
 }
 
-fn dimension_result(it: &DimensionOutcome, outcome: &ReviewOutcome) -> DimensionResult {
+/// Formats a `value` of `measure`, rounded as in the brief.
+fn format_value(framework: &Framework, measure: &MeasureOutcome, value: &Exact) -> String {
+    let format = ScoreFormat::new(framework, &measure.measure, measure.range.as_ref());
+    labels::format_figure(&format.rounded(value))
+}
+
+fn dimension_result(
+    it: &DimensionOutcome,
+    outcome: &ReviewOutcome,
+    framework: &Framework,
+) -> DimensionResult {
+    let main = outcome.measures.iter().find(|measure| measure.node.as_ref() == Some(&it.id));
+    let format =
+        |value: &Exact| main.map(|main| format_value(framework, main, value)).unwrap_or_default();
     let share = |value: Option<&Exact>| {
         value.and_then(|value| labels::share_of_range(value, it.range.as_ref()))
     };
     let top = it.range.as_ref().map(|(_, high)| labels::format_figure(high));
     let score = match (&it.score, top) {
-        (Some(score), Some(top)) => tr!("results-of", n = labels::format_figure(score), of = top),
-        (Some(score), None) => labels::format_figure(score),
+        (Some(score), Some(top)) => tr!("results-of", n = format(score), of = top),
+        (Some(score), None) => format(score),
         (None, _) => tr!("results-no-value").to_owned(),
     };
     let differ = it.worst != it.best;
     let range = match (&it.worst, &it.best) {
         (Some(worst), Some(best)) if differ => {
-            tr!(
-                "results-range",
-                worst = labels::format_figure(worst),
-                best = labels::format_figure(best)
-            )
+            tr!("results-range", worst = format(worst), best = format(best))
         }
         _ => String::new(),
     };
@@ -425,20 +437,28 @@ fn rung_results(ladder: &LadderOutcome) -> Vec<RungResult> {
 impl ConditionResult {
     /// Describes a condition with its figures.
     pub fn new(it: &ConditionOutcome) -> Self {
-        let figure = |value: &Option<Exact>| {
-            let value = value.as_ref().filter(|_| it.has_figures());
+        // For a single piece of evidence, figures would only repeat whether the condition holds.
+        let has_figures = !matches!(it.text, ConditionText::Evidence { at_least: 1, .. });
+        let limit = it.limit.as_ref().filter(|_| has_figures);
+        let value = it
+            .value
+            .as_ref()
+            .filter(|_| has_figures)
+            .map(|it| labels::round_beside_limit(it, limit));
+        let figure = |value: Option<&Exact>| {
             value.map_or_else(|| NO_FIGURE.to_owned(), labels::format_figure)
         };
-        let margin = it.margin_text().filter(|_| it.has_figures()).map(|figure| {
-            let figure = i18n::format_decimal(&figure);
+        let limit = limit.map(|it| it.rounded_down(2));
+        let margin = value.as_ref().zip(limit.as_ref()).map(|(value, limit)| {
+            let figure = labels::format_figure(&(value - limit));
             // A minus as wide as the plus, not a hyphen.
             figure.strip_prefix('-').map_or_else(|| format!("+{figure}"), |it| format!("−{it}"))
         });
         Self {
             text: capitalize(&explain::describe_condition(&it.text)),
             holds: RuleState::new(it.holds),
-            value: figure(&it.value),
-            limit: figure(&it.limit),
+            value: figure(value.as_ref()),
+            limit: figure(limit.as_ref()),
             margin: margin.unwrap_or_else(|| NO_FIGURE.to_owned()),
             detail: capitalize(&explain::condition_details(it)),
         }
@@ -463,7 +483,7 @@ fn figure_trace(it: &MeasureOutcome, framework: &Framework) -> FigureTrace {
         title: part.map_or_else(|| it.title.clone(), |part| format!("{part}: {}", it.title)),
         missing: it.missing.clone(),
         value: match (&it.value, &it.blocked) {
-            (Some(value), _) => labels::format_figure(value),
+            (Some(value), _) => format_value(framework, it, value),
             (None, Some(why)) => capitalize(&explain::describe_clause(why)),
             (None, None) => tr!("results-no-value").to_owned(),
         },
@@ -471,7 +491,7 @@ fn figure_trace(it: &MeasureOutcome, framework: &Framework) -> FigureTrace {
         used: it
             .used
             .iter()
-            .map(|(name, value)| (name.clone(), labels::format_figure(value)))
+            .map(|(name, value)| (name.clone(), labels::format_rounded_down(value)))
             .collect(),
         excluded: it
             .excluded

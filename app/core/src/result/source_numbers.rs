@@ -4,7 +4,10 @@ use muster_base::{exact::Exact, ids::NodeId};
 use muster_model::snapshot::Review;
 use muster_scoring::{answer::imported::SourceNumbers, framework::Framework};
 
-use crate::text::{i18n::tr, labels::format_figure};
+use crate::text::{
+    i18n::tr,
+    labels::{format_figure, format_rounded_down},
+};
 
 /// Returns the file's score for a question or group, such as `5 of 10`; `None` if none counts.
 pub fn describe_score(review: &Review, node: &NodeId) -> Option<String> {
@@ -30,7 +33,7 @@ pub fn describe_mean(framework: &Framework, review: &Review) -> Option<String> {
         return None;
     }
     let sum: Exact = numbers.scores.values().sum();
-    Some(format_figure(&sum.checked_div(&Exact::count(numbers.scores.len()))?))
+    Some(format_rounded_down(&sum.checked_div(&Exact::count(numbers.scores.len()))?))
 }
 
 fn describe(numbers: &SourceNumbers, number: &Exact) -> String {

@@ -14,7 +14,7 @@ use muster_base::exact::Exact;
 use muster_scoring::{
     framework::{BlankPolicy, Operator},
     score::{
-        ConditionOutcome, RoundedFigure,
+        ConditionOutcome,
         explanation::{Clause, ClauseList, MeasureRule},
     },
 };
@@ -40,27 +40,6 @@ pub use super::refusal::{describe_answer_error, describe_refusal};
 /// Writes an exact number.
 fn format_exact(it: &Exact) -> String {
     i18n::format_decimal(&it.to_string())
-}
-
-/// Formats a number for comparison with a limit. It is rounded, unless that would move it to the other side
-/// of the limit.
-fn format_beside_limit(value: &Exact, limit: Option<&Exact>) -> String {
-    // Only a value without a finite decimal form is displayed as a fraction, and needs rounding.
-    if !value.to_string().contains('/') {
-        return format_exact(value);
-    }
-    let RoundedFigure { rounded, exactly } = RoundedFigure::new(value, limit);
-    let rounded = i18n::format_decimal(&rounded);
-    match exactly {
-        Some(exactly) => {
-            tr!(
-                "explain-rounded-exactly",
-                rounded = rounded,
-                exactly = i18n::format_decimal(&exactly)
-            )
-        }
-        None => rounded,
-    }
 }
 
 /// Returns additional remarks about a condition; may be empty.

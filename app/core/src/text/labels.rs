@@ -786,6 +786,33 @@ pub fn format_figure(value: &Exact) -> String {
     if short.is_empty() || short == "-" { "0".to_owned() } else { i18n::format_decimal(short) }
 }
 
+/// Formats a score with up to one decimal place. It is rounded down, so it never seems to reach a limit that it misses.
+pub fn format_rounded_down(value: &Exact) -> String {
+    format_figure(&value.rounded_down(1))
+}
+
+/// Rounds `value` down to one decimal place, or to two beside a `limit` such as 0.75.
+pub(crate) fn round_beside_limit(value: &Exact, limit: Option<&Exact>) -> Exact {
+    let is_finer = limit.is_some_and(|it| it.rounded_down(1) != *it);
+    value.rounded_down(if is_finer { 2 } else { 1 })
+}
+
+/// Returns whether the levels of `question` are known by their labels, such as “Not met”, and not by numbers.
+pub fn has_named_levels(framework: &Framework, question: &Node) -> bool {
+    framework.scale_of(question).is_some_and(|scale| scale.levels().any(|it| it.met.is_some()))
+}
+
+/// Formats the level `number` of `question`, or names that level. A fraction is named by the level below it.
+pub fn format_level(framework: &Framework, question: &Node, number: &Exact) -> String {
+    let levels = framework.scale_of(question).into_iter().flat_map(Scale::numbered_levels);
+    match levels.take_while(|(it, _)| Exact::count(*it) <= *number).last() {
+        Some((_, level)) if has_named_levels(framework, question) => {
+            capitalize(framework.localized(&level.label))
+        }
+        Some(_) | None => format_rounded_down(number),
+    }
+}
+
 /// Returns the position of `value` in its range, from 0 to 1.
 pub fn share_of_range(value: &Exact, range: Option<&(Exact, Exact)>) -> Option<f32> {
     let (low, high) = range?;

@@ -10,18 +10,24 @@ use crate::{
 
 /// Composes a table for each dimension.
 pub(super) fn compose_values(facts: &ReportFacts) -> Vec<Block> {
-    let mut header = columns(&[
-        (tr!("reports-question"), 66, CellAlign::Start),
-        (tr!("reports-value"), 10, CellAlign::End),
-        (tr!("reports-level-reached"), 24, CellAlign::Start),
-    ]);
+    let framework = &facts.full_framework;
+    let has_numbers = framework
+        .questions()
+        .iter()
+        .any(|it| it.scale.is_some() && !labels::has_named_levels(framework, it));
+    let mut header = columns(&[(tr!("reports-question"), 66, CellAlign::Start)]);
+    if has_numbers {
+        header.extend(columns(&[(tr!("reports-value"), 10, CellAlign::End)]));
+    }
+    header.extend(columns(&[(tr!("reports-level-reached"), 24, CellAlign::Start)]));
     let has_remarks = facts.values.iter().any(|it| !it.remark.is_empty());
     if has_remarks {
         header.extend(columns(&[(tr!("reports-note"), 28, CellAlign::Start)]));
     }
     let row = |it: &CountedValue| {
-        let number = it.number.as_ref().map_or_else(|| "–".to_owned(), labels::format_figure);
-        let mut row = cells([it.title.clone(), number]);
+        let number = it.number.as_ref().map_or_else(|| "–".to_owned(), labels::format_rounded_down);
+        let mut row = cells([it.title.clone()]);
+        row.extend(has_numbers.then(|| DocumentCell::new(number)));
         row.push(DocumentCell { text: describe_level(it), position: it.position });
         row.extend(has_remarks.then(|| DocumentCell::new(it.remark)));
         row

@@ -296,6 +296,11 @@ fn describe_next_step(question: &CurrentQuestion<'_>, form: &AgreementForm) -> S
     match &form.choice {
         Some(AgreementChoice::Level(option)) => {
             let level = question.card.levels.iter().find(|it| it.option == *option);
+            if question.card.has_named_levels
+                && let Some(level) = level
+            {
+                return tr!("agree-on-named", label = &level.label);
+            }
             let level = level.map_or("", |it| it.key.as_str());
             if decision == Decision::Facilitator {
                 tr!("agree-decide-on", level = level)

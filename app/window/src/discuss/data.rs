@@ -77,7 +77,7 @@ pub struct AgendaRow {
     pub id: NodeId,
     /// Its short title.
     pub title: String,
-    /// Lowest and highest level that were chosen; empty if they are the same.
+    /// Lowest and highest level that were chosen; empty if they are the same, or known by their names.
     pub range: String,
     pub stake: Option<Stake>,
     pub state: AgreementState,
@@ -122,7 +122,11 @@ impl Agenda {
             Some(AgendaRow {
                 id: id.clone(),
                 title: framework.short_title(node).to_owned(),
-                range: answers_to(id).and_then(describe_range).unwrap_or_default(),
+                range: if labels::has_named_levels(framework, node) {
+                    String::new()
+                } else {
+                    answers_to(id).and_then(describe_range).unwrap_or_default()
+                },
                 stake: answers_to(id).and_then(|it| review.stake_of(it)),
                 state,
                 is_undecided: state.is_pending() && is_on_agenda(id) && !is_closed,

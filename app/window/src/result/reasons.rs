@@ -62,9 +62,6 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ResultPag
 
     dimensions::ui(ui, result, &mut cx.drafts.page.order);
     ladders::draw_main_ladder(ui, &result.rungs);
-    for note in &result.rounded {
-        text::small(ui, note);
-    }
     ladders::draw_side_ladders(ui, &result.ladders);
     draw_figures(ui, &result.figures);
 }

@@ -99,3 +99,10 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn rounding_down_never_raises_a_number() {
+    for (number, rounded) in [("2.596", "2.5"), ("2.6", "2.6"), ("-0.01", "-0.1")] {
+        assert_eq!(exact(number).rounded_down(1), exact(rounded));
+    }
+}

@@ -6,7 +6,7 @@ use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
-    score::{ReviewOutcome, ScoringInputs, explanation::Clause, score_review},
+    score::{ReviewOutcome, ScoringInputs, score_review},
 };
 
 const DEFAULT_FRAMEWORK: &[u8] =
@@ -185,14 +185,9 @@ fn a_mean_just_below_a_limit_is_below_it() {
 }
 
 #[test]
-fn a_mean_rounded_to_the_limit_is_explained_with_its_exact_value() {
+fn a_mean_just_below_the_limit_misses_it() {
     let outcome = score(&mean_framework(), "a=4.9 b=5");
     assert_eq!((tier(&outcome), measure_value(&outcome, "mean").as_str()), ("middle", "4.95"));
-    let rungs = &outcome.ladders[0].rungs;
-    let condition = &rungs[2].conditions[0];
-    assert_eq!(condition.value.as_ref().unwrap().display(1), "5.0");
-    let (rounded, exactly, limit) = ("5.0".to_owned(), "4.95".to_owned(), "5".parse().unwrap());
-    assert_eq!(condition.detail.0, [Clause::Rounded { rounded, exactly, is_below: true, limit }]);
 }
 
 /// Builds a framework with practices of three levels, which count if they are largely (`LI`) or fully (`FI`)

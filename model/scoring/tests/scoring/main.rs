@@ -7,7 +7,6 @@ mod advice;
 mod boundaries;
 mod disagreement;
 mod evidence;
-mod figure;
 mod firmness;
 mod five_dimensions;
 mod gaps;

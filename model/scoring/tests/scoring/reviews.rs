@@ -264,11 +264,6 @@ fn a_figure_that_is_rounded_to_the_limit_stays_below_it() {
     assert_eq!(data_text(&overall.text), "Figure { title: overall, min: Some(Number(4)) }");
     assert_eq!(overall.holds, Some(false));
     assert_eq!(overall.margin.as_ref().unwrap().to_string(), "-0.05");
-    assert_eq!(
-        data_text(&overall.detail.0),
-        "[Rounded { rounded: 4.0, exactly: 3.95, is_below: true, limit: 4 }]"
-    );
-    assert_eq!(overall.value.as_ref().unwrap().display(1), "4.0");
 }
 
 #[test]

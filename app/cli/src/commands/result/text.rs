@@ -183,7 +183,7 @@ fn print_rules(result: &ReviewResult, out: &mut CliOutput) -> Result<(), Failure
         }
         print_rungs(&ladder.rungs, out)?;
     }
-    result.rounded.iter().try_for_each(|it| out.line(it))?;
+
     result.figures.iter().try_for_each(|it| print_figure(it, out))
 }
 

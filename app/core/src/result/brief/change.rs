@@ -26,7 +26,7 @@ pub struct MovedSubject {
     pub title: String,
     /// Whether it is lower, for another cause than an imported review.
     pub is_worse: bool,
-    /// Numbers of its levels.
+    /// Numbers or names of its levels.
     pub before: String,
     pub after: String,
     pub causes: String,
@@ -67,10 +67,7 @@ pub fn name_causes(moved: &MovedQuestion) -> String {
 }
 
 /// Returns the score of `past`, if it is of the same measure as that of `outcome`.
-pub(super) fn comparable_score<'a>(
-    past: &'a PastResult,
-    outcome: &ReviewOutcome,
-) -> Option<&'a Exact> {
+fn comparable_score<'a>(past: &'a PastResult, outcome: &ReviewOutcome) -> Option<&'a Exact> {
     let (measure, score) = past.score.as_ref()?;
     (*measure == outcome.overall()?.measure).then_some(score)
 }
@@ -145,7 +142,6 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
     if let Some(before) = before
         && let Some(old) = comparable_score(&before.previous, outcome)
     {
-        let format = format.comparing(old, value);
         let now = format.out_of_highest(value);
         let mut trend =
             score_trend(format.rounded(value).cmp(&format.rounded(old)), &before.causes);
@@ -175,9 +171,8 @@ pub fn describe_causes(
     let split = || {
         let (old, new) = (comparable_score(before, outcome)?, outcome.overall()?.value.as_ref()?);
         let parts: Vec<&Exact> = causes.parts.values().collect();
-        let (shown, digits) = headline::overall_format(framework, outcome)?
-            .comparing(old, new)
-            .split_change(old, new, &parts);
+        let (shown, digits) =
+            headline::overall_format(framework, outcome)?.split_change(old, new, &parts);
         Some(shown.into_iter().map(move |it| with_sign(&it, digits)))
     };
     let mut amounts = split().into_iter().flatten();
@@ -247,8 +242,8 @@ pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
             subject: labels::question_subject(framework, question),
             title: framework.short_title(question).to_owned(),
             is_worse: moved.after < moved.before && !moved.parts.contains_key(&Cause::Source),
-            before: labels::format_figure(&moved.before),
-            after: labels::format_figure(&moved.after),
+            before: labels::format_level(framework, question, &moved.before),
+            after: labels::format_level(framework, question, &moved.after),
             causes: name_causes(moved),
         })
     };

@@ -212,5 +212,5 @@ fn own_value(
     let mut measures = now.outcome.measures.iter().filter(|measure| measure.node == it.node);
     let measure = measures.find(|measure| Some(&measure.measure) == it.measure.as_ref())?;
     let subject = node.map_or(measure.title.as_str(), |it| now.framework.short_title(it));
-    Some((subject.to_owned(), labels::format_figure(measure.value.as_ref()?)))
+    Some((subject.to_owned(), labels::format_rounded_down(measure.value.as_ref()?)))
 }

@@ -3,8 +3,8 @@
 use muster_base::exact::Exact;
 use muster_model::snapshot::basis::EvidenceCounts;
 
-use super::{ScoredReview, Statement, headline, reasons, scores::MAX_DIGITS};
-use crate::text::i18n::{self};
+use super::{ScoredReview, Statement, headline, reasons};
+use crate::text::labels::format_figure;
 
 /// Maximum number of sentences.
 const MAX_DOUBTS: usize = 3;
@@ -65,20 +65,13 @@ fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
         && score >= limit
         && &score - &limit <= near
     {
-        let by = if score == limit { String::new() } else { format_distance(&(&score - &limit)) };
+        let by = if score == limit { String::new() } else { format_figure(&(&score - &limit)) };
         return Some(Statement::AboveLimit { by, tier });
     }
     let (tier, limit) = reasons::score_limit(now, rank + 1)?;
     let by = &limit - &score;
     (score < limit && by <= near && reasons::lacks_one_condition(now))
-        .then(|| Statement::BelowLimit { by: format_distance(&by), tier })
-}
-
-/// Formats the distance of a printed score from a limit, with as many places as the reader's own subtraction has.
-fn format_distance(distance: &Exact) -> String {
-    let digits =
-        (1..MAX_DIGITS).find(|it| distance.rounded(*it) == *distance).unwrap_or(MAX_DIGITS);
-    i18n::format_decimal(&distance.display(digits))
+        .then(|| Statement::BelowLimit { by: format_figure(&by), tier })
 }
 
 /// Counts the ratings that are earlier decisions or checks, and those of them whose answers have changed.

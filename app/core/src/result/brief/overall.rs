@@ -3,7 +3,7 @@
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::{advice::gaps, framework::HeadlineField};
 
-use super::{BriefSource, ScoredReview, change::comparable_score, headline, reasons};
+use super::{BriefSource, ScoredReview, headline, reasons};
 use crate::text::labels;
 
 /// The overall score and the tiers. Fields are empty where the headline states no result, or the framework has none such.
@@ -43,8 +43,7 @@ impl OverallScore {
         let Some((value, format)) = value.zip(headline::overall_format(framework, outcome)) else {
             return overall;
         };
-        let before = source.before.as_ref().and_then(|it| comparable_score(&it.previous, outcome));
-        overall.text = format.comparing(before.unwrap_or(value), value).out_of_highest(value);
+        overall.text = format.out_of_highest(value);
         overall.value = Some(value.clone());
         overall.range = outcome.overall().and_then(|it| it.range.clone());
         overall.is_in_headline = headline::has_field(source.now, HeadlineField::Score);

@@ -53,7 +53,7 @@ impl ShortRating {
         if let (Some(old), Some(new), Some(format)) =
             (&before.value, &now.value, headline::overall_format(framework, outcome))
         {
-            rating.difference = format.comparing(old, new).change(old, new);
+            rating.difference = format.change(old, new);
         }
         for statement in &brief.change {
             if let Statement::TierChange { before, trend, .. } = statement {

@@ -11,7 +11,7 @@ use muster_scoring::{
     advice::gaps,
     answer::setting::TargetLevel,
     framework::{Condition, ConditionLimit, Framework, HeadlineField, Node},
-    score::{FigureLimits, MeasureOutcome, ReviewOutcome},
+    score::{MeasureOutcome, ReviewOutcome},
 };
 use serde::Serialize;
 
@@ -25,8 +25,6 @@ use crate::{
     },
 };
 
-/// Maximum number of decimal places that are tried to keep a score on its side of a limit.
-pub(super) const MAX_DIGITS: u32 = 6;
 /// Width of a range from which scores are whole numbers.
 const WIDE_RANGE: i64 = 15;
 
@@ -77,51 +75,36 @@ pub(crate) fn format_score(framework: &Framework, measure: &MeasureOutcome) -> O
 }
 
 /// Notation of the scores of one measure.
-pub(super) struct ScoreFormat<'a> {
-    limits: Vec<Exact>,
+pub(crate) struct ScoreFormat<'a> {
     range: Option<&'a (Exact, Exact)>,
-    /// Decimal places of the scores that are printed side by side.
-    shared_digits: u32,
+    /// Decimal places: those of the framework's own rounding, or else one. A wide scale such as percent has none.
+    digits: u32,
 }
 
 impl<'a> ScoreFormat<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         framework: &Framework,
         measure: &MeasureId,
         range: Option<&'a (Exact, Exact)>,
     ) -> Self {
-        let mut limits = FigureLimits::from_framework(framework).of_measure(measure).to_vec();
-        // 99.6 % must not be shown as 100 %.
-        limits.extend(range.map(|it| it.1.clone()));
-        Self { limits, range, shared_digits: 0 }
+        let rule = framework.pack().measures.iter().find(|it| it.id == *measure);
+        let digits = match rule.and_then(|it| it.round.as_ref()) {
+            Some(official) => official.digits,
+            None => {
+                u32::from(range.is_none_or(|(low, high)| high - low < Exact::whole(WIDE_RANGE)))
+            }
+        };
+        Self { range, digits }
     }
 
-    /// Gives two scores the same number of decimal places: `2.58, up from 2.46`.
-    pub(super) fn comparing(self, before: &Exact, now: &Exact) -> Self {
-        Self { shared_digits: self.digits_for(before).max(self.digits_for(now)), ..self }
-    }
-
-    /// Returns the usual number of decimal places: one, or none on a wide scale such as percent.
-    fn digits(&self) -> u32 {
-        u32::from(self.range.is_none_or(|(low, high)| high - low < Exact::whole(WIDE_RANGE)))
-    }
-
-    /// Rounds `value`, with more decimal places only where the usual ones would cross a limit.
-    pub(super) fn rounded(&self, value: &Exact) -> Exact {
-        value.rounded(self.digits_for(value))
-    }
-
-    fn digits_for(&self, value: &Exact) -> u32 {
-        let crosses =
-            |digits| self.limits.iter().any(|it| (value.rounded(digits) >= *it) != (value >= it));
-        (self.digits().max(self.shared_digits)..MAX_DIGITS)
-            .find(|it| !crosses(*it))
-            .unwrap_or(MAX_DIGITS)
+    /// Rounds `value` down, so that it never seems to reach a limit that it misses.
+    pub(crate) fn rounded(&self, value: &Exact) -> Exact {
+        value.rounded_down(self.digits)
     }
 
     /// Formats `value` without a unit.
     pub(super) fn number(&self, value: &Exact) -> String {
-        i18n::format_decimal(&value.display(self.digits_for(value))).replace('-', "−")
+        i18n::format_decimal(&self.rounded(value).display(self.digits)).replace('-', "−")
     }
 
     /// Formats `value`, with a percent sign if the scale is from 0 to 100.
@@ -137,7 +120,7 @@ impl<'a> ScoreFormat<'a> {
     /// Formats the difference of two scores as they are shown, so that the reader's own subtraction agrees.
     pub(super) fn change(&self, before: &Exact, now: &Exact) -> String {
         let difference = &self.rounded(now) - &self.rounded(before);
-        with_sign(&difference, self.digits_for(now).max(self.digits_for(before)))
+        with_sign(&difference, self.digits)
     }
 
     /// Formats `value` with its unit, or with the highest possible score.
@@ -158,13 +141,14 @@ impl<'a> ScoreFormat<'a> {
         now: &Exact,
         parts: &[&Exact],
     ) -> (Vec<Exact>, u32) {
-        let (digits, zero) = (self.digits_for(now).max(self.digits_for(before)), Exact::zero());
+        let digits = self.digits;
+        let zero = Exact::zero();
         let mut shown: Vec<Exact> = parts.iter().map(|it| it.rounded(digits)).collect();
         let mut rest = &(&self.rounded(now) - &self.rounded(before)) - &shown.iter().sum();
         let sign = Exact::whole(if rest.is_negative() { -1 } else { 1 });
-        let step = sign.checked_div(&Exact::whole(10_i64.pow(digits))).unwrap_or(sign);
+        let step = sign.checked_div(&Exact::whole(10_i64.saturating_pow(digits))).unwrap_or(sign);
         // Rounding leaves less than this many steps. Stored parts that don't add up must not make the loop endless.
-        for _ in 0..10_usize.pow(digits - self.digits()) + parts.len() {
+        for _ in 0..=parts.len() {
             let may_take = |(shown, exact): &(&mut Exact, &&Exact)| {
                 !exact.is_zero() && &(&**shown + &step) * exact >= zero
             };

@@ -6,13 +6,13 @@
 
 use muster_scoring::{
     framework::Framework,
-    score::{ConditionOutcome, FigureLimits, LadderOutcome, ProvisionalTiers, ReviewOutcome, Tier},
+    score::{ConditionOutcome, LadderOutcome, ProvisionalTiers, ReviewOutcome, Tier},
 };
 
 use super::{RungResult, TierBadge, rung_results};
 use crate::text::{
     explain,
-    i18n::{self, tr},
+    i18n::tr,
     labels::{self, capitalize},
 };
 
@@ -91,28 +91,12 @@ fn describe_unmet(it: &ConditionOutcome) -> String {
             tr!(
                 "results-is",
                 condition = explain::describe_condition(&it.text),
-                value = labels::format_figure(value)
+                value =
+                    labels::format_figure(&labels::round_beside_limit(value, it.limit.as_ref()))
             )
         }
         None => explain::describe_condition(&it.text),
     };
     let detail = explain::condition_details(it);
     if detail.is_empty() { condition } else { format!("{condition}: {detail}") }
-}
-
-/// Returns the figures that rounding would move across a limit, with their exact values.
-pub(super) fn misleading_figures(outcome: &ReviewOutcome, framework: &Framework) -> Vec<String> {
-    let limits = FigureLimits::from_framework(framework);
-    let figures = outcome.measures.iter().filter_map(|it| {
-        let figure = limits.measure_figure(&it.measure, it.value.as_ref()?);
-        let exactly = figure.exactly?;
-        let part = it.node.as_ref().and_then(|id| framework.node(id));
-        let part = part.map(|node| format!("{}: ", framework.localized(&node.text)));
-        let part = part.unwrap_or_default();
-        let (rounded, exactly) =
-            (i18n::format_decimal(&figure.rounded), i18n::format_decimal(&exactly));
-        let figure = format!("{part}{}", it.title);
-        Some(tr!("results-rounded", figure = figure, rounded = rounded, exactly = exactly))
-    });
-    figures.collect()
 }

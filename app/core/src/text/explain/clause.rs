@@ -9,25 +9,16 @@ use muster_scoring::{
     score::explanation::{Clause, ListedNames, ValueExplanation, ValueNote, ValueSource},
 };
 
-use super::{describe_condition, format_beside_limit};
+use super::describe_condition;
 use crate::text::{
-    i18n::{self, tr},
-    labels::format_day,
+    i18n::tr,
+    labels::{format_day, format_figure, round_beside_limit},
 };
 
 /// Describes one detail of a condition or a figure.
 pub fn describe_clause(it: &Clause) -> String {
     match it {
         Clause::NothingApplies => tr!("explain-nothing-applies").to_owned(),
-        Clause::Rounded { rounded, exactly, is_below, limit } => {
-            let (rounded, exactly) = (i18n::format_decimal(rounded), i18n::format_decimal(exactly));
-            let limit = format_beside_limit(limit, Some(limit));
-            if *is_below {
-                tr!("explain-rounded-below", rounded = rounded, exactly = exactly, limit = limit)
-            } else {
-                tr!("explain-rounded-above", rounded = rounded, exactly = exactly, limit = limit)
-            }
-        }
         Clause::Below { places, limit } => {
             tr!("explain-places-below", places = list_below(places, limit.as_ref()))
         }
@@ -120,7 +111,6 @@ fn describe_missing(it: &Clause) -> String {
         Clause::NoTiers => tr!("explain-no-tiers").to_owned(),
         Clause::BelowLowestRung => tr!("explain-below-all").to_owned(),
         Clause::NothingApplies
-        | Clause::Rounded { .. }
         | Clause::Below { .. }
         | Clause::PlacesWithoutValue(_)
         | Clause::Met { .. }
@@ -151,7 +141,7 @@ pub fn describe_value_explanation(it: &ValueExplanation) -> String {
         ValueNote::DevicesDiffer => tr!("explain-devices-differ").to_owned(),
         ValueNote::AboutOneself(n) => tr!("explain-about-oneself", n = *n),
         ValueNote::Spread(spread) => {
-            tr!("explain-spread", spread = format_beside_limit(spread, None))
+            tr!("explain-spread", spread = format_figure(spread))
         }
     });
     std::iter::once(describe_source(it.source)).chain(notes).collect::<Vec<_>>().join("; ")
@@ -202,7 +192,7 @@ fn describe_combination(combine: CombineMethod, n: usize) -> String {
 /// Lists the places whose values are below `limit`, each with its value.
 fn list_below(places: &[(String, Option<Exact>)], limit: Option<&Exact>) -> String {
     let texts = places.iter().map(|(place, value)| match value {
-        Some(value) => format!("{place} {}", format_beside_limit(value, limit)),
+        Some(value) => format!("{place} {}", format_figure(&round_beside_limit(value, limit))),
         None => place.clone(),
     });
     texts.collect::<Vec<_>>().join(", ")

@@ -105,7 +105,7 @@ fn fractions_are_rounded_in_figures_and_stay_in_names() {
     let places = vec![place("24/7 support", "20/9"), place("Sites", "1036/399")];
     assert_eq!(
         describe_clause(&Clause::Below { places, limit: Some(exact("2.6")) }),
-        "below: 24/7 support 2.22, Sites 2.6 (exactly 2.596…)"
+        "below: 24/7 support 2.2, Sites 2.5"
     );
 }
 

@@ -36,6 +36,7 @@ pub struct AgreeCard {
     pub comparison: GridCard,
     /// Its levels, lowest first.
     pub levels: Vec<AgreeLevel>,
+    pub has_named_levels: bool,
     /// Reason why “not applicable” can't be agreed on, if so.
     pub na_why_not: Option<&'static str>,
     /// A reason that was given for excluding this control, until an answer is agreed.
@@ -103,6 +104,7 @@ impl AgreeCard {
         Some(Self {
             id: question.clone(),
             levels: agree_levels(framework, node),
+            has_named_levels: labels::has_named_levels(framework, node),
             context: match last_level(workspace, review, question) {
                 Some(level) => {
                     tr!("agree-context", dimension = &comparison.dimension, level = level)
@@ -153,14 +155,14 @@ fn exclusion_reason(review: &Review, question: &NodeId) -> Option<String> {
     })
 }
 
-/// Returns the level of `question` in the previous result, as a number.
+/// Returns the level of `question` in the previous result.
 fn last_level(workspace: &Workspace, review: &Review, question: &NodeId) -> Option<String> {
     let before = workspace.previous_result(review)?;
     let outcome = before.result.as_ref()?.questions.get(question)?;
     let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
     let framework = workspace.framework_of(before)?;
     let number = framework.scale_of(framework.node(question)?)?.number_of_value(value)?;
-    Some(labels::format_figure(&number))
+    Some(labels::format_level(framework, framework.node(question)?, &number))
 }
 
 fn level_choices(

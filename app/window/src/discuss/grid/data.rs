@@ -364,7 +364,8 @@ impl GridCard {
         let dots: Vec<(PersonLabel, usize)> =
             answers.iter().filter_map(|it| Some((it.who.clone(), it.level?))).collect();
         let disagreement = review.disagreements.iter().find(|it| it.question == *question);
-        let mut findings = disagreement.map(describe_disagreement).unwrap_or_default();
+        let mut findings =
+            disagreement.map(|it| describe_disagreement(framework, node, it)).unwrap_or_default();
         let missing = participation::without_answer(workspace, review, question).into_iter();
         let missing: Vec<&str> = missing.map(|it| it.name.as_str()).collect();
         if names == NameDisplay::Shown && !missing.is_empty() {

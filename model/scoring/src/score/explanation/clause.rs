@@ -12,17 +12,6 @@ use super::{ConditionText, ValueSource};
 pub enum Clause {
     /// No applicable question or measure.
     NothingApplies,
-    /// The rounded figure lies on the other side of the limit than the exact one.
-    Rounded {
-        /// Rounded figure.
-        rounded: String,
-        /// Figure with enough digits to show on which side of the limit it lies.
-        exactly: String,
-        /// Whether the exact one is below the limit.
-        is_below: bool,
-        /// The limit.
-        limit: Exact,
-    },
     /// Places that are below the limit, with their figure if there is one.
     Below {
         /// Name of each node, with its figure.

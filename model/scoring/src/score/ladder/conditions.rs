@@ -29,7 +29,6 @@ use crate::{
     score::{
         ConditionOutcome, RungOutcome,
         explanation::{Clause, ClauseList, ConditionText, FigureBound},
-        figure,
         measure::{MeasureValue, measure_title},
         measure_inputs::InputOrigin,
         respondents::{QuestionItem, QuestionState},
@@ -99,7 +98,7 @@ impl EvaluatedCondition {
     fn into_outcome(self) -> ConditionOutcome {
         let margin =
             self.value.as_ref().zip(self.limit.as_ref()).map(|(value, limit)| value - limit);
-        let detail = ClauseList(self.all_details());
+        let detail = ClauseList(self.detail);
         ConditionOutcome {
             text: self.text,
             holds: self.holds,
@@ -108,13 +107,6 @@ impl EvaluatedCondition {
             margin,
             detail,
         }
-    }
-
-    /// Returns the details, preceded by a note if rounding the figure would mislead.
-    fn all_details(&self) -> Vec<Clause> {
-        let both = self.value.as_ref().zip(self.limit.as_ref());
-        let rounding = both.and_then(|(value, limit)| rounding_note(value, limit, 2));
-        rounding.into_iter().chain(self.detail.iter().cloned()).collect()
     }
 }
 
@@ -261,13 +253,9 @@ impl<'a> ConditionEvaluator<'a> {
         if let Some(missing) = missing_limit.filter(|_| holds) {
             return EvaluatedCondition::missing_value(text, missing);
         }
-        // `all_details` warns if rounding to two decimal places crosses the limit. Users often quote only one decimal
-        // place (2.56 as “2.6”), so a warning is added here if only that rounding crosses it.
-        let rounding = shown_limit.as_ref().filter(|it| rounding_note(&value, it, 2).is_none());
-        let rounding = rounding.and_then(|it| rounding_note(&value, it, 1));
-        let questions =
+        let details =
             if holds || it.min.is_none() { Vec::new() } else { self.unfulfilled_questions(it) };
-        let details = rounding.into_iter().chain(questions).collect();
+
         let may_still_hold = self.lacks_answers(self.node_index);
         let evaluated = EvaluatedCondition::new(text, Some(holds))
             .with_details(details)
@@ -476,7 +464,7 @@ impl<'a> ConditionEvaluator<'a> {
         };
         let may_still_hold = !conditions.iter().all(EvaluatedCondition::fails_for_good);
         let nothing_applies = conditions.iter().all(|it| it.nothing_applies);
-        let details = conditions.iter().flat_map(EvaluatedCondition::all_details).collect();
+        let details = conditions.iter().flat_map(|it| it.detail.iter().cloned()).collect();
         EvaluatedCondition {
             may_still_hold,
             nothing_applies,
@@ -529,15 +517,4 @@ fn clauses_below(
     let without_value = (missing > 0).then_some(Clause::PlacesWithoutValue(missing));
     let limit = limit.cloned();
     std::iter::once(Clause::Below { places, limit }).chain(without_value).collect()
-}
-
-/// Returns a note if the figure, rounded to `digits` decimal places, lies on the other side of the limit.
-fn rounding_note(value: &Exact, limit: &Exact, digits: u32) -> Option<Clause> {
-    let reaches_limit = |it: &Exact| it >= limit;
-    (reaches_limit(&value.rounded(digits)) != reaches_limit(value)).then(|| Clause::Rounded {
-        rounded: value.display(digits),
-        exactly: figure::digits_to_distinguish(value, limit),
-        is_below: !reaches_limit(value),
-        limit: limit.clone(),
-    })
 }
