@@ -7,7 +7,7 @@ use muster_base::{
     ids::{MemberId, NodeId},
 };
 use muster_core::result::{
-    brief::{Brief, Statement, Trend},
+    brief::{Brief, EarlierSource, Statement, Trend},
     comparison::{ComparedReview, ComparisonPage, ReviewPair},
 };
 use muster_model::{
@@ -37,6 +37,7 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
         let causes = &workspace.retrospect(review).unwrap().causes;
         a_change_has_its_cause(now, before, causes);
         only_progress_is_called_progress(now, before, causes);
+        worse_needs_a_whole_level_and_like_with_like(now, before);
         a_question_that_moved_shows_both_ratings(workspace, now, before);
     }
     the_page_does_not_contradict_itself(now);
@@ -154,6 +155,15 @@ fn same_people_moved(now: &Round, before: &Round, question: &NodeId, direction: 
     })
 }
 
+fn worse_needs_a_whole_level_and_like_with_like(now: &Round, before: &Round) {
+    for id in now.brief.moved.iter().filter(|it| it.is_worse).map(|it| &it.question) {
+        let checks = now.ledger.checked_level(id).zip(before.ledger.checked_level(id));
+        let is_rechecked = checks.is_some_and(|(new, old)| new < old);
+        assert!(is_rechecked || same_people_moved(now, before, id, Ordering::Less), "law 2: {id}");
+        assert!(now.level(id) < before.level(id), "law 2: {id} fell by less than a level");
+    }
+}
+
 fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
     let (new, old) = (&now.ledger, &before.ledger);
     let raters = |it: &Ledger, id| {
@@ -225,9 +235,6 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
         };
         !before.ledger.is_imported && now.shared(before).any(moved)
     };
-    let progress: Exact =
-        [Cause::Answers, Cause::Recheck].iter().filter_map(|it| causes.parts.get(it)).sum();
-    let change: Exact = causes.parts.values().sum();
     let printed = |is_counted: &dyn Fn(Cause) -> bool| -> Exact {
         let amount = |it: &Statement| {
             let Statement::Cause { cause, amount, .. } = it else { return None };
@@ -235,32 +242,25 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
         };
         now.brief.since.iter().filter_map(amount).sum()
     };
-    let others = printed(&|it| !it.is_progress());
+
     for it in &now.brief.change {
         let (Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. }) = it
         else {
             continue;
         };
+        let is_like_with_like = if let Statement::ScoreChange { now: new, before: old, .. } = it {
+            printed(&Cause::is_progress).cmp(&Exact::zero()) == number(new).cmp(&number(old))
+        } else {
+            causes.of_tier.iter().all(|it| it.is_progress())
+        };
         let is_true = match trend {
-            Trend::Risen => {
-                has_moved(Ordering::Greater)
-                    && (progress >= change
-                        || (matches!(it, Statement::ScoreChange { .. }) && others <= Exact::zero()))
+            Trend::Same => true,
+            Trend::Risen => is_like_with_like && has_moved(Ordering::Greater),
+            Trend::Fallen => is_like_with_like && has_moved(Ordering::Less),
+            Trend::Neutral(source) => {
+                !is_like_with_like
+                    && (*source == EarlierSource::Import) == before.ledger.is_imported
             }
-            Trend::PartlyRisen => {
-                has_moved(Ordering::Greater)
-                    && Exact::zero() < progress
-                    && progress < change
-                    && others > Exact::zero()
-            }
-            Trend::Fallen => has_moved(Ordering::Less) && progress <= change,
-            Trend::Higher => {
-                printed(&Cause::is_progress) <= Exact::zero()
-                    || progress <= Exact::zero()
-                    || matches!(it, Statement::TierChange { .. })
-            }
-            Trend::Same | Trend::Lower => true,
-            Trend::LowerByRules => false,
         };
         assert!(is_true, "law 2: {it}");
         let Statement::ScoreChange { now: new, before: old, .. } = it else { continue };

@@ -68,13 +68,11 @@ fn the_headline_has_a_verb_only_for_progress(page: &BoardSummary, now: &Round) {
         now.brief.change.iter().any(|it| matches!(it, Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. } if *trend == wanted))
     };
     let says_better = page.headline.contains("improved") || page.standing.change.starts_with("up");
-    assert_eq!(
-        says_better,
-        has(Trend::Risen) || has(Trend::PartlyRisen),
-        "law 2: {}",
-        page.headline
-    );
-    assert!(!page.headline.contains("fallen") || has(Trend::Fallen), "law 2: {}", page.headline);
+    assert_eq!(says_better, has(Trend::Risen), "law 2: {}", page.headline);
+    let says_worse = page.headline.contains("fallen")
+        || page.headline.contains("down from")
+        || page.standing.change.starts_with("down");
+    assert_eq!(says_worse, has(Trend::Fallen), "law 2: {}", page.headline);
     let standing = &page.standing;
     if matches!(now.brief.headline, Statement::NoResult(_)) {
         assert!(standing.tier.is_empty() && standing.score.is_empty(), "law 6");

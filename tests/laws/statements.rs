@@ -109,14 +109,14 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             let (tier, earlier) = (tier.unwrap(), before.unwrap().outcome.tier.as_ref().unwrap());
             (new, old) == (&tier.name, &earlier.name)
                 && is_previous(last)
-                && direction(*trend) == tier.rank.cmp(&earlier.rank)
+                && fits_direction(*trend, tier.rank.cmp(&earlier.rank))
         }
         Statement::ScoreChange { now: new, before: old, last, trend } => {
             shows(new, now.score())
                 && count_decimals(new) == count_decimals(old)
                 && shows(old, before.unwrap().score())
                 && is_previous(last)
-                && direction(*trend) == number(new).cmp(&number(old))
+                && fits_direction(*trend, number(new).cmp(&number(old)))
         }
         Statement::OtherEdition { last } => {
             is_previous(last) && ledger.framework.hash() != before.unwrap().ledger.framework.hash()
@@ -238,11 +238,12 @@ fn is_level_of(text: &str, round: &Round, question: &NodeId) -> bool {
     &level - &one < stated && stated < &level + &one
 }
 
-fn direction(trend: Trend) -> Ordering {
+fn fits_direction(trend: Trend, direction: Ordering) -> bool {
     match trend {
-        Trend::Same => Ordering::Equal,
-        Trend::Risen | Trend::PartlyRisen | Trend::Higher => Ordering::Greater,
-        Trend::Fallen | Trend::Lower | Trend::LowerByRules => Ordering::Less,
+        Trend::Same => direction.is_eq(),
+        Trend::Risen => direction.is_gt(),
+        Trend::Fallen => direction.is_lt(),
+        Trend::Neutral(_) => direction.is_ne(),
     }
 }
 

@@ -97,3 +97,6 @@ board-share-options = Optionen
 board-finding-open = { $title }: Feststellung offen
 board-fixed-later = { $title }: inzwischen behoben
 board-count-fixed = { $n } behoben
+board-was-imported = zuvor { $value } laut importierter Datei
+board-was-other-questions = zuvor { $value } bei anderen Fragen
+board-was-in = zuvor { $value } ({ $last })

@@ -181,11 +181,8 @@ brief-n-people = Antworten von { $n } { $n ->
 # The change since last time.
 brief-tier-rose = Die Stufe ist seit { $last } von { $before } auf { $now } gestiegen.
 brief-tier-fell = Die Stufe ist seit { $last } von { $before } auf { $now } gesunken.
-brief-tier-lower = Die Stufe ist { $now } und damit niedriger als in { $last } ({ $before }).
 brief-tier-other = Die Stufe ist { $now }; in { $last } war es { $before }.
-brief-score-other = Der Gesamtwert beträgt { $now }; in { $last } lag er bei { $before }.
-brief-partly-progress = Nur ein Teil des Unterschieds belegt einen Fortschritt.
-brief-no-progress = Der Unterschied belegt keinen Fortschritt.
+brief-score-other = Der Gesamtwert beträgt { $now }; in { $last } lag er bei { $before }. Beide sind nicht direkt vergleichbar.
 brief-other-edition = In { $last } galt eine andere Ausgabe des Rahmenwerks.
 brief-follows-copy = Verglichen wird mit einer Kopie von { $last }.
 brief-fewer-people = Weniger Personen haben geantwortet: { $now } statt { $before }.

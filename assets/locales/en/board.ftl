@@ -97,3 +97,6 @@ board-share-options = Options
 board-finding-open = { $title }: finding open
 board-fixed-later = { $title }: since fixed
 board-count-fixed = { $n } fixed
+board-was-imported = was { $value } in an imported file
+board-was-other-questions = was { $value } on different questions
+board-was-in = was { $value } in { $last }

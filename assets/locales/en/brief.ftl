@@ -184,11 +184,8 @@ brief-n-people = answers from { $n } { $n ->
 # The change since last time.
 brief-tier-rose = The tier has risen from { $before } to { $now } since { $last }.
 brief-tier-fell = The tier has fallen from { $before } to { $now } since { $last }.
-brief-tier-lower = The tier is { $now }, down from { $before } in { $last }.
 brief-tier-other = The tier is { $now }; in { $last } it was { $before }.
-brief-score-other = The score is { $now }; in { $last } it was { $before }.
-brief-partly-progress = Only part of the difference is progress.
-brief-no-progress = The difference doesn't prove progress.
+brief-score-other = The score is { $now }; in { $last } it was { $before }. The two aren't directly comparable.
 brief-other-edition = { $last } used another edition of the framework.
 brief-follows-copy = The comparison is with a copy of { $last }.
 brief-fewer-people = Fewer people answered: { $now }, down from { $before }.

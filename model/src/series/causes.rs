@@ -7,6 +7,7 @@
 //! check overrules is no progress that they then take back.
 
 use std::{
+    cmp::Ordering,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
@@ -146,6 +147,24 @@ impl Causes {
         let amounts = self.questions.values().filter_map(|it| it.parts.get(&cause));
         let lower = amounts.clone().filter(|it| it.is_negative()).count();
         (amounts.count() - lower, lower)
+    }
+}
+
+impl MovedQuestion {
+    /// Returns the levels that the same people's answers and repeated checks added.
+    pub fn progress(&self) -> Exact {
+        self.parts.iter().filter(|(cause, _)| cause.is_progress()).map(|(_, it)| it).sum()
+    }
+
+    /// Returns whether the question is better or worse. That needs a whole level, and progress in the same direction.
+    pub fn direction(&self) -> Ordering {
+        let direction = self.after.cmp(&self.before);
+        let distance = (&self.after - &self.before).max(&self.before - &self.after);
+        if distance >= Exact::one() && self.progress().cmp(&Exact::zero()) == direction {
+            direction
+        } else {
+            Ordering::Equal
+        }
     }
 }
 

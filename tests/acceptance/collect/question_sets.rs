@@ -66,7 +66,7 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
         "Left out: Backup and restore; ",
         "Left out: Outsourced",
         "44 of 46",
-        "doesn't prove progress",
+        "aren't directly comparable",
         "A change in which questions were rated: +",
     ] {
         assert_has(&signed, part);

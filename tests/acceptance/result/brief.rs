@@ -296,6 +296,26 @@ fn a_decision_of_the_facilitator_that_changes_the_tier_is_named() {
 }
 
 #[test]
+fn a_full_review_after_the_short_form_has_no_direction() {
+    let (_temp_dir, ana) = start_review("five-dimensions");
+    answer_all(&ana, "five-dimensions", "me", 3);
+    ana.ok(&["review", "edit", "--questions", "short", "--yes"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let short = ana.review();
+    ana.ok(&["review", "open", "H2"]);
+    ana.ok(&["review", "edit", "--questions", "all"]);
+    answer_all(&ana, "five-dimensions", "me", 1);
+    for (id, outcome) in &short.result.as_ref().unwrap().questions {
+        if outcome.option.is_some() {
+            ana.ok(&["answer", id.as_str(), "4"]);
+        }
+    }
+    let page = ana.page();
+    assert!(page.contains("was 4.0 on different questions"), "{page}");
+    assert!(!page.contains("down from") && !page.contains("fallen"), "{page}");
+}
+
+#[test]
 fn a_change_of_people_is_not_called_progress() {
     let (_temp_dir, ana) = review_with(&[("Ben", 2), ("Cleo", 2)]);
     ana.ok(&["review", "finish", "--yes"]);
@@ -325,7 +345,7 @@ fn questions_that_are_unanswered_or_no_longer_apply_are_not_called_a_change() {
     assert_eq!(early["change"], serde_json::json!([]));
     answer_all(&ana, "nis2", "me", 2);
     ana.ok(&["answer", "C2", "--na", "We keep no data."]);
-    assert!(brief(&ana)["change"][0].as_str().unwrap().ends_with("doesn't prove progress."));
+    assert!(brief(&ana)["change"][0].as_str().unwrap().ends_with("aren't directly comparable."));
 }
 
 #[test]

@@ -43,7 +43,7 @@ pub use self::{
     rating::{ShortRating, settled_tier},
     recalculation::{describe_recalculation, list_differences},
     scores::{ScoreRow, ScoreTable},
-    statement::{Statement, Trend, to_lines},
+    statement::{EarlierSource, Statement, Trend, to_lines},
 };
 pub(crate) use self::{
     scores::{ScoreFormat, format_past_score, format_score},

@@ -1,13 +1,13 @@
 //! Comparison of two reviews, and the reason why the tier changed.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{cmp::Ordering, sync::Arc};
 
 use muster_base::{
     exact::Exact,
     ids::{NodeId, ReviewId},
 };
 use muster_model::{
-    content::retrospect::{Cause, Causes, PastResult},
+    content::retrospect::{Causes, MovedQuestion, PastResult},
     series::{
         causes::ComparedAnswers,
         compare::{self, ComparedNode, ComparedResult, Comparison, Movement},
@@ -24,6 +24,7 @@ use crate::{
         brief,
         details::{ConditionResult, TierBadge},
     },
+    setup::framework::questions_below,
     text::{i18n::tr, labels},
 };
 
@@ -201,7 +202,7 @@ pub struct ComparisonRow {
     pub texts: [String; 2],
     /// Kind of change.
     pub movement: Movement,
-    /// The same as a word. It is “improved” or “worse” only if progress accounts for the change.
+    /// The same as a word. It is “improved” or “worse” only if that holds for like with like.
     pub label: &'static str,
     /// The causes that moved a question; empty for a dimension.
     pub causes: String,
@@ -244,12 +245,11 @@ fn count_unchanged(comparison: &Comparison, after: &ComparedReview) -> usize {
     unchanged.filter(|it| after.format_rating(&it.id, it.after.as_ref()).is_some()).count()
 }
 
-fn movement_label(movement: Movement, parts: &BTreeMap<Cause, Exact>) -> &'static str {
-    let is_progress = parts.keys().all(|it| it.is_progress()) && !parts.is_empty();
+fn movement_label(movement: Movement, like_with_like: Ordering) -> &'static str {
     match movement {
-        Movement::Improved if is_progress => tr!("history-way-improved"),
+        Movement::Improved if like_with_like.is_gt() => tr!("history-way-improved"),
         Movement::Improved => tr!("brief-way-higher"),
-        Movement::Regressed if is_progress => tr!("history-way-worse"),
+        Movement::Regressed if like_with_like.is_lt() => tr!("history-way-worse"),
         Movement::Regressed => tr!("brief-way-lower"),
         Movement::Unchanged => tr!("history-way-same"),
         Movement::New => tr!("history-way-new"),
@@ -287,7 +287,23 @@ fn changed_conditions(comparison: &Comparison) -> Vec<ChangedCondition> {
 
 fn comparison_row(pair: &ReviewPair, it: &ComparedNode, causes: &Causes) -> ComparisonRow {
     let moved = causes.questions.get(&it.id);
-    let parts = moved.map_or(&causes.parts, |it| &it.parts);
+    let texts = [
+        pair.before.format_rating(it.was.as_ref().unwrap_or(&it.id), it.before.as_ref()),
+        pair.after.format_rating(&it.id, it.after.as_ref()),
+    ];
+    let mut movement = it.movement;
+    let mut like_with_like = moved.map_or(Ordering::Equal, MovedQuestion::direction);
+    if let Some(dimension) = pair.after.framework.node(&it.id).filter(|it| !it.is_question()) {
+        let questions = questions_below(dimension).into_iter();
+        let progress: Exact = questions
+            .filter_map(|it| causes.questions.get(&it.id))
+            .map(MovedQuestion::progress)
+            .sum();
+        like_with_like = progress.cmp(&Exact::zero());
+        if matches!(&texts, [Some(before), Some(after)] if before == after) {
+            movement = Movement::Unchanged;
+        }
+    }
     let title_in = |framework: &Framework| {
         framework.node(&it.id).map(|node| labels::question_subject(framework, node))
     };
@@ -296,15 +312,11 @@ fn comparison_row(pair: &ReviewPair, it: &ComparedNode, causes: &Causes) -> Comp
         title: title.unwrap_or_else(|| it.id.to_string()),
         before: it.before.clone(),
         after: it.after.clone(),
-        texts: [
-            pair.before.format_rating(it.was.as_ref().unwrap_or(&it.id), it.before.as_ref()),
-            pair.after.format_rating(&it.id, it.after.as_ref()),
-        ]
-        .map(|it| it.unwrap_or_else(|| "–".to_owned())),
-        movement: it.movement,
-        label: match (it.movement, &it.after) {
+        texts: texts.map(|it| it.unwrap_or_else(|| "–".to_owned())),
+        movement,
+        label: match (movement, &it.after) {
             (Movement::Unchanged, None) => "",
-            (movement, _) => movement_label(movement, parts),
+            (movement, _) => movement_label(movement, like_with_like),
         },
         causes: moved.map(brief::name_causes).unwrap_or_default(),
     }
@@ -327,7 +339,7 @@ fn group_changes(
         let questions = comparison.questions.iter().filter(|it| it.movement == movement);
         let (real, others): (Vec<_>, Vec<_>) = questions
             .map(row)
-            .partition(|it| it.label != movement_label(movement, &BTreeMap::new()));
+            .partition(|it| it.label != movement_label(movement, Ordering::Equal));
         [(movement, real), (movement, others)]
     };
     movements.into_iter().flat_map(group).filter(|(_, rows)| !rows.is_empty()).collect()

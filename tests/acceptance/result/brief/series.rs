@@ -378,7 +378,7 @@ fn an_imported_number_gets_no_sentence_and_is_compared_by_question() {
     ana.ok(&["review", "import", table.to_str().unwrap(), "--date", "2025-11-20", "--accept"]);
     assert_says(
         &report(&ana, &[]),
-        &["Of 40 questions also rated in 2025 H2, 40 are higher", "doesn't prove progress"],
+        &["Of 40 questions also rated in 2025 H2, 40 are higher", "aren't directly comparable"],
     );
     let full = report(&ana, &[]);
     assert!(full.contains("| Question | 2025 H2 | Now |"), "no column of unknown causes: {full}");

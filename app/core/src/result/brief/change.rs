@@ -11,7 +11,7 @@ use muster_scoring::{
 use serde::Serialize;
 
 use super::{
-    BriefSource, ScoredReview, Statement, Trend, headline,
+    BriefSource, EarlierSource, ScoredReview, Statement, Trend, headline,
     scores::{ScoreFormat, with_sign},
 };
 use crate::text::{i18n::tr, labels};
@@ -24,7 +24,7 @@ pub struct MovedSubject {
     pub subject: String,
     /// The short title alone.
     pub title: String,
-    /// Whether it is lower, for another cause than an imported review.
+    /// Whether it is a whole level lower, comparing like with like.
     pub is_worse: bool,
     /// Numbers or names of its levels.
     pub before: String,
@@ -79,39 +79,18 @@ fn tier_name(framework: &Framework, tier: &Tier) -> String {
     rung.map_or(tier.name.as_str(), |it| framework.localized(&it.name)).to_owned()
 }
 
-/// Returns the direction in which progress moved the score, and that of all other causes together.
-fn directions(causes: &Causes) -> [Ordering; 2] {
-    [true, false].map(|is_progress| {
-        let parts = causes.parts.iter().filter(|it| it.0.is_progress() == is_progress);
-        parts.map(|it| it.1).sum::<Exact>().cmp(&Exact::zero())
-    })
-}
-
-fn score_trend(direction: Ordering, causes: &Causes) -> Trend {
-    match (direction, directions(causes)) {
+/// Returns the trend of a figure that moved in `direction`, while like with like moved in `like_with_like`.
+fn find_trend(direction: Ordering, like_with_like: Ordering, before: &Retrospect) -> Trend {
+    let of_questions = before.causes.clone().for_readers().parts.remove(&Cause::Questions);
+    match (direction, like_with_like) {
         (Ordering::Equal, _) => Trend::Same,
-        (Ordering::Greater, [Ordering::Greater, Ordering::Greater]) => Trend::PartlyRisen,
-        (Ordering::Greater, [Ordering::Greater, _]) => Trend::Risen,
-        (Ordering::Greater, _) => Trend::Higher,
-        (Ordering::Less, [Ordering::Less, Ordering::Equal | Ordering::Greater]) => Trend::Fallen,
-        (Ordering::Less, _) if causes.parts.get(&Cause::Rules).is_some_and(Exact::is_negative) => {
-            Trend::LowerByRules
+        (Ordering::Greater, Ordering::Greater) => Trend::Risen,
+        (Ordering::Less, Ordering::Less) => Trend::Fallen,
+        _ if before.imported.is_some() => Trend::Neutral(EarlierSource::Import),
+        _ if of_questions.is_some_and(|it| !it.is_zero()) => {
+            Trend::Neutral(EarlierSource::OtherQuestions)
         }
-        (Ordering::Less, _) => Trend::Lower,
-    }
-}
-
-/// A tier has risen or fallen only if progress took it across the limit, and no other cause brought it nearer.
-fn tier_trend(direction: Ordering, causes: &Causes) -> Trend {
-    let [_, others] = directions(causes);
-    let is_real = others != direction && causes.of_tier.iter().all(|it| it.is_progress());
-    match (direction, is_real) {
-        (Ordering::Equal, _) => Trend::Same,
-        (Ordering::Greater, true) => Trend::Risen,
-        (Ordering::Greater, false) => Trend::Higher,
-        (Ordering::Less, true) => Trend::Fallen,
-        (Ordering::Less, false) if causes.of_tier.contains(&Cause::Rules) => Trend::LowerByRules,
-        (Ordering::Less, false) => Trend::Lower,
+        _ => Trend::Neutral(EarlierSource::Review),
     }
 }
 
@@ -127,7 +106,10 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
         && let (Some(old), Some(new)) = (&before.previous.tier, &outcome.tier)
         && old.id != new.id
     {
-        let trend = tier_trend(new.rank.cmp(&old.rank), &before.causes);
+        let direction = new.rank.cmp(&old.rank);
+        let is_progress = before.causes.of_tier.iter().all(|it| it.is_progress());
+        let trend =
+            find_trend(direction, if is_progress { direction } else { Ordering::Equal }, before);
         statements.push(Statement::TierChange {
             now: new.name.clone(),
             before: tier_name(framework, old),
@@ -143,18 +125,13 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
         && let Some(old) = comparable_score(&before.previous, outcome)
     {
         let now = format.out_of_highest(value);
-        let mut trend =
-            score_trend(format.rounded(value).cmp(&format.rounded(old)), &before.causes);
+        let direction = format.rounded(value).cmp(&format.rounded(old));
         // The words agree with the printed parts: one that is too small to be printed isn't mentioned.
         let parts = before.causes.clone().for_readers().parts;
         let (shown, _) = format.split_change(old, value, &parts.values().collect::<Vec<_>>());
         let progress: Exact =
             parts.keys().zip(&shown).filter(|it| it.0.is_progress()).map(|it| it.1).sum();
-        if trend == Trend::PartlyRisen && progress <= Exact::zero() {
-            trend = Trend::Higher;
-        } else if trend == Trend::PartlyRisen && progress >= shown.iter().sum() {
-            trend = Trend::Risen;
-        }
+        let trend = find_trend(direction, progress.cmp(&Exact::zero()), before);
         statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
     }
     statements
@@ -241,7 +218,7 @@ pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
             question: question.id.clone(),
             subject: labels::question_subject(framework, question),
             title: framework.short_title(question).to_owned(),
-            is_worse: moved.after < moved.before && !moved.parts.contains_key(&Cause::Source),
+            is_worse: moved.direction().is_lt(),
             before: labels::format_level(framework, question, &moved.before),
             after: labels::format_level(framework, question, &moved.after),
             causes: name_causes(moved),

@@ -60,11 +60,7 @@ impl ShortRating {
                 rating.change = match trend {
                     Trend::Risen => tr!("home-tier-up", tier = before),
                     Trend::Fallen => tr!("home-tier-down", tier = before),
-                    Trend::Same
-                    | Trend::PartlyRisen
-                    | Trend::Higher
-                    | Trend::Lower
-                    | Trend::LowerByRules => {
+                    Trend::Same | Trend::Neutral(_) => {
                         tr!("home-tier-before", tier = before)
                     }
                 };

@@ -13,22 +13,24 @@ use crate::text::{i18n::tr, labels};
 /// Maximum number of questions that a sentence names. Their titles may be whole sentences.
 const MAX_LISTED: usize = 2;
 
-/// Direction of a change, and whether the organisation itself changed that much.
+/// Direction of a change. It needs like with like: the same people's answers to the same questions, or repeated checks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trend {
     Same,
-    /// Progress accounts for all of the rise, as it is printed.
     Risen,
-    /// The same people or a repeated check account for all of the fall.
     Fallen,
-    /// Higher, and progress accounts for a part of that.
-    PartlyRisen,
-    /// Higher, without progress.
-    Higher,
-    /// Lower, at least partly for other causes.
-    Lower,
-    /// Lower, at least partly because the rules of scoring changed. It is stated without a direction.
-    LowerByRules,
+    /// A difference without a direction.
+    Neutral(EarlierSource),
+}
+
+/// The origin of an earlier figure that can't be compared with today's.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EarlierSource {
+    Import,
+    /// A review of other questions, such as the short form.
+    OtherQuestions,
+    /// Any other review.
+    Review,
 }
 
 /// A sentence about a result. It is displayed and serialised as text in the current language.
@@ -268,22 +270,18 @@ fn tier_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
     match trend {
         Trend::Risen => tr!("brief-tier-rose", now = now, before = before, last = last),
         Trend::Fallen => tr!("brief-tier-fell", now = now, before = before, last = last),
-        Trend::Lower => tr!("brief-tier-lower", now = now, before = before, last = last),
-        Trend::Same | Trend::PartlyRisen | Trend::Higher | Trend::LowerByRules => {
+        Trend::Same | Trend::Neutral(_) => {
             tr!("brief-tier-other", now = now, before = before, last = last)
         }
     }
 }
 
 fn score_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
-    let both = tr!("brief-score-other", now = now, before = before, last = last);
     match trend {
         Trend::Same => tr!("brief-score-same", now = now, last = last),
         Trend::Risen => tr!("brief-score-rose", now = now, before = before, last = last),
         Trend::Fallen => tr!("brief-score-fell", now = now, before = before, last = last),
-        Trend::PartlyRisen => format!("{both} {}", tr!("brief-partly-progress")),
-        Trend::Higher => format!("{both} {}", tr!("brief-no-progress")),
-        Trend::Lower | Trend::LowerByRules => both,
+        Trend::Neutral(_) => tr!("brief-score-other", now = now, before = before, last = last),
     }
 }
 

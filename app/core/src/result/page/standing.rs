@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::{
-    result::brief::{Brief, Statement, Trend},
+    result::brief::{Brief, EarlierSource, Statement, Trend},
     text::{i18n::tr, labels},
 };
 
@@ -59,15 +59,19 @@ impl Standing {
             change: match score_change(brief) {
                 None => String::new(),
                 Some((_, Trend::Same)) => tr!("board-score-same", last = previous),
-                Some((before, Trend::Risen | Trend::PartlyRisen)) => {
+                Some((before, Trend::Risen)) => {
                     tr!("board-score-up", before = before)
                 }
-                Some((before, Trend::Fallen | Trend::Lower)) => {
+                Some((before, Trend::Fallen)) => {
                     tr!("board-score-down", before = before)
                 }
-                Some((before, Trend::Higher | Trend::LowerByRules)) => {
-                    tr!("board-was", value = before)
-                }
+                Some((before, Trend::Neutral(source))) => match source {
+                    EarlierSource::Import => tr!("board-was-imported", value = before),
+                    EarlierSource::OtherQuestions => {
+                        tr!("board-was-other-questions", value = before)
+                    }
+                    EarlierSource::Review => tr!("board-was-in", value = before, last = previous),
+                },
             },
             tiers,
         }
@@ -98,16 +102,14 @@ pub(super) fn state_headline(brief: &Brief) -> String {
         Some(Statement::TierChange { before, trend, .. }) => (before.as_str(), *trend),
         Some(_) | None => ("", Trend::Same),
     };
-    let has_improved = match score_change(brief) {
-        Some((_, it)) => matches!(it, Trend::Risen | Trend::PartlyRisen) || trend == Trend::Risen,
-        None => trend == Trend::Risen,
-    };
+    let has_improved = trend == Trend::Risen
+        || (trend == Trend::Same && matches!(score_change(brief), Some((_, Trend::Risen))));
     *result = match (tier, trend) {
         (Some(tier), Trend::Fallen) => tr!("board-fell-to", tier = tier),
-        (_, Trend::Fallen | Trend::Lower) => {
+        (_, Trend::Fallen) => {
             tr!("board-down-from", headline = result.as_str(), tier = before)
         }
-        _ if !has_improved || trend == Trend::LowerByRules => result.clone(),
+        _ if !has_improved => result.clone(),
         (Some(tier), Trend::Same) if overall.rank == Some(0) => {
             tr!("board-improved-still", tier = tier)
         }
