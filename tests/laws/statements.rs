@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Number of kinds of [`Statement`] that a series can have. It never changes its edition or workspace.
-pub(crate) const KINDS: usize = 20;
+pub(crate) const KINDS: usize = 19;
 
 /// Reads the number with which a printed figure begins.
 pub(crate) fn number(text: &str) -> Exact {
@@ -177,7 +177,12 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         }
         Statement::DecisionsDecide { n, tier: other } => {
             let mut without = ledger.clone();
-            without.decisions.retain(|id, _| ledger.answers[id].is_empty());
+            without.decisions.retain(|id, decided| {
+                let chosen = ledger.chosen(id);
+                ledger.answers[id].is_empty()
+                    || (chosen.iter().any(|it| *it <= decided.value)
+                        && chosen.iter().any(|it| *it >= decided.value))
+            });
             let without = Round::new(now.review, without, now.brief.clone());
             *n == count(&|id| without.ratings.get(id) != now.ratings.get(id))
                 && without.outcome.tier.unwrap().name == *other
@@ -211,14 +216,6 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                 |id: &NodeId| earlier(id).is_some_and(|(_, old)| ledger.casts_doubt(id, old));
             (*n, *changed, *of)
                 == (count(&|id| earlier(id).is_some()), count(&has_changed), counts.rated)
-        }
-        Statement::Undecided { n, of } => {
-            let is_open = |id: &NodeId| {
-                ledger.spread(id) >= 2
-                    && !ledger.decisions.contains_key(id)
-                    && !ledger.checks.contains_key(id)
-            };
-            (*n, *of) == (count(&is_open), counts.rated)
         }
         Statement::Claims { n, of } => (*n, *of) == (count_claims(now), counts.rated),
     }

@@ -78,7 +78,6 @@ brief-firm-decided = Ohne { $n ->
     [one] eine Entscheidung, die von den Antworten abweicht
    *[other] { $n } Entscheidungen, die von den Antworten abweichen
 }, hieße das Ergebnis { $tier }.
-brief-firm-undecided = Bei { $n } von { $of } Fragen liegen die Antworten mindestens zwei Reifegrade auseinander, ohne dass entschieden wurde.
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
 brief-way-higher = Höher
 brief-way-lower = Niedriger

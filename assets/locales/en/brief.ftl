@@ -78,7 +78,6 @@ brief-firm-decided = Without { $n ->
     [one] one decision that overrules
    *[other] { $n } decisions that overrule
 } the answers, it would be { $tier }.
-brief-firm-undecided = On { $n } of { $of } questions, answers are two levels or more apart, and no decision was made.
 brief-firm-claims = { $n } of { $of } ratings { $n ->
     [one] is
    *[other] are

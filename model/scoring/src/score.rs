@@ -109,6 +109,24 @@ impl ScoringInputs {
         framework.is_asked(node, &self.baselines) && !self.left_out.contains(&node.id)
     }
 
+    /// Returns whether the agreed answer to `question` lies outside the range of people's answers. One within it is the
+    /// team's answer.
+    pub fn overrules_answers(&self, framework: &Framework, question: &NodeId) -> bool {
+        let Some(agreed) = self.agreed.get(question) else { return false };
+        let scale = framework.node(question).and_then(|it| framework.scale_of(it));
+        let level = |value: &AnswerValue| scale?.level_number(value.option()?);
+        let Some(answers) = self.answers_to(question).filter(|it| !it.is_empty()) else {
+            return false;
+        };
+        let mut values = answers.values().map(|it| &it.value);
+        let Some(number) = level(agreed) else {
+            return !values
+                .any(|it| it == agreed || matches!(it, AnswerValue::NotApplicable { .. }));
+        };
+        let chosen: Vec<usize> = values.filter_map(level).collect();
+        chosen.iter().all(|it| *it < number) || chosen.iter().all(|it| *it > number)
+    }
+
     /// Returns inputs without answers.
     pub fn new(as_of: Date) -> Self {
         Self {

@@ -36,7 +36,7 @@ pub struct NarrowMargin {
     pub tier: Tier,
 }
 
-/// Agreed answers without which the tier would be another. Those to questions that no person answered are kept.
+/// Agreed answers outside the range of people's answers, without which the tier would be another.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DecisiveAgreements {
     /// Questions whose agreed answer differs from the value of people's answers.
@@ -59,7 +59,7 @@ impl Firmness {
     }
 }
 
-/// Compares `trial`, which has no changes and reaches `tier`, with the review without agreed answers.
+/// Compares `trial`, which has no changes and reaches `tier`, with the review without overruling decisions.
 fn decisive_agreements(
     framework: &Framework,
     inputs: &ScoringInputs,
@@ -70,7 +70,7 @@ fn decisive_agreements(
         return None;
     }
     let mut alone = inputs.clone();
-    alone.agreed.retain(|it, _| inputs.answers_to(it).is_none_or(BTreeMap::is_empty));
+    alone.agreed.retain(|it, _| !inputs.overrules_answers(framework, it));
     let other = Trial::new(framework, &alone)?;
     let other_tier = other.tier().filter(|it| it != tier)?;
     let values = |trial: &Trial<'_>| -> BTreeMap<NodeId, _> {

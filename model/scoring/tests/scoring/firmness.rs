@@ -82,7 +82,13 @@ fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
             seen[0] += 1;
         }
         let mut alone = inputs.clone();
-        alone.agreed.retain(|it, _| inputs.answers[it].is_empty());
+        alone.agreed.retain(|id, agreed| {
+            let chosen = || inputs.answers[id].values().map(|it| it.value.option());
+            chosen()
+                .min()
+                .zip(chosen().max())
+                .is_none_or(|(low, high)| (low..=high).contains(&agreed.option()))
+        });
         let alone = score_review(&framework, &alone);
         assert_eq!(firmness.agreements.is_some(), alone.tier != outcome.tier);
         if let Some(it) = &firmness.agreements {

@@ -36,8 +36,6 @@ pub(super) fn describe_firmness(now: ScoredReview<'_>) -> Vec<Statement> {
         let place = if changed > 0 || 2 * n > of { doubts.len().min(1) } else { doubts.len() };
         doubts.insert(place, Statement::CarriedOver { n, changed, of });
     }
-    let n = count_undecided(now);
-    doubts.extend((has_people && n > 0).then_some(Statement::Undecided { n, of }));
     let evidence = EvidenceCounts::new(now.inputs, now.outcome);
     let claims = (has_people && evidence.is_mostly_claimed())
         .then_some(Statement::Claims { n: evidence.claimed, of });
@@ -89,17 +87,4 @@ fn count_carried(now: ScoredReview<'_>) -> (usize, usize) {
         changed += usize::from(!review.changed_since(id, &carried.answers).is_empty());
     }
     (n, changed)
-}
-
-/// Counts the rated questions on which people are at least two levels apart, without a decision or check.
-fn count_undecided(now: ScoredReview<'_>) -> usize {
-    let undecided = now.review.disagreements.iter().filter(|it| {
-        now.outcome.questions.get(&it.question).is_some_and(|it| it.option.is_some())
-            && !now.inputs.agreed.contains_key(&it.question)
-            && !now.inputs.checks.contains_key(&it.question)
-    });
-    undecided
-        .filter_map(|it| it.range.as_ref())
-        .filter(|(low, high)| high - low >= Exact::whole(2))
-        .count()
 }

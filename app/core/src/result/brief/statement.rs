@@ -127,7 +127,7 @@ pub enum Statement {
         n: usize,
         tier: String,
     },
-    /// Without so many decisions, the tier would be another.
+    /// Without so many decisions outside the range of the answers, the tier would be another.
     DecisionsDecide {
         n: usize,
         tier: String,
@@ -138,11 +138,6 @@ pub enum Statement {
     CarriedOver {
         n: usize,
         changed: usize,
-        of: usize,
-    },
-    /// Number of questions with answers two levels apart, and neither a decision nor a check.
-    Undecided {
-        n: usize,
         of: usize,
     },
     /// Number of ratings with neither evidence nor a check.
@@ -245,7 +240,6 @@ impl fmt::Display for Statement {
             Self::CarriedOver { n, changed, of } => {
                 tr!("brief-firm-carried-changed", n = *n, of = *of, changed = *changed)
             }
-            Self::Undecided { n, of } => tr!("brief-firm-undecided", n = *n, of = *of),
             Self::Claims { n, of } => tr!("brief-firm-claims", n = *n, of = *of),
         })
     }
