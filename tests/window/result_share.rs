@@ -121,3 +121,18 @@ fn the_options_fit_a_small_window() {
         assert_fits(&window);
     }
 }
+
+#[test]
+fn the_slides_and_the_report_are_previewed_page_by_page() {
+    let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
+    press(&mut window, "Back to the preview");
+    for (kind, first, second) in [
+        ("Slides", "Early-Stage\nStrategic\nOptimized", "\n3.0 of 5\n"),
+        ("Report", "Next steps towards Optimized\n", "\nAppendix"),
+    ] {
+        press(&mut window, kind);
+        super::wait_until(&mut window, |it| shows_text(it, first));
+        press(&mut window, "Next");
+        super::wait_until(&mut window, |it| shows_text(it, second));
+    }
+}

@@ -35,7 +35,7 @@ fn answer_request() -> Result<(), Box<dyn Error>> {
         }
         PdfRequest::Typeset(job) => postcard::to_stdvec(&typeset::typeset(&job)),
         PdfRequest::DrawPng(svg) => postcard::to_stdvec(&draw_png(&svg)),
-        PdfRequest::DrawFirstPage(job) => postcard::to_stdvec(&draw_first_page(&job)),
+        PdfRequest::DrawPage(job, index) => postcard::to_stdvec(&draw_page(&job, index)),
     };
     let mut output = io::stdout();
     output.write_all(&reply?)?;
@@ -48,9 +48,15 @@ fn draw_png(svg: &str) -> Result<DrawnPng, PdfError> {
     Ok(DrawnPng { bytes: png.into(), size: (pixels.width() / 2, pixels.height() / 2) })
 }
 
-fn draw_first_page(job: &TypesetJob) -> Result<DrawnPage, PdfError> {
-    let pixels = render_svg(&typeset::first_page_svg(job)?, 0.88)?;
-    Ok(DrawnPage { width: pixels.width(), height: pixels.height(), pixels: pixels.take().into() })
+fn draw_page(job: &TypesetJob, index: usize) -> Result<DrawnPage, PdfError> {
+    let (svg, pages) = typeset::page_svg(job, index)?;
+    let pixels = render_svg(&svg, 0.88)?;
+    Ok(DrawnPage {
+        width: pixels.width(),
+        height: pixels.height(),
+        pixels: pixels.take().into(),
+        pages,
+    })
 }
 
 fn render_svg(svg: &str, scale: f32) -> Result<Pixmap, PdfError> {

@@ -30,12 +30,15 @@ pub(crate) fn typeset(job: &TypesetJob) -> Result<TypesetPdf, PdfError> {
     Ok(TypesetPdf { bytes: bytes.into(), pages: document.pages().len() })
 }
 
-pub(crate) fn first_page_svg(job: &TypesetJob) -> Result<String, PdfError> {
-    let svg = lay_out(job)?
-        .pages()
-        .first()
-        .map(|it| typst_svg::svg(it, &typst_svg::SvgOptions::default()));
-    svg.ok_or_else(|| PdfError("the document has no page".to_owned()))
+/// Returns the page with this index or else the last one, and the number of pages.
+pub(crate) fn page_svg(job: &TypesetJob, index: usize) -> Result<(String, usize), PdfError> {
+    let document = lay_out(job)?;
+    let pages = document.pages();
+    let page = pages
+        .get(index)
+        .or(pages.last())
+        .ok_or_else(|| PdfError("the document has no page".to_owned()))?;
+    Ok((typst_svg::svg(page, &typst_svg::SvgOptions::default()), pages.len()))
 }
 
 fn lay_out(job: &TypesetJob) -> Result<PagedDocument, PdfError> {

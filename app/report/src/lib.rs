@@ -253,13 +253,26 @@ fn compose_document(source: ReportSource<'_>, options: &ReportOptions) -> Docume
     compose::compose_document(&gather_deliverable(source, options), options)
 }
 
-/// Draws the first page of the PDF file, and returns it with its text.
+/// Draws the page or slide with this index, and returns it with its text. For the later pages of a report, that text is
+/// the list of sections.
 fn draw_preview(
     source: ReportSource<'_>,
     options: &ReportOptions,
+    index: usize,
 ) -> Result<(DrawnPage, String), ReportError> {
     source.for_readers(options.language, options.version, |source| {
+        if options.kind == ReportKind::Slides {
+            let deck = compose::compose_slides(&gather_deliverable(source, options), options);
+            return slides::preview::draw_slide(&deck, index);
+        }
         let document = compose_document(source, options);
-        Ok((pdf::draw_first_page(&document)?, document.page.texts().join("\n")))
+        let text = if index == 0 {
+            document.page.texts().join("\n")
+        } else {
+            let headings: Vec<_> =
+                document.sections.iter().map(document::DocumentSection::heading).collect();
+            headings.join("\n")
+        };
+        Ok((pdf::draw_page(&document, index)?, text))
     })
 }

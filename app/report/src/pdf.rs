@@ -21,17 +21,17 @@ pub(super) fn write_pdf(document: &Document) -> Result<TypesetPdf, ReportError> 
     typeset_document(document, muster_pdf_call::typeset).map_err(to_error)
 }
 
-pub(super) fn draw_first_page(document: &Document) -> Result<DrawnPage, ReportError> {
-    typeset_document(document, muster_pdf_call::draw_first_page).map_err(to_error)
+pub(super) fn draw_page(document: &Document, index: usize) -> Result<DrawnPage, ReportError> {
+    typeset_document(document, |job| muster_pdf_call::draw_page(job, index)).map_err(to_error)
 }
 
-fn to_error(PdfError(why): PdfError) -> ReportError {
+pub(super) fn to_error(PdfError(why): PdfError) -> ReportError {
     ReportError::Format { format: "PDF", why }
 }
 
 fn typeset_document<T>(
     document: &Document,
-    call: fn(TypesetJob) -> Result<T, PdfError>,
+    call: impl Fn(TypesetJob) -> Result<T, PdfError>,
 ) -> Result<T, PdfError> {
     let mut missing = characters_of(document);
     let shipped = muster_pdf_call::find_glyphs(missing.clone(), FontSource::Shipped)?;

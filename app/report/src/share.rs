@@ -65,9 +65,9 @@ impl From<ReportError> for CaseError {
 }
 
 impl ShareReport {
-    /// Draws the first page of the PDF file, and returns it with its text.
-    pub fn draw_preview(&self) -> Result<(DrawnPage, String), CaseError> {
-        Ok(crate::draw_preview(self.source(), &self.options_with_profile()?)?)
+    /// Draws the page or slide with this index, and returns it with its text.
+    pub fn draw_preview(&self, index: usize) -> Result<(DrawnPage, String), CaseError> {
+        Ok(crate::draw_preview(self.source(), &self.options_with_profile()?, index)?)
     }
 
     fn options_with_profile(&self) -> Result<ReportOptions, CaseError> {

@@ -19,6 +19,7 @@ pub(super) mod deck;
 mod markup;
 mod package;
 mod panels;
+pub(super) mod preview;
 mod template;
 
 use muster_formats::slide_template::{CONTENTS, SlideFrame, SlideTemplate};
@@ -49,31 +50,53 @@ pub(super) fn write_slides(
         None => &template::shipped_template()?,
     };
     let mut package = SlidePackage::new(template, deck);
-    let (width, height) = template.size;
-    let whole = SlideFrame { x: 0, y: 0, width, height };
-    let mut canvas = Canvas::new(deck.language, &template.cover, whole, cover::SIZE);
-    match own {
-        Some(_) => cover::fill_placeholders(&mut canvas, deck),
-        None => cover::draw_cover(&mut canvas, deck),
-    }
-    let logo = deck.logo.as_ref().map(|it| {
-        cover::draw_logo(&mut canvas, it);
-        package.add_logo(it)
-    });
+    let design = if own.is_some() { Design::Own } else { Design::Shipped };
+    let canvas = lay_out_cover(deck, template, design);
+    let logo = deck.logo.as_ref().map(|it| package.add_logo(it));
     package.add_slide(&template.cover, &canvas.to_xml(), &canvas.notes(&deck.cover_notes), logo);
     for slide in &deck.slides {
-        let size = (WIDTH, HEIGHT + FOOTER);
-        let mut canvas =
-            Canvas::new(deck.language, &template.content, content_frame(template), size);
-        canvas.title(&slide.title, TypeSize::Title, LONG_TITLE);
-        if own.is_none() {
-            let topic = TypeSize::Small.text(slide.topic).bold().ink(Ink::Accent);
-            canvas.text(area(0.0, -86.0, WIDTH, 16.0), &[topic]);
-        }
-        draw_content(&mut canvas, slide, &deck.footer);
+        let canvas = lay_out_slide(deck, slide, template, design);
         package.add_slide(&template.content, &canvas.to_xml(), &canvas.notes(&slide.notes), None);
     }
     package.into_archive()
+}
+
+/// The origin of a template.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Design {
+    Shipped,
+    Own,
+}
+
+fn lay_out_cover<'a>(deck: &SlideDeck, template: &'a SlideTemplate, design: Design) -> Canvas<'a> {
+    let (width, height) = template.size;
+    let whole = SlideFrame { x: 0, y: 0, width, height };
+    let mut canvas = Canvas::new(deck.language, &template.cover, whole, cover::SIZE);
+    match design {
+        Design::Own => cover::fill_placeholders(&mut canvas, deck),
+        Design::Shipped => cover::draw_cover(&mut canvas, deck),
+    }
+    if let Some(logo) = &deck.logo {
+        cover::draw_logo(&mut canvas, logo);
+    }
+    canvas
+}
+
+fn lay_out_slide<'a>(
+    deck: &SlideDeck,
+    slide: &Slide,
+    template: &'a SlideTemplate,
+    design: Design,
+) -> Canvas<'a> {
+    let size = (WIDTH, HEIGHT + FOOTER);
+    let mut canvas = Canvas::new(deck.language, &template.content, content_frame(template), size);
+    canvas.title(&slide.title, TypeSize::Title, LONG_TITLE);
+    if design == Design::Shipped {
+        let topic = TypeSize::Small.text(slide.topic).bold().ink(Ink::Accent);
+        canvas.text(area(0.0, -86.0, WIDTH, 16.0), &[topic]);
+    }
+    draw_content(&mut canvas, slide, &deck.footer);
+    canvas
 }
 
 fn draw_content(canvas: &mut Canvas<'_>, slide: &Slide, footer: &str) {

@@ -41,7 +41,7 @@ pub enum PdfRequest {
     FindGlyphs(BTreeSet<char>, FontSource),
     Typeset(TypesetJob),
     DrawPng(String),
-    DrawFirstPage(TypesetJob),
+    DrawPage(TypesetJob, usize),
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -88,6 +88,8 @@ pub struct DrawnPage {
     pub pixels: ByteBuf,
     pub width: u32,
     pub height: u32,
+    /// Number of pages in its document.
+    pub pages: usize,
 }
 
 /// Returns those of `characters` that the fonts of `source` can show.
@@ -103,9 +105,9 @@ pub fn typeset(job: TypesetJob) -> Result<TypesetPdf, PdfError> {
     call_program(&PdfRequest::Typeset(job))
 }
 
-/// Draws the first page of the file that [`typeset`] makes.
-pub fn draw_first_page(job: TypesetJob) -> Result<DrawnPage, PdfError> {
-    call_program(&PdfRequest::DrawFirstPage(job))
+/// Draws the page with this index, or else the last one, of the file that [`typeset`] makes.
+pub fn draw_page(job: TypesetJob, index: usize) -> Result<DrawnPage, PdfError> {
+    call_program(&PdfRequest::DrawPage(job, index))
 }
 
 /// Draws an SVG picture with the shipped fonts.

@@ -4,10 +4,12 @@
 
 use muster_core::text::i18n::tr;
 use muster_formats::slide_template::{CONTENTS, Placeholder, SlideFrame, SlideLayout, TITLES};
+use serde::Serialize;
 
 use super::{
     POINT,
     markup::{TextStyle, escape_xml, fill, paragraphs, position},
+    preview::{PreviewShape, PreviewText},
 };
 use crate::{
     document::{shorten, to_float},
@@ -52,7 +54,7 @@ impl TypeSize {
 }
 
 /// A colour. All but fixed ones follow the theme of the template.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Serialize)]
 pub(super) enum Ink {
     Text,
     Muted,
@@ -107,6 +109,11 @@ impl SlideText<'_> {
 
     pub(super) fn below(self, space_above: f32) -> Self {
         Self { space_above, ..self }
+    }
+
+    fn to_preview(self, text: &str) -> PreviewText {
+        let Self { ink, is_bold, space_above, .. } = self;
+        PreviewText { text: text.to_owned(), points: self.size.points(), ink, is_bold, space_above }
     }
 
     /// Returns it one step down the type scale.
@@ -193,6 +200,8 @@ pub(super) struct Canvas<'a> {
     /// English Metric Units in a point of the canvas, across and down.
     scale: (i64, i64),
     xml: String,
+    /// The same shapes, for drawing a picture.
+    pub preview: Vec<PreviewShape>,
     /// Id of the last shape.
     last_id: usize,
     /// Full versions of the texts that had to be shortened.
@@ -214,6 +223,7 @@ impl<'a> Canvas<'a> {
             frame,
             scale,
             xml: String::new(),
+            preview: Vec::new(),
             last_id: 1,
             shortened: Vec::new(),
         }
@@ -239,12 +249,14 @@ impl<'a> Canvas<'a> {
         let size = Some(self.type_size(step.size.points()));
         let text = paragraphs(&short, &TextStyle { size, ..self.layout_style() });
         self.placeholder(self.layout.placeholder(&TITLES), &text);
+        self.preview_placeholder(self.layout.placeholder(&TITLES), step.bold());
     }
 
     pub(super) fn subtitle(&mut self, text: &str) {
         let layout = self.layout;
         let place = layout.placeholder(&["subTitle"]).or_else(|| layout.placeholder(&CONTENTS));
         let size = Some(self.type_size(TypeSize::Lead.points()));
+        self.preview_placeholder(place, TypeSize::Lead.text(text));
         self.placeholder(place, &paragraphs(text, &TextStyle { size, ..self.layout_style() }));
     }
 
@@ -278,7 +290,13 @@ impl<'a> Canvas<'a> {
 
     fn fixed_text(&mut self, area: SlideArea, texts: &[SlideText<'_>]) {
         let mut xml = String::new();
+        let mut shape = PreviewShape {
+            align: area.align,
+            anchor: area.anchor,
+            ..PreviewShape::new("text", self.place(area))
+        };
         for (it, fitted) in area.fit(texts) {
+            shape.paragraphs.extend(fitted.as_ref().map(|fitted| it.to_preview(&fitted.text)));
             if fitted.as_ref().is_none_or(|it| it.is_shortened) {
                 self.shortened.push(it.text.to_owned());
             }
@@ -293,6 +311,7 @@ impl<'a> Canvas<'a> {
             xml.extend(fitted.map(|it| paragraphs(&it.text, &style)));
         }
         if !xml.is_empty() {
+            self.preview.push(shape);
             let values = [
                 ("name", "text"),
                 ("fill", "<a:noFill/>"),
@@ -327,6 +346,7 @@ impl<'a> Canvas<'a> {
             self.place_around(centre, (size.0 + 16.0, size.1 + 16.0)),
             Ink::WHITE,
         );
+        self.preview.push(PreviewShape::new("logo", self.place_around(centre, size)));
         let (id, position) = (self.next_id(), position(self.place_around(centre, size)));
         self.xml += &fill(
             include_str!("../../../../assets/slides/logo.xml"),
@@ -335,6 +355,7 @@ impl<'a> Canvas<'a> {
     }
 
     fn filled_shape(&mut self, geometry: &str, frame: SlideFrame, ink: Ink) {
+        self.preview.push(PreviewShape { fill: Some(ink), ..PreviewShape::new(geometry, frame) });
         let fill = format!("<a:solidFill>{}</a:solidFill>", ink.to_xml());
         self.shape(
             geometry,
@@ -364,6 +385,13 @@ impl<'a> Canvas<'a> {
             include_str!("../../../../assets/slides/placeholder.xml"),
             &[("id", &id), ("name", &name), ("kind", &kind), ("paragraphs", text)],
         );
+    }
+
+    fn preview_placeholder(&mut self, placeholder: Option<&Placeholder>, text: SlideText<'_>) {
+        if let Some(Placeholder { kind, frame: Some(frame), .. }) = placeholder {
+            let paragraphs = vec![text.to_preview(text.text)];
+            self.preview.push(PreviewShape { paragraphs, ..PreviewShape::new(kind, *frame) });
+        }
     }
 
     fn place(&self, area: SlideArea) -> SlideFrame {

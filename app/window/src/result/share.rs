@@ -1,4 +1,4 @@
-//! The dialog Share on Result and Plan: a preview of the board summary, and the choice of page, slides or report.
+//! The dialog Share on Result and Plan: the choice of page, slides or report, with a preview.
 //!
 //! Language, logo, further formats and the record, which names people, are behind “Options”.
 
@@ -199,8 +199,6 @@ fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
     if draft.view == Some(ShareView::Options) {
         options::draw_version_choice(ui, &mut draft.options, input);
         options::ui(ui, draft, input.data_dir.as_deref());
-    } else if draft.options.kind == ReportKind::Slides {
-        layout::empty(ui, icon::MONITOR, tr!("report-preview-none"), None);
     } else {
         draft.preview.ui(ui, input, &draft.options);
     }

@@ -1,4 +1,4 @@
-//! The board summary as a picture, made by the typesetter of its PDF file.
+//! The chosen file as pictures, a page or slide at a time.
 
 use std::fmt;
 
@@ -7,22 +7,35 @@ use egui::{
     WidgetInfo, vec2,
 };
 use muster_core::text::i18n::tr;
-use muster_report::{ReportFormat, ReportKind};
+use muster_report::{ReportFormat, ReportKind, profile::ProfileFile};
 
 use super::data::{ReportForm, ReportInput};
-use crate::{page::memo::BackgroundMemo, task::case_advice, theme, widgets::text};
+use crate::{
+    page::memo::BackgroundMemo,
+    task::case_advice,
+    theme,
+    widgets::{Button, text},
+};
 
 /// Height of an A4 page, relative to its width.
 const A4: f32 = std::f32::consts::SQRT_2;
+/// Height of a slide, relative to its width.
+const SLIDE: f32 = 9.0 / 16.0;
 
 /// The picture, which is drawn again in the background when its inputs change.
 #[derive(Debug, Default)]
-pub(super) struct PagePreview(BackgroundMemo<(ReportInput, ReportForm), Result<Picture, String>>);
+pub(super) struct PagePreview {
+    picture: BackgroundMemo<(ReportInput, ReportForm, usize), Result<Picture, String>>,
+    /// The kind of file that `index` refers to.
+    kind: Option<ReportKind>,
+    index: usize,
+}
 
 struct Picture {
     texture: TextureHandle,
     /// The text of the page, for screen readers.
     text: String,
+    pages: usize,
 }
 
 impl fmt::Debug for Picture {
@@ -33,25 +46,30 @@ impl fmt::Debug for Picture {
 
 impl PagePreview {
     pub(super) fn ui(&mut self, ui: &mut Ui, input: &ReportInput, form: &ReportForm) {
-        let form = ReportForm {
-            kind: ReportKind::Page,
-            format: ReportFormat::Pdf,
-            compares_sites: false,
-            slide_template: None,
-            ..form.clone()
-        };
-        let (ctx, own) = (ui.ctx().clone(), input.clone());
-        self.0.update(ui.ctx(), (input.clone(), form.clone()), move || draw_page(&ctx, own, &form));
-        let latest = self.0.latest().filter(|it| it.0.0.review.id == input.review.id);
-        let picture = match latest.map(|it| it.1.as_ref().as_ref()).transpose() {
+        if self.kind.replace(form.kind) != Some(form.kind) {
+            self.index = 0;
+        }
+        self.request_picture(ui.ctx(), input, form);
+        let latest = self.picture.latest().filter(|((drawn, drawn_form, _), _)| {
+            drawn.review.id == input.review.id && drawn_form.kind == form.kind
+        });
+        let picture = match latest.map(|(_, it)| it.as_ref().as_ref()).transpose() {
             Ok(picture) => picture,
             Err(reason) => return drop(text::muted(ui, reason)),
         };
-        let (width, margins) = (ui.available_width(), 2.0 * theme::M);
-        let height = ((width - margins) * A4 + margins).min(ui.available_height().max(300.0));
+        if form.kind != ReportKind::Page {
+            draw_pager(ui, &mut self.index, picture.map_or(1, |it| it.pages));
+        }
+        let is_slide = form.kind == ReportKind::Slides;
+        let aspect = if is_slide { SLIDE } else { A4 };
+        let width = ui.available_width();
+        let margins = 2.0 * theme::M;
+        let height = ((width - margins) * aspect + margins).min(ui.available_height().max(300.0));
         let (rect, response) = ui.allocate_exact_size(vec2(width, height), Sense::hover());
-        let sheet =
-            egui::Rect::from_center_size(rect.center(), vec2(1.0 / A4, 1.0) * (height - margins));
+        let sheet = egui::Rect::from_center_size(
+            rect.center(),
+            vec2(1.0 / aspect, 1.0) * (height - margins),
+        );
         ui.painter().rect_filled(rect, theme::CORNER_CARD, theme::colors(ui).well);
         ui.painter().rect_filled(sheet, 0.0, Color32::WHITE);
         if let Some(it) = picture {
@@ -59,16 +77,59 @@ impl PagePreview {
         }
         let name = picture.map_or(tr!("report-preview-waiting"), |it| &it.text);
         response.widget_info(|| WidgetInfo::labeled(Role::Image, true, name));
+        let profile = input.data_dir.as_deref().filter(|_| form.uses_profile);
+        if is_slide
+            && (form.slide_template.is_some()
+                || profile.is_some_and(|it| ProfileFile::Template.find(it).is_some()))
+        {
+            text::small(ui, tr!("report-preview-design"));
+        }
+    }
+
+    fn request_picture(&mut self, ctx: &Context, input: &ReportInput, form: &ReportForm) {
+        // Neither the format nor the template changes the picture.
+        let form = ReportForm { format: ReportFormat::Pdf, slide_template: None, ..form.clone() };
+        let index = self.index;
+        let input = input.clone();
+        let own_ctx = ctx.clone();
+        let key = (input.clone(), form.clone(), index);
+        self.picture.update(ctx, key, move || draw_page(&own_ctx, input, &form, index));
     }
 }
 
-fn draw_page(ctx: &Context, input: ReportInput, form: &ReportForm) -> Result<Picture, String> {
+/// Draws the buttons that turn the pages. The first page follows the last.
+fn draw_pager(ui: &mut Ui, index: &mut usize, pages: usize) {
+    let last = pages.saturating_sub(1);
+    *index = last.min(*index);
+    ui.horizontal(|ui| {
+        if Button::ghost(tr!("report-preview-previous")).ui(ui).clicked() {
+            *index = index.checked_sub(1).unwrap_or(last);
+        }
+        if Button::ghost(tr!("report-preview-next")).ui(ui).clicked() {
+            *index = if *index < last { *index + 1 } else { 0 };
+        }
+        if pages > 1 {
+            text::muted(ui, &tr!("results-of", n = *index + 1, of = pages));
+        }
+    });
+}
+
+fn draw_page(
+    ctx: &Context,
+    input: ReportInput,
+    form: &ReportForm,
+    index: usize,
+) -> Result<Picture, String> {
     let (page, text) =
-        input.into_case(form).draw_preview().map_err(|err| case_advice(err).headline)?;
+        input.into_case(form).draw_preview(index).map_err(|err| case_advice(err).headline)?;
     let image = ColorImage::from_rgba_premultiplied(
         [page.width as usize, page.height as usize],
         &page.pixels,
     );
     // Not translated: the name of a texture.
-    Ok(Picture { texture: ctx.load_texture("page", image, TextureOptions::LINEAR), text })
+    Ok(Picture {
+        texture: ctx.load_texture("page", image, TextureOptions::LINEAR),
+        text,
+        pages: page.pages,
+    })
 }
