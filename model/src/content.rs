@@ -2,10 +2,12 @@
 
 pub mod action;
 pub mod agreement;
+pub mod check;
 pub mod edit;
+pub mod finding;
 pub mod free_text;
-pub mod patch;
+pub mod last_ratings;
 pub mod retrospect;
 pub mod signed_copy;
-pub mod splice;
+pub(crate) mod splice;
 pub mod summary;

@@ -315,6 +315,7 @@ pub fn migrate_answers(
     let mut next = ScoringInputs { answers, agreed, assigned, ..inputs.clone() };
     next.checks.clear();
     next.signed_ratings.clear();
+    next.kept_ratings.clear();
     next.conflicts.clear();
     next.targets.clear();
     let mut migrator = AnswerMigrator { after, next, skipped_answers: Vec::new() };

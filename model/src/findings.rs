@@ -1,14 +1,13 @@
-//! The work of a facilitator: checks, findings and the summary, and carrying them into the next review. The resulting
-//! list is in [`snapshot::findings`](crate::snapshot::findings).
+//! The work of a facilitator: checks, findings, and the texts of a report. The resulting list is in
+//! [`snapshot::findings`](crate::snapshot::findings).
 
-mod carry_over;
+mod change;
 mod check;
 pub(crate) mod judge;
 
+pub(crate) use self::change::prepare_follow_up;
 pub use self::{
+    change::{ChangeFinding, DeleteFinding},
     check::{RecordCheck, WithdrawCheck},
-    judge::{
-        ChangeFindings, FindingChange, HideJudgement, MAX_JUDGEMENT_TEXT, PickQuotation,
-        WriteJudgement,
-    },
+    judge::{HideJudgement, MAX_JUDGEMENT_TEXT, PickQuotation, WriteJudgement},
 };

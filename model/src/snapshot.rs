@@ -8,7 +8,6 @@
 mod agreement_basis;
 pub mod amendments;
 pub mod basis;
-mod carried;
 pub mod checks;
 pub mod compatibility;
 pub mod conflict;
@@ -18,10 +17,12 @@ pub mod decisions;
 pub mod drafts;
 pub mod findings;
 pub mod fixed_names;
+mod format_3;
 pub mod marked_devices;
 pub mod naming;
 pub mod participation;
 pub mod progress;
+pub mod rating;
 pub mod signed_result;
 pub mod signing;
 pub mod snapshot_diff;
@@ -342,6 +343,9 @@ pub struct ReviewContent {
     pub withdrawn_on: BTreeSet<DeviceId>,
     /// Shared decisions.
     pub dossier: DossierView,
+    pub earlier: Arc<rating::EarlierJudgement>,
+    /// The plan as it was signed. Only a review that was computed for its signature has it.
+    pub signed_plan: Option<Arc<ActionPlan>>,
     /// The result of the answers that this device can read; `None` without the framework pack, or if the review needs a
     /// newer program. A finished review has the [signed one](signed_result), once all that it pins is here.
     pub result: Option<Arc<ReviewOutcome>>,

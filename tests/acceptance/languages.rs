@@ -107,6 +107,8 @@ const INVISIBLE: &[&str] = &[
     "tracing::debug!",
     "tracing::info!",
     "tracing::warn!",
+    "keyed",
+    "wide_row",
 ];
 
 fn root() -> PathBuf {

@@ -1,6 +1,6 @@
 //! The result of a review, its signatures and its reports.
 
-mod brief;
+pub(crate) mod brief;
 mod closed_reviews;
 mod consistency;
 mod crosswalks;

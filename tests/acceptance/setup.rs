@@ -4,7 +4,7 @@ mod clients;
 mod continuation;
 mod diagnostics;
 mod framework_imports;
-mod framework_versions;
+pub(crate) mod framework_versions;
 pub(crate) mod frameworks;
 mod portable;
 mod separate_workspaces;

@@ -430,12 +430,12 @@ def pinned_entries(edits, heads):
 
 def signed_copies(history, edits):
     """Yields the figures that each finish covers; none for one of format 3."""
-    finishes = {op.hex(): it for op, it in history.items() if it.name == "Finish"}
-    for finish in finishes.values():
+    reviews = [op[:16].hex() for op, it in history.items() if it.name == "OpenReview"]
+    for finish in [it for it in history.values() if it.name == "Finish"]:
         review, (pins, _inputs, _result, tier), *_ = finish.fields
         entries = pinned_entries(edits, Postcard(pins).value(PINS)[-1])
         if header := json.loads(entries.get(f'{{"copy":"{review.hex()}"}}', "null")):
-            require(header["builds_on"] in [None, *finishes], "a copy builds on no finish")
+            require(header["builds_on"] in [None, *reviews], "a copy builds on no review")
             nodes = {}
             for number in range(header["parts"]):
                 nodes |= json.loads(entries[f'{{"copy-part":["{review.hex()}",{number}]}}'])

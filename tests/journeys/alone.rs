@@ -1,6 +1,6 @@
 //! A head of security with a quarter of an hour: from the first start to a result for the board.
 
-use super::{User, assert_no_warnings};
+use super::{User, assert_no_warnings, board};
 
 #[test]
 fn a_person_alone_gets_a_result_for_the_board() {
@@ -45,6 +45,29 @@ fn a_person_alone_gets_a_result_for_the_board() {
     let code = muster_report::IssuerCode::of(synced.workspace.device);
     muster_report::signed_file::check_report(&bytes, Some(code)).unwrap();
     assert!(bytes.starts_with(b"%PDF"));
+    assert_no_warnings();
+}
+
+#[test]
+fn the_blue_buttons_lead_to_a_summary_and_slides_with_a_fix_for_each_finding() {
+    for level in [1, 2] {
+        let home = tempfile::tempdir().unwrap();
+        let mut mara = User::start(home.path());
+        mara.follow_blue(&["Find out: 16 questions, about 20 minutes"]);
+        mara.answer_all(level);
+        mara.take_clicks();
+        mara.follow_blue(&["See the result", "Finish review"]);
+        mara.give_names();
+        mara.follow_blue(&["Sign and finish", "Share"]);
+        let page = board::read_page(&mut mara);
+        mara.save("Save the page");
+        // Signing takes two of them.
+        assert_eq!(mara.take_clicks(), 6);
+        mara.click("Slides");
+        let slides = board::read_slides(&mara.save("Save the slides"));
+        board::assert_advises(&page, &mara.plan());
+        board::assert_advises(&slides, &mara.plan());
+    }
     assert_no_warnings();
 }
 

@@ -5,10 +5,11 @@ use std::path::{Path, PathBuf};
 
 use muster_core::collect::interview::EarlierRating;
 
-use super::{User, assert_no_warnings};
+use super::{User, assert_no_warnings, board};
 
 const PEOPLE: [&str; 8] = ["Ana", "Ben", "Cleo", "Dev", "Eli", "Fay", "Gus", "Hal"];
 const SUMMARY: &str = "Fund a night watch before the winter.";
+const RETEST: &str = "All five named the same owner";
 const NOTE: &str = "The director never listens";
 
 /// Writes last year's table as another tool would: a title, its own headings, and a scale from 0.
@@ -62,6 +63,42 @@ fn save_report(mara: &mut User) -> String {
     std::fs::read_to_string(mara.save("Save the report")).unwrap()
 }
 
+/// Repeats her failed test between two reviews. That fixes its finding alone, and leaves the signed rating.
+/// Returns the board summary of that day.
+fn retest(mara: &mut User) -> String {
+    let before = mara.plan();
+    let signed = mara.workspace().current_review().unwrap().result.clone();
+    let title = &before.findings.iter().find(|it| it.needs_retest).unwrap().finding.title;
+    mara.click_each(&["Plan", &format!("Fixed: {title}"), "Level 3, Defined"]);
+    mara.type_into("What you saw", RETEST);
+    mara.follow_blue(&["Fixed", "Share"]);
+    let page = board::read_page(mara);
+    let (_, fixed) = page.split_once("Fixed").unwrap();
+    board::assert_says(fixed, &[RETEST]);
+    assert_eq!(mara.plan().open_findings(), before.open_findings() - 1);
+    assert!(mara.workspace().current_review().unwrap().result == signed);
+    page
+}
+
+/// Holds the next review, in which all claim level 4. The retest outranks that, and the old summary is gone.
+fn review_again(mut mara: User) {
+    mara.click_each(&["Start the review: Next security review", "Start review"]);
+    for name in PEOPLE {
+        mara.click(&format!("Interview {name}"));
+        mara.answer_all(4);
+        mara.click("Finish the interview");
+    }
+    mara.click_each(&["End collecting", "End now", "Finish review", "Sign and finish", "Share"]);
+    let page = board::read_page(&mut mara);
+    board::assert_says(
+        &page,
+        &["The gate stands open at night", "We checked 1 before this review"],
+    );
+    assert!(!page.contains(SUMMARY), "{page}");
+    let review = mara.workspace().current_review().unwrap();
+    assert_eq!(review.check_of(&"leadership.ownership".parse().unwrap()).unwrap().seen, RETEST);
+}
+
 #[test]
 fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     let home = tempfile::tempdir().unwrap();
@@ -82,21 +119,17 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.click("Write a summary");
     mara.replace_text(SUMMARY);
     mara.click("Save");
-    mara.click("Add a finding");
-    mara.replace_text("A finding of another client");
-    mara.click("Save");
+    mara.enter("Add a finding", "A finding of another client");
     mara.sees("A finding of another client");
     mara.window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::Z);
     mara.wait("the undo", |it| !crate::shows_text(it, "A finding of another client"));
-    mara.click("Add a finding");
-    mara.replace_text("The gate stands open at night");
-    mara.click("Save");
+    mara.enter("Add a finding", "The gate stands open at night");
     mara.click("Finish review");
     mara.click("Sign and finish");
     mara.sees("Start the next review");
     let report = save_report(&mut mara);
     let clicks = mara.take_clicks();
-    assert!(clicks <= 46, "{clicks} clicks");
+    assert!(clicks <= 43, "{clicks} clicks");
     for text in
         [SUMMARY, "The gate stands open at night", "Early-Stage", "Northwind", "Hal", "2020 H1"]
     {
@@ -118,7 +151,15 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.click("Open Northwind");
     // The page has the day on which it is saved.
     let rating = |it: &str| it.split_once("## Findings").unwrap().1.to_owned();
-    assert!(rating(&save_report(&mut mara)) == rating(&report), "the signed report has changed");
+    assert!(
+        rating(&save_report(&mut mara)) == rating(&report),
+        "time alone has changed the report"
+    );
+    mara.click("Done");
+    let page = retest(&mut mara);
+    review_again(mara.return_after(7));
+    // Stock advice makes room for her own finding.
+    board::assert_says(&page, &["The gate stands open at night"]);
     assert_no_warnings();
 }
 

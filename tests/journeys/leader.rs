@@ -6,7 +6,7 @@ use std::fs;
 use muster_sync::node::workspace_folder;
 use tempfile::TempDir;
 
-use super::{User, assert_no_warnings, team::Team};
+use super::{User, assert_no_warnings, board, team::Team};
 
 pub(super) const BY_MAIL: [&str; 5] = ["Ida", "Omar", "Sue", "Tom", "Uma"];
 
@@ -98,6 +98,24 @@ fn invite_ben(mara: &mut User) -> String {
     invitation
 }
 
+/// Finishes the second review, in which the ratings of all five findings have recovered.
+fn finish_with_fixes(mara: &mut User) {
+    assert_eq!(mara.plan().count_findings(), "5 open");
+    mara.follow_blue(&["Finish review"]);
+    mara.sees("Rated well enough now. Mark as fixed:");
+    mara.follow_blue(&["Sign and finish", "Share"]);
+    assert_eq!(mara.plan().count_findings(), "0 open · 5 fixed");
+    let page = board::read_page(mara);
+    mara.click("Slides");
+    for text in [page, board::read_slides(&mara.save("Save the slides"))] {
+        let (_, fixed) = text.split_once("Fixed").unwrap();
+        for row in mara.plan().findings {
+            board::assert_says(fixed, &[&row.finding.title]);
+        }
+    }
+    mara.click("Done");
+}
+
 #[test]
 fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     let team = Team::online();
@@ -123,17 +141,12 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.click("Add 5 people");
     mara.click("Ask 5 people");
     let (mut mara, earlier) = collect(&team, mara, 2);
-    mara.click("Finish review");
-    mara.type_into("Decision requested", "Fund the night watch");
-    mara.click("Sign and finish");
-    mara.sees("Start the next review");
-    mara.click_each(&["Add to plan: Second factor and access rights", "Plan", "Share", "Slides"]);
-    let mut slides =
-        zip::ZipArchive::new(fs::File::open(mara.save("Save the slides")).unwrap()).unwrap();
-    for (number, text) in [(4, "One action is planned"), (5, "Fund the night watch")] {
-        let slide = slides.by_name(&format!("ppt/slides/slide{number}.xml")).unwrap();
-        assert!(std::io::read_to_string(slide).unwrap().contains(text), "{text}");
-    }
+    mara.follow_blue(&["Finish review", "Sign and finish", "Share"]);
+    let page = board::read_page(&mut mara);
+    mara.click("Slides");
+    let slides = board::read_slides(&mara.save("Save the slides"));
+    board::assert_advises(&page, &mara.plan());
+    board::assert_advises(&slides, &mara.plan());
     mara.click("Done");
     let signed = mara.workspace().current_review().unwrap().as_of;
 
@@ -157,11 +170,11 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 48);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 46);
+    finish_with_fixes(&mut mara);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
-    // A part of the rise comes from a decision, so Home doesn't say “Up from”.
-    mara.sees("Was Early-Stage · +1.0");
+    mara.sees("Up from Early-Stage · +1.0");
     mara.sees("Nothing is due for you.");
     assert_no_warnings();
 }

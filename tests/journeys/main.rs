@@ -8,6 +8,7 @@
 
 mod alone;
 mod background;
+mod board;
 mod by_email;
 mod company_emails;
 mod consultant;
@@ -25,6 +26,7 @@ mod several_clients;
 mod team;
 mod three_cities;
 mod three_months_later;
+mod ticks;
 mod user;
 mod wrong_person;
 

@@ -2,7 +2,6 @@
 
 use std::{fs, path::Path};
 
-use egui::Key;
 use muster_scoring::answer::judgement::JudgementKey;
 
 use super::User;
@@ -25,13 +24,6 @@ fn save_report(mara: &mut User) -> (String, String) {
     mara.click_each(&["Report", "Options", "Markdown"]);
     let file = mara.save("Save the report");
     (file.file_name().unwrap().to_str().unwrap().to_owned(), fs::read_to_string(file).unwrap())
-}
-
-fn enter(mara: &mut User, cell: &str, text: &str) {
-    mara.click(cell);
-    mara.replace_text(text);
-    mara.window.key_press(Key::Enter);
-    mara.window.run_ok();
 }
 
 #[test]
@@ -116,10 +108,11 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = finish_first_client(home.path());
     mara.click("Plan");
-    enter(&mut mara, "Add an action to “Second factor and access rights”", "Lock the gate");
-    enter(&mut mara, "Due: Lock the gate", "in 2 weeks");
+    mara.click("Details of “Second factor and access rights”");
+    mara.enter("Add an action to “Second factor and access rights”", "Lock the gate");
+    mara.enter("Due: Lock the gate", "in 2 weeks");
     mara.click_each(&["Add a routine", "Send a test emergency message"]);
-    enter(&mut mara, "Due: Send a test emergency message", "in 3 weeks");
+    mara.enter("Due: Send a test emergency message", "in 3 weeks");
     mara.click("Home");
     mara.sees("Nothing is due for you.");
     let calendar = fs::read_to_string(mara.save("Add the dates to my calendar")).unwrap();

@@ -3,10 +3,10 @@
 use std::{fs, path::Path};
 
 use muster_base::time::Date;
-use muster_core::plan::PlanView;
+use muster_core::text::day::format_near_day;
 use muster_system::local_time;
 
-use super::{User, assert_no_warnings};
+use super::{User, assert_no_warnings, board};
 
 /// Title and owner of each action, and the days from the review to its due date.
 const ACTIONS: [(&str, &str, i64); 7] = [
@@ -24,14 +24,9 @@ fn in_days(days: i64) -> Date {
     Date::of_days(local_time::today().days_since_epoch() + days)
 }
 
-fn plan(mara: &User) -> PlanView {
-    let workspace = mara.workspace();
-    PlanView::new(workspace, workspace.current_review().unwrap(), local_time::today())
-}
-
 fn import_actions(mara: &mut User, list: &Path) {
     mara.drop_file(list);
-    // Until the file is read, Plan's own button for importing is on the screen.
+
     mara.sees("What is in this table?");
     mara.click("Import");
 }
@@ -64,6 +59,63 @@ fn write_drafts(mara: &mut User) {
     mara.click("In the browser");
 }
 
+/// Gives each suggested fix an owner, the date `due` and a cost, and signs. Returns the titles of the fixes.
+fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
+    mara.click("Find out: 16 questions, about 20 minutes");
+    mara.answer_all(2);
+    mara.click("See the result");
+    mara.sees("5 open");
+    let fixes: Vec<_> = mara.plan().findings.into_iter().map(|it| it.finding.fix).collect();
+    for (fix, owner) in fixes.iter().zip(OWNERS) {
+        mara.click(&format!("Owner: {fix}"));
+        mara.enter("Someone else", owner);
+        mara.enter(&format!("Due: {fix}"), &due.to_string());
+        mara.enter(&format!("Cost: {fix}"), "€1,000");
+    }
+    mara.click("Finish review");
+    mara.give_names();
+    mara.type_into("Decision requested", "Fund the night watch");
+    mara.click("Sign and finish");
+    mara.follow_blue(&["Share"]);
+    board::assert_says(&board::read_page(mara), &["Fund the night watch", "Total €5,000"]);
+    mara.take_clicks();
+    fixes
+}
+
+#[test]
+fn the_board_sees_the_fixes_the_delay_and_the_overrun() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    let first_due = in_days(80);
+    let fixes = plan_the_fixes(&mut mara, first_due);
+    let titles: Vec<_> = mara.plan().findings.into_iter().map(|it| it.finding.title).collect();
+
+    let mut mara = mara.return_after(91);
+    mara.click("Plan");
+    for title in &titles[..2] {
+        mara.click(&format!("Fixed: {title}"));
+    }
+    mara.enter(&format!("Due: {}", fixes[2]), "in 6 weeks");
+    mara.enter(&format!("Cost: {}", fixes[3]), "€4,000");
+    let delay = format!("was {}", format_near_day(first_due, local_time::today()));
+    let changes = [delay.as_str(), "overdue", "was €1,000", "€8,000", "was €5,000"];
+    mara.sees("3 open · 2 fixed");
+    board::assert_says(&mara.read(), &changes);
+    mara.follow_blue(&["Share"]);
+    let page = board::read_page(&mut mara);
+    mara.save("Save the page");
+    assert_eq!(mara.take_clicks(), 8);
+
+    mara.click("Slides");
+    for text in [page, board::read_slides(&mara.save("Save the slides"))] {
+        board::assert_says(&text, &changes);
+
+        let (_, rest) = text.split_once("Fixed").unwrap();
+        board::assert_says(rest, &[&titles[0], &titles[1]]);
+    }
+    assert_no_warnings();
+}
+
 #[test]
 fn five_owners_reply_and_the_board_gets_a_true_page() {
     let home = tempfile::tempdir().unwrap();
@@ -72,10 +124,10 @@ fn five_owners_reply_and_the_board_gets_a_true_page() {
     for name in OWNERS {
         assert!(mara.copy(&format!("Copy the text for {name}")).contains("in your own words"));
     }
-    assert!(plan(&mara).actions().all(|it| it.asked.is_none()));
+    assert!(mara.plan().actions().all(|it| it.asked.is_none()));
     mara.click("I have sent these 5 emails");
     mara.sees("Share");
-    assert!(plan(&mara).actions().all(|it| it.asked.is_some()));
+    assert!(mara.plan().actions().all(|it| it.asked.is_some()));
 
     let mut mara = mara.return_after(3);
     mara.click("Plan");
@@ -83,10 +135,10 @@ fn five_owners_reply_and_the_board_gets_a_true_page() {
     {
         mara.click(&format!("Done: {title}"));
     }
-    mara.sees("1 overdue");
+    mara.sees("overdue");
     mara.click("Share");
     mara.save("Save the page");
-    let counts = plan(&mara).counts();
+    let counts = mara.plan().counts();
     assert_eq!((counts.done, counts.overdue, counts.not_yet_due), (3, 1, 3));
     let clicks = mara.take_clicks() - OWNERS.len();
     assert!(clicks <= 10, "{clicks} clicks besides sending");
@@ -101,10 +153,10 @@ fn a_pasted_status_reply_changes_nothing() {
     let request = mara.copy("Email to Tom");
     mara.click("I have sent only the ticked email");
     mara.sees("Share");
-    assert!(plan(&mara).actions().all(|it| it.asked.is_some() == (it.owner_name == "Tom")));
+    assert!(mara.plan().actions().all(|it| it.asked.is_some() == (it.owner_name == "Tom")));
     mara.paste(&format!("Done\n\n{request}"));
     mara.sees("doesn't read status replies");
-    assert_eq!(plan(&mara).counts().done, 0);
+    assert_eq!(mara.plan().counts().done, 0);
 }
 
 #[test]
@@ -123,7 +175,7 @@ fn an_action_that_was_planned_after_signing_counts_as_postponed_too() {
     }
     mara.click("Share");
     mara.sees("and 5 more in the report, 5 delayed");
-    assert_eq!(plan(&mara).actions().filter_map(|it| it.first_due).collect::<Vec<_>>(), dates[..1]);
+    assert_eq!(mara.plan().actions().filter_map(|it| it.first_due).collect::<Vec<_>>(), dates[..1]);
 }
 
 #[test]
@@ -141,11 +193,11 @@ fn pasted_cells_point_to_the_import_which_reads_them_as_they_were_meant() {
     fs::write(&list, table).unwrap();
     import_actions(&mut mara, &list);
     mara.sees("Actions imported");
-    mara.sees("2 actions");
-    let plan = plan(&mara);
+    mara.sees("Done: Vet drivers");
+    let plan = mara.plan();
     let done = plan.actions().find(|it| !it.is_open()).unwrap();
     assert_eq!((done.due, &done.cost), (Date::new(2020, 3, 1), &"8000 GBP".parse().ok()));
-    assert_eq!(done.describe_state(plan.day), "Done");
+    assert_eq!(done.describe_state(), "Done");
 }
 
 #[test]

@@ -14,9 +14,10 @@ use egui_kittest::{
     Harness, Node,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_core::text::labels;
+use muster_core::{plan::PlanView, text::labels};
 use muster_model::snapshot::Workspace;
 use muster_sync::node::clock;
+use muster_system::local_time;
 use muster_window::{app::App, command::Effect, files, theme};
 use muster_window_tests::{MAX_POLLS, POLL_INTERVAL};
 
@@ -141,6 +142,24 @@ impl User {
         ]);
         self.window.step();
         self.clicks += 1;
+    }
+
+    /// Clicks each button, which must be the blue one.
+    pub(super) fn follow_blue(&mut self, names: &[&str]) {
+        let colors = theme::ThemeColors::new(self.window.ctx.theme(), theme::Contrast::default());
+        for name in names {
+            self.wait(name, |it| find_control(it, name).is_some());
+            let center = find_control(&self.window, name).unwrap().rect().center();
+            let is_blue = |shape: &Shape| {
+                let Shape::Rect(it) = shape else { return false };
+                it.rect.contains(center) && [colors.accent, colors.accent_hover].contains(&it.fill)
+            };
+            assert!(
+                self.window.output().shapes.iter().any(|it| is_blue(&it.shape)),
+                "“{name}” isn't blue"
+            );
+            self.click(name);
+        }
     }
 
     pub(super) fn click_each(&mut self, names: &[&str]) {
@@ -272,6 +291,14 @@ impl User {
         self.window.run_ok();
     }
 
+    /// Clicks a cell, or a link that adds a row, types `text` and presses Enter.
+    pub(super) fn enter(&mut self, cell: &str, text: &str) {
+        self.click(cell);
+        self.replace_text(text);
+        self.window.key_press(Key::Enter);
+        self.wait("an idle window", |_| true);
+    }
+
     /// Fills in the two names that Muster asks for once.
     pub(super) fn give_names(&mut self) {
         self.type_into("Organisation", "Northwind");
@@ -323,6 +350,12 @@ impl User {
     pub(super) fn workspace(&self) -> &Workspace {
         let app = self.window.state();
         app.state().workspace(app.node_state()).unwrap()
+    }
+
+    /// Returns today's plan.
+    pub(super) fn plan(&self) -> PlanView {
+        let workspace = self.workspace();
+        PlanView::new(workspace, workspace.current_review().unwrap(), local_time::today())
     }
 
     /// Returns the tier of the current review.

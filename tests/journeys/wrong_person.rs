@@ -85,9 +85,9 @@ fn the_answers_of_a_wrong_person_are_taken_out_with_the_removal_or_after_it() {
     mara.click("View result");
     mara.sees("2.0");
 
-    for control in ["Plan", "Add an action", "Owner"] {
-        mara.click(control);
-    }
+    mara.click("Plan");
+    mara.enter("Add an action", "Lock the gate");
+    mara.click("Owner: Lock the gate");
     mara.wait("the owners", |it| shows(it, "Ida"));
     assert!(!shows(&mara.window, "Tom (removed)"));
 }

@@ -43,12 +43,16 @@ pub(crate) fn check_copy(world: &mut World, now: Timestamp) {
 }
 
 /// Returns the parts of a review that a copy has to keep, without ids.
-fn describe(workspace: &Workspace, review: &Review) -> [String; 5] {
+fn describe(workspace: &Workspace, review: &Review) -> [String; 6] {
     let name = |it: MemberId| &workspace.members[&it].name;
     let trend = workspace.current_retrospect(review).map(|it| (it.older, it.previous, it.causes));
     let findings = Brief::new(workspace, review).map(|it| it.findings).into_iter().flatten();
     let findings: Vec<_> =
         findings.map(|it| (it.number, it.title, it.severity, it.state)).collect();
+    let checks = workspace
+        .latest_checks(review.assessment)
+        .into_iter()
+        .map(|(id, it)| (id, it.check.level, it.check.date, it.check.seen));
     let decisions = review.dossier.agreed.iter().map(|(id, all)| {
         let (agreed, by, at) = &all[0];
         (id, &agreed.value, by.map(name), at, review.changed_since_agreement(id, agreed).len())
@@ -64,5 +68,6 @@ fn describe(workspace: &Workspace, review: &Review) -> [String; 5] {
         format!("{findings:?}"),
         format!("{:?}", decisions.collect::<Vec<_>>()),
         format!("{actions:?}"),
+        format!("{:?}", checks.collect::<Vec<_>>()),
     ]
 }

@@ -1,18 +1,20 @@
-//! A consultant's 18 months at a cold-storage company: last year's workbook, three reviews, a correction, and the pages
-//! in between. The critical repair slips three times and grows dearer, and every later page has to say so.
+//! A consultant's 18 months at a cold-storage company: last year's workbook, three reviews, a day of retests, a
+//! correction, and the pages in between. The critical repair slips three times and grows dearer, and every later page has
+//! to say so.
 //!
-//! `MUSTER_PAGES` names a folder for the seven pages.
+//! `MUSTER_PAGES` names a folder for the pages.
 
 mod consultant;
 
 use muster_model::{
-    content::action::{ActionEntry, ActionState},
+    content::{
+        action::ActionEntry,
+        finding::FindingState::{Accepted, Fixed, Open},
+    },
     review::CorrectReview,
 };
-use muster_report::ReportKind;
 use muster_scoring::answer::judgement::{
     CheckMethod::{Document, Tested},
-    FindingStatus,
     Severity::{Critical, High},
 };
 
@@ -43,6 +45,7 @@ fn every_page_of_eighteen_months_shows_the_delay_and_the_overrun() {
     nora.import(WORKBOOK, "2026-03-10");
     first_review(&mut nora);
     first_plan(&mut nora);
+    day_of_retests(&mut nora);
     second_review(&mut nora);
     correction_and_autumn(&mut nora);
     third_review(&mut nora);
@@ -107,45 +110,76 @@ fn first_plan(nora: &mut Consultant) {
     nora.ask_for("Release £160,000 for this year's seven actions.");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
     nora.assert_page(&["Five dimensions", "Early-Stage", "£160,000", "£64,000"]);
+}
 
+/// One retest passes, one fails, and a further test finds a new fault. The rating stays that of January.
+fn day_of_retests(nora: &mut Consultant) {
     nora.go_to("2027-04-19");
     nora.mark_done(&["backup", "phone lists"]);
     nora.postpone(ACCOUNTS, "2027-06-30");
     nora.complete_routine("message", 72);
     nora.ask_for("");
     nora.assert_state("2.271", "P4 P6 S6 T3 T5 T7 T8", (0, 7));
-    nora.assert_page(&[
-        "From the January review: The depots",
-        "January: 2.2 of 5",
-        "was March",
-        "72",
-    ]);
     assert!(nora.evidence("The stock system").starts_with("Observed earlier: "));
     assert!(nora.evidence("Visitors").starts_with("The cooling controls"));
+
+    nora.retest("P4", Fixed, 3, "A gas alarm at night reached 38 of 41 workers.");
+    nora.retest("T5", Open, 2, "The new backup took 30 hours to restore.");
+    assert!(nora.action("backup").is_overdue(), "the failed retest reopens the work");
+    nora.postpone("backup", "2027-06-30");
+    nora.change("backup", ActionEntry::Cost(pounds(45_000)));
+    nora.check("T6", 1, Tested, "The depot servers have had no update for a year.");
+    assert!(nora.finding("T6").finding.is_proposed);
+    assert_eq!(nora.view().total().describe(), "at least £167,000, was £160,000");
+    nora.plan("T6", "Update the servers", ["Tom", "2027-05-31"], 5_000);
+
+    nora.assert_state("2.271", "P6 S6 T3 T5 T6 T7 T8", (1, 8));
+    nora.assert_page(&[
+        "In January: The depots",
+        "January: 2.2 of 5",
+        "was 31 March",
+        "38 of 41",
+        "30 hours",
+    ]);
+    let files = nora.files();
+    for text in [files.page, files.report, files.slides, files.record.to_string()] {
+        assert!(
+            text.contains("£172,000, was £165,000") && text.contains("Fixed since January: 1 of 8"),
+            "{text}"
+        );
+    }
 }
 
 fn second_review(nora: &mut Consultant) {
     nora.go_to("2027-07-05");
-    nora.mark_done(&["rota", "incident plan"]);
+    nora.mark_done(&["rota", "incident plan", "backup", "servers"]);
     nora.postpone(ACCOUNTS, "2027-09-30");
     nora.postpone(NETWORK, "2027-11-30");
     nora.complete_routine("Restore", 9);
 
     nora.go_to("2027-07-19");
     nora.collect(&TEAM, BY_JULY);
-    // These checks resolve their findings, whoever worded them.
     nora.check("T5", 4, Tested, "The stock system was back after nine hours.");
-    nora.check("P4", 3, Tested, "A gas alarm at night reached 38 of 41 workers.");
+    nora.check("T6", 3, Tested, "All servers were up to date.");
     nora.check("P6", 3, Document, "The incident plan now includes gas, ransomware and blackouts.");
-    // The summary stays on the page: this fix is in a later month than the rating, but comes before the signature.
+    assert_eq!(nora.view().open_findings(), 7, "a passed check closes nothing");
     nora.go_to("2027-08-02");
-    nora.settle("S6", FindingStatus::Resolved, "");
+    nora.tick_recovered("P6 S6 T5 T6");
     nora.change(NETWORK, ActionEntry::Cost(pounds(91_000)));
     nora.ask_for("Release another £27,000 to isolate the cooling controls.");
     nora.finish("Alarms and recovery work now. The cooling is no safer than in January.");
-    nora.assert_state("2.561", "T3 T7 T8", (4, 7));
-    assert_slip(nora, &["improved", "controls answered on", "November", "4 of 7", "£27,000"]);
-    nora.assert_page(&["Alarms and recovery work now"]);
+    nora.assert_state("2.539", "T3 T7 T8", (5, 8));
+    assert_slip(
+        nora,
+        &[
+            "improved",
+            "controls answered on",
+            "November",
+            "5 of 8",
+            "£27,000",
+            "Alarms and recovery work now",
+        ],
+    );
 }
 
 fn correction_and_autumn(nora: &mut Consultant) {
@@ -157,7 +191,7 @@ fn correction_and_autumn(nora: &mut Consultant) {
     });
     nora.check("T5", 3, Tested, "The stock system was back after nine hours, except for customs.");
     nora.finish("Alarms and recovery work now. The cooling is no safer than in January.");
-    nora.assert_state("2.541", "T3 T7 T8", (4, 7));
+    nora.assert_state("2.519", "T3 T7 T8", (5, 8));
     assert_slip(nora, &["orrected", "except for customs"]);
 
     nora.go_to("2027-10-18");
@@ -165,7 +199,7 @@ fn correction_and_autumn(nora: &mut Consultant) {
     nora.postpone(NETWORK, "2028-03-31");
     nora.complete_routine("message", 93);
     nora.ask_for("Close each depot for one weekend to isolate its cooling controls.");
-    nora.assert_state("2.541", "T3 T7 T8", (4, 7));
+    nora.assert_state("2.519", "T3 T7 T8", (5, 8));
     assert_slip(nora, &["March 2028", "overdue", "93", "one weekend"]);
 }
 
@@ -176,6 +210,7 @@ fn third_review(nora: &mut Consultant) {
     nora.collect(&[&TEAM[..5], &[NEW_HEAD_OF_IT]].concat(), &format!("{BY_JULY} {BY_JANUARY}"));
     nora.check("T3", 3, Tested, "With IT down, an alert reached every depot in four minutes.");
     nora.go_to("2028-01-27");
+    nora.tick_recovered("T3");
     let ravi = nora.owner("Ravi");
     nora.change(NETWORK, ravi.clone());
     nora.change(ACCOUNTS, ravi);
@@ -189,33 +224,34 @@ fn third_review(nora: &mut Consultant) {
     nora.plan("S7", DEPUTY, ["Paula", "2028-05-31"], 52_000);
     nora.ask_for("Release £52,000 for a deputy security manager.");
     nora.finish("Workers are far safer than last winter. The cooling can still be attacked.");
-    nora.assert_state("2.58", "S7 T7 T8", (5, 8));
-    assert_slip(nora, &["Early-Stage", "5 of 8", "£52,000"]);
+    nora.assert_state("2.58", "S7 T7 T8", (1, 4));
+    assert_slip(nora, &["Early-Stage", "1 of 4", "£52,000"]);
 
     nora.go_to("2028-06-26");
     nora.postpone(NETWORK, "2028-09-30");
     nora.mark_done(&[ACCOUNTS]);
-    nora.change(DEPUTY, ActionEntry::Status(ActionState::Dropped(day("2028-06-26"))));
-    nora.settle("S7", FindingStatus::RiskAccepted, "Hiring is frozen this year.");
+    nora.settle("S7", Accepted, "Hiring is frozen this year.");
     nora.ask_for("");
-    nora.assert_state("2.58", "T7 T8", (5, 8));
-    assert_slip(nora, &["September", "was May 2027", "5 of 8"]);
+    nora.assert_state("2.58", "T7 T8", (1, 4));
+    assert_slip(
+        nora,
+        &["September", "Accepted on 26 June: Hiring is frozen", "was 31 May 2027", "1 of 4"],
+    );
     let counts = nora.view().counts();
-    assert_eq!((counts.done, counts.dropped, counts.total()), (6, 1, 8));
+    assert_eq!((counts.done, counts.dropped, counts.total()), (2, 1, 4));
 }
 
-/// January's summary says that the cooling can be attacked, so it moves from the page to the report.
+/// January's summary says that the cooling can be attacked, so the page gives its month.
 fn late_repair(nora: &mut Consultant) {
     nora.go_to("2028-07-03");
-    nora.settle("T7", FindingStatus::Resolved, "");
-    nora.assert_page(&["marked as fixed on 3 July"]);
-    let has_summary = |kind| nora.markdown(kind).contains("can still be attacked");
-    assert!(!has_summary(ReportKind::Page) && has_summary(ReportKind::Report));
+    nora.retest("T7", Fixed, 3, "The cooling controls no longer answer on any Wi-Fi.");
+    nora.assert_state("2.58", "T8", (2, 4));
+    nora.assert_page(&["In January: Workers", "no longer answer", "£91,000, was £64,000"]);
 }
 
 #[track_caller]
 fn assert_slip(nora: &Consultant, phrases: &[&str]) {
     let repair = nora.action(NETWORK);
     assert_eq!((repair.first_due, repair.first_cost), (Some(day("2027-05-31")), pounds(64_000)));
-    nora.assert_page(&[&["was May", "£91,000", "was £64,000"], phrases].concat());
+    nora.assert_page(&[&["was 31 May", "£91,000", "was £64,000"], phrases].concat());
 }

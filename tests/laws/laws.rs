@@ -1,4 +1,4 @@
-//! The eight laws. The figures of single sentences, most of law 6, are recomputed in `statements`.
+//! The laws of a signed review. `statements` recomputes the figures of its sentences, and `list` has the laws of the plan.
 
 use std::{cmp::Ordering, collections::BTreeSet, sync::Arc};
 
@@ -7,13 +7,13 @@ use muster_base::{
     ids::{MemberId, NodeId},
 };
 use muster_core::result::{
-    brief::{Brief, EarlierSource, Statement, Trend},
+    brief::{Brief, EarlierSource, ObservationSource, Statement, Trend},
     comparison::{ComparedReview, ComparisonPage, ReviewPair},
 };
 use muster_model::{
     content::retrospect::{Cause, Causes},
     series::compare::Movement,
-    snapshot::{Workspace, findings::FindingState},
+    snapshot::Workspace,
 };
 
 use crate::{
@@ -22,18 +22,15 @@ use crate::{
     statements::number,
 };
 
-/// Holds all laws but the seventh against a review that has just been signed.
+/// Holds the laws against a review that has just been signed.
 pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&Round>) {
     let review = &workspace.reviews[&now.review];
+    ratings_are_those_of_the_ledger(workspace, now, "laws 1, 3 and 10");
     what_was_seen_outranks_claims(now);
+    too_few_answers_give_no_tier(now);
     if let Some(before) = before {
         nothing_changed_so_nothing_is_reported(now, before);
-        assert_eq!(
-            review.result.as_ref().unwrap().measures,
-            now.outcome.measures,
-            "law 1: judgement lasts"
-        );
-        findings_live_until_they_are_closed(now, before);
+        time_alone_raises_no_rating(now, before);
         let causes = &workspace.retrospect(review).unwrap().causes;
         a_change_has_its_cause(now, before, causes);
         only_progress_is_called_progress(now, before, causes);
@@ -43,6 +40,7 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
     the_page_does_not_contradict_itself(now);
     no_one_is_told_what_no_one_said(now);
     advice_is_that_of_the_level_reached(now);
+    a_finding_says_what_is_missing_and_what_to_do(now);
     reasons_name_the_tier_and_the_next_one(now);
     every_count_has_its_whole(now);
     no_deliverable_says_who_answered_what(workspace, now, before);
@@ -65,7 +63,7 @@ fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
         (
             it.answers,
             it.decisions,
-            it.checks,
+            it.latest_checks,
             it.evidence,
             it.baselines,
             it.left_out,
@@ -73,22 +71,27 @@ fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
             it.is_imported,
         )
     };
-    if entered(&now.ledger) != entered(&before.ledger) || !now.ledger.edited_findings.is_empty() {
+    if entered(&now.ledger) != entered(&before.ledger) {
         return;
     }
     let unaged = Ledger { day: before.ledger.day, ..now.ledger.clone() }.score();
     if (&unaged.questions, &unaged.tier) != (&now.outcome.questions, &now.outcome.tier) {
         return;
     }
-    let read = |it: &Brief| {
-        let findings = it.findings.iter().filter(|it| it.state != FindingState::Resolved);
-        let findings: Vec<_> = findings
-            .map(|it| (it.number, it.title.clone(), it.severity, it.state.is_open()))
-            .collect();
-        let scores: Vec<_> = it.scores.rows.iter().map(|it| it.values[0].clone()).collect();
-        (it.summary.clone(), scores, findings, it.strengths.clone())
-    };
-    assert_eq!(read(&now.brief), read(&before.brief), "law 1");
+    let scores =
+        |it: &Brief| it.scores.rows.iter().map(|it| it.values[0].clone()).collect::<Vec<_>>();
+    assert_eq!(scores(&now.brief), scores(&before.brief), "law 1");
+    // A finding that was fixed or deleted fails again if its rating is the same.
+    let mut proposed = now.ledger.proposals.values();
+    assert!(
+        proposed.all(|it| it.questions.iter().any(|id| now.ledger.closings.contains_key(id))),
+        "law 1: a new finding"
+    );
+    let states =
+        |it: &Brief| it.findings.iter().map(|it| (it.number, it.state)).collect::<Vec<_>>();
+    if states(&now.brief) == states(&before.brief) {
+        assert_eq!(now.brief.strengths, before.brief.strengths, "law 1");
+    }
     assert!(
         now.brief
             .change
@@ -103,41 +106,71 @@ fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
     );
 }
 
-fn findings_live_until_they_are_closed(now: &Round, before: &Round) {
-    let numbers: BTreeSet<usize> = now.brief.findings.iter().map(|it| it.number).collect();
-    assert_eq!(numbers.len(), now.brief.findings.len(), "law 1: a number is given twice");
-    let earlier = before
-        .brief
-        .findings
-        .iter()
-        .filter(|it| !before.ledger.is_imported && it.state != FindingState::Resolved);
+fn time_alone_raises_no_rating(now: &Round, before: &Round) {
+    let new = &now.ledger;
+    let old = &before.ledger;
+    for id in now.shared(before) {
+        let is_untouched = new.answers[id] == old.answers[id]
+            && new.decisions.get(id).is_none_or(|it| it.round < new.round)
+            && new.latest_checks.get(id) == old.latest_checks.get(id);
+        assert!(
+            !is_untouched || now.ratings[id] == before.ratings[id],
+            "law 1: {id} moved by itself"
+        );
+    }
+}
+
+/// The ledger rates without looking at any finding.
+pub(crate) fn ratings_are_those_of_the_ledger(workspace: &Workspace, round: &Round, law: &str) {
+    let result = workspace.reviews[&round.review].result.as_ref().unwrap();
+    for id in round.ledger.answers.keys() {
+        let [shown, noted] =
+            [&result.questions[id], &round.outcome.questions[id]].map(|it| (&it.value, it.option));
+        assert_eq!(shown, noted, "{law}: {id}");
+    }
     assert_eq!(
-        earlier.clone().count(),
-        now.brief.findings.iter().filter(|it| it.since.is_some()).count(),
-        "law 1"
+        (&result.measures, &result.tier),
+        (&round.outcome.measures, &round.outcome.tier),
+        "{law}"
     );
-    for old in earlier {
-        let new = now
-            .brief
-            .findings
-            .iter()
-            .find(|it| it.id == old.id)
-            .expect("law 1: a finding has vanished");
-        assert!(new.number == old.number && new.severity >= old.severity, "law 1: {old:?} {new:?}");
-        if new.state == FindingState::Resolved && !now.ledger.edited_findings.contains(&new.id) {
-            let id = &new.questions[0];
-            let is_checked = new
-                .questions
+}
+
+fn too_few_answers_give_no_tier(now: &Round) {
+    let counts = now.counts();
+    if now.ledger.framework.has_tier_headline() && 4 * counts.rated <= counts.asked() {
+        assert!(
+            matches!(now.brief.headline, Statement::NoResult(_)),
+            "law 6: {}",
+            now.brief.headline
+        );
+        assert!(
+            now.brief.change.is_empty() && now.brief.trend.last().unwrap().tier.is_none(),
+            "law 6"
+        );
+    }
+}
+
+fn a_finding_says_what_is_missing_and_what_to_do(now: &Round) {
+    let ledger = &now.ledger;
+    for finding in now.brief.open_findings() {
+        let Some(id) = finding.questions.first().filter(|it| now.falls_short(it)) else { continue };
+        let node = ledger.framework.node(id).unwrap();
+        let level = now.level(id).unwrap();
+        let option = &ledger.levels(id)[level].id;
+        let has_own_sentence = node.anchors.contains_key(option)
+            && ledger
+                .framework
+                .questions()
                 .iter()
-                .filter_map(|it| now.ledger.checks.get(it))
-                .any(|it| it.round == now.ledger.round);
-            let is_raised = same_people_moved(now, before, id, Ordering::Greater)
-                && !before.ledger.checks.contains_key(id);
-            assert!(
-                !now.falls_short(id) && (is_checked || is_raised),
-                "law 2: resolved without progress: {new:?}"
-            );
+                .all(|it| it.id == *id || it.anchors != node.anchors);
+        let was_chosen = !ledger.is_imported && ledger.chosen(id).contains(&level);
+        if has_own_sentence && was_chosen && level < ledger.sufficient(id) {
+            assert!(!finding.observation.is_empty(), "it says nothing: {finding:?}");
         }
+        assert!(
+            !node.recommendation.contains_key(option) || !finding.next_step.is_empty(),
+            "{finding:?}"
+        );
     }
 }
 
@@ -276,6 +309,9 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
 fn what_was_seen_outranks_claims(now: &Round) {
     let ledger = &now.ledger;
 
+    for (id, check) in &ledger.latest_checks {
+        assert!(now.level(id) <= Some(ledger.position(id, &check.value.level)), "law 3: {id}");
+    }
     let checks = ledger.checks.iter().filter(|it| ledger.asks(it.0));
     assert_eq!(checks.clone().count(), now.brief.checks.len(), "law 3");
     for (id, check) in checks {
@@ -311,11 +347,11 @@ fn the_page_does_not_contradict_itself(now: &Round) {
             brief.open_findings().all(|it| !it.questions.contains(id)),
             "law 4: {id} is a finding"
         );
-        // A suggested finding whose question has reached its goal no longer calls that level weak.
-        let weak = brief
+        // A finding whose question has reached its goal no longer calls that level weak.
+        let mut subjects = brief
             .open_findings()
-            .filter(|it| it.questions != [it.id.clone()] || now.falls_short(&it.id));
-        let mut subjects = weak.flat_map(|it| &it.questions);
+            .filter_map(|it| it.questions.first())
+            .filter(|it| now.falls_short(it));
         assert!(
             subjects.all(|it| height(it) < height(id)),
             "law 4: {id} is no better than a finding"
@@ -324,18 +360,8 @@ fn the_page_does_not_contradict_itself(now: &Round) {
     for it in brief.open_findings() {
         let Some(id) = it.questions.first() else { continue };
         assert_eq!(it.rating.contains("expected"), now.falls_short(id), "law 4: {it:?}");
-        assert_eq!(it.rating.contains("Not rated"), now.level(id).is_none(), "law 4: {it:?}");
-        assert!(
-            now.falls_short(id) || it.since.is_some() || it.id != *id,
-            "law 4: nothing is missing: {it:?}"
-        );
-    }
-    for it in brief
-        .findings
-        .iter()
-        .filter(|it| it.state == FindingState::Resolved && it.questions == [it.id.clone()])
-    {
-        assert!(!now.falls_short(&it.id), "law 4: resolved, but still short: {it:?}");
+        assert_eq!(it.rating.is_empty(), now.level(id).is_none(), "law 4: {it:?}");
+        assert!(!(it.has_recovered && now.falls_short(id)), "law 4: {it:?}");
     }
     let page = serde_json::to_string(brief).unwrap();
     let tiers = ledger.framework.pack().ladders.iter().flat_map(|it| &it.rungs).map(|it| &it.text);
@@ -349,21 +375,29 @@ fn the_page_does_not_contradict_itself(now: &Round) {
 
 fn no_one_is_told_what_no_one_said(now: &Round) {
     let ledger = &now.ledger;
-    for it in now.brief.findings.iter().filter(|it| !it.observation.is_empty()) {
+    for it in now.brief.open_findings().filter(|it| !it.observation.is_empty()) {
         let id = &it.questions[0];
-        assert_ne!(it.is_reported, ledger.checks.contains_key(id), "law 5: {it:?}");
-        if let Some(check) = ledger.checks.get(id) {
-            assert!(it.observation.ends_with(&check.value.seen), "law 5: {it:?}");
+        if it.observed_by != ObservationSource::Framework {
+            assert!(ledger.seen[id].contains(&it.observation), "law 5: {it:?}");
+            let latest = &ledger.latest_checks[id].value;
+            assert!(!ledger.has_failed_check(id) || it.observation == latest.seen, "law 3: {it:?}");
+            let is_higher = |level: &usize| *level > ledger.position(id, &latest.level);
+            assert!(
+                it.observed_by != ObservationSource::ContradictingCheck
+                    || ledger.chosen(id).iter().any(is_higher),
+                "law 5: {it:?}"
+            );
             continue;
         }
-        let (level, anchors) =
-            (now.level(id).unwrap(), &ledger.framework.node(id).unwrap().anchors);
-        assert!(!ledger.is_imported && ledger.chosen(id).contains(&level), "law 5: {it:?}");
-        assert_eq!(
-            it.observation,
-            ledger.framework.localized(&anchors[&ledger.levels(id)[level].id]),
-            "law 5"
-        );
+        assert!(!ledger.is_imported && !ledger.has_failed_check(id), "law 5: {it:?}");
+        // Without a rating, a finding keeps the words that it was opened with.
+        let Some(level) = now.level(id) else { continue };
+        let chosen = ledger.chosen(id);
+        let is_within =
+            chosen.iter().any(|it| *it <= level) && chosen.iter().any(|it| *it >= level);
+        assert!(chosen.is_empty() || is_within, "law 5: {it:?}");
+        let anchor = &ledger.framework.node(id).unwrap().anchors[&ledger.levels(id)[level].id];
+        assert_eq!(it.observation, ledger.framework.localized(anchor), "law 5");
     }
     assert_eq!(
         matches!(now.brief.coverage.first(), Some(Statement::Imported { .. })),
@@ -376,6 +410,7 @@ fn advice_is_that_of_the_level_reached(now: &Round) {
     let framework = &now.ledger.framework;
     let of_findings =
         now.brief.findings.iter().filter_map(|it| Some((it.questions.first()?, &it.next_step)));
+    let of_findings = of_findings.filter(|(id, _)| now.falls_short(id));
     let of_gaps = now.brief.gaps.iter().map(|it| (&it.question, &it.advice));
     for (id, advice) in of_findings.chain(of_gaps).filter(|it| !it.1.is_empty()) {
         let (node, levels, level) =
@@ -404,24 +439,30 @@ fn every_count_has_its_whole(now: &Round) {
     assert_eq!(
         brief.coverage.contains(&Statement::Coverage(counts)),
         counts.rated < counts.total(),
-        "law 6"
+        "law 4"
     );
     let is_claimed = !now.ledger.is_imported
         && counts.rated > 2 * (now.ledger.evidence.len() + now.ledger.checks.len());
     assert!(
         !is_claimed || matches!(brief.firmness.last(), Some(Statement::Claims { .. })),
-        "law 6"
+        "law 4"
     );
     assert!(brief.firmness.len() <= 3);
 }
 
-/// Takes out the titles of actions, which belong to today's plan.
+/// Takes out all that follows today's list. A subject with a finding is no strength.
 fn without_plan(mut brief: Brief) -> Brief {
-    let of_findings = brief.findings.iter_mut().flat_map(|it| [&mut it.planned, &mut it.done]);
-    of_findings
-        .chain(brief.gaps.iter_mut().flat_map(|it| [&mut it.planned, &mut it.done]))
-        .for_each(Vec::clear);
+    brief.findings.clear();
+    brief.strengths.clear();
+    brief.gaps.iter_mut().flat_map(|it| [&mut it.planned, &mut it.done]).for_each(Vec::clear);
     brief
+}
+
+/// Checks a workspace that has the first version of a corrected review.
+pub(crate) fn the_signed_version_has_its_own_list(workspace: &Workspace, round: &Round) {
+    let brief = Brief::new(workspace, &workspace.reviews[&round.review]).unwrap();
+    assert_eq!(brief.findings, round.brief.findings, "law 7");
+    assert!(brief == round.brief, "law 7: the signed version reads differently");
 }
 
 pub(crate) fn signed_stays_as_signed(workspace: &Workspace, round: &Round) {
@@ -459,10 +500,14 @@ fn no_deliverable_says_who_answered_what(
     );
 
     let Some(before) = before.filter(|it| !it.ledger.is_imported) else { return };
-    let people = |it: &Round| -> BTreeSet<MemberId> {
-        now.shared(before).flat_map(|id| it.ledger.answers[id].keys().copied()).collect()
-    };
-    let came_or_went = people(now).symmetric_difference(&people(before)).count();
+    // A person who skips a question has gone, as far as that question is concerned.
+    let mut others = BTreeSet::<MemberId>::new();
+    for id in now.shared(before) {
+        let [new, old] =
+            [now, before].map(|it| it.ledger.answers[id].keys().copied().collect::<BTreeSet<_>>());
+        others.extend(new.symmetric_difference(&old));
+    }
+    let came_or_went = others.len();
     let stated = stated_causes(now);
     assert!(came_or_went >= 3 || !stated.contains(&Cause::People), "law 8: one person's answers");
     if (1..3).contains(&came_or_went) {

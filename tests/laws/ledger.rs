@@ -1,5 +1,8 @@
 //! Everything that was entered up to one review, in plain terms. A level is its position on the scale, from 0.
 
+mod list;
+mod rating;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
@@ -7,7 +10,7 @@ use std::{
 
 use muster_base::{
     exact::Exact,
-    ids::{ActionId, MemberId, Name, NodeId, ReviewId},
+    ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
     money::Money,
     time::Date,
 };
@@ -17,16 +20,13 @@ use muster_model::{
     snapshot::basis::QuestionCounts,
 };
 use muster_scoring::{
-    answer::{
-        Answer, AnswerBasis, AnswerValue,
-        evidence::Evidence,
-        judgement::{Check, FindingStatus},
-    },
+    answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence, judgement::Check},
     framework::{Framework, Node, ScaleOption},
-    score::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
+    score::{QuestionValue, Rating, ReviewOutcome, ScoringInputs, score_review},
 };
 
-use crate::rules::Cap;
+use self::list::Closing;
+pub(crate) use self::list::{Covered, Finding};
 
 /// A word in all that respondents write.
 pub(crate) const SECRET: &str = "Confidentially";
@@ -46,24 +46,33 @@ impl Said {
 
 pub(crate) type Answers = BTreeMap<MemberId, Said>;
 
-/// A decision or check, with the number of its review and the answers at that time.
+/// A decision or check, with the number of the review in or after which it was made.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Judged<T> {
     pub(crate) value: T,
     pub(crate) round: usize,
-    pub(crate) answers: Answers,
 }
 
 #[derive(Debug, Clone)]
 pub(crate) struct Task {
     pub(crate) id: ActionId,
-    pub(crate) finding: Name,
+    pub(crate) title: String,
+    pub(crate) finding: Option<Name>,
     pub(crate) due: Date,
     pub(crate) cost: Option<Money>,
-    /// A deleted action counts as dropped.
     pub(crate) state: ActionState,
-    /// Number of the review after which it was closed.
-    pub(crate) closed_after: Option<usize>,
+    /// Whether it was closed together with its finding.
+    pub(crate) follows_finding: bool,
+}
+
+impl Task {
+    pub(crate) fn is_open(&self) -> bool {
+        self.state.closed_on().is_none()
+    }
+
+    pub(crate) fn is_dropped(&self) -> bool {
+        matches!(self.state, ActionState::Dropped(_))
+    }
 }
 
 /// A routine, with the figures that were measured.
@@ -81,32 +90,81 @@ pub(crate) struct Ledger {
     /// Number of the review, from 0.
     pub(crate) round: usize,
     pub(crate) day: Date,
+    /// Day of the review before.
+    pub(crate) previous_day: Option<Date>,
+    /// Number of the finished reviews.
+    pub(crate) finished: usize,
+    pub(crate) has_signature: bool,
     pub(crate) is_imported: bool,
     pub(crate) baselines: BTreeSet<Name>,
     pub(crate) left_out: BTreeSet<NodeId>,
     pub(crate) targets: BTreeMap<NodeId, usize>,
+    /// The targets of the latest rating.
+    pub(crate) rated_targets: BTreeMap<NodeId, usize>,
     pub(crate) answers: BTreeMap<NodeId, Answers>,
+    /// Each person's last answer before this review, other than “don't know”.
+    pub(crate) last_answers: BTreeMap<NodeId, Answers>,
     /// Questions whose answers have evidence, with its date.
     pub(crate) evidence: BTreeMap<NodeId, Date>,
     pub(crate) decisions: BTreeMap<NodeId, Judged<usize>>,
     /// Checks that count.
     pub(crate) checks: BTreeMap<NodeId, Judged<Check>>,
-    pub(crate) caps: BTreeMap<NodeId, Cap>,
-    /// Findings that the facilitator has resolved since the last review.
-    pub(crate) resolved: BTreeSet<Name>,
+    pub(crate) latest_checks: BTreeMap<NodeId, Judged<Check>>,
+    /// The words of all checks.
+    pub(crate) seen: BTreeMap<NodeId, Vec<String>>,
+    /// Ratings that have fallen below the latest check.
+    pub(crate) below_check: BTreeMap<NodeId, Rating>,
+    /// Those of them that silence alone would change.
+    pub(crate) kept_ratings: BTreeMap<NodeId, Rating>,
+    pub(crate) findings: BTreeMap<Name, Finding>,
+    /// The findings that Muster proposes to open or to reopen.
+    pub(crate) proposals: BTreeMap<Name, Finding>,
+    pub(crate) closings: BTreeMap<NodeId, Closing>,
+    /// Whether any finding was deleted.
+    pub(crate) has_deletion: bool,
     /// The first date and cost of each task.
     pub(crate) estimates: BTreeMap<ActionId, Estimate>,
     pub(crate) tasks: Vec<Task>,
     pub(crate) routines: Vec<RepeatedTask>,
-    /// States that findings were given since the last review.
-    pub(crate) verdicts: BTreeMap<Name, FindingStatus>,
-    /// The decision that was asked for since then.
+    /// The decision that was asked for since the last review.
     pub(crate) request: Option<(String, Date)>,
-    /// Findings that the facilitator changed in this review, or after the one before it.
-    pub(crate) edited_findings: BTreeSet<Name>,
 }
 
 impl Ledger {
+    pub(crate) fn new(framework: Arc<Framework>, day: Date) -> Self {
+        let scored = framework.questions().into_iter().filter(|it| it.scale.is_some());
+        Self {
+            answers: scored.map(|it| (it.id.clone(), BTreeMap::new())).collect(),
+            framework,
+            round: 0,
+            day,
+            previous_day: None,
+            finished: 0,
+            has_signature: false,
+            is_imported: false,
+            baselines: BTreeSet::new(),
+            left_out: BTreeSet::new(),
+            targets: BTreeMap::new(),
+            rated_targets: BTreeMap::new(),
+            last_answers: BTreeMap::new(),
+            evidence: BTreeMap::new(),
+            decisions: BTreeMap::new(),
+            checks: BTreeMap::new(),
+            latest_checks: BTreeMap::new(),
+            seen: BTreeMap::new(),
+            below_check: BTreeMap::new(),
+            kept_ratings: BTreeMap::new(),
+            findings: BTreeMap::new(),
+            proposals: BTreeMap::new(),
+            closings: BTreeMap::new(),
+            estimates: BTreeMap::new(),
+            has_deletion: false,
+            tasks: Vec::new(),
+            routines: Vec::new(),
+            request: None,
+        }
+    }
+
     pub(crate) fn levels(&self, question: &NodeId) -> Vec<&ScaleOption> {
         self.framework.scale_of(self.framework.node(question).unwrap()).unwrap().levels().collect()
     }
@@ -135,17 +193,31 @@ impl Ledger {
         chosen.iter().max().unwrap_or(&0) - chosen.iter().min().unwrap_or(&0)
     }
 
-    pub(crate) fn checked_level(&self, question: &NodeId) -> Option<usize> {
-        let level = &self.checks.get(question)?.value.level;
-        self.levels(question).iter().position(|it| it.id == *level)
+    pub(crate) fn position(&self, question: &NodeId, level: &OptionId) -> usize {
+        self.levels(question).iter().position(|it| it.id == *level).unwrap()
     }
 
-    /// Returns whether the answers differ from the `old` ones, and don't all confirm the check or decision.
-    pub(crate) fn casts_doubt(&self, question: &NodeId, old: &Answers) -> bool {
-        let decided = self.decisions.get(question).map(|it| it.value);
-        let (level, answers) = (self.checked_level(question).or(decided), &self.answers[question]);
-        answers.values().any(|it| it.level() != level)
-            && answers.iter().any(|it| old.get(it.0).map(|it| it.level()) != Some(it.1.level()))
+    pub(crate) fn checked_level(&self, question: &NodeId) -> Option<usize> {
+        Some(self.position(question, &self.checks.get(question)?.value.level))
+    }
+
+    fn is_below_goal(&self, question: &NodeId, level: usize) -> bool {
+        let sufficient = self.sufficient(question);
+        level < *self.rated_targets.get(question).unwrap_or(&sufficient)
+            || (self.framework.node(question).unwrap().essential && level < sufficient)
+    }
+
+    pub(crate) fn has_failed_check(&self, question: &NodeId) -> bool {
+        let check = self.latest_checks.get(question);
+        check.is_some_and(|it| {
+            self.is_below_goal(question, self.position(question, &it.value.level))
+        })
+    }
+
+    /// Returns the first date and cost of `task`.
+    pub(crate) fn estimate(&self, task: &Task) -> Estimate {
+        let first = self.estimates.get(&task.id).cloned();
+        first.unwrap_or_else(|| Estimate { due: Some(task.due), cost: task.cost.clone() })
     }
 
     /// Returns the answer as a respondent enters it. All call it documented, which proves nothing.
@@ -188,6 +260,7 @@ impl Ledger {
             inputs.agreed.insert(id.clone(), self.answer(id, Said::Level(it.value)).value);
         }
         inputs.checks.extend(self.checks.iter().map(|(id, it)| (id.clone(), it.value.clone())));
+        inputs.kept_ratings.clone_from(&self.kept_ratings);
         inputs.targets.extend(
             self.targets.iter().map(|(id, it)| (id.clone(), self.levels(id)[*it].id.clone())),
         );
@@ -230,12 +303,7 @@ impl Round {
     }
 
     pub(crate) fn falls_short(&self, question: &NodeId) -> bool {
-        let (ledger, sufficient) = (&self.ledger, self.ledger.sufficient(question));
-        let is_essential = ledger.framework.node(question).unwrap().essential;
-        self.level(question).is_some_and(|it| {
-            it < *ledger.targets.get(question).unwrap_or(&sufficient)
-                || (is_essential && it < sufficient)
-        })
+        self.level(question).is_some_and(|it| self.ledger.is_below_goal(question, it))
     }
 
     pub(crate) fn counts(&self) -> QuestionCounts {

@@ -1,7 +1,19 @@
 //! The ten laws of a true result, held against random series of reviews.
 //!
-//! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the brief with
-//! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks.
+//! 1. If nothing changed, no change is reported. Time alone never raises a rating.
+//! 2. A direction needs like with like.
+//! 3. No claim outranks a check.
+//! 4. Every count, total and date is the same wherever it appears.
+//! 5. Nothing is printed that no person said.
+//! 6. Too few answers give no tier.
+//! 7. Signed stays, and every output of a correction says that it is one.
+//! 8. No deliverable says who answered what.
+//! 9. The plan remembers, and has one total.
+//! 10. No finding changes its state without a click, and no state of a finding changes a rating.
+//!
+//! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the outputs with
+//! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number and suggested
+//! severity of a finding.
 //!
 //! `MUSTER_SERIES` sets the number of series, and `MUSTER_SEED` the first one.
 
@@ -9,12 +21,14 @@
 
 mod continuation;
 mod engagement;
+mod files;
 mod imports;
 mod laws;
 mod ledger;
+mod list;
 mod page;
 mod paper;
-mod rules;
+mod rating_model;
 mod series;
 mod statements;
 
@@ -31,7 +45,7 @@ use muster_world::run_in_parallel;
 
 use self::series::Series;
 
-/// Number of series from which every kind of sentence is expected to occur.
+/// Number of series from which every kind of sentence and of step is expected to occur.
 const FULL_RUN: usize = 500;
 
 fn setting(name: &str) -> Option<usize> {
@@ -59,25 +73,24 @@ fn packs() -> Vec<Arc<Framework>> {
 #[test]
 fn the_laws_hold_for_random_series_of_reviews() {
     let packs = &packs();
-    let (first, count) =
-        (setting("MUSTER_SEED").unwrap_or(0), setting("MUSTER_SERIES").unwrap_or(20));
+    let first = setting("MUSTER_SEED").unwrap_or(0);
+    let count = setting("MUSTER_SERIES").unwrap_or(shipped_frameworks().len() + 1);
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let play = |thread: usize| {
         move || {
-            let mut kinds = BTreeSet::new();
-            for seed in (first + thread..first + count).step_by(threads) {
+            let seeds = (first + thread..first + count).step_by(threads);
+            let outcomes = seeds.map(|seed| {
                 let pack = &packs[seed % packs.len()];
-                let played =
-                    catch_unwind(AssertUnwindSafe(|| Series::new(seed, Arc::clone(pack)).play()));
-                kinds.extend(
-                    played
-                        .unwrap_or_else(|_| panic!("MUSTER_SEED={seed}, with {}", pack.pack().id)),
-                );
-            }
-            kinds
+                catch_unwind(AssertUnwindSafe(|| Series::new(seed, Arc::clone(pack)).play()))
+                    .unwrap_or_else(|_| panic!("MUSTER_SEED={seed}, with {}", pack.pack().id))
+            });
+            outcomes.collect::<Vec<_>>()
         }
     };
-    let kinds: BTreeSet<String> =
-        run_in_parallel((0..threads).map(play)).into_iter().flatten().collect();
-    assert!(count < FULL_RUN || kinds.len() == statements::KINDS, "only these occurred: {kinds:?}");
+    let outcomes = run_in_parallel((0..threads).map(play)).into_iter().flatten();
+    let kinds: BTreeSet<String> = outcomes.flatten().collect();
+    assert!(
+        count < FULL_RUN || kinds.len() == statements::KINDS + series::STEPS,
+        "only these occurred: {kinds:?}"
+    );
 }

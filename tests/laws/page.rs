@@ -1,65 +1,64 @@
 //! Holds the board summary against the ledger, on a day after the review.
 
-use muster_base::money::CostTotal;
+use std::collections::BTreeMap;
+
 use muster_core::{
-    plan::follow_plan,
+    plan::PlanView,
     result::{
         brief::{Brief, Statement, Trend},
         page::BoardSummary,
     },
-    text::{day::format_near_day, money::format_sums},
+    text::day::format_near_day,
 };
-use muster_model::{content::action::ActionState, snapshot::Workspace};
-use muster_scoring::answer::judgement::{FindingStatus, Severity};
+use muster_model::{content::finding::FindingState, snapshot::Workspace};
 
 use crate::{
-    ledger::{Ledger, Round, SECRET, Task},
-    series::RESPONDENT,
+    ledger::{Covered, Ledger, Round, SECRET},
+    list,
+    series::{ACCEPTANCE, RESPONDENT},
     statements::shows,
 };
 
-/// Checks the page of the `last` review with the plan of `today`.
-pub(crate) fn check_page(workspace: &Workspace, last: &Round, today: &Ledger) {
-    let review = &workspace.reviews[&last.review];
+/// Checks today's plan and page beside the rating of `shown`, and returns the page.
+pub(crate) fn check_page(
+    workspace: &Workspace,
+    shown: &Round,
+    covered: &Covered<'_>,
+) -> BoardSummary {
+    let today = covered.today;
+    let review = &workspace.reviews[&shown.review];
+    let view = PlanView::new(workspace, review, today.day);
+    list::the_plan_remembers(&view, covered);
+    list::the_plan_has_the_same_figures(&view, covered);
     let page =
         BoardSummary::new(workspace, review, &Brief::new(workspace, review).unwrap(), today.day);
     let text = serde_json::to_string(&page).unwrap();
     assert!(!text.contains(RESPONDENT) && !text.contains(SECRET), "law 8: {text}");
-    let recent = today
-        .request
-        .as_ref()
-        .filter(|it| today.day.days_since_epoch() <= it.1.days_since_epoch() + 60);
-    assert_eq!(page.decision, recent.map_or("", |it| &it.0), "law 7");
-    the_headline_has_a_verb_only_for_progress(&page, last);
-    essentials_are_ticked_as_rated(&page, last);
-    the_footnote_counts_what_was_not_rated(&page, last);
-    open_findings_are_those_of_today(&page, last, today);
-    dates_and_costs_are_those_entered(&page, today);
+    the_headline_has_a_verb_only_for_progress(&page, shown);
+    essentials_are_ticked_as_rated(&page, shown, covered);
+    the_footnote_counts_what_was_not_rated(&page, shown);
+    open_findings_are_those_of_today(&page, covered);
+    fixes_are_counted_and_have_no_day(&page, covered);
+    dates_and_costs_are_those_entered(&page, covered);
+    routines_are_those_entered(&page, today);
     let [rated, previous, _] = page.chart().legend;
     assert!(page.rated_in.is_none() || !previous.starts_with(&format!("{rated} ")), "{previous}");
-    // A question may only appear as a quoted title.
-    for it in &page.fixed.entries {
-        assert!(!it.text.ends_with('?') && !it.text.contains("? (marked"), "law 4: {it:?}");
-    }
-    for it in follow_plan(workspace, review, today.day).findings {
-        let Some(row) = page.open.iter().find(|row| row.finding.as_ref() == Some(&it.finding.id))
-        else {
-            continue;
-        };
-        if let Some(question) = it.finding.questions.first().filter(|it| last.level(it).is_some()) {
-            let framework = &last.ledger.framework;
-            let requirement = framework.localized(&framework.node(question).unwrap().text);
-            assert_ne!(row.title, requirement, "law 4");
+    for row in page.open_findings() {
+        if let Some(question) = covered.findings[row.finding.as_ref().unwrap()].questions.first() {
+            let requirement =
+                today.framework.localized(&today.framework.node(question).unwrap().text);
+            assert_ne!(row.title, requirement, "law 5: it reads as a fact");
         }
-        if row.title.starts_with("Falls short") && it.finding.observation.is_empty() {
-            assert_ne!(row.detail, it.finding.rating, "the title has said so");
-        }
-        let has_slipped = it.actions.iter().any(|it| {
-            it.is_overdue()
-                || (it.is_open() && it.first_due.is_some_and(|first| Some(first) < it.due))
-        });
-        assert_eq!(!row.delay.is_empty(), has_slipped, "law 9: {row:?}");
     }
+    page
+}
+
+pub(crate) fn a_request_lasts_sixty_days(page: &BoardSummary, today: &Ledger) {
+    let expected = match &today.request {
+        Some((text, day)) if today.day.days_since_epoch() <= day.days_since_epoch() + 60 => text,
+        Some(_) | None => "",
+    };
+    assert_eq!(page.decision, expected, "law 5");
 }
 
 /// Law 2 has checked the trends of the brief.
@@ -86,21 +85,33 @@ fn the_headline_has_a_verb_only_for_progress(page: &BoardSummary, now: &Round) {
     assert!(standing.score.is_empty() || shows(&standing.score, now.score()), "law 7");
 }
 
-fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round) {
+fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Covered<'_>) {
     let ledger = &now.ledger;
     for question in ledger.scored_questions().into_iter().filter(|it| it.essential) {
         let (id, title) = (&question.id, ledger.framework.short_title(question));
-        let texts =
-            ["", ": not rated", ": since fixed", ": finding open"].map(|it| format!("{title}{it}"));
+        let texts = ["", ": not rated", ": since fixed", ": failed a later check"]
+            .map(|it| format!("{title}{it}"));
         let entry = page.essentials.iter().find(|it| texts.contains(&it.text)).unwrap();
-        let is_contradicted = now.brief.findings.iter().any(|it| {
-            it.severity >= Severity::High
-                && it.questions.contains(id)
-                && page.open.iter().any(|row| row.finding.as_ref() == Some(&it.id))
-        });
         let is_met = now.level(id).map(|it| it >= ledger.sufficient(id));
-        let expected = if is_met == Some(true) && is_contradicted { None } else { is_met };
-        assert_eq!(entry.is_met, expected, "law 4: {entry:?}");
+        let today = covered.today;
+        let is_first_question =
+            covered.findings.values().any(|it| it.questions.first() == Some(id));
+        let is_checked_since = today.latest_checks.get(id).map(|it| &it.value)
+            != ledger.checks.get(id).map(|it| &it.value);
+        let is_refuted = is_first_question
+            && is_checked_since
+            && today.latest_checks.contains_key(id)
+            && today.has_failed_check(id);
+        let mut own = covered.findings.values().filter(|it| it.questions.contains(id)).peekable();
+        let is_fixed = own.peek().is_some()
+            && own.all(|it| it.state == FindingState::Fixed && it.changed_on >= ledger.day);
+        assert_eq!(
+            entry.text.ends_with("since fixed"),
+            is_fixed && is_met == Some(false),
+            "law 4: {entry:?}"
+        );
+        let is_outdated = if is_met == Some(true) { is_refuted } else { is_fixed };
+        assert_eq!(entry.is_met, is_met.filter(|_| !is_outdated), "laws 3 and 10: {entry:?}");
         let is_claimed = entry.text == title && !ledger.checks.contains_key(id);
         assert_eq!(
             entry.is_unchecked,
@@ -123,61 +134,91 @@ fn the_footnote_counts_what_was_not_rated(page: &BoardSummary, now: &Round) {
         assert_eq!(
             page.footnote.contains(&format!(" {n} {words}")),
             n > 0,
-            "law 6: {}",
+            "law 4: {}",
             page.footnote
         );
     }
     assert!(
         counts.rated == 1 || page.footnote.contains(&format!("{} questions", counts.rated)),
-        "law 6: {}",
+        "law 4: {}",
         page.footnote
     );
 }
 
-fn open_findings_are_those_of_today(page: &BoardSummary, last: &Round, today: &Ledger) {
-    let open = last.brief.findings.iter().filter(|it| {
-        today.verdicts.get(&it.id).map_or(it.state.is_open(), |it| *it == FindingStatus::Open)
-    });
-    assert!(
-        open.clone().map(|it| &it.title).eq(page.open_findings().map(|it| &it.title)),
-        "law 7: {:?}",
-        page.open
-    );
-    let critical = open.clone().filter(|it| it.severity == Severity::Critical).count();
-    let n = if critical > 0 { critical } else { open.count() };
-    let stated = match page.status.split(' ').next().unwrap() {
+fn open_findings_are_those_of_today(page: &BoardSummary, covered: &Covered<'_>) {
+    let rows: BTreeMap<_, _> =
+        page.open.iter().filter_map(|it| it.finding.as_ref().zip(it.state)).collect();
+    let unfixed = covered.findings.iter().filter(|(_, it)| it.state != FindingState::Fixed);
+    assert_eq!(rows, unfixed.map(|(id, it)| (id, it.state)).collect(), "law 4");
+    let alone = covered.tasks.iter().filter(|it| it.finding.is_none() && it.is_open());
+    assert_eq!(page.open.len(), rows.len() + alone.count(), "law 4");
+    assert!(page.open.is_sorted_by(|a, b| a.severity >= b.severity), "the worst is first");
+    let critical = covered.count_critical();
+    let n = if critical > 0 { critical } else { covered.count(FindingState::Open) };
+    let sentence = page.status.split(". ").find(|it| it.contains("open")).unwrap_or_default();
+    let stated = match sentence.split(' ').next().unwrap() {
         "" | "No" => 0,
         "One" => 1,
         it => it.parse().unwrap(),
     };
-    assert_eq!((stated, page.status.contains("critical")), (n, critical > 0), "law 4");
+    assert_eq!((stated, sentence.contains("critical")), (n, critical > 0), "law 4");
     assert!(n == 0 || page.steps.entries.is_empty());
 }
 
-fn dates_and_costs_are_those_entered(page: &BoardSummary, today: &Ledger) {
-    let is_open = |it: &&Task| it.state.closed_on().is_none();
-    let add_up =
-        |tasks: Vec<&Task>| format_sums(&CostTotal::new(tasks.iter().map(|it| it.cost.as_ref())));
-    let kept = today.tasks.iter().filter(|it| !matches!(it.state, ActionState::Dropped(_)));
-    for row in page.open_findings() {
-        let tasks = kept.clone().filter(|it| row.finding.as_ref() == Some(&it.finding));
-        assert_eq!(row.cost, add_up(tasks.clone().collect()), "law 5: {row:?}");
-        let mut open = tasks.filter(is_open).peekable();
-        assert_eq!(row.other_actions.len(), open.clone().skip(1).count(), "law 9: {row:?}");
+fn fixes_are_counted_and_have_no_day(page: &BoardSummary, covered: &Covered<'_>) {
+    let fixed = covered.count(FindingState::Fixed);
+    assert_eq!(page.fixed.entries.len(), fixed, "law 4");
+    let tally = format!(": {fixed} of {}", covered.findings.len());
+    assert!(fixed == 0 || page.fixed.heading.ends_with(&tally), "law 9: {}", page.fixed.heading);
+    let of_tasks = covered.tasks.iter().filter_map(|it| it.state.closed_on());
+    let ticks = covered.findings.values().map(|it| it.changed_on).chain(of_tasks);
+    for entry in page.fixed.entries.iter().chain(&page.done.entries) {
+        assert!(
+            ticks.clone().all(|it| !entry.text.contains(&format_near_day(it, it))),
+            "law 5: {entry:?}"
+        );
+        // A question may only appear as a quoted title.
+        assert!(!entry.text.ends_with('?'), "law 5: {entry:?}");
+    }
+}
+
+fn dates_and_costs_are_those_entered(page: &BoardSummary, covered: &Covered<'_>) {
+    let today = covered.today;
+    for row in &page.open {
+        let mut tasks = match &row.finding {
+            Some(id) => covered.work_on(id),
+            None => covered.tasks.iter().filter(|it| it.title == row.title).collect(),
+        };
         assert_eq!(
-            row.delay.contains("overdue"),
-            open.clone().any(|it| it.due < today.day),
+            [row.cost.clone(), row.overrun.clone()],
+            covered.add_costs(&tasks),
             "law 9: {row:?}"
         );
-        assert!(
-            open.peek().is_none() || open.any(|it| format_near_day(it.due, today.day) == row.due),
-            "law 5: {row:?}"
-        );
+        tasks.retain(|it| it.is_open());
+        assert_eq!(row.other_actions.len(), tasks.len().saturating_sub(1), "law 4: {row:?}");
+        let is_overdue = tasks.iter().any(|it| it.due < today.day);
+        let has_slipped = tasks.iter().any(|it| today.estimate(it).due < Some(it.due));
+        assert_eq!(row.delay.contains("overdue"), is_overdue, "law 4: {row:?}");
+        assert_eq!(!row.delay.is_empty(), is_overdue || has_slipped, "law 9: {row:?}");
+        match tasks.iter().find(|it| row.action.ends_with(&it.title) || row.title == it.title) {
+            Some(task) => assert_eq!(row.due, format_near_day(task.due, today.day), "law 4"),
+            None => {
+                assert!(tasks.is_empty() && !row.due.contains(char::is_numeric), "law 5: {row:?}");
+            }
+        }
+        if row.state == Some(FindingState::Accepted) {
+            let day = covered.findings[row.finding.as_ref().unwrap()].changed_on;
+            assert_eq!(
+                row.action,
+                format!("Accepted on {}: {ACCEPTANCE}", format_near_day(day, today.day)),
+                "law 4"
+            );
+        }
     }
-    let listed = kept.filter(|it| {
-        is_open(it) || page.open.iter().any(|row| row.finding.as_ref() == Some(&it.finding))
-    });
-    assert_eq!(page.total, add_up(listed.collect()), "law 9");
+    assert_eq!(page.total, covered.total(), "law 4");
+}
+
+fn routines_are_those_entered(page: &BoardSummary, today: &Ledger) {
     let late = today.routines.iter().filter(|it| it.due < today.day);
     assert_eq!(page.overdue_routines.entries.len(), late.clone().count(), "law 5");
     assert!(

@@ -17,17 +17,20 @@ use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry, AddressedFinding},
         edit::Edit,
-        patch::ShownTexts,
+        finding::FindingEntry,
     },
     control::op::Secrecy,
-    findings::{ChangeFindings, FindingChange, WriteJudgement},
+    findings::{ChangeFinding, WriteJudgement},
     intent::{Intent, IntentContext},
-    plan::RequestDecision,
+    plan::{RequestDecision, WriteSummary},
     snapshot::Workspace,
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
 use muster_scoring::{
-    answer::{Answer, AnswerValue, judgement::JudgementKey},
+    answer::{
+        Answer, AnswerValue,
+        judgement::{JudgementKey, Severity},
+    },
     framework::{Framework, shipped_frameworks},
 };
 use muster_world::{NOW, World};
@@ -96,13 +99,12 @@ fn crowded_review(framework: &Arc<Framework>, words: &str) -> (Workspace, Review
     let mut entries = Vec::new();
     for number in 0..40 {
         let id = Name::nearest(&format!("own{number}"));
-        let change = FindingChange {
-            title: Some(text(110)),
-            consequence: Some(text(400)),
-            position: Some(0),
-            ..FindingChange::default()
-        };
-        commit(&mut world, &ChangeFindings { review, id: id.clone(), change: Some(change) });
+        let fields = vec![
+            FindingEntry::Title(text(110)),
+            FindingEntry::Consequence(text(400)),
+            FindingEntry::Severity(Severity::Critical),
+        ];
+        commit(&mut world, &ChangeFinding { review, id: id.clone(), entries: fields });
         entries.extend(
             [
                 ActionEntry::Title(text(150)),
@@ -116,12 +118,9 @@ fn crowded_review(framework: &Arc<Framework>, words: &str) -> (Workspace, Review
     }
     let assessment = world.snapshot(FACILITATOR).reviews[&review].assessment;
     world.edit(FACILITATOR, Edit::Plan { assessment, entries }).unwrap();
-    let texts = vec![
-        (JudgementKey::Summary, text(900)),
-        (JudgementKey::PreparedBy, text(100)),
-        (JudgementKey::Marking, text(60)),
-    ];
-    commit(&mut world, &WriteJudgement { review, texts, shown: ShownTexts::new() });
+    let texts = vec![(JudgementKey::PreparedBy, text(100)), (JudgementKey::Marking, text(60))];
+    commit(&mut world, &WriteJudgement { review, texts });
+    commit(&mut world, &WriteSummary { review, text: text(900) });
     commit(&mut world, &RequestDecision { review, text: text(400) });
     let mut workspace = world.snapshot(FACILITATOR);
     workspace.name = text(100);

@@ -1,5 +1,7 @@
 //! Plays a random series of up to four reviews, and holds the laws against each.
 
+mod correction;
+mod findings;
 mod follow_up;
 
 use std::{
@@ -8,19 +10,17 @@ use std::{
 };
 
 use muster_base::{
-    ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId},
+    ids::{AssessmentId, MemberId, Name, NodeId, ReviewId},
     time::{Date, Timestamp},
 };
 use muster_core::result::brief::Brief;
 use muster_model::{
     content::{
-        action::{ActionEntry, ActionState, AddressedFinding},
+        action::{ActionEntry, ActionState},
         edit::{Edit, GuestEdit, ImportedContent},
     },
     control::op::Secrecy,
-    findings::{ChangeFindings, FindingChange, RecordCheck},
-    intent::{Intent, IntentContext},
-    plan::ChangeActions,
+    intent::{Changeset, Intent, IntentContext},
     review::{Agree, LeaveOut},
     rights::refusal::Refusal,
     snapshot::Workspace,
@@ -28,24 +28,37 @@ use muster_model::{
 use muster_scoring::{
     answer::{
         Answer, AnswerRoute, AnswerValue,
-        judgement::{Check, CheckMethod, Decision, FindingStatus},
+        judgement::Decision,
         setting::{Setting, TargetLevel},
     },
     framework::Framework,
 };
 use muster_world::{NOW, World, rng::SeededRng};
 
+pub(crate) use self::findings::ACCEPTANCE;
 use crate::{
-    continuation, laws,
-    ledger::{Judged, Ledger, Round, SECRET, Said, Task},
-    page, paper, rules, statements,
+    continuation,
+    files::Files,
+    laws,
+    ledger::{Covered, Judged, Ledger, Round, SECRET, Said},
+    list, page, paper, statements,
 };
+
+/// What happens from the end of one review to the end of the next.
+#[derive(Clone, Copy, PartialEq)]
+enum Period {
+    /// Nothing changes that could move a rating.
+    Calm,
+    Eventful,
+}
 
 pub(crate) const FACILITATOR: &str = "Ruth";
 /// The beginning of every respondent's name.
 pub(crate) const RESPONDENT: &str = "Zed";
 pub(crate) const FILE: &str = "last-year.xlsx";
-const DAY_MILLIS: usize = 86_400_000;
+/// Number of kinds of steps that a series notes.
+pub(crate) const STEPS: usize = 17;
+const DAY_MILLIS: u64 = 86_400_000;
 
 pub(crate) struct Series {
     rng: SeededRng,
@@ -57,14 +70,26 @@ pub(crate) struct Series {
     importer: Option<MemberId>,
     /// Typical height of the answers, from 0 to 4.
     maturity: usize,
+    /// Whether another member has Muster. Otherwise there is no one to hide answers from.
+    is_blind: bool,
     ledger: Ledger,
+    /// The last number that was given to a check, finding or task.
+    serial: u128,
+    /// The findings that were worked on.
+    touched: BTreeSet<Name>,
+    /// The kinds of sentences and steps that occurred.
+    kinds: BTreeSet<String>,
 }
 
 impl Series {
     pub(crate) fn new(seed: usize, framework: Arc<Framework>) -> Self {
         let seed = u64::try_from(seed).unwrap();
-        let (mut rng, mut world) =
-            (SeededRng::new(seed), World::from_seed(seed, FACILITATOR, Arc::clone(&framework)));
+        let mut rng = SeededRng::new(seed);
+        let mut world = World::from_seed(seed, FACILITATOR, Arc::clone(&framework));
+        let is_blind = rng.once_in(2);
+        if is_blind {
+            world.join(FACILITATOR, "Olga");
+        }
         let create = Edit::CreateAssessment {
             pack: framework.canonical_bytes(),
             title: "Quay".into(),
@@ -72,85 +97,130 @@ impl Series {
         };
         let assessment =
             AssessmentId::of_op(world.edit(FACILITATOR, create).unwrap().pop().unwrap());
-        let scored = framework.questions().into_iter().filter(|it| it.scale.is_some());
-        let ledger = Ledger {
-            answers: scored.map(|it| (it.id.clone(), BTreeMap::new())).collect(),
-            framework,
-            round: 0,
-            day: NOW.date(),
-            is_imported: false,
-            baselines: BTreeSet::new(),
-            left_out: BTreeSet::new(),
-            targets: BTreeMap::new(),
-            evidence: BTreeMap::new(),
-            decisions: BTreeMap::new(),
-            checks: BTreeMap::new(),
-            caps: BTreeMap::new(),
-            resolved: BTreeSet::new(),
-            estimates: BTreeMap::new(),
-            tasks: Vec::new(),
-            routines: Vec::new(),
-            verdicts: BTreeMap::new(),
-            request: None,
-            edited_findings: BTreeSet::new(),
-        };
         Self {
             maturity: rng.below(5),
             rng,
+            now: world.next_time(),
             world,
-            now: NOW,
             assessment,
             people: Vec::new(),
             importer: None,
-            ledger,
+            is_blind,
+            ledger: Ledger::new(framework, NOW.date()),
+            serial: 0,
+            touched: BTreeSet::new(),
+            kinds: BTreeSet::new(),
         }
     }
 
-    /// Returns the kinds of sentences that occurred.
+    /// Returns the kinds of sentences and steps that occurred.
     pub(crate) fn play(mut self) -> BTreeSet<String> {
-        let (mut rounds, mut kinds) = (Vec::<Round>::new(), BTreeSet::new());
+        let mut rounds = Vec::<Round>::new();
+        let mut period = Period::Eventful;
         for number in 0..2 + self.rng.below(3) {
             self.ledger.round = number;
+            self.ledger.previous_day = rounds.last().map(|it| it.ledger.day);
             self.ledger.is_imported = number == 0 && self.rng.once_in(5);
             let review = if self.ledger.is_imported {
-                self.import_review(self.ledger.day)
+                let review = self.import_review(self.ledger.day);
+                self.read_list(review);
+                review
             } else {
-                self.hold_review(rounds.last())
+                self.hold_review(rounds.last(), period)
             };
-            let workspace = self.snapshot();
-            let brief = Brief::new(&workspace, &workspace.reviews[&review]).unwrap();
-            let round = Round::new(review, self.ledger.clone(), brief);
-            rules::check_review(&workspace, &round, rounds.last());
-            self.ledger.carry_caps(&workspace, &round);
-            laws::check_review(&workspace, &round, rounds.last());
-            kinds.extend(statements::check_all(&round, rounds.last()));
+            let round = self.check_review(review, rounds.last());
+            // Up to the end of some reviews, nothing that is rated changes but the day.
+            period = if self.rng.once_in(5) { Period::Calm } else { Period::Eventful };
             self.pass_time(review);
-            if !self.ledger.is_imported {
-                self.follow_up(&round);
-            }
-            page::check_page(&self.snapshot(), &round, &self.ledger);
+            self.follow_up(review, period);
+            self.check_today(&round);
+            self.pass_days(&[0, 20]);
             rounds.push(round);
-            rules::the_plan_remembers(&self.snapshot(), &rounds, &self.ledger);
         }
-        // The past changes, too: a workbook turns up that belongs between two reviews, or an import is taken out.
+        self.check_files(&mut rounds);
+        self.change_the_past(&mut rounds);
+        if self.rng.once_in(2) {
+            continuation::check_copy(&mut self.world, self.now);
+        }
+        self.kinds
+    }
+
+    /// Holds the laws against a review that has just been signed or imported.
+    fn check_review(&mut self, review: ReviewId, before: Option<&Round>) -> Round {
+        let workspace = self.snapshot();
+        let brief = Brief::new(&workspace, &workspace.reviews[&review]).unwrap();
+        let round = Round::new(review, self.ledger.clone(), brief);
+        laws::check_review(&workspace, &round, before);
+        list::proposals_are_the_failures(&self.ledger, &round);
+        self.kinds.extend(statements::check_all(&round, before));
+        self.ledger.finished += 1;
+        if !self.ledger.is_imported {
+            self.ledger.has_signature = true;
+            self.ledger.remember_answers();
+            self.take_proposals();
+            self.read_list(review);
+            assert!(self.ledger.proposals.is_empty(), "finishing takes all proposals");
+        }
+        round
+    }
+
+    fn take_proposals(&mut self) {
+        for id in self.ledger.proposals.clone().keys() {
+            self.ledger.take_proposal(id);
+        }
+    }
+
+    /// Holds the laws against today's list, beside the `last` rating.
+    fn check_today(&mut self, last: &Round) {
+        let workspace = self.snapshot();
+        let covered = Covered::new(&self.ledger, last);
+        list::proposals_are_the_failures(&self.ledger, last);
+        let page = page::check_page(&workspace, last, &covered);
+        page::a_request_lasts_sixty_days(&page, &self.ledger);
+        list::home_has_the_same_figures(&workspace, &covered);
+    }
+
+    /// Saves the files of any one review, which may be corrected first.
+    fn check_files(&mut self, rounds: &mut [Round]) {
+        let round = &mut rounds[self.rng.below(rounds.len())];
+        let is_corrected = !round.ledger.is_imported && self.rng.once_in(2);
+        if is_corrected {
+            *round = self.correct_review(round);
+        }
+        let workspace = self.snapshot();
+        let covered = Covered::new(&self.ledger, round);
+        let files = Files::new(&workspace, round.review, self.ledger.day);
+        files.have_the_same_figures(&page::check_page(&workspace, round, &covered), &covered);
+        files.name_a_correction(is_corrected.then_some(correction::REASON));
+    }
+
+    /// Takes an import out, or adds a workbook that belongs between two reviews.
+    fn change_the_past(&mut self, rounds: &mut Vec<Round>) {
         if rounds[0].ledger.is_imported {
             self.write([Edit::RemoveReview(rounds.remove(0).review)]);
         } else if self.rng.once_in(3) {
             self.ledger.round += 1;
-            let day = self.rng.one_of(&rounds).unwrap().ledger.day;
+            let day = self.rng.one_of(rounds).unwrap().ledger.day;
             self.import_review(Date::of_days(day.days_since_epoch() - 10));
         }
+        let last = rounds.last().unwrap().review;
+        self.read_list(last);
         let workspace = self.snapshot();
-        for round in &rounds {
+        for round in rounds {
             laws::signed_stays_as_signed(&workspace, round);
             let review = &workspace.reviews[&round.review];
             assert_eq!(muster_core::result::brief::list_differences(&workspace, review), [""; 0]);
         }
-        paper::check_fit(&workspace, rounds.last().unwrap().review, self.ledger.day);
-        if self.rng.once_in(2) {
-            continuation::check_copy(&mut self.world, self.now);
-        }
-        kinds
+        paper::check_fit(&workspace, last, self.ledger.day);
+    }
+
+    fn note_event(&mut self, step: &str) {
+        self.kinds.insert(step.to_owned());
+    }
+
+    fn next_number(&mut self) -> u128 {
+        self.serial += 1;
+        self.serial
     }
 
     fn snapshot(&mut self) -> Workspace {
@@ -169,9 +239,15 @@ impl Series {
             .map(ReviewId::of_op)
     }
 
-    fn commit(&mut self, workspace: &Workspace, intent: &impl Intent) {
-        let context = IntentContext { workspace, now: self.now, today: self.ledger.day };
-        self.write(intent.prepare(&context).unwrap().into_edits());
+    fn prepare(&mut self, intent: &impl Intent) -> Result<Changeset, Refusal> {
+        let workspace = &self.snapshot();
+        intent.prepare(&IntentContext { workspace, now: self.now, today: self.ledger.day })
+    }
+
+    #[track_caller]
+    fn commit(&mut self, intent: &impl Intent) {
+        let changeset = self.prepare(intent).unwrap();
+        self.write(changeset.into_edits());
     }
 
     fn opening(&self, secrecy: Secrecy) -> Edit {
@@ -192,7 +268,7 @@ impl Series {
         let mut notable = all.clone();
         notable.retain(|it| {
             it.essential
-                || ledger.checks.contains_key(&it.id)
+                || ledger.latest_checks.contains_key(&it.id)
                 || ledger.decisions.contains_key(&it.id)
         });
         let draws = 0..=rng.below(most);
@@ -241,17 +317,71 @@ impl Series {
         self.write([Edit::OpenPastReview { open, day, imported: Some(content) }]).unwrap()
     }
 
-    /// Holds a review. An update that is made meanwhile adds the kinds of its sentences to `kinds`.
-    fn hold_review(&mut self, last: Option<&Round>) -> ReviewId {
-        // In some reviews nothing changes but the day.
-        let is_calm = self.ledger.round > 0 && self.rng.once_in(4);
-        let [people, answers, scope, form, evidence, decisions, checks, findings] =
-            [3, 2, 4, 5, 4, 2, 2, 3].map(|odds| !is_calm && self.rng.once_in(odds));
+    /// Holds a review, from its opening to the signature.
+    fn hold_review(&mut self, last: Option<&Round>, period: Period) -> ReviewId {
+        let review = self.open_review(period);
+        let [early_work, decisions, checks, late_work] =
+            [2; 4].map(|odds| period == Period::Eventful && self.rng.once_in(odds));
+        // The facilitator's own answers are no secret to them.
+        let is_blind = self.is_blind && self.people.iter().any(|it| Some(*it) != self.importer);
+        if is_blind {
+            let proposed = self.ledger.proposals.clone();
+            self.collect_answers(review);
+            self.read_list(review);
+            assert!(
+                proposed.keys().eq(self.ledger.proposals.keys()),
+                "law 8: a proposal from blind answers"
+            );
+        }
+        if early_work {
+            self.check_questions(review, 2);
+            self.work_on_findings(review, 4);
+            if is_blind {
+                self.note_event("work while answers are blind");
+            }
+            if let Some(last) = last {
+                self.check_today(last);
+            }
+        }
+        if !is_blind {
+            self.collect_answers(review);
+        }
+        self.write([Edit::Reveal(review)]);
+        self.ledger.rated_targets = self.ledger.targets.clone();
+        self.ledger.request = None;
+        if decisions {
+            self.decide(review);
+        }
+        if checks {
+            self.check_questions(review, 6);
+        }
+        self.work_on_findings(review, if late_work { 5 } else { 0 });
+        let mut planned = self.ledger.listed();
+        planned.retain(|_, it| it.state.is_open() && self.rng.once_in(3));
+        self.plan_actions(review, planned.into_keys().take(8).collect());
+        self.read_list(review);
+        self.ledger.settle_ratings();
+        self.finish_review(review);
+        review
+    }
+
+    fn finish_review(&mut self, review: ReviewId) {
+        let fingerprint = self.snapshot().reviews[&review].fingerprint.clone();
+        self.write([Edit::Finish { review, fingerprint, note: String::new() }]);
+    }
+
+    /// Draws the people and their answers, and opens the review with its questions.
+    fn open_review(&mut self, period: Period) -> ReviewId {
+        let [people, answers, silence, scope, form, evidence] =
+            [3, 2, 2, 4, 5, 4].map(|odds| period == Period::Eventful && self.rng.once_in(odds));
         if people || self.people.is_empty() {
             self.exchange_people();
         }
         if answers {
             self.change_answers();
+        }
+        if silence {
+            self.change_silence();
         }
         if scope {
             self.declare_not_applicable();
@@ -267,32 +397,9 @@ impl Series {
                 baseline.into_iter().filter(|_| self.ledger.baselines.is_empty()).collect();
             self.set(review, Setting::Baselines(self.ledger.baselines.clone()));
         }
-        if !is_calm && self.rng.once_in(3) {
+        if period == Period::Eventful && self.rng.once_in(3) {
             self.change_left_out(review);
         }
-        self.collect_answers(review);
-        if decisions {
-            self.decide(review);
-        }
-        if checks {
-            self.check(review);
-        }
-        if let Some(last) = last
-            && self.rng.once_in(3)
-        {
-            page::check_page(&self.snapshot(), last, &self.ledger);
-        }
-        self.ledger.request = None;
-        self.ledger.edited_findings =
-            std::mem::take(&mut self.ledger.verdicts).into_keys().collect();
-        if findings {
-            self.edit_finding(review);
-        }
-        let workspace = self.snapshot();
-        self.ledger.settle_checks();
-        self.plan_actions(&workspace, review);
-        let fingerprint = workspace.reviews[&review].fingerprint.clone();
-        self.write([Edit::Finish { review, fingerprint, note: String::new() }]);
         review
     }
 
@@ -309,12 +416,7 @@ impl Series {
         for id in self.some_questions(4) {
             let reason = (!self.ledger.left_out.remove(&id)).then(|| "Outsourced".to_owned());
             let intent = LeaveOut { review, questions: [id.clone()].into(), reason };
-            let workspace = &self.snapshot();
-            match intent.prepare(&IntentContext {
-                workspace,
-                now: self.now,
-                today: self.ledger.day,
-            }) {
+            match self.prepare(&intent) {
                 Err(Refusal::Setting(_)) => continue,
                 changeset => self.write(changeset.unwrap().into_edits()),
             };
@@ -360,6 +462,22 @@ impl Series {
         }
     }
 
+    /// Lets people who answered before skip a question, not know, or return to their last answer.
+    fn change_silence(&mut self) {
+        for id in self.some_questions(16) {
+            let answers = self.ledger.answers.get_mut(&id).unwrap();
+            let last = self.ledger.last_answers.get(&id).into_iter().flatten();
+            for (person, said) in last.filter(|(person, _)| self.people.contains(person)) {
+                match self.rng.below(4) {
+                    0 => answers.remove(person),
+                    1 => answers.insert(*person, Said::DontKnow),
+                    _ => answers.insert(*person, *said),
+                };
+            }
+        }
+        self.note_event("silence");
+    }
+
     fn declare_not_applicable(&mut self) {
         let most = [4, 150][self.rng.below(2)];
         for id in self.some_questions(most) {
@@ -400,149 +518,42 @@ impl Series {
                 Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date })
             }]);
         }
-        self.write([Edit::Reveal(review)]);
-    }
-
-    fn judged<T>(&self, question: &NodeId, value: T) -> Judged<T> {
-        Judged { value, round: self.ledger.round, answers: self.ledger.answers[question].clone() }
     }
 
     fn decide(&mut self, review: ReviewId) {
-        let workspace = self.snapshot();
         for question in self.some_questions(6) {
             let level = self.any_level(&question);
-            self.ledger.decisions.insert(question.clone(), self.judged(&question, level));
+            self.ledger
+                .decisions
+                .insert(question.clone(), Judged { value: level, round: self.ledger.round });
             let value = Some(self.ledger.answer(&question, Said::Level(level)).value);
             let (decision, reason) = (Decision::Facilitator, format!("{RESPONDENT} is right"));
-            self.commit(
-                &workspace,
-                &Agree { review, question, value, decision, reason, dissent: Vec::new() },
-            );
+            self.commit(&Agree { review, question, value, decision, reason, dissent: Vec::new() });
         }
     }
 
-    fn check(&mut self, review: ReviewId) {
-        let workspace = self.snapshot();
-        for question in self.some_questions(6) {
-            let level = self.any_level(&question);
-            let check = Check {
-                level: self.ledger.levels(&question)[level].id.clone(),
-                method: [CheckMethod::Tested, CheckMethod::Document][self.rng.below(2)],
-                seen: format!("Sample {}.", self.ledger.round),
-                date: self.ledger.day,
-                by: workspace.me.unwrap(),
-                evidence: Vec::new(),
-            };
-            self.ledger.checks.insert(question.clone(), self.judged(&question, check.clone()));
-            let Check { level, method, seen, date, evidence, .. } = check;
-            self.commit(
-                &workspace,
-                &RecordCheck { review, question, level, method, seen, date, evidence },
-            );
-        }
+    /// Lets one of these numbers of days pass.
+    fn pass_days(&mut self, choices: &[u64]) {
+        self.now = self.now.plus_millis(self.rng.one_of(choices).unwrap() * DAY_MILLIS);
+        self.ledger.day = self.now.date();
     }
 
-    /// Removes, closes, moves or adds one finding.
-    fn edit_finding(&mut self, review: ReviewId) {
-        let workspace = self.snapshot();
-        let findings = workspace.reviews[&review].findings(&self.ledger.framework);
-        let round = self.ledger.round;
-        let close = |status| FindingChange {
-            status: Some(status),
-            response: Some(format!("Noted in R{round}")),
-            ..FindingChange::default()
-        };
-        let (id, change) = match (self.rng.one_of(&findings), self.rng.below(5)) {
-            (Some(it), 0) if it.since.is_none() => (it.id.clone(), None),
-            (Some(it), 1) => (it.id.clone(), Some(close(FindingStatus::Resolved))),
-            (Some(it), 2) => (it.id.clone(), Some(close(FindingStatus::RiskAccepted))),
-            (Some(it), 3) => (
-                it.id.clone(),
-                Some(FindingChange { position: Some(0), ..FindingChange::default() }),
-            ),
-            _ => {
-                let questions = Some(self.some_questions(2).into_iter().collect());
-                let change = FindingChange {
-                    title: Some("The gate is open".into()),
-                    questions,
-                    ..FindingChange::default()
-                };
-                (format!("own{}", self.ledger.round).parse().unwrap(), Some(change))
-            }
-        };
-        let intent = ChangeFindings { review, id: id.clone(), change };
-        let context =
-            IntentContext { workspace: &workspace, now: self.now, today: self.ledger.day };
-        if intent.prepare(&context) != Err(Refusal::StillFallsShort) {
-            match intent.change.as_ref().and_then(|it| it.status) {
-                Some(FindingStatus::Resolved) => drop(self.ledger.resolved.insert(id.clone())),
-                Some(_) => drop(self.ledger.resolved.remove(&id)),
-                None => {}
-            }
-            self.ledger.edited_findings.insert(id);
-            self.commit(&workspace, &intent);
-            for new in self.snapshot().reviews[&review].findings(&self.ledger.framework) {
-                assert!(new.id == intent.id || findings.iter().any(|it| it.id == new.id), "law 10");
-            }
-        }
-    }
-
-    fn plan_actions(&mut self, workspace: &Workspace, review: ReviewId) {
-        let mut entries = Vec::new();
-        for finding in workspace.reviews[&review].findings(&self.ledger.framework) {
-            if !self.rng.once_in(3) {
-                continue;
-            }
-            let number = u8::try_from(self.ledger.tasks.len()).unwrap();
-            let id = ActionId::from_bytes([number; 16]);
-            let due = Date::of_days(
-                self.ledger.day.days_since_epoch() + [30, 182, 500][self.rng.below(3)],
-            );
-            let link =
-                ActionEntry::Finding(Some(AddressedFinding { id: finding.id.clone(), aim: None }));
-            entries.extend(
-                [ActionEntry::Title(format!("Task {number}")), ActionEntry::Due(Some(due)), link]
-                    .map(|it| (id, it)),
-            );
-            let cost = self.draw_cost();
-            entries.push((id, ActionEntry::Cost(cost.clone())));
-            let state = ActionState::Open;
-            self.ledger.tasks.push(Task {
-                id,
-                finding: finding.id,
-                due,
-                cost,
-                state,
-
-                closed_after: None,
-            });
-        }
-        self.commit(
-            workspace,
-            &ChangeActions { assessment: self.assessment, review: Some(review), entries },
-        );
-    }
-
-    /// Lets the months after `review` pass: actions are closed or deleted, and a target may be set.
+    /// Lets the months after `review` pass: actions are reported as done, dropped or deleted, and a target may be set.
     fn pass_time(&mut self, review: ReviewId) {
         self.correct_estimates();
-        let days = [30, 182, 183, 366][self.rng.below(4)];
-        self.now = self.now.plus_millis(u64::try_from(days * DAY_MILLIS).unwrap());
-        let day = self.now.date();
-        self.ledger.day = day;
+        self.pass_days(&[30, 182, 183, 366]);
+        let day = self.ledger.day;
         let mut entries = Vec::new();
-        for task in self.ledger.tasks.iter_mut().filter(|it| it.closed_after.is_none()) {
-            let fate = self.rng.below(7);
-            task.state = match fate {
+        for task in self.ledger.tasks.extract_if(.., |it| it.is_open() && self.rng.once_in(8)) {
+            entries.push((task.id, ActionEntry::Removed));
+        }
+        for task in self.ledger.tasks.iter_mut().filter(|it| it.is_open()) {
+            task.state = match self.rng.below(7) {
                 0 | 1 => ActionState::Done(day),
-                2 | 3 => ActionState::Dropped(day),
+                2 => ActionState::Dropped(day),
                 _ => continue,
             };
-            task.closed_after = Some(self.ledger.round);
-            entries.push((
-                task.id,
-                if fate == 3 { ActionEntry::Removed } else { ActionEntry::Status(task.state) },
-            ));
+            entries.push((task.id, ActionEntry::Status(task.state)));
         }
         if !entries.is_empty() {
             self.write([Edit::Plan { assessment: self.assessment, entries }]);

@@ -7,14 +7,13 @@ use muster_base::{
     ids::{MemberId, NodeId},
 };
 use muster_core::result::brief::{Statement, Trend};
-use muster_model::content::action::ActionState;
 use muster_scoring::{
     answer::judgement::CheckMethod,
     framework::{Condition, ConditionLimit, RulePlace},
 };
 
 use crate::{
-    ledger::Round,
+    ledger::{Round, Said},
     series::{FACILITATOR, FILE},
 };
 
@@ -55,13 +54,8 @@ pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String>
     let lists = [&it.change, &it.coverage, &it.since, &it.firmness];
     let mut kinds = BTreeSet::new();
     for statement in lists.into_iter().flatten().chain([&it.headline, &it.basis]) {
-        assert!(is_true(statement, now, before), "law 6: {statement} {statement:?}");
+        assert!(is_true(statement, now, before), "law 4: {statement} {statement:?}");
         kinds.insert(kind_of(statement));
-    }
-    for finding in &it.findings {
-        let tasks = now.ledger.tasks.iter().filter(|it| it.finding == finding.id);
-        let done = tasks.filter(|it| matches!(it.state, ActionState::Done(_)));
-        assert_eq!(finding.done.len(), done.count(), "law 6: {finding:?}");
     }
     for moved in &it.moved {
         assert!(
@@ -201,21 +195,19 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             })
         }
         Statement::CarriedOver { n, changed, of } => {
-            let earlier = |id: &NodeId| {
-                let check = ledger.checks.get(id).map(|it| (it.round, &it.answers));
-                let answers = &ledger.answers[id];
-                let decision = ledger.decisions.get(id).filter(|decided| {
-                    answers.is_empty()
-                        || answers.values().any(|it| it.level() != Some(decided.value))
-                });
-                check
-                    .or(decision.map(|it| (it.round, &it.answers)))
-                    .filter(|it| it.0 < ledger.round)
+            let is_earlier = |id: &NodeId| {
+                let decided =
+                    ledger.decisions.get(id).filter(|_| !ledger.kept_ratings.contains_key(id));
+                let round = ledger.checks.get(id).map(|it| it.round).or(decided.map(|it| it.round));
+                round.is_some_and(|it| it < ledger.round)
             };
-            let has_changed =
-                |id: &NodeId| earlier(id).is_some_and(|(_, old)| ledger.casts_doubt(id, old));
-            (*n, *changed, *of)
-                == (count(&|id| earlier(id).is_some()), count(&has_changed), counts.rated)
+            let is_contradicted = |id: &NodeId| {
+                let mut given = ledger.answers[id].values().filter(|it| **it != Said::DontKnow);
+                is_earlier(id)
+                    && ledger.has_changed(id)
+                    && given.any(|it| it.level() != ledger.checked_level(id))
+            };
+            (*n, *changed, *of) == (count(&is_earlier), count(&is_contradicted), counts.rated)
         }
         Statement::Claims { n, of } => (*n, *of) == (count_claims(now), counts.rated),
     }

@@ -56,9 +56,9 @@ fn the_text_of_a_form_stops_the_user_from_closing_but_not_the_system() {
 fn text_that_is_stored_as_a_draft_needs_no_question() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     let (mut window, _) = open(test_review.priya_disagrees(4).node_state());
-    open_workspace_on(&mut window, Screen::Plan);
-    press(&mut window, "Add an action");
-    type_into(&mut window, "What to do", "Test the backups");
+    open_workspace_on(&mut window, Screen::Result);
+    press(&mut window, "Write a summary");
+    type_into(&mut window, "Summary", "Test the backups");
     assert!(closes(&mut window));
 }
 
@@ -79,4 +79,12 @@ fn a_name_typed_into_share_needs_no_question_once_it_is_saved() {
     fake_node.set_node_state(named("Northwind"));
     window.run();
     assert!(closes(&mut window));
+}
+
+#[test]
+fn text_in_an_open_cell_needs_a_question() {
+    let (mut window, _) = open(super::plan::test_review().node_state());
+    open_workspace_on(&mut window, Screen::Plan);
+    super::plan::edit_cell(&mut window, "Due: Name an owner", "soon", egui::Key::Enter);
+    assert!(!closes(&mut window));
 }

@@ -101,10 +101,11 @@ fn each_opening_of_a_dialog_gives_its_first_field_the_focus() {
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
     let (mut window, _) = open(test_review.node_state());
     open_question_on(&mut window, Screen::Plan, None);
+    super::plan::open_details(&mut window, "Backup and restore");
     for _ in 0..3 {
-        press(&mut window, "Add an action");
+        super::press_anywhere(&mut window, "Accept the risk");
         send_in_one_frame(&mut window, keys("test"));
-        assert_eq!(field_value(&window, "What to do"), "test");
+        assert_eq!(field_value(&window, "Reason"), "test");
         press(&mut window, "Cancel");
     }
 }

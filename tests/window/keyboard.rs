@@ -8,7 +8,7 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_base::ids::NodeId;
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, text::labels};
 use muster_model::control::{ReviewState, op::Secrecy};
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_window::app::App;
@@ -89,14 +89,15 @@ fn choosing_a_baseline_by_key_shows_a_message_that_offers_undo() {
 fn an_open_drop_down_scrolls_with_the_keyboard() {
     let (mut window, _) = open(revealed().answer_all(2).priya_disagrees(4).node_state());
     open_question_on(&mut window, Screen::Plan, None);
-    press(&mut window, "Add an action");
-    tab_to(&mut window, "About");
+    tab_to(&mut window, "Add a check");
     press_key(&mut window, Key::Enter);
-    let before = top_of(&window, "Nothing in particular");
-    for _ in 0..14 {
+    let framework = framework();
+    let first = labels::question_subject(&framework, framework.questions()[0]);
+    let before = top_of(&window, &first);
+    for _ in 0..24 {
         press_key(&mut window, Key::ArrowDown);
     }
-    assert!(top_of(&window, "Nothing in particular") < before, "the list is scrolled");
+    assert!(top_of(&window, &first) < before, "the list is scrolled");
 }
 
 #[test]
@@ -207,16 +208,15 @@ fn a_required_reason_gets_the_focus_and_a_typed_comment_is_sent_with_the_agreeme
 
 #[test]
 fn an_open_drop_down_closes_when_enter_chooses() {
-    let test_review =
-        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
-    let (mut window, _) = open(test_review.node_state());
+    let (mut window, _) = open(super::plan::test_review().node_state());
     open_question_on(&mut window, Screen::Plan, None);
-    press(&mut window, "Add an action");
-    tab_to(&mut window, "Owner");
+    tab_to(&mut window, "Owner: Name an owner");
     press_key(&mut window, Key::Enter);
     tab_to(&mut window, "Jonas Weber");
     press_key(&mut window, Key::Enter);
     assert!(!shows(&window, "Li Na"), "the list is closed");
-    let chosen = window.query_all_by_label("Owner").any(|it| it.accesskit_node().is_focused());
+    let chosen = window
+        .query_all_by_label("Owner: Name an owner")
+        .any(|it| it.accesskit_node().is_focused());
     assert!(chosen, "the focus is back on the drop-down");
 }

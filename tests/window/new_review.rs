@@ -431,11 +431,13 @@ fn the_page_fits_a_small_window() {
 
 #[test]
 fn the_next_review_begins_with_what_became_of_each_finding() {
-    let node_state =
-        TestReview::begin(Secrecy::Open, ReviewState::Closed).answer_all(1).node_state();
+    let node_state = TestReview::begin(Secrecy::Open, ReviewState::Closed)
+        .answer_all(1)
+        .open_finding("technology.backup")
+        .node_state();
     let (mut window, _) = open_new_review_page(node_state);
     assert!(shows_text(&window, "Status of earlier findings"));
-    assert!(shows_text(&window, "Critical · Open, no action"));
+    assert!(shows_text(&window, "Critical · Open"));
     press_containing(&mut window, "Update the plan first");
     assert!(shows(&window, "Share"));
 }

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use egui::accesskit::Role;
 use egui_kittest::{
     Harness,
-    kittest::{By, NodeT as _, Queryable as _},
+    kittest::{NodeT as _, Queryable as _},
 };
 use muster_base::{
     ids::{ActionId, AssessmentId},
@@ -16,7 +16,7 @@ use muster_model::{
     content::{
         action::{
             Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan,
-            ActionState, ActionStep, AuthoredEntry,
+            ActionState, ActionStep, AddressedFinding, AuthoredEntry,
         },
         edit::Edit,
     },
@@ -44,10 +44,15 @@ use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits, commit_unchecked,
     fake_node::{FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere, press_key,
-    press_shortcut, shows, shows_text,
+    shows, shows_text, tab_to,
     test_review::{JONAS, MARA, PRIYA, TestReview, level, node_id, person},
-    type_into, wait_until,
+    type_into,
+    typing::field_value,
+    wait_until,
 };
+
+/// Half of a laptop's screen.
+const NARROW: egui::Vec2 = egui::vec2(720.0, 720.0);
 
 fn action_id(n: u8) -> ActionId {
     ActionId::from_bytes([n; 16])
@@ -119,13 +124,17 @@ fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
     open_page_sized(node_state, DEFAULT_SIZE)
 }
 
-fn open_details(window: &mut Harness<'_, App>, title: &str) {
-    press_anywhere(window, &format!("More for {title}"));
-    press_anywhere(window, "Details and comments…");
+pub(super) fn open_details(window: &mut Harness<'_, App>, title: &str) {
+    press_anywhere(window, &format!("Details of “{title}”"));
+}
+
+/// Returns each change that the window requested, with all its edits.
+pub(super) fn changes(fake_node: &FakeNode) -> Vec<String> {
+    fake_node.state_mut().changesets.iter().map(|it| format!("{it:?}")).collect()
 }
 
 /// Opens the cell called `name`, types `text` over its value, and presses `key`.
-fn edit_cell(window: &mut Harness<'_, App>, name: &str, text: &str, key: egui::Key) {
+pub(super) fn edit_cell(window: &mut Harness<'_, App>, name: &str, text: &str, key: egui::Key) {
     press_anywhere(window, name);
     window.event(egui::Event::Text(text.to_owned()));
     window.run();
@@ -135,17 +144,20 @@ fn edit_cell(window: &mut Harness<'_, App>, name: &str, text: &str, key: egui::K
 #[test]
 fn an_action_is_typed_below_its_finding() {
     let (mut window, fake_node) = open_page(test_review().node_state());
+    open_details(&mut window, "Emergency communication");
     edit_cell(
         &mut window,
-        "Add an action to “Incident response plan”",
+        "Add an action to “Emergency communication”",
         "Never mind",
         egui::Key::Escape,
     );
+    window.get_by_label_contains("Add an action to “").scroll_to_me();
+    window.run();
     // With the mouse, whose click must not count as leaving the new field.
     press(&mut window, "Add an action to “Emergency communication”");
     window.event(egui::Event::Text("Fill the rota".to_owned()));
     press_key(&mut window, egui::Key::Enter);
-    let requested = fake_node.requested();
+    let requested = changes(&fake_node);
     assert_eq!(requested.len(), 1, "{requested:?}");
     assert!(
         ["Title(\"Fill the rota\")", "AddressedFinding"].iter().all(|it| requested[0].contains(it)),
@@ -180,7 +192,7 @@ fn a_blind_review_shows_no_findings_while_answers_are_collected() {
     let (mut window, _) = open_page(test_review.node_state());
     assert!(
         shows(&window, "Findings appear when collecting has ended")
-            && !shows_text(&window, "Status of “")
+            && !shows_text(&window, "Fixed: ")
     );
     super::targets::open_detail(&mut window, "Targets");
     assert!(!shows_text(&window, "Leadership: 2"));
@@ -202,9 +214,8 @@ fn the_page_says_what_is_open_and_what_the_total_leaves_out() {
         );
     }
     let (window, _) = open_page(test_review.node_state());
-    assert!(shows_text(&window, "5 of 5 findings open"));
-    assert!(shows(&window, "6 actions: 1 done, 1 overdue, 3 without a date, 1 dropped"));
-    assert!(shows(&window, "Total CHF 500 + €1,234,567.50, with 3 actions not costed"));
+    assert!(shows_text(&window, "5 open"));
+    assert!(shows(&window, "Total at least CHF 500 + €1,234,567.50"));
 }
 
 #[test]
@@ -215,9 +226,9 @@ fn a_cell_saves_only_its_own_field_however_it_is_left() {
     edit_cell(&mut window, "Cost: Name an owner", "€3,000", egui::Key::Enter);
     assert!(has_focus(&window, "Cost: Name an owner"));
     edit_cell(&mut window, "Due: Name an owner", "1 June 2099", egui::Key::Tab);
-    assert!(has_focus(&window, "Status: Name an owner"));
-    edit_cell(&mut window, "Title: Name an owner", "Name two", egui::Key::End);
-    go_to(&mut window, Screen::Result);
+    assert!(has_focus(&window, "Cost: Name an owner"));
+    edit_cell(&mut window, "What to do: Name an owner", "Name two", egui::Key::End);
+    go_to(&mut window, Screen::Collect);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 3, "{requested:?}");
     for (request, value) in
@@ -228,44 +239,56 @@ fn a_cell_saves_only_its_own_field_however_it_is_left() {
 }
 
 #[test]
-fn an_ambiguous_amount_or_day_stays_in_its_cell_with_the_reason() {
+fn a_wrong_amount_or_day_stays_in_its_cell_with_the_reason() {
     let (mut window, fake_node) = open_page(test_review().node_state());
-    for (cell, text, reason) in [
-        ("Cost", "€3.000", "is ambiguous"),
-        ("Cost", "3000", "Add the currency"),
-        ("Due", "3/4/2027", "Enter a date like"),
-    ] {
-        edit_cell(&mut window, &format!("{cell}: Name an owner"), text, egui::Key::Enter);
-        assert!(shows_text(&window, reason), "{text}");
-        press_key(&mut window, egui::Key::Escape);
-        assert!(!shows_text(&window, reason), "{text}");
+    for (screen, key) in [(Screen::Plan, egui::Key::Enter), (Screen::Result, egui::Key::Tab)] {
+        go_to(&mut window, screen);
+        for (cell, text, reason) in [
+            ("Cost", "€3.000", "is ambiguous"),
+            ("Cost", "3000", "Add the currency"),
+            ("Due", "3/4/2027", "Enter a date like"),
+            ("Due", "31 June 2027", "Enter a date like"),
+        ] {
+            let name = format!("{cell}: Name an owner");
+            edit_cell(&mut window, &name, text, key);
+            go_to(&mut window, Screen::Collect);
+            go_to(&mut window, screen);
+            assert!(shows_text(&window, reason), "{text}");
+            assert_eq!(field_value(&window, &name), text);
+            window.get_by_label(&name).focus();
+            window.run();
+            press_key(&mut window, egui::Key::Escape);
+            assert!(!shows_text(&window, reason), "{text}");
+        }
     }
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
 #[test]
-fn a_title_has_more_room_than_its_status_in_a_new_window() {
+fn a_title_has_more_room_than_its_owner_in_a_new_window() {
     let (mut window, _fake_node) =
         open_page_sized(test_review().node_state(), egui::vec2(1180.0, 780.0));
-    wait_until(&mut window, |it| shows(it, "Title: Name an owner"));
+    wait_until(&mut window, |it| shows(it, "What to do: Name an owner"));
     let left = |cell| window.get_by_label(&format!("{cell}: Name an owner")).rect().left();
-    assert!(left("Owner") - left("Title") > 230.0);
+    assert!(left("Owner") - left("What to do") > 230.0);
 }
 
 #[test]
 fn an_action_is_moved_to_a_finding_and_keeps_its_title() {
     let (mut window, fake_node) = open_page(test_review().node_state());
+    open_details(&mut window, "Rehearse the alarm");
     press_anywhere(&mut window, "More for Rehearse the alarm");
     press_anywhere(&mut window, "Move to “Incident response plan”");
-    let request = &fake_node.requested()[0];
+    let request = &changes(&fake_node)[0];
     assert!(request.contains("AddressedFinding") && !request.contains("Title"), "{request}");
 }
 
 #[test]
 fn an_action_is_deleted_in_the_menu_of_its_row() {
     let (mut window, fake_node) = open_page(test_review().node_state());
-    press(&mut window, "More for Rehearse the alarm");
-    press(&mut window, "Delete");
+    open_details(&mut window, "Rehearse the alarm");
+    press_anywhere(&mut window, "More for Rehearse the alarm");
+    press_anywhere(&mut window, "Delete the action");
     assert!(fake_node.requested()[0].contains("Removed"));
 }
 
@@ -300,13 +323,22 @@ fn a_typed_name_finds_its_owner_by_the_whole_name_before_a_word_of_it() {
 }
 
 #[test]
-fn resolving_a_finding_completes_its_action() {
-    let test_review = test_review().answer_all(3).carry_finding("leadership.ownership");
-    let (mut window, fake_node) = open_page(test_review.node_state());
-    press_anywhere(&mut window, "Status of “Accountab");
-    press_anywhere(&mut window, "Resolved");
-    let request = format!("{:?}", fake_node.state_mut().changesets[0]);
-    assert!(request.contains("Resolved") && request.matches("Done(").count() == 1, "{request}");
+fn ticking_a_finding_completes_only_its_own_action_in_the_same_change() {
+    for screen in [Screen::Plan, Screen::Result] {
+        let mut test_review = test_review().open_finding("leadership.ownership");
+        let link = AddressedFinding { id: node_id("leadership.ownership"), aim: None };
+        add_action(
+            &mut test_review,
+            4,
+            &[title("Sign the mandate"), ActionEntry::Finding(Some(link))],
+        );
+        let (mut window, fake_node) = open_page(test_review.node_state());
+        go_to(&mut window, screen);
+        assert!(!shows(&window, "Done: Sign the mandate"), "the row has one tick");
+        press_anywhere(&mut window, "Fixed: Accountab");
+        let [change] = changes(&fake_node).try_into().unwrap();
+        assert!(change.contains("Fixed") && change.matches("Done(").count() == 1, "{change}");
+    }
 }
 
 #[test]
@@ -321,9 +353,9 @@ fn an_owner_who_became_a_member_later_is_offered_once() {
 }
 
 #[test]
-fn an_action_that_was_done_before_the_review_is_listed_as_well_as_counted() {
+fn an_action_that_was_done_before_the_first_review_is_listed() {
     let (window, _) = open_page(test_review().node_state());
-    assert!(shows_text(&window, "3 actions") && shows(&window, "Done: Buy a second lock"));
+    assert!(shows(&window, "Done: Buy a second lock"));
 }
 
 #[test]
@@ -369,51 +401,39 @@ fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
 fn an_action_is_written_with_the_keyboard_alone() {
     let (mut window, fake_node) = open_page(test_review().node_state());
     press_key(&mut window, egui::Key::N);
-    // `N` opens the dialog for a new action, with the focus in its title.
-    let field = By::new().label("What to do").predicate(|it| it.role() == Role::TextInput);
-    window.get(field).type_text("Test the backups");
-    window.run();
-    type_into(&mut window, "Due", "2027-02-01");
-    press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::Enter);
+    window.event(egui::Event::Text("Test the backups".to_owned()));
+    press_key(&mut window, egui::Key::Enter);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:?}");
-    for part in ["Title(\"Test the backups\")", "Due(Some(Date(2027", "Review(Some("] {
+    for part in ["Title(\"Test the backups\")", "Review(Some("] {
         assert!(requested[0].contains(part), "{requested:?}");
     }
     assert!(!requested[0].contains("Cost"), "empty fields are not written: {requested:?}");
 }
 
 #[test]
-fn an_invalid_due_date_is_not_saved() {
-    let (mut window, fake_node) = open_page(test_review().node_state());
-    open_details(&mut window, "Rehearse the alarm");
-    type_into(&mut window, "Due", "next week");
-    let save = By::new().label("Save").predicate(|it| it.role() == Role::Button);
-    assert!(window.get(save).accesskit_node().is_disabled());
-    press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::Enter);
-    assert_eq!(fake_node.requested(), NO_REQUESTS);
-}
-
-#[test]
-fn concurrently_set_values_are_shown_with_both_authors() {
-    let mut test_review = test_review();
-    add_action(
-        &mut test_review,
-        4,
-        &[title("Count the keys"), due("2027-01-01"), due("2027-03-01")],
-    );
-    let (mut window, fake_node) = open_page(test_review.node_state());
-    let both =
-        "Due date of “Count the keys”: 1 January 2027 by Mara Okafor, 1 March 2027 by Mara Okafor.";
-    assert!(shows_text(&window, both));
-    open_details(&mut window, "Count the keys");
-    assert!(shows(&window, "Due date has conflicting values"));
-    // Saving without a change writes nothing.
-    press(&mut window, "Save");
-    assert_eq!(fake_node.requested(), NO_REQUESTS);
-    open_details(&mut window, "Count the keys");
-    press_anywhere(&mut window, "Keep 1 January 2027 by Mara Okafor");
-    assert!(fake_node.requested()[0].contains("Due(Some(Date(2027-01"));
+fn a_row_is_edited_unfolded_and_ticked_with_the_keyboard_alone() {
+    for screen in [Screen::Plan, Screen::Result] {
+        let (mut window, fake_node) = open_page_sized(test_review().node_state(), NARROW);
+        go_to(&mut window, screen);
+        tab_to(&mut window, "Fixed: Incident response plan");
+        press_key(&mut window, egui::Key::Space);
+        tab_to(&mut window, "Finding: Incident response plan");
+        let typed = ["No plan", "Write one", "Marit", "1 June 2099", "€500"];
+        for text in typed {
+            window.event(egui::Event::Text(text.to_owned()));
+            window.run();
+            press_key(&mut window, egui::Key::Tab);
+        }
+        press_key(&mut window, egui::Key::Enter);
+        assert!(shows(&window, "Accept the risk"));
+        let changes = changes(&fake_node);
+        let expected = ["Fixed", "No plan", "Write one", "Marit", "2099-06-01", "cents: 50000"];
+        assert_eq!(changes.len(), expected.len(), "{changes:#?}");
+        for (change, part) in changes.iter().zip(expected) {
+            assert!(change.contains(part), "{part}: {change}");
+        }
+    }
 }
 
 #[test]
@@ -425,30 +445,17 @@ fn a_respondent_can_read_but_not_change_the_plan() {
         &window,
         "Only facilitators and owners can edit the plan; an action's owner can set its status"
     ));
-    let add = window.get_by_label("Add an action");
-    assert!(add.accesskit_node().is_disabled());
     open_details(&mut window, "Rehearse the alarm");
-    assert!(shows(&window, "History"));
-    assert!(window.get_by_label("Save").accesskit_node().is_disabled());
-    press(&mut window, "Cancel");
     press_key(&mut window, egui::Key::N);
-    assert!(!shows(&window, "New action"));
-    assert_eq!(fake_node.requested(), NO_REQUESTS);
-
-    // A respondent can set the status of an action that they own.
-    open_details(&mut window, "Name an owner");
-    assert!(shows(&window, "Your action: you can set its status"));
-    assert!(!shows(&window, "Dropped"));
-    let choice = By::new().label("In progress").predicate(|it| it.role() == Role::RadioButton);
-    window.get(choice).click_accesskit();
-    window.run();
-    press(&mut window, "Save");
+    for control in ["Add an action", "Add a finding", "What to do", "Due: ", "More for "] {
+        assert!(!shows_text(&window, control), "{control}");
+    }
     assert!(window.get_by_label("Done: Rehearse the alarm").accesskit_node().is_disabled());
+
+    // A respondent can tick an action that they own.
     press_anywhere(&mut window, "Done: Name an owner");
-    let requested = fake_node.requested();
-    assert!(requested.len() == 2, "{requested:?}");
-    assert!(requested[0].contains("entries: [(") && requested[0].contains("Status(InProgress))]"));
-    assert!(requested[1].contains("Status(Done("), "{requested:?}");
+    let [change] = changes(&fake_node).try_into().unwrap();
+    assert!(change.contains("Status(Done("), "{change}");
 }
 
 #[test]
@@ -465,14 +472,12 @@ fn every_member_can_comment_on_an_action() {
         let (mut window, fake_node) = open_page(test_review.node_state());
         open_details(&mut window, "Name an owner");
         assert!(shows_text(&window, "who pays for it?"));
-        assert!(window.get_by_label("Add comment").accesskit_node().is_disabled());
-        type_into(&mut window, "Comment", "the port does");
-        press_anywhere(&mut window, "Add comment");
+        edit_cell(&mut window, "Comment: Name an owner", "the port does", egui::Key::Enter);
         let requested = fake_node.requested();
         assert_eq!(requested.len(), 1, "{requested:?}");
         assert!(requested[0].contains("CommentAction {"), "{requested:?}");
         assert!(requested[0].contains("the port does"), "{requested:?}");
-        // The dialog of the action stays open.
+        // The row stays unfolded.
         assert!(shows(&window, "History"));
     }
 }
@@ -500,7 +505,7 @@ fn conflicting_values_of_an_action_are_listed_on_the_page_conflicts() {
         assert!(fake_node.requested()[0].contains("Due(Some(Date(2027-03"));
         press_anywhere(&mut window, "Rewrite: Due date");
         assert_eq!(window.state().state().screen, Screen::Plan);
-        assert!(shows(&window, "History"));
+        assert!(shows(&window, "Comment: Count the keys"));
     }
 }
 
@@ -512,7 +517,6 @@ fn a_disagreement_becomes_an_action() {
         press_anywhere(&mut window, place);
         press_anywhere(&mut window, "Add to plan");
         assert_eq!(window.state().state().screen, Screen::Discuss, "the page stays");
-        press(&mut window, "Save");
         let requested = fake_node.requested();
         assert!(
             requested[0].contains("Disagreement(Name(\"technology.backup\"))"),
@@ -523,13 +527,19 @@ fn a_disagreement_becomes_an_action() {
 }
 
 #[test]
-fn the_page_and_its_dialog_fit_a_small_window() {
-    for size in SMALL_SIZES {
+fn the_rows_and_their_details_fit_a_small_window() {
+    for size in SMALL_SIZES.into_iter().chain([NARROW]) {
         let (mut window, _) = open_page_sized(test_review().node_state(), size);
-        assert_fits(&window);
-        open_details(&mut window, "Name an owner");
-        assert_fits(&window);
-        press(&mut window, "Cancel");
+        for screen in [Screen::Plan, Screen::Result] {
+            go_to(&mut window, screen);
+            for row in ["Name an owner", "Incident response plan"] {
+                open_details(&mut window, row);
+                assert_fits(&window);
+            }
+            press_anywhere(&mut window, "Accept the risk");
+            assert_fits(&window);
+            press(&mut window, "Cancel");
+        }
     }
 }
 
@@ -595,39 +605,34 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
     window
 }
 
+fn unfold_only_finding(window: &mut Harness<'_, App>) {
+    window.state_mut().state_mut().go(Screen::Plan);
+    wait_until(window, |it| shows_text(it, "Details of “") && it.state().is_idle(&it.ctx));
+    press_anywhere(window, "Details of “");
+}
+
 #[test]
-fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
+fn a_suggested_fix_is_stored_with_its_first_edit_which_can_be_undone() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);
-    window.state_mut().state_mut().go(Screen::Plan);
-    wait_until(&mut window, |it| shows_text(it, "Add an action to “"));
-    press_anywhere(&mut window, "Add an action to “");
-    press_key(&mut window, egui::Key::Enter);
+    unfold_only_finding(&mut window);
+    let suggested = window.get_by_label_contains("What to do: ").value().unwrap();
+    edit_cell(&mut window, "Cost: ", "€500", egui::Key::Enter);
     wait_until(&mut window, |it| stored_plan(it).actions.len() == 1);
     let stored = stored_plan(&window).actions.into_values().next().unwrap();
-    let framework = shipped_frameworks().remove(0);
-    let question = framework.node(&node_id("leadership.ownership")).unwrap();
-    let chosen: muster_base::ids::OptionId = "level2".parse().unwrap();
-    let advice = framework.localized(&question.recommendation[&chosen]);
-    assert_eq!(stored.description, advice);
+    assert_eq!(suggested, format!("Suggested: {}", stored.title));
     assert_eq!(stored.node, Some(node_id("leadership.ownership")));
-    assert_eq!((stored.status, stored.owner.clone()), (ActionState::Open, None));
-    assert!(stored.review.is_some());
-    // Title, description, finding, origin, question and review.
-    assert_eq!(stored.history.len(), 6, "only filled fields: {:?}", stored.history);
+    assert!(stored.review.is_some() && stored.finding.is_some());
 
-    assert!(advice.starts_with(&format!("{}.", stored.title)), "{}", stored.title);
-    press_anywhere(&mut window, "Done: ");
-    wait_until(&mut window, |it| stored_plan(it).actions.values().all(Action::is_closed));
-    window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
-    wait_until(&mut window, |it| {
-        stored_plan(it).actions.values().all(|it| it.status == ActionState::Open)
-    });
     window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
     wait_until(&mut window, |it| stored_plan(it).actions.is_empty());
+    assert!(stored_plan(&window).follow_ups.is_empty());
     window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
     wait_until(&mut window, |it| {
-        stored_plan(it).actions.values().any(|it| it.title == stored.title)
+        stored_plan(it)
+            .actions
+            .values()
+            .any(|it| it.title == stored.title && it.cost == stored.cost)
     });
 }
 
@@ -666,8 +671,7 @@ fn undo_right_after_an_edit_reverts_only_that_edit() {
 fn the_owner_is_next_after_the_title_of_a_new_action() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);
-    window.state_mut().state_mut().go(Screen::Plan);
-    wait_until(&mut window, |it| shows_text(it, "Add an action to “"));
+    unfold_only_finding(&mut window);
     for (title, key) in [("Oil the gate", egui::Key::Tab), ("Lock it", egui::Key::Enter)] {
         edit_cell(&mut window, "Add an action to “", title, key);
         let owner = format!("Owner: {title}");
@@ -682,8 +686,7 @@ fn the_owner_is_next_after_the_title_of_a_new_action() {
 fn typing_fills_the_focused_cell() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);
-    window.state_mut().state_mut().go(Screen::Plan);
-    wait_until(&mut window, |it| shows_text(it, "Add an action to “"));
+    unfold_only_finding(&mut window);
     for (title, owner) in [("Oil the gate", "Marit Bos"), ("Lock it", "Marit")] {
         edit_cell(&mut window, "Add an action to “", title, egui::Key::Tab);
         for (field, typed, shown) in
@@ -710,8 +713,7 @@ fn typing_fills_the_focused_cell() {
 fn an_owner_typed_before_the_new_row_appears_is_kept() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);
-    window.state_mut().state_mut().go(Screen::Plan);
-    wait_until(&mut window, |it| shows_text(it, "Add an action to “"));
+    unfold_only_finding(&mut window);
     press_anywhere(&mut window, "Add an action to “");
     window.event(egui::Event::Text("Lock it".to_owned()));
     window.key_down(egui::Key::Tab);

@@ -245,28 +245,16 @@ fn a_summary_that_is_being_written_survives_another_page_and_a_failed_save() {
 }
 
 #[test]
-fn a_finding_is_moved_removed_and_added_to_the_plan() {
+fn a_proposed_finding_is_deleted_in_its_row() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     let (mut window, fake_node) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Result);
-    for button in ["Add to plan: ", "Edit the finding: ", "Move down", "Remove finding"] {
+    for button in ["Details of “", "More for ", "Delete the finding"] {
         window.query_all_by_label_contains(button).next().unwrap().click_accesskit();
         window.run();
     }
-    let [planned, moved, removed] = fake_node.requested().try_into().unwrap();
-    assert!(planned.contains("Origin(Some(Finding("), "{planned}");
-    assert!(moved.contains("position: 4") && removed.contains("Removed"), "{moved} {removed}");
-}
-
-#[test]
-fn the_editor_of_a_finding_says_that_a_check_keeps_its_text() {
-    let answered = || TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
-    for (test_review, is_checked) in [(answered(), false), (answered().check_all(), true)] {
-        let mut window = open_page(test_review.node_state());
-        window.query_all_by_label_contains("Edit the finding: ").next().unwrap().click_accesskit();
-        window.run();
-        assert_eq!(shows_text(&window, "The check keeps its own text."), is_checked);
-    }
+    let [request] = fake_node.requested().try_into().unwrap();
+    assert!(request.contains("deleted: Some("), "{request}");
 }
 
 #[test]
@@ -279,7 +267,7 @@ fn tier_chart_essentials_and_three_findings_are_in_view_with_few_words_above_the
         ("2.0 of 5", 0),
         ("Dimensions: ", 0),
         ("Not met", 4),
-        ("Edit the finding: ", 2),
+        ("Finding: ", 2),
     ] {
         let place = window.query_all_by_label_contains(text).nth(nth).unwrap().rect();
         assert!(place.bottom() <= 720.0, "{text}: {place}");
@@ -305,38 +293,27 @@ fn the_editor_says_when_a_summary_is_too_long_for_the_page() {
 }
 
 #[test]
-fn a_finding_whose_rating_has_recovered_is_confirmed_as_fixed() {
-    for state in [ReviewState::Revealed, ReviewState::Closed] {
-        let rated = |level| {
-            let review = TestReview::begin(Secrecy::Open, state).answer_all(level);
-            review.carry_finding("technology.backup").node_state()
-        };
-        assert!(!shows_text(&open_page(rated(2)), "Confirm fix"));
-        let (mut window, fake_node) = open(rated(3));
+fn finish_offers_to_tick_a_finding_whose_rating_has_recovered() {
+    for (level, declines, is_fixed) in [(2, false, false), (3, false, true), (3, true, false)] {
+        let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(level);
+        let (mut window, fake_node) = open(review.open_finding("technology.backup").node_state());
         open_workspace_on(&mut window, Screen::Result);
-        press_anywhere(&mut window, "Confirm fix: Backup and restore");
-        assert!(fake_node.requested()[0].contains("Resolved"));
+        super::press(&mut window, "Finish review");
+        assert_eq!(shows_text(&window, "Mark as fixed"), level == 3);
+        if declines {
+            window.get_by_role_and_label(Role::CheckBox, "Backup and restore").click();
+            window.run();
+        }
+        super::press(&mut window, "Sign and finish");
+        let [change] = super::plan::changes(&fake_node).try_into().unwrap();
+        assert_eq!(change.contains("state: Fixed"), is_fixed, "{change}");
     }
-}
-
-#[test]
-fn confirming_a_fix_completes_its_action_in_the_same_change() {
-    let review = super::plan::test_review().answer_all(3);
-    let review = review.carry_finding("leadership.ownership").carry_finding("technology.backup");
-    let (mut window, fake_node) = open(review.node_state());
-    open_workspace_on(&mut window, Screen::Result);
-    wait_until(&mut window, |it| shows_text(it, "Name an owner"));
-    let left = |name| window.get_by_label_contains(name).rect().left();
-    assert!((left("Confirm fix: Accountab") - left("Confirm fix: Backup")).abs() < 1.0);
-    press_anywhere(&mut window, "Confirm fix: Accountab");
-    let request = format!("{:?}", fake_node.state_mut().changesets[0]);
-    assert!(request.contains("Resolved") && request.matches("Done(").count() == 1, "{request}");
 }
 
 #[test]
 fn actions_without_an_open_finding_have_a_heading() {
     let review = super::plan::test_review().answer_all(3);
-    let window = open_page(review.carry_finding("technology.backup").node_state());
+    let window = open_page(review.open_finding("technology.backup").node_state());
     assert_eq!(window.query_all_by_label("Other actions").count(), 1);
 }
 

@@ -206,8 +206,7 @@ fn plan_action(team: &Team) {
     go_to(&mut window, Screen::Plan);
     press_key(&mut window, Key::N);
     type_into(&mut window, "What to do", "Ask the night shift");
-    type_into(&mut window, "Due", "in 8 weeks");
-    press(&mut window, "Save");
+    press_key(&mut window, Key::Enter);
     wait_until(&mut window, |it| workspace(it).plans.values().any(|it| it.actions.len() == 1));
 }
 

@@ -1,7 +1,10 @@
-//! Two facilitators write one summary or finding, each in a window with a real node.
+//! Two members work on one summary or finding, each in a window with a real node.
 
 use egui::{Event, Key, Modifiers, accesskit::Role as WidgetRole};
-use egui_kittest::{Harness, kittest::Queryable as _};
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
 use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_model::{content::edit::Edit, control::op::Role};
 use muster_scoring::answer::judgement::Severity;
@@ -9,7 +12,9 @@ use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::app::App;
 
 use super::{
-    open_with_node, press_anywhere, press_key, press_shortcut, shows, shows_text,
+    go_to, open_with_node,
+    plan::edit_cell,
+    press, press_anywhere, press_key, press_shortcut, shows, shows_text,
     two_devices::{self, LAPTOP, PAD, TwoDevices},
     wait_until,
 };
@@ -72,67 +77,98 @@ fn save(window: &mut Window) {
     wait_until(window, |it| !shows(it, "Save"));
 }
 
+fn unfold_finding(window: &mut Window) {
+    go_to(window, Screen::Plan);
+    wait_until(window, |it| shows_text(it, "Details of “"));
+    press_anywhere(window, "Details of “");
+}
+
+fn wait_until_saved(window: &mut Window) {
+    wait_until(window, |it| it.state().is_idle(&it.ctx));
+}
+
 #[test]
-fn offline_changes_of_a_suggested_finding_merge() {
+fn offline_changes_of_different_fields_of_a_proposal_make_one_finding() {
     let devices = two_facilitators();
-    let [mut mara, mut jonas] = [LAPTOP, PAD].map(|it| devices.open_window_on(it));
-    let suggested = begin(&mut mara, "Edit the finding: ", "Next step");
-    type_text(&mut mara, " Ask Jörg.");
-    mara.get_by_label("Low").click_accesskit();
-    mara.run_steps(2);
-    save(&mut mara);
-    begin(&mut jonas, "Edit the finding: ", "Next step");
-    press_shortcut(&mut jonas, Modifiers::CTRL, Key::Home);
-    type_text(&mut jonas, "Begin in May. ");
-    save(&mut jonas);
-    drop((mara, jonas));
+    for (device, cell, text) in
+        [(LAPTOP, "Advice: ", "Ask Jörg."), (PAD, "Consequence: ", "We stand still.")]
+    {
+        let mut window = devices.open_window_on(device);
+        unfold_finding(&mut window);
+        edit_cell(&mut window, cell, text, Key::Enter);
+        wait_until_saved(&mut window);
+        press_anywhere(&mut window, "Severity: ");
+        window.get_by_label("Low").click_accesskit();
+        window.run_steps(2);
+        wait_until_saved(&mut window);
+    }
     for workspace in devices.sync() {
-        let review = workspace.current_review().unwrap();
-        let finding = &review.findings(workspace.framework_of(review).unwrap())[0];
-        assert_eq!(finding.content.next_step, format!("Begin in May. {suggested} Ask Jörg."));
+        let list = workspace.findings(workspace.current_review().unwrap());
+        let [finding] = &list.findings[..] else { panic!("{:?}", list.findings) };
+        assert_eq!(finding.advice, "Ask Jörg.");
+        assert_eq!(finding.consequence, "We stand still.");
         assert_eq!(finding.severity, Severity::Low);
-        assert!(review.settings.judgement.values().all(|it| it.conflicting_values.is_empty()));
+        assert!(workspace.rival_edits().is_empty(), "equal edits count once");
     }
 }
 
 #[test]
-fn a_sentence_arrives_in_an_open_editor_and_the_cursor_stays() {
+fn rival_summaries_get_the_conflict_card() {
+    let devices = two_facilitators();
+    let texts = ["The gate is open.", "We need a guard."];
+    for (device, text) in [LAPTOP, PAD].into_iter().zip(texts) {
+        let mut window = devices.open_window_on(device);
+        begin(&mut window, "Write a summary", "Summary");
+        type_text(&mut window, text);
+        save(&mut window);
+    }
+    devices.sync();
+    let mut mara = devices.open_window_on(LAPTOP);
+    press(&mut mara, "Conflicts");
+    assert!(shows(&mara, "Two people changed this at the same time"));
+    assert!(texts.iter().all(|it| shows_text(&mara, it)));
+    let button = mara.get_by_label_contains("Keep that: ").accesskit_node().label().unwrap();
+    press_anywhere(&mut mara, &button);
+    wait_until(&mut mara, |it| !shows(it, &button));
+    drop(mara);
+    assert!(devices.sync().iter().all(|it| it.rival_edits().is_empty()));
+    let kept = begin(&mut devices.open_window_on(PAD), "Edit the summary", "Summary");
+    assert!(texts.contains(&kept.as_str()) && button.contains(&kept), "{kept}");
+}
+
+#[test]
+fn a_summary_that_arrives_is_shown_beside_the_typed_one() {
     let devices = two_facilitators();
     let [mut mara, mut jonas] = connected_windows(&devices);
     begin(&mut mara, "Write a summary", "Summary");
-    type_text(&mut mara, "The gate is open.");
-    save(&mut mara);
-
-    for (button, field) in [("Edit the summary", "Summary"), ("Edit the finding: ", "Next step")] {
-        let suggested = begin(&mut mara, button, field);
-        assert!(suggested.ends_with('.'), "{suggested}");
-        type_text(&mut mara, " We need a gu.");
-        press_key(&mut mara, Key::ArrowLeft);
-
-        begin(&mut jonas, button, field);
-        press_shortcut(&mut jonas, Modifiers::CTRL, Key::Home);
-        type_text(&mut jonas, "Jörg agrees. ");
-        if field != "Summary" {
-            jonas.get_by_label("Low").click_accesskit();
-            jonas.run_steps(2);
-        }
-        save(&mut jonas);
-
-        wait_until(&mut mara, |it| value(it, field).starts_with("Jörg"));
-        // The field's own undo must not return to a text without Jonas's sentence.
-        press_shortcut(&mut mara, Modifiers::COMMAND, Key::Z);
-        type_text(&mut mara, "ard");
-        let merged = format!("Jörg agrees. {suggested} We need a guard.");
-        assert_eq!(value(&mara, field), merged);
-        save(&mut mara);
-        begin(&mut jonas, button, field);
-        wait_until(&mut jonas, |it| value(it, field) == merged);
-        save(&mut jonas);
-    }
-    press_shortcut(&mut mara, Modifiers::COMMAND, Key::Z);
-    begin(&mut jonas, "Edit the finding: ", "Next step");
-    wait_until(&mut jonas, |it| !value(it, "Next step").contains("a guard"));
-    assert!(value(&jonas, "Next step").starts_with("Jörg agrees. "));
+    type_text(&mut mara, "We need a gu.");
+    press_key(&mut mara, Key::ArrowLeft);
+    begin(&mut jonas, "Write a summary", "Summary");
+    type_text(&mut jonas, "The gate is open.");
     save(&mut jonas);
-    assert!(shows(&jonas, "Low"), "neither Mara's save nor her undo changed the severity");
+
+    wait_until(&mut mara, |it| shows_text(it, "Meanwhile, a colleague saved this summary"));
+    assert!(shows_text(&mara, "The gate is open."));
+    type_text(&mut mara, "ard");
+    assert_eq!(value(&mara, "Summary"), "We need a guard.");
+}
+
+#[test]
+fn the_tick_of_an_owner_is_a_report_that_can_be_undone() {
+    let devices = TwoDevices::of_two_members();
+    two_devices::answer_offline(&devices, LAPTOP, "level1");
+    let [mut mara, mut jonas] = connected_windows(&devices);
+    unfold_finding(&mut mara);
+    press_anywhere(&mut mara, "Owner: ");
+    edit_cell(&mut mara, "Someone else", "Jonas", Key::Enter);
+    jonas.state_mut().state_mut().go(Screen::Plan);
+    wait_until(&mut jonas, |it| {
+        it.query_by_label_contains("Done: ").is_some_and(|it| !it.accesskit_node().is_disabled())
+    });
+    press_anywhere(&mut jonas, "Done: ");
+    wait_until(&mut mara, |it| shows(it, "Reported done"));
+    assert!(shows_text(&mara, "1 open"));
+    press_shortcut(&mut jonas, Modifiers::COMMAND, Key::Z);
+    wait_until_saved(&mut jonas);
+    wait_until(&mut mara, |it| !shows(it, "Reported done"));
 }

@@ -115,7 +115,7 @@ fn the_interval_between_reviews_is_chosen_on_plan() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_answered_review(&folder);
     super::go_to(&mut window, Screen::Plan);
-    press_anywhere(&mut window, "Review every six months");
+    press(&mut window, "More");
     press(&mut window, "Review every year");
     let assessment = review(&window).unwrap().assessment;
     wait_until(&mut window, |it| workspace(it).unwrap().review_interval(assessment).months() == 12);

@@ -7,6 +7,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::finding::{FindingRecord, Occasion},
     control::{Member, ReviewState, op::Secrecy},
     snapshot::{LaneAccess, Review, Workspace},
 };
@@ -14,10 +15,7 @@ use muster_scoring::{
     advice::disagreement,
     answer::{
         Answer, AnswerState, AnswerValue, AnswerVersion,
-        judgement::{
-            Carried, CarriedContent, CarriedKey, Check, CheckMethod, Finding, JudgementKey,
-            JudgementValue, Severity,
-        },
+        judgement::{Check, CheckMethod},
         setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
     },
     framework::{Framework, shipped_frameworks},
@@ -178,24 +176,21 @@ impl TestReview {
         self
     }
 
-    /// Takes over an open finding about `question` from an earlier review.
-    pub(super) fn carry_finding(mut self, question: &str) -> Self {
-        let content = CarriedContent::Finding {
-            number: 1,
-            finding: Finding { questions: vec![node_id(question)], ..Finding::default() },
-            severity: Severity::High,
-            failed_checks: [].into(),
-            level: Some(1),
+    /// Stores an open finding about `question`, which was at level 1 then.
+    pub(super) fn open_finding(mut self, question: &str) -> Self {
+        let id = node_id(question);
+        let plan = Arc::make_mut(self.workspace.plans.entry(self.review.assessment).or_default());
+        let opened = Occasion {
+            day: NOW.date(),
+            by: None,
+            review: self.review.id,
+            is_after_review: false,
+            check: None,
         };
-        let carried = Carried { since: "2026 H1".to_owned(), answers: [].into(), content };
-        let value = Some(JudgementValue::Carried(carried.into()));
-        let setting = EffectiveSetting {
-            now: AuthoredSetting { value, by: None, at: NOW },
-            conflicting_values: Vec::new(),
-            since: Some(self.review.id),
-        };
-        let key = JudgementKey::Carried(CarriedKey::Finding(node_id(question)));
-        self.review.settings.judgement.insert(key, setting);
+        let mut record = FindingRecord::new(plan.follow_ups.len() + 1, opened, vec![id.clone()]);
+        record.level = "level1".parse().ok();
+        let (key, value) = record.into_follow_up(&id);
+        plan.follow_ups.insert(key, value.unwrap());
         self
     }
 

@@ -330,42 +330,30 @@ fn an_unfinished_agreement_and_a_comment_survive_a_restart() {
     assert!(has_field_with("the board said so") && has_field_with("ask again"));
 }
 
-fn open_action_dialog() -> (Harness<'static, App>, FakeNode) {
+fn open_risk_dialog() -> (Harness<'static, App>, FakeNode) {
     let test_review =
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
     let (mut window, fake_node) = open(test_review.node_state());
     open_question_on(&mut window, Screen::Plan, None);
-    send_in_one_frame(&mut window, keys("n"));
-    send_in_one_frame(&mut window, keys("test the backups"));
+    super::plan::open_details(&mut window, "Backup and restore");
+    super::press_anywhere(&mut window, "Accept the risk");
+    send_in_one_frame(&mut window, keys("we move out"));
     (window, fake_node)
 }
 
 #[test]
 fn a_dialog_asks_before_it_discards_typed_text() {
-    let (mut window, _) = open_action_dialog();
+    let (mut window, _) = open_risk_dialog();
     let escape = || chord(Modifiers::NONE, Key::Escape);
     send_in_one_frame(&mut window, escape());
     assert!(shows(&window, "Discard what you typed?"));
     press(&mut window, "Keep editing");
-    assert_eq!(field_value(&window, "What to do"), "test the backups");
+    assert_eq!(field_value(&window, "Reason"), "we move out");
     send_in_one_frame(&mut window, keys(" now"));
-    assert_eq!(
-        field_value(&window, "What to do"),
-        "test the backups now",
-        "the field has the focus"
-    );
+    assert_eq!(field_value(&window, "Reason"), "we move out now", "the field has the focus");
     send_in_one_frame(&mut window, escape());
     press(&mut window, "Discard");
-    assert!(!shows(&window, "What to do"));
-}
-
-#[test]
-fn a_dialog_with_typed_text_is_restored_after_a_restart() {
-    let (window, fake_node) = open_action_dialog();
-    drop(window);
-    let mut window = open_with_bridge(Box::new(fake_node.clone()));
-    open_question_on(&mut window, Screen::Plan, None);
-    assert_eq!(field_value(&window, "What to do"), "test the backups");
+    assert!(!shows(&window, "Reason"));
 }
 
 #[test]

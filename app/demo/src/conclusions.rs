@@ -5,10 +5,11 @@
 use std::path::Path;
 
 use muster_base::ids::WorkspaceId;
+use muster_core::plan::PlanView;
 use muster_model::{
-    content::patch::ShownTexts,
-    findings::{ChangeFindings, FindingChange, RecordCheck, WriteJudgement},
-    plan::RequestDecision,
+    content::finding::{FindingEntry, FindingState},
+    findings::{ChangeFinding, RecordCheck, WriteJudgement},
+    plan::{RequestDecision, SetFindingState, WriteSummary},
     review::Agree,
     series::ChangeSettings,
 };
@@ -25,7 +26,10 @@ use super::{
     device::{DemoDevice, DemoNetwork, find_member},
 };
 
-const SUMMARY: &str = "We could not warn the piers at night.";
+const SUMMARY: &str = "Our plans exist on paper. We could not warn the piers at night. An alerting service would close that gap.";
+
+/// The question of the most urgent finding.
+const MAIN_FINDING: &str = "staffing.on-call";
 
 /// An answer that the group agreed on.
 struct AgreedAnswer {
@@ -101,23 +105,27 @@ pub(super) async fn record_all(
 ) -> Result<(), DemoError> {
     record_agreed_answers(facilitator, workspace).await?;
     record_checks(facilitator, workspace).await?;
+    tick_recovered(facilitator, workspace).await?;
     set_targets(facilitator, workspace).await?;
     write_judgement(facilitator, workspace).await
 }
 
-/// Lets two people each add a sentence to the summary, without seeing the other's.
-pub(super) async fn edit_summary_offline(
+/// Lets two people each change a field of the main finding, without seeing the other's change.
+pub(super) async fn edit_finding_offline(
     dir: &Path,
     workspace: WorkspaceId,
 ) -> Result<(), DemoError> {
-    for (person, text) in [
-        (MARA, format!("Our plans exist on paper. {SUMMARY}")),
-        (JONAS, format!("{SUMMARY} An alerting service would close that gap.")),
+    for (person, entry) in [
+        (MARA, FindingEntry::Consequence("The first ferries of the day may not sail.".to_owned())),
+        (JONAS, FindingEntry::Advice("Share the nights between four people.".to_owned())),
     ] {
         let device = DemoDevice::start(dir, person, DemoNetwork::Off).await?;
-        let (review, texts) = (device.review(workspace)?.id, vec![(JudgementKey::Summary, text)]);
+        let review = device.review(workspace)?.id;
         device
-            .commit(workspace, WriteJudgement { review, texts, shown: ShownTexts::new() })
+            .commit(
+                workspace,
+                ChangeFinding { review, id: find_node(MAIN_FINDING)?, entries: vec![entry] },
+            )
             .await?;
         device.stop().await;
     }
@@ -187,8 +195,8 @@ async fn write_judgement(
     let (snapshot, review) = (facilitator.workspace(workspace)?, facilitator.review(workspace)?.id);
     let text = "Approve €18,000 for on-call cover and €22,000 for an alerting service.".to_owned();
     facilitator.commit(workspace, RequestDecision { review, text }).await?;
+    facilitator.commit(workspace, WriteSummary { review, text: SUMMARY.to_owned() }).await?;
     let mut texts = vec![
-        (JudgementKey::Summary, SUMMARY.to_owned()),
         (JudgementKey::PreparedBy, format!("{}, {}", MARA.name, MARA.post)),
         (JudgementKey::Marking, "Confidential".to_owned()),
     ];
@@ -198,23 +206,36 @@ async fn write_judgement(
             person.post.to_owned(),
         ));
     }
-    facilitator.commit(workspace, WriteJudgement { review, texts, shown: ShownTexts::new() }).await
+    facilitator.commit(workspace, WriteJudgement { review, texts }).await
 }
 
-/// Words the most urgent finding, and puts it first.
+/// Ticks the recovered findings, and words the most urgent finding.
 pub(super) async fn write_main_finding(
     facilitator: &DemoDevice,
     workspace: WorkspaceId,
 ) -> Result<(), DemoError> {
     let review = facilitator.review(workspace)?.id;
-    let id = find_node("staffing.on-call")?;
-    let change = FindingChange {
-        questions: Some(vec![id.clone()]),
-        title: Some("No one is on call at night".to_owned()),
-        severity: Some(Severity::Critical),
-        consequence: Some("The first ferries of the day may not sail.".to_owned()),
-        position: Some(0),
-        ..FindingChange::default()
-    };
-    facilitator.commit(workspace, ChangeFindings { review, id, change: Some(change) }).await
+    tick_recovered(facilitator, workspace).await?;
+    let id = find_node(MAIN_FINDING)?;
+    let entries = vec![
+        FindingEntry::Questions(vec![id.clone()]),
+        FindingEntry::Title("No one is on call at night".to_owned()),
+        FindingEntry::Severity(Severity::Critical),
+    ];
+    facilitator.commit(workspace, ChangeFinding { review, id, entries }).await
+}
+
+/// Ticks the findings whose rating has recovered.
+async fn tick_recovered(facilitator: &DemoDevice, workspace: WorkspaceId) -> Result<(), DemoError> {
+    let snapshot = facilitator.workspace(workspace)?;
+    let review = facilitator.review(workspace)?;
+    for row in PlanView::new(&snapshot, &review, clock::now().date()).recovered() {
+        facilitator
+            .commit(
+                workspace,
+                SetFindingState::new(review.id, row.finding.id.clone(), FindingState::Fixed),
+            )
+            .await?;
+    }
+    Ok(())
 }

@@ -139,7 +139,7 @@ pub(super) async fn create(
     for action in &ACTIONS {
         let question = find_node(action.question)?;
         let finding = findings.iter().find(|it| it.questions.contains(&question));
-        let mut fields = finding.map(BriefFinding::action_entries).unwrap_or_default();
+        let mut fields = finding.map(BriefFinding::link_entries).unwrap_or_default();
         let own = [
             ActionEntry::Title(action.title.to_owned()),
             ActionEntry::Node(Some(question)),
@@ -175,7 +175,7 @@ pub(super) async fn record_progress(
     for DemoAction { title, progress, .. } in ACTIONS {
         let action = plan.work().find(|it| it.title == title).ok_or_else(|| missing(title))?;
         let entry = match progress {
-            Progress::Open => ActionEntry::Heard(Some(day_in(0))),
+            Progress::Open => continue,
             Progress::Done { days_ago } => {
                 ActionEntry::Status(ActionState::Done(day_in(-days_ago)))
             }

@@ -71,9 +71,9 @@ pub(super) async fn play_all(
     team.stop().await?;
 
     report_step(
-        "5. Offline again, Mara and Jonas edit the same summary. Automerge keeps both edits.",
+        "5. Offline again, Mara and Jonas edit the same finding. Automerge keeps both edits.",
     );
-    conclusions::edit_summary_offline(dir, workspace).await?;
+    conclusions::edit_finding_offline(dir, workspace).await?;
     let team = Team::start(dir, workspace).await?;
     team.sync().await?;
 

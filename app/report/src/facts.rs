@@ -12,9 +12,9 @@ use std::sync::Arc;
 
 use muster_base::{ids::FrameworkHash, time::Date};
 use muster_core::{
-    plan::{PlanView, follow_plan},
+    plan::PlanView,
     result::{
-        brief::{Brief, with_signed_targets},
+        brief::{Brief, BriefCheck, with_signed_targets},
         details,
         page::BoardSummary,
         remarks,
@@ -73,6 +73,8 @@ pub(super) struct ReportFacts {
     /// The findings with their actions, on the day of the report.
     #[serde(skip)]
     pub(super) plan: PlanView,
+    #[serde(skip)]
+    pub(super) later_checks: Vec<BriefCheck>,
     #[serde(skip)]
     pub(super) sign_off: Signers,
     /// Rules and notices of Result that the report shows too.
@@ -190,7 +192,8 @@ impl ReportFacts {
             basis: basis::describe_basis(source),
             irregularities: participants::count_irregularities(source),
             later_targets: labels::later_targets(framework, review),
-            plan: follow_plan(workspace, review, today),
+            plan: PlanView::new(workspace, review, today),
+            later_checks: later_checks(source),
             sign_off: signers::gather_signers(source),
             results_page,
             full_framework: workspace
@@ -198,6 +201,22 @@ impl ReportFacts {
                 .map_or_else(|| Arc::new(framework.clone()), Arc::clone),
         }
     }
+}
+
+/// Returns the latest checks that were made after the review.
+pub(super) fn later_checks(source: ReportSource<'_>) -> Vec<BriefCheck> {
+    let ReportSource { workspace, review, framework } = source;
+    let mut checks = workspace.latest_checks(workspace.planned_in(review));
+    checks.retain(|question, it| {
+        workspace.ordinal_of(it.review) >= Some(review.ordinal)
+            && review.check_of(question) != Some(&it.check)
+    });
+    let questions = framework.questions().into_iter();
+    questions
+        .filter_map(|it| {
+            Some(BriefCheck::new(workspace, framework, it, &checks.get(&it.id)?.check))
+        })
+        .collect()
 }
 
 fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {

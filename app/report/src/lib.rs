@@ -54,7 +54,7 @@ pub use self::{
 };
 use self::{facts::ReportFacts, record::RecordFacts};
 use muster_core::{
-    plan::{PlanView, rated_review},
+    plan::PlanView,
     text::{
         i18n::{self, Locale, tr},
         workspace_language::translate_workspace,
@@ -229,13 +229,15 @@ fn write_report(
             let counts = ReportCounts::of_slides(with_cover);
             (slides::write_slides(&deck, options.template.as_deref())?, counts)
         }
-        ReportFormat::Xlsx => workbook::write_record(&source.gather(RecordFacts::new))?,
+        ReportFormat::Xlsx => {
+            workbook::write_record(&source.gather(|it| RecordFacts::new(it, options.today)))?
+        }
         ReportFormat::Csv => {
-            let record = source.gather(RecordFacts::new);
+            let record = source.gather(|it| RecordFacts::new(it, options.today));
             (csv::write_csv(&record), ReportCounts::of_rows(&record))
         }
         ReportFormat::Json => {
-            let record = source.gather(RecordFacts::new);
+            let record = source.gather(|it| RecordFacts::new(it, options.today));
             (json::write_json(&record)?, ReportCounts::of_record(&record))
         }
     };
@@ -244,7 +246,7 @@ fn write_report(
 
 /// Collects the facts of a deliverable. While a review is secret or unanswered, they are those of the rating before it.
 fn gather_deliverable(source: ReportSource<'_>, options: &ReportOptions) -> ReportFacts {
-    let review = rated_review(source.workspace, source.review).unwrap_or(source.review);
+    let review = source.workspace.rated_review(source.review).unwrap_or(source.review);
     let framework = source.workspace.framework_of(review).map_or(source.framework, AsRef::as_ref);
     ReportSource { review, framework, ..source }.gather(|it| ReportFacts::new(it, options.today))
 }

@@ -17,6 +17,7 @@ use muster_core::{
         money::format_sums,
     },
 };
+use muster_model::content::finding::FindingState;
 use muster_scoring::answer::judgement::Severity;
 use serde::Serialize;
 
@@ -103,14 +104,32 @@ impl PrintedPage {
     }
 
     fn new(page: &BoardSummary, frame: &PageFrame, limits: Limits) -> Self {
-        let (listed, rest) = page.open.split_at(limits.rows.min(page.open.len()));
+        let written = page
+            .open
+            .iter()
+            .rposition(|it| !it.has_stock_detail || !it.has_stock_action)
+            .map_or(0, |it| it + 1);
+        let rows = limits.rows.min(limits.stock_rows.max(written));
+        let (listed, rest) = page.open.split_at(rows.min(page.open.len()));
+        let unmet = page.essentials.iter().filter(|it| it.is_met != Some(true)).count();
         let (scores, chart) = print_scores(page, limits);
-        let essentials = print_essentials(&page.essentials, limits.essentials);
+        let essentials =
+            print_essentials(&page.essentials, limits.essentials.min(unmet + limits.passed));
         let lists = print_lists(page, &essentials, limits);
-        let remarks = [&page.worse, &page.accepted, &page.measured, &page.overdue_routines];
-        let has_total = page.open.iter().filter(|it| !it.cost.is_empty()).count() > 1;
+        let remarks = [&page.done, &page.worse, &page.measured, &page.overdue_routines];
+        let total = if page.total.is_empty() {
+            String::new()
+        } else if page.fixed.entries.iter().chain(&page.done.entries).any(|it| !it.cost.is_empty())
+        {
+            tr!("board-total-with-done", sum = &page.total)
+        } else {
+            tr!("plan-total", sum = &page.total)
+        };
         let heading = match page.open.first() {
             None => "",
+            Some(_) if page.open.iter().any(|it| it.state == Some(FindingState::Accepted)) => {
+                tr!("board-open-and-accepted")
+            }
             Some(it) if it.finding.is_some() => tr!("board-open"),
             Some(_) => tr!("brief-field-planned"),
         };
@@ -123,18 +142,21 @@ impl PrintedPage {
             chart,
             essentials,
             open_heading: heading.to_owned(),
-            total: if has_total {
-                format!("{} {}", tr!("board-total"), page.total)
-            } else {
-                String::new()
-            },
+            total,
             rows: print_rows(listed, limits),
-            more_rows: join_filled(&[&count_rows(rest), &add_costs(rest)], " · "),
+            more_rows: join_filled(
+                &[&count_rows(rest), &add_costs(rest), &name_rows(rest, limits)],
+                " · ",
+            ),
             lists,
             remarks: remarks.into_iter().filter_map(|it| print_remark(it, limits)).collect(),
             footnote: shorten(&page.footnote, 400),
         };
-        if printed.texts().iter().any(|it| it.ends_with('*') || it.contains("*;")) {
+        if listed.is_empty() && !page.total.is_empty() {
+            printed.total.clear();
+            printed.remarks.push([format!("{}:", tr!("board-total")), page.total.clone()]);
+        }
+        if printed.texts().into_iter().any(has_asterisk) {
             printed.footnote = format!("* {} {}", tr!("board-not-checked"), printed.footnote);
         }
         printed
@@ -179,7 +201,15 @@ impl PrintedList {
     /// Prints the first `count` entries of `list`, each with at most that many `characters`.
     pub(crate) fn new(list: &PageList, count: usize, characters: usize) -> Self {
         let lines = list.entries.iter().take(count).map(|it| {
-            (it.is_met, one_line(&it.text, characters) + if it.is_unchecked { "*" } else { "" })
+            let text = one_line(&it.text, characters) + if it.is_unchecked { "*" } else { "" };
+            (
+                it.is_met,
+                if it.cost.is_empty() {
+                    text
+                } else {
+                    format!("{} · {}", text.trim_end_matches('.'), it.cost)
+                },
+            )
         });
         Self {
             heading: list.heading.clone(),
@@ -203,6 +233,11 @@ pub(crate) fn mark(is_met: Option<bool>) -> &'static str {
     }
 }
 
+/// Returns whether `text` marks a subject as not checked.
+pub(crate) fn has_asterisk(text: &str) -> bool {
+    text.ends_with('*') || text.contains("*;") || text.contains("* ·")
+}
+
 /// Returns the start of `text` on one line.
 fn one_line(text: &str, characters: usize) -> String {
     shorten(&text.replace('\n', " "), characters)
@@ -223,6 +258,14 @@ pub(crate) fn count_rows(rest: &[OpenItem]) -> String {
         0 => count_more(rest.len()),
         late => tr!("board-more-late", n = rest.len(), late = late),
     }
+}
+
+/// Names the items that are left out, if they are few.
+fn name_rows(rest: &[OpenItem], limits: Limits) -> String {
+    if rest.len() > limits.names {
+        return String::new();
+    }
+    rest.iter().map(|it| one_line(&it.title, limits.characters())).collect::<Vec<_>>().join("; ")
 }
 
 fn add_costs(items: &[OpenItem]) -> String {
@@ -300,7 +343,7 @@ fn print_lists(page: &BoardSummary, essentials: &PrintedList, limits: Limits) ->
         list.lines.retain(|it| !essentials.lines.contains(it));
         (!list.lines.is_empty()).then_some(list)
     };
-    let fixed = (!page.fixed.entries.is_empty()).then(|| print(&page.fixed, limits.lines));
+    let fixed = (!page.fixed.heading.is_empty()).then(|| print(&page.fixed, limits.lines));
     [examples(&page.steps, limits.lines), fixed, examples(&page.strengths, limits.strengths)]
         .into_iter()
         .flatten()
@@ -322,18 +365,23 @@ fn print_row(item: &OpenItem, nth: usize, limits: Limits) -> PrintedRow {
     let length = limits.characters();
     let evidence =
         if nth < limits.evidence { one_line(&item.evidence, length) } else { String::new() };
-    let warning = if item.lacks_action() { tr!("board-no-action") } else { &item.delay };
+    // The framework's sentences are printed whole, or not at all.
+    let detail =
+        if item.has_stock_detail { item.detail.clone() } else { one_line(&item.detail, length) };
+    let has_detail =
+        nth < if item.has_stock_detail { limits.stock_details } else { limits.details };
+    let work = if item.has_stock_action {
+        Vec::from_iter((nth < limits.stock_advice).then(|| item.action.clone()))
+    } else {
+        print_work(item, if nth < limits.details { MAX_OTHER_ACTIONS } else { 0 }, length)
+    };
     PrintedRow {
         severity: item.severity,
         title: starred_title(item, length),
         is_bold: item.severity.is_some(),
-        detail: if nth < limits.details {
-            join_filled(&[&evidence, &one_line(&item.detail, length)], " ")
-        } else {
-            String::new()
-        },
-        work: print_work(item, if nth < limits.details { MAX_OTHER_ACTIONS } else { 0 }, length),
-        due: [item.due.clone(), warning.to_owned()],
+        detail: if has_detail { join_filled(&[&evidence, &detail], " ") } else { String::new() },
+        work,
+        due: [item.due.clone(), item.delay.clone()],
         cost: [item.cost.clone(), item.overrun.clone()],
     }
 }
@@ -348,20 +396,9 @@ fn print_work(item: &OpenItem, count: usize, characters: usize) -> Vec<String> {
         .iter()
         .take(count)
         .map(|it| line(&it.title, &it.owner, &join_filled(&[&it.due, &it.delay], ", ")));
-    let first = line(&describe_work(item), &item.owner, "");
+    let first = line(&item.action, &item.owner, "");
     let more = count_more(item.other_actions.len().saturating_sub(count));
     [first].into_iter().chain(others).chain([more]).filter(|it| !it.is_empty()).collect()
-}
-
-/// Returns the action. If there is none, or it only repeats the title, the facilitator's next step takes its place.
-fn describe_work(item: &OpenItem) -> String {
-    if !item.lacks_action() && item.action != tr!("brief-close-gap", subject = &item.subject) {
-        item.action.clone()
-    } else if item.next_step.is_empty() {
-        String::new()
-    } else {
-        tr!("brief-next-step-is", text = &item.next_step)
-    }
 }
 
 fn print_remark(list: &PageList, limits: Limits) -> Option<[String; 2]> {
@@ -387,13 +424,6 @@ mod tests {
                 [first, Some(false)].map(|is_met| PageEntry { is_met, ..PageEntry::default() });
             assert_eq!(print_essentials(&all, 1).heading, heading);
         }
-    }
-
-    #[test]
-    fn an_action_that_repeats_the_title_is_left_out() {
-        let [subject, action, owner] = ["Backups", "Improve: Backups", "Ana"].map(str::to_owned);
-        let item = OpenItem { subject, action, owner, ..OpenItem::default() };
-        assert_eq!(print_row(&item, 0, Limits::widest(|_| true)).work, ["Ana"]);
     }
 
     #[test]

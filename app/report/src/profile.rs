@@ -17,7 +17,7 @@ use muster_core::{
     },
 };
 use muster_model::{
-    content::{action::MAX_TITLE, patch::ShownTexts},
+    content::action::MAX_TITLE,
     findings::WriteJudgement,
     snapshot::{Review, Workspace},
 };
@@ -129,7 +129,7 @@ pub fn was_signed(workspace: &Workspace, review: &Review) -> bool {
 /// Returns the intent that sets the author line of `review`. An empty text removes it.
 pub fn set_author(review: &Review, author: &str) -> WriteJudgement {
     let texts = vec![(JudgementKey::PreparedBy, author.to_owned())];
-    WriteJudgement { review: review.id, texts, shown: ShownTexts::new() }
+    WriteJudgement { review: review.id, texts }
 }
 
 fn read_file(path: &Path) -> Result<Vec<u8>, Advice> {

@@ -59,7 +59,7 @@ pub(super) struct RecordFacts {
     pub(super) actions: Vec<RecordedAction>,
     /// Routines, including those that were stopped.
     pub(super) routines: Vec<RecordedAction>,
-    /// Sentences about completed routines, later verdicts on findings, and the decision that updates ask for.
+    /// Sentences about completed routines, later checks, findings that were closed, and the decision that updates ask for.
     pub(super) follow_ups: Vec<String>,
     /// Day as of which they are shown.
     pub(super) plan_day: Date,
@@ -88,9 +88,9 @@ pub(super) struct RecordedReview {
 }
 
 impl RecordFacts {
-    pub(super) fn new(source: ReportSource<'_>) -> Self {
+    pub(super) fn new(source: ReportSource<'_>, plan_day: Date) -> Self {
         let ReportSource { review, framework, .. } = source;
-        let plan_day = source.workspace.latest_plan(review).day;
+
         let report = ReportFacts::new(source, plan_day);
         let result = review.result.clone();
         let name = |it| source.name_of(it);

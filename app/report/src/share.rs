@@ -4,7 +4,6 @@ use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::EnvelopeId;
 use muster_core::{
-    plan::rated_review,
     text::i18n::tr,
     use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
 };
@@ -108,7 +107,7 @@ impl UseCase for ShareReport {
         let (seen, mut doubts) = (context.seen()?, Vec::new());
         let is_record = self.options.kind == ReportKind::Record;
         if self.review.shareable().is_err()
-            && (is_record || rated_review(seen, &self.review).is_none())
+            && (is_record || seen.rated_review(&self.review).is_none())
         {
             let headline = if self.review.state == ReviewState::Closed {
                 tr!("report-note-secret")

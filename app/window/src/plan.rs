@@ -1,16 +1,11 @@
-//! Plan: the findings with their actions, and the routines, edited in the row.
-//!
-//! The form for an action can also be opened above other pages, such as Discuss.
+//! Plan: the findings with their fixes, other actions and the routines, all edited in the row. Result shows the same rows.
 
 mod cells;
-mod comments;
-pub mod data;
+mod details;
 mod dialogs;
 mod export;
 mod findings;
-pub mod form;
 mod grid;
-
 mod routines;
 pub mod targets;
 
@@ -18,17 +13,15 @@ use std::collections::BTreeMap;
 
 use egui::{Key, Popup, Ui};
 use muster_base::{
-    ids::{ActionId, AssessmentId, ReviewId, WorkspaceId},
+    ids::{ActionId, AssessmentId, Name, ReviewId},
     time::Date,
 };
 use muster_core::{
-    navigation::screen::Screen,
-    plan::{PlanView, action_title::suggest_title, rated_review},
-    text::i18n::tr,
+    plan::{PlanView, action_title::suggest_title, add_action::AddAction},
+    text::{day::format_near_day, i18n::tr, labels::join_filled},
 };
 use muster_model::{
-    content::action::{Action, ActionEntry, ActionOrigin},
-    plan::CommentOnAction,
+    content::action::{ActionEntry, ActionOrigin},
     rights::Permission,
 };
 use muster_system::local_time;
@@ -36,16 +29,15 @@ use muster_system::local_time;
 use crate::{
     page::{PageContext, ShownReview, keys, memo::PageMemo},
     route::Route,
+    task::case_advice,
     theme::{self, icon},
     widgets::{
-        Button, feedback,
+        Button,
         layout::{self, PageHead},
         picker, text,
     },
 };
 use cells::Rows;
-use data::{PlanContext, PlanRights};
-use form::ActionForm;
 use targets::data::TargetsPage;
 
 /// State of Plan, and of the pages and dialogs that belong to it.
@@ -62,18 +54,26 @@ pub struct PlanDraft {
     cells: BTreeMap<AssessmentId, cells::CellEdits>,
     /// The action that was just typed, and the text typed since. Its owner gets that and the focus once its row appears.
     typed_action: Option<(ActionId, String)>,
-    risk: Option<findings::RiskForm>,
+    /// The row whose details are shown.
+    unfolded: Option<RowId>,
+    /// Whether the page has yet to scroll to that row.
+    scrolls_to_row: bool,
+    shows_earlier: bool,
+    dialog: Option<dialogs::StateDialog>,
     completion: Option<routines::CompletionForm>,
-    /// The action in the open form, for each workspace.
-    forms: BTreeMap<WorkspaceId, ActionForm>,
-    /// The page above which the form was opened, unless it was Plan.
-    opened_on: Option<Screen>,
     export: export::PlanExportDraft,
 
     /// The part from the menu “More” that is shown instead of the plan.
     detail: Option<PlanDetail>,
     targets_page: PageMemo<ReviewId, TargetsPage>,
     targets: targets::TargetsDraft,
+}
+
+/// The finding or action of a row.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum RowId {
+    Finding(Name),
+    Action(ActionId),
 }
 
 /// A part of the page behind “More”.
@@ -95,7 +95,8 @@ impl PlanDetail {
 impl PlanDraft {
     /// Closes the part behind “More”, because another page is shown.
     pub fn leave(&mut self) {
-        (self.detail, self.typed_action) = (None, None);
+        self.detail = None;
+        self.typed_action = None;
     }
 
     /// Keeps the text that is typed before the row of a new action appears.
@@ -113,172 +114,141 @@ impl PlanDraft {
         });
     }
 
-    /// Opens the form for an existing action. Plan shows it.
-    pub fn open(&mut self, workspace: WorkspaceId, action: &Action) {
-        self.forms.insert(workspace, ActionForm::new(action));
-    }
-
-    /// Returns the form of `workspace` if it has unsaved input.
-    pub fn unsaved(&self, workspace: WorkspaceId) -> Option<ActionForm> {
-        self.forms.get(&workspace).filter(|it| it.is_changed()).cloned()
-    }
-
-    /// Exchanges the forms of all workspaces with those in `other`.
-    pub(crate) fn swap_forms(&mut self, other: &mut Self) {
-        std::mem::swap(&mut self.forms, &mut other.forms);
-    }
-
-    /// Opens `form` again, unless another one is open.
-    pub fn restore(&mut self, workspace: WorkspaceId, form: ActionForm) {
-        self.forms.entry(workspace).or_insert(form);
+    /// Unfolds the row of `action`. Plan shows it.
+    pub fn open(&mut self, action: ActionId) {
+        self.unfolded = Some(RowId::Action(action));
+        self.scrolls_to_row = true;
     }
 }
 
-/// Opens the form for a new action with `origin` above the current page.
-pub fn begin_action(cx: &mut PageContext<'_, Drafts>, origin: ActionOrigin) {
-    if let Some(ShownReview { workspace, review, framework }) = cx.shown() {
-        let title = suggest_title(framework, Some(review), &origin);
-        cx.drafts.page.forms.insert(workspace.id, ActionForm::with_origin(origin, title));
-        cx.drafts.page.opened_on = Some(cx.state.screen);
+/// Runs `work` with today's rows of the review shown, unless its framework is missing.
+fn with_rows(cx: &mut PageContext<'_, Drafts>, work: impl FnOnce(&mut Rows<'_, '_>)) {
+    let Some((synced, shown)) = cx.synced_workspace().zip(cx.shown()) else { return };
+    let today = local_time::local_day(cx.now);
+    let compute = || PlanView::new(shown.workspace, shown.review, today);
+    let view = cx.drafts.page.view.get_or_compute(synced, (shown.review.id, today), compute);
+    let may_plan = cx.why_not(Permission::ChangePlan).is_none();
+    work(&mut Rows { cx, shown, view: &view, may_plan });
+}
+
+/// Adds an action with `origin` under a suggested title.
+pub fn add_action(cx: &mut PageContext<'_, Drafts>, origin: ActionOrigin) {
+    with_rows(cx, |rows| {
+        let title = suggest_title(rows.shown.framework, Some(rows.shown.review), &origin);
+        let entries = vec![
+            ActionEntry::Title(title),
+            ActionEntry::Node(origin.node().cloned()),
+            ActionEntry::Origin(Some(origin)),
+        ];
+        match AddAction::new(rows.view, entries) {
+            Ok(case) => drop(rows.cx.run(case)),
+            Err(err) => rows.cx.show_failure(case_advice(err)),
+        }
+    });
+}
+
+/// Saves the cells that were left open, because a page without the rows is shown.
+pub fn save_open_cells(cx: &mut PageContext<'_, Drafts>) {
+    if cx.drafts.page.cells.values().any(|it| !it.is_empty()) {
+        with_rows(cx, |rows| {
+            rows.save_all();
+        });
     }
 }
 
-/// Saves the cells that were left open, and draws the form above the page `screen`, if it was opened there.
-pub fn draw_form_above(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(ShownReview { workspace, review, framework }) = cx.shown() else {
-        return;
-    };
-    let context =
-        PlanContext { workspace, review, framework, today: local_time::local_day(cx.now) };
-    Rows::new(cx, &context).save_all();
-    let is_open = cx.drafts.page.forms.contains_key(&workspace.id);
-    if !is_open || cx.drafts.page.opened_on != Some(screen) {
-        return;
-    }
-    let why_not = cx.why_not(Permission::ChangePlan);
-    let rights = PlanRights { read_only: cx.read_only(), why_not: why_not.as_deref() };
-    let mut requests = PlanRequests::default();
-    dialogs::ui(ui, cx, &context, rights, &mut requests);
-    if !requests.entries.is_empty() {
-        cx.show_done(tr!("plan-added"));
-    }
-    send_requests(cx, &context, requests);
-}
-
-/// Requests that the user made in one frame.
-#[derive(Debug, Default)]
-struct PlanRequests {
-    /// New values of fields of actions.
-    entries: Vec<(ActionId, ActionEntry)>,
-    /// New comment on an action.
-    comment: Option<(ActionId, String)>,
+/// Draws the findings on Result.
+pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    with_rows(cx, |rows| {
+        text::heading(ui, &rows.view.count_findings());
+        rows.draw_findings(ui);
+        if rows.may_plan {
+            layout::keyed(ui, "links", |ui| rows.draw_add_finding(ui));
+        }
+        rows.draw_state_dialog(ui);
+    });
 }
 
 /// Draws Plan.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.page.keep_early_text(ui);
-    let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
-    let workspace = synced.workspace.as_ref();
-    let Some(framework) = workspace.framework_of(review) else {
-        let sentence = tr!("plan-on-its-way");
-        layout::empty(ui, icon::ROUTE, sentence, None);
+    let Some((synced, ShownReview { workspace, review, framework })) =
+        cx.synced_workspace().zip(cx.shown())
+    else {
+        layout::empty(ui, icon::ROUTE, tr!("plan-on-its-way"), None);
         return;
     };
-    let today = local_time::local_day(cx.now);
-    let context = PlanContext { workspace, review, framework, today };
-
-    let reason = cx.why_not(Permission::ChangePlan);
-    let rights = PlanRights { read_only: cx.read_only(), why_not: reason.as_deref() };
-    if reason.is_none() && keys::pressed_key(ui.ctx(), cx.state, &[Key::N]).is_some() {
-        cx.drafts.page.forms.insert(workspace.id, ActionForm::default());
-    }
-    let draft = &mut cx.drafts.page;
-    let view = draft
-        .view
-        .get_or_compute(synced, (review.id, today), || PlanView::new(workspace, review, today));
-    let detail = draft.detail;
+    let detail = cx.drafts.page.detail;
     ui.push_id(detail.map(PlanDetail::title), |ui| {
         layout::column(ui, theme::WIDE, |ui| {
-            if let Some(detail) = detail {
-                let compute = || TargetsPage::new(workspace, review, framework);
-                let page = cx.drafts.page.targets_page.get_or_compute(synced, review.id, compute);
-                return draw_detail(ui, cx, detail, &page);
-            }
-            let head =
-                PageHead { title: tr!("plan-title"), subtitle: &data::subtitle(&context, &view) };
-            layout::header(ui, &head, |ui| draw_head_buttons(ui, cx, rights));
-            text::optional(ui, text::small, rights.why_not.unwrap_or_default());
-            let actions = context.plan().into_iter().flat_map(|it| it.actions.values());
-            for conflict in actions.flat_map(|it| data::describe_conflicts(&context, it)) {
-                feedback::warning_card(ui, tr!("plan-conflict"), &conflict);
-            }
-            let mut rows = Rows::new(cx, &context);
-            rows.draw_findings(ui, &view);
-            draw_links(ui, &mut rows, &view, rights);
-            rows.draw_routines(ui, &view);
+            let Some(detail) = detail else { return with_rows(cx, |rows| draw_plan(ui, rows)) };
+            let compute = || TargetsPage::new(workspace, review, framework);
+            let page = cx.drafts.page.targets_page.get_or_compute(synced, review.id, compute);
+            draw_detail(ui, cx, detail, &page);
         });
     });
-    let mut rows = Rows::new(cx, &context);
-    rows.draw_risk_dialog(ui);
-    rows.draw_completion_dialog(ui, &view);
-    let mut requests = PlanRequests::default();
-    dialogs::ui(ui, cx, &context, rights, &mut requests);
-    send_requests(cx, &context, requests);
-}
-
-/// Sends the edits.
-fn send_requests(
-    cx: &mut PageContext<'_, Drafts>,
-    context: &PlanContext<'_>,
-    requests: PlanRequests,
-) {
-    let assessment = context.review.assessment;
-    if let Some((action, text)) = requests.comment {
-        cx.commit(&CommentOnAction { assessment, action, text });
-    }
-    if !requests.entries.is_empty() {
-        cx.commit(&context.change_actions(requests.entries));
-    }
-}
-
-/// Draws the links below the findings.
-fn draw_links(ui: &mut Ui, rows: &mut Rows<'_, '_>, view: &PlanView, rights: PlanRights<'_>) {
-    layout::keyed(ui, tr!("plan-add"), |ui| {
-        ui.horizontal_wrapped(|ui| {
-            ui.spacing_mut().item_spacing.x = theme::XL;
-            if Button::link(tr!("plan-add")).key("N").why_not(rights.why_not).ui(ui).clicked() {
-                rows.cx.drafts.page.forms.insert(rows.context.workspace.id, ActionForm::default());
-            }
-            if rights.why_not.is_none() && Button::link(tr!("plan-import")).ui(ui).clicked() {
-                rows.cx.route(Route::ChooseActions);
-            }
-            rows.draw_add_routine(ui);
-            rows.draw_review_interval(ui, view);
-        });
+    with_rows(cx, |rows| {
+        rows.draw_state_dialog(ui);
+        rows.draw_completion_dialog(ui, rows.view);
     });
 }
 
-fn draw_head_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, rights: PlanRights<'_>) {
+fn draw_plan(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
+    let view = rows.view;
+    let next =
+        view.next_review.map(|it| tr!("plan-next-review", day = format_near_day(it, view.day)));
+    let subtitle = &join_filled(&[&view.count_findings(), &next.unwrap_or_default()], " · ");
+    layout::header(ui, &PageHead { title: tr!("plan-title"), subtitle }, |ui| {
+        draw_head_buttons(ui, rows);
+    });
+    text::optional(ui, text::small, &rows.cx.why_not(Permission::ChangePlan).unwrap_or_default());
+    rows.draw_findings(ui);
+    if rows.may_plan {
+        layout::keyed(ui, "links", |ui| ui.horizontal_wrapped(|ui| draw_links(ui, rows)));
+    }
+    rows.draw_routines(ui, view);
+}
+
+fn draw_links(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
+    ui.spacing_mut().item_spacing.x = theme::XL;
+    rows.draw_add_finding(ui);
+    let button = Button::link(tr!("plan-add-check")).ui(ui);
+    cells::draw_menu(ui, button, tr!("plan-add-check"), |ui| {
+        if let Some(question) = details::choose_question(ui, rows.shown.framework, None) {
+            rows.cx.route(Route::RecordCheck(question));
+        }
+    });
+    let is_pressed = keys::pressed_key(ui.ctx(), rows.cx.state, &[Key::N]).is_some();
+    if Button::link(tr!("plan-add")).key("N").ui(ui).clicked() || is_pressed {
+        rows.begin_row(cells::NewRow { place: cells::RowPlace::OtherActions, entries: Vec::new() });
+        ui.ctx().request_repaint();
+    }
+    rows.draw_add_routine(ui);
+}
+
+fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     let more = Button::icon_only(icon::ELLIPSIS, tr!("plan-menu")).ui(ui);
     Popup::menu(&more).show(|ui| {
         for detail in [PlanDetail::Targets, PlanDetail::Export] {
             if picker::list_entry(ui, false, detail.title()).clicked() {
-                cx.drafts.page.detail = Some(detail);
+                rows.cx.drafts.page.detail = Some(detail);
             }
         }
+        if rows.may_plan {
+            if picker::list_entry(ui, false, tr!("plan-import")).clicked() {
+                rows.cx.route(Route::ChooseActions);
+            }
+            ui.separator();
+            rows.draw_review_intervals(ui);
+        }
     });
-
-    let has_actions =
-        cx.shown().and_then(ShownReview::plan).is_some_and(|it| !it.actions.is_empty());
-    if has_actions
-        && rights.why_not.is_none()
-        && Button::secondary(tr!("status-ask")).ui(ui).clicked()
-    {
-        cx.route(Route::AskStatus(None));
+    let has_actions = rows.plan().is_some_and(|it| !it.actions.is_empty());
+    if has_actions && rows.may_plan && Button::secondary(tr!("status-ask")).ui(ui).clicked() {
+        rows.cx.route(Route::AskStatus(None));
     }
-    let has_result = cx.shown().and_then(|it| rated_review(it.workspace, it.review)).is_some();
-    if has_result && Button::primary(tr!("results-share-title")).ignores_enter().ui(ui).clicked() {
-        cx.route(Route::Share);
+    if rows.view.review.is_some()
+        && Button::primary(tr!("results-share-title")).ignores_enter().ui(ui).clicked()
+    {
+        rows.cx.route(Route::Share);
     }
 }
 
@@ -304,13 +274,4 @@ fn draw_detail(
 pub(crate) fn complete_routine(cx: &mut PageContext<'_, Drafts>, routine: ActionId) {
     cx.drafts.page.completion =
         Some(routines::CompletionForm::new(routine, local_time::local_day(cx.now)));
-}
-
-/// Opens the form of an action in the workspace shown.
-pub(crate) fn open_action(cx: &mut PageContext<'_, Drafts>, action: ActionId) {
-    let plans = cx.workspace().map(|it| it.plans.values());
-    let action = plans.into_iter().flatten().find_map(|it| it.actions.get(&action));
-    if let (Some(workspace), Some(action)) = (cx.state.workspace, action) {
-        cx.drafts.page.open(workspace, action);
-    }
 }

@@ -10,7 +10,7 @@ mod dimensions;
 mod notices;
 
 pub mod editor;
-mod findings;
+
 mod finish;
 mod ladders;
 mod reasons;
@@ -62,7 +62,7 @@ pub struct ResultDraft {
     detail: Option<Detail>,
     /// Whether the page has yet to scroll to that detail.
     scrolls_to_detail: bool,
-    /// The summary or finding that is being written.
+    /// The summary that is being written.
     pub(crate) editors: editor::Editors,
     /// Whether Discuss has an unsaved check for the review shown. The shell sets it.
     pub(crate) has_unsaved_check: bool,
@@ -70,8 +70,6 @@ pub struct ResultDraft {
     author: finish::AuthorOffer,
     /// Order of the dimensions.
     order: RowOrder<dimensions::DimensionColumn>,
-    /// Whether all findings are listed.
-    shows_all_findings: bool,
     /// Input for signing the result.
     sign_off: sign_off::SignOffDraft,
     /// Another framework that the result is mapped to.
@@ -149,8 +147,12 @@ fn visible_page(
         .get_or_compute(synced, (shown.review.id, today), || ResultPage::new(shown, today))
 }
 
-/// Draws Result.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+/// Draws Result. `draw_findings` draws the rows of Plan.
+pub fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    draw_findings: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
+) {
     let Some(shown) = cx.shown() else {
         return layout::column(ui, theme::WIDE, |ui| draw_without_review(ui, cx));
     };
@@ -165,7 +167,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             notices::ui(ui, cx, shown, page);
             banner::ui(ui, cx, shown, page);
             cards::ui(ui, &page.view);
-            findings::ui(ui, cx, shown, page);
+            ui.add_space(theme::XS);
+            draw_findings(ui, cx);
+            text::optional(ui, text::strong, &page.view.steps.heading);
+            cards::draw_entries(ui, &page.view.steps.entries);
             details::ui(ui, cx, shown, page);
             return;
         }
@@ -274,7 +279,8 @@ fn draw_actions(
 /// Opens the dialog that finishes the review shown.
 pub(crate) fn begin_finishing(cx: &mut PageContext<'_, Drafts>) {
     if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
-        cx.drafts.page.finish = Some(finish::FinishDialog::new(workspace, review));
+        cx.drafts.page.finish =
+            Some(finish::FinishDialog::new(workspace, review, local_time::local_day(cx.now)));
         finish::offer_author(cx);
     }
 }

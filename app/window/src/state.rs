@@ -174,8 +174,7 @@ impl WindowState {
         };
         if !is_same {
             let has_any = current.is_some_and(|it| {
-                !it.workspace.conflicts().is_empty()
-                    || !it.workspace.conflicting_fields().is_empty()
+                !it.workspace.conflicts().is_empty() || !it.workspace.rival_edits().is_empty()
             });
             self.conflicts = ConflictLookup { workspace: current.cloned(), has_any };
         }

@@ -79,7 +79,7 @@ agree-state-checked = Geprüft
 
 # Checks and quotations.
 agree-checks = Prüfungen
-agree-checks-about = Eine Prüfung ist die eigene Bewertung der Moderation, nach einem Test oder Dokument. Sie zählt anstelle der Antworten. Eine nicht bestandene gilt auch in späteren Durchgängen, bis ihre Feststellung behoben ist.
+agree-checks-about = Eine Prüfung ist eine eigene Einstufung der Moderation anhand eines Tests oder Dokuments. Sie geht den Antworten vor, bis sie wiederholt wird oder die Antworten darunter fallen.
 agree-checks-none = Noch keine Prüfungen.
 agree-checks-suggested = Prüfung empfohlen
 agree-checks-choose = Frage zum Prüfen wählen
@@ -98,4 +98,5 @@ agree-check-day = Prüfdatum
 agree-quote = Im Bericht zitieren
 agree-quote-about = Der Bericht zitiert nur, was Sie ankreuzen, und zwar ohne Namen. Lassen Sie weg, was die Person verraten würde: Ein Zitat lässt sich nicht löschen.
 agree-stake-exclusion = die vereinbarte Begründung steht im Bericht
+agree-check-next-review = Die Prüfung ist gespeichert. Für die Einstufung zählt sie ab dem nächsten Durchgang
 agree-on-named = „{ $label }“ festhalten

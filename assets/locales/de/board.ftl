@@ -6,7 +6,7 @@ board-improved = Die Sicherheit hat sich verbessert. { $headline }
 board-fell-to = Die Sicherheit ist auf die Stufe { $tier } gefallen
 board-down-from = { $headline }, zuvor { $tier }
 board-no-result = Noch kein Ergebnis
-board-earlier-summary = Aus dem Durchgang im { $month }: { $text }
+board-earlier-summary = Im { $month }: { $text }
 board-none-open = Keine Feststellung ist offen
 board-n-open = { $n ->
     [one] Eine Feststellung ist
@@ -28,16 +28,12 @@ board-open = Offen
 board-total = Gesamt
 board-was = zuvor { $value }
 board-overdue = überfällig
-board-no-action = nichts geplant
-board-unconfirmed = Jetzt { $level }, aber nicht als behoben bestätigt.
-board-action-done = als erledigt gemeldet
 board-more = und { $n } weitere im Bericht
 board-more-late = und { $n } weitere im Bericht, { $late } verzögert
 board-steps = Nächste Schritte
 board-steps-towards = Nächste Schritte zur Stufe { $tier }
 board-fixed = Behoben
 board-fixed-since = Behoben seit { $month }: { $n } von { $of }
-board-marked-fixed = { $title } (am { $day } als behoben vermerkt)
 board-worse = Verschlechtert
 board-accepted = Risiko akzeptiert
 board-measured = Gemessen
@@ -64,8 +60,8 @@ board-rated-groups = Importierte Werte für ganze Gruppen, Stand { $month }
 board-n-unanswered = { $n } unbeantwortet
 board-checked-none = Antworten sind Selbstauskünfte.
 board-checked = Wir haben { $n } geprüft.
-board-checked-before = Wir haben { $n } schon früher geprüft.
-board-checked-earlier = Wir haben { $n } geprüft, davon { $earlier } schon früher.
+board-checked-before = { $n } haben wir vor diesem Durchgang geprüft.
+board-checked-earlier = Wir haben { $n } geprüft, davon { $earlier } vor diesem Durchgang.
 board-signed-by = Bewertung freigegeben von { $names }
 board-corrected = Korrigiert am { $day }
 board-finding-titled = Feststellung { $n }: { $title }
@@ -74,10 +70,6 @@ board-question-decided = eine Entscheidung
 board-signed-on = Freigegeben am { $day }
 board-estimate = Schätzung
 board-count-critical = { $n } kritische { $n ->
-    [one] Feststellung
-   *[other] Feststellungen
-}
-board-count-open = { $n } offene { $n ->
     [one] Feststellung
    *[other] Feststellungen
 }
@@ -94,9 +86,21 @@ board-share-report = Bericht
 board-share-report-about = Mit allen Bewertungen
 board-share-report-save = Bericht speichern
 board-share-options = Optionen
-board-finding-open = { $title }: Feststellung offen
 board-fixed-later = { $title }: inzwischen behoben
-board-count-fixed = { $n } behoben
 board-was-imported = zuvor { $value } laut importierter Datei
 board-was-other-questions = zuvor { $value } bei anderen Fragen
 board-was-in = zuvor { $value } ({ $last })
+board-contradicted = Schlechter als selbst eingeschätzt.
+board-also-done = Außerdem erledigt
+board-open-and-accepted = Offen oder akzeptiert
+board-critical-accepted = { $n ->
+    [one] Ein kritisches Risiko ist
+   *[other] { $n } kritische Risiken sind
+} akzeptiert
+board-total-with-done = Summe { $sum } (mit Erledigtem)
+board-failed-later = { $title }: spätere Prüfung nicht bestanden
+board-n-fixed = { $n ->
+    [one] Eine Feststellung ist
+   *[other] { $n } Feststellungen sind
+} behoben
+board-checked-on = Geprüft am { $day }: { $text }

@@ -35,6 +35,5 @@ conflicts-unknown = Unbekannt
 conflicts-this-device = dieses Gerät
 conflicts-no-device = ein entferntes Gerät
 conflicts-dissents = Gegenstimme von { $name }: „{ $what }“
-conflicts-plan = Maßnahmenplan
 conflicts-action = { $field } von „{ $title }“
-conflicts-action-torn = Feld einer Maßnahme: von zwei Personen gleichzeitig geändert
+conflicts-action-torn = Zwei Personen haben dies gleichzeitig geändert

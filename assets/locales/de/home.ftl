@@ -53,7 +53,6 @@ home-calendar-closed = Nicht mehr fällig · { $title }
 home-today = Heute
 home-weekdays = Montag Dienstag Mittwoch Donnerstag Freitag Samstag Sonntag
 home-asked = gefragt am { $day }
-home-heard = Rückmeldung am { $day }
 home-waiting-for-you = Wartet auf Sie
 home-answers-due = Antworten für { $review }
 home-next-review = Nächster Durchgang der Sicherheitsbewertung

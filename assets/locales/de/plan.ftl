@@ -5,15 +5,8 @@ plan-settle = Abweichung klären
 plan-on-its-way = Das Rahmenwerk ist auf diesem Gerät noch nicht angekommen.
 plan-title = Plan
 plan-add = Neue Maßnahme
-plan-findings = Feststellungen und ihre Maßnahmen
 plan-findings-hidden = Feststellungen erscheinen, wenn das Sammeln beendet ist
 plan-findings-none = Keine Feststellungen
-plan-findings-open =
-    { $n ->
-        [one] { $open } von { $n } Feststellung offen
-       *[other] { $open } von { $n } Feststellungen offen
-    }
-plan-findings-of = aus { $review }
 plan-next-review = nächster Durchgang fällig am { $day }
 plan-interval = Abstand der Durchgänge
 plan-interval-quarter = Ein Durchgang pro Quartal
@@ -21,21 +14,16 @@ plan-interval-half-year = Ein Durchgang pro Halbjahr
 plan-interval-year = Ein Durchgang pro Jahr
 plan-other-actions = Weitere Maßnahmen
 plan-add-to = Neue Maßnahme zu „{ $title }“
-plan-state-of = Status von „{ $title }“
 plan-done-of = Erledigt: { $title }
-plan-set-due = Termin setzen
-plan-set-owner = Person wählen
+plan-set-owner = Zuweisen
 plan-name-hint = Name
 plan-due-hint = in 3 Monaten
 plan-cost-hint = 3.000 €
-plan-asked-on = Gefragt am { $day }
-plan-confirm = Laut Rückmeldung im Plan
-plan-details = Details und Kommentare …
 plan-deleted = Gelöscht
 plan-total = Summe { $sum }
 plan-risk = Risiko akzeptieren
-plan-risk-about = Die Feststellung bleibt mit der Stellungnahme des Managements aufgeführt. Die Einstufung ändert sich nicht.
-plan-risk-response = Stellungnahme des Managements
+plan-risk-about = Die Feststellung bleibt mit Datum und Begründung aufgeführt. Ihre offenen Maßnahmen werden verworfen.
+plan-risk-response = Begründung
 plan-risk-hint = Wer es akzeptiert hat und warum
 plan-routines = Routinen
 plan-what-repeats = Was sich wiederholt
@@ -57,8 +45,6 @@ plan-move-to = Zu „{ $title }“ verschieben
 plan-moved = Verschoben
 plan-menu = Mehr
 plan-back = Zurück zum Plan
-plan-look-only = Sie haben nur Lesezugriff
-plan-status-only = Ihre Maßnahme: Sie können den Status ändern
 plan-conflict = Widersprüchliche Änderungen
 plan-nothing = Noch ist nichts geplant.
 
@@ -86,11 +72,6 @@ plan-no-finding = Diese Feststellung wird nicht mehr aufgeführt
 plan-long-request = Die erbetene Entscheidung darf höchstens { $n } Zeichen haben
 plan-money-sign = { $number } { $sign }
 plan-money-code = { $number } { $code }
-plan-total-partial =
-    { $n ->
-        [one] { $sum }, dazu { $n } Maßnahme ohne Kostenangabe
-       *[other] { $sum }, dazu { $n } Maßnahmen ohne Kostenangabe
-    }
 plan-amount-unreadable = „{ $text }“ ist kein Betrag wie 3.000 € oder 250,50 CHF
 plan-amount-ambiguous = „{ $text }“ ist mehrdeutig. Schreiben Sie den Betrag ohne Tausendertrennzeichen
 plan-amount-no-currency = Ergänzen Sie die Währung, etwa { $text } EUR
@@ -99,7 +80,6 @@ plan-days-overdue =
         [one] { $n } Tag überfällig
        *[other] { $n } Tage überfällig
     }
-plan-on-track = Im Plan, Stand { $day }
 plan-counts =
     { $n ->
         [one] { $n } Maßnahme: { $parts }
@@ -125,9 +105,7 @@ plan-stand-open = Offen
 plan-stand-in-progress = In Arbeit
 plan-stand-done = Erledigt
 plan-stand-dropped = Verworfen
-plan-conflict-field = { $field } von „{ $title }“: { $values }. Der erste Wert zählt, bis ein neuer eingetragen wird.
 plan-somebody = jemand
-plan-said-by = { $value } ({ $by })
 plan-field-node = Bezug
 plan-field-title = Titel
 plan-field-description = Beschreibung
@@ -141,41 +119,20 @@ plan-field-heard = Stand erhalten
 plan-field-routine = Wiederholung
 plan-field-status = Status
 
-plan-lacks-day = Das Fälligkeitsdatum ist ungültig
 
-plan-action = Maßnahme
-plan-action-new = Neue Maßnahme
-plan-take-back-hint = Entfernt die Maßnahme aus dem Plan. Sie können das rückgängig machen
 plan-take-back = Löschen
 plan-what = Was zu tun ist
 plan-what-hint = Eine Zeile
-plan-more = Beschreibung
-plan-more-reads = Vorschau
-plan-more-hint = Was, wo und wann es als erledigt gilt
 plan-due = Fällig
-plan-status = Status
-plan-finding = Feststellung
-plan-finding-hint = Was eine Übung oder ein Audit ergeben hat
-plan-about-nothing = Nichts Bestimmtes
-plan-about = Bezug
 plan-owner-nobody = Noch niemand
 plan-owner = Zuständig
 plan-owner-else = Andere Person
-plan-owner-else-hint = Name, falls kein Mitglied
-plan-conflict-text = Der erste Wert zählt, bis einer ausgewählt wird. Die anderen bleiben im Verlauf.
-plan-conflict-title = { $field }: widersprüchliche Werte
-plan-keep = Behalten: { $value }
 plan-history = Verlauf
-plan-step-was = { $field }: { $value } (vorher { $was }) · { $by }, { $at }
-plan-comments = Kommentare
-plan-no-comments = Es gibt noch keine Kommentare.
 plan-comment = Kommentar
-plan-comment-hint = Was andere dazu wissen sollten
 plan-comment-add = Kommentar hinzufügen
 plan-added = In den Plan aufgenommen
 plan-finding-settled = Diese Feststellung ist behoben, oder ihr Risiko wurde akzeptiert
 plan-finding-settled-remedy = Öffnen Sie sie zuerst wieder oder legen Sie eine eigene Maßnahme an
-plan-finding-conflict = Gleichzeitig ebenfalls erfasst, aber nicht gezählt: { $others }. Wird der Stand der Feststellung erneut gesetzt, ist das geklärt.
 plan-import = Maßnahmen importieren …
 plan-pasted-cells = Um Maßnahmen zu importieren, ziehen Sie die Excel- oder CSV-Datei auf diese Seite
 plan-import-title = Maßnahmen importieren
@@ -191,3 +148,38 @@ plan-import-line = Zeile { $line }: { $why }
 plan-import-summary = { $new } neu, { $changed } geändert, { $same } schon im Plan
 plan-field-finding = Feststellung
 plan-finding-aim = { $n }, Ziel: { $level }
+plan-n-open = { $n } offen
+plan-n-accepted = { $n } akzeptiert
+plan-n-fixed = { $n } behoben
+plan-at-least = mindestens { $sum }
+plan-suggested = Vorschlag: { $text }
+plan-reported-done = Erledigt gemeldet
+plan-accepted = Akzeptiert
+plan-accepted-on = Akzeptiert am { $day }: { $reason }
+plan-agree-on-fix = Abhilfe festlegen
+plan-from-check = Aus einer Prüfung
+plan-fails-again = Erneut aufgetreten
+plan-keep-fixed = Als behoben belassen
+plan-fixed-of = Behoben: { $title }
+plan-details-of = Details zu „{ $title }“
+plan-reopen = Wieder öffnen
+plan-reopened = Wieder geöffnet
+plan-drop = Maßnahme verwerfen
+plan-advice = Empfehlung
+plan-add-check = Neue Prüfung
+plan-add-text = Ergänzen…
+plan-show-earlier = Frühere Arbeiten anzeigen
+plan-earlier = Früher
+plan-retest = Was hat die Nachprüfung ergeben?
+plan-not-retested = Noch nicht nachgeprüft
+plan-still-open = Weiter offen
+plan-event-opened = { $name } hat die Feststellung eröffnet
+plan-event-raised = Die Feststellung wurde eröffnet
+plan-event-marked = { $name } hat sie als „{ $state }“ markiert
+plan-event-due = { $name } hat den Termin von { $before } auf { $after } verschoben
+plan-event-cost = { $name } hat die Kosten von { $before } auf { $after } geändert
+plan-event-owner = { $name } hat sie { $after } zugewiesen
+plan-reopen-action = Maßnahme wieder öffnen
+plan-delete-action = Maßnahme löschen
+plan-confirm-fixed = Behebung bestätigen
+plan-comment-prompt = Kommentar schreiben…

@@ -14,24 +14,12 @@ results-tier-in-general = So beschreibt das Rahmenwerk diese Stufe
 results-more = Weitere Angaben…
 results-signatures = Freigaben
 results-findings-add = Feststellung hinzufügen
-results-findings-edit = Feststellung bearbeiten: { $title }
-results-findings-plan-name = Einplanen: { $title }
-results-findings-confirm = Bestätigen
-results-findings-confirmed = { $n ->
-    [0] Behoben
-    [one] Behoben, Maßnahme als erledigt markiert
-   *[other] Behoben, { $n } Maßnahmen als erledigt markiert
-}
-results-findings-confirm-name = Behebung bestätigen: { $title }
 results-findings-unsaved = Speichern oder verwerfen Sie zuerst Ihren Text
 results-findings-author-hint = Name, mit Funktion oder Firma
 results-findings-mark-hint = Zum Beispiel Vertraulich
 results-findings-title-hint = Die Wiederherstellung wurde nie geprobt
-results-findings-question = Zugehörige Frage. Leere Felder füllt Muster aus
-results-findings-no-question = Keine Frage
-results-findings-up = Nach oben
-results-findings-down = Nach unten
-results-findings-remove = Feststellung entfernen
+results-findings-question = Zugehörige Frage
+results-findings-remove = Feststellung löschen
 results-finish-review = Durchgang abschließen
 results-finish-dialog = Den Durchgang abschließen
 results-finish-now = Freigeben und abschließen
@@ -219,12 +207,8 @@ results-hide-strength = Ausblenden: { $title }
 results-show-hidden = Ausgeblendetes zurückholen
 results-findings-consequence = Folge
 results-findings-response = Stellungnahme des Managements
-results-findings-check-stays = Die Prüfung behält ihren eigenen Text. Er lässt sich in „Besprechen“ unter „Prüfungen“ ändern.
-results-findings-state = Stand
-results-findings-open = Offen
-results-findings-resolved = Behoben
-results-findings-closed = Nicht mehr offen
-results-findings-accepted = Risiko akzeptiert
 results-coverage-imported = { $answered } der { $of } zutreffenden, in einem importierten Durchgang
 results-findings-summary-hint = Wo Sie stehen, in ein oder zwei Sätzen
 results-summary-placeholder = Eigene Zusammenfassung ergänzen…
+results-finish-recovered = Jetzt ausreichend eingestuft. Als behoben markieren:
+results-summary-changed = Inzwischen wurde diese Zusammenfassung gespeichert

@@ -79,7 +79,7 @@ agree-state-checked = Checked
 
 # Checks and quotations.
 agree-checks = Checks
-agree-checks-about = A check is a facilitator's own rating, based on a test or document, and overrides the answers. A failed check carries over to later reviews until its finding is resolved.
+agree-checks-about = A check is a facilitator's own rating, based on a test or document. It outranks the answers until it is repeated, or they fall below it.
 agree-checks-none = No checks yet.
 agree-checks-suggested = Worth checking
 agree-checks-choose = Choose a question to check
@@ -98,4 +98,5 @@ agree-check-day = Check date
 agree-quote = Quote in the report
 agree-quote-about = The report quotes only what you tick, without a name. Quotes can't be erased, so avoid any that identify their author.
 agree-stake-exclusion = the report prints the agreed reason
+agree-check-next-review = The check is saved. It counts for the rating from the next review on
 agree-on-named = Record “{ $label }”

@@ -6,7 +6,7 @@ board-improved = Security has improved. { $headline }
 board-fell-to = Security has fallen to { $tier }
 board-down-from = { $headline }, down from { $tier }
 board-no-result = No result yet
-board-earlier-summary = From the { $month } review: { $text }
+board-earlier-summary = In { $month }: { $text }
 board-none-open = No open findings
 board-n-open = { $n ->
     [one] One finding is
@@ -28,16 +28,12 @@ board-open = Open
 board-total = Total
 board-was = was { $value }
 board-overdue = overdue
-board-no-action = no action
-board-unconfirmed = Now { $level }, but not confirmed as fixed.
-board-action-done = reported as done
 board-more = and { $n } more in the report
 board-more-late = and { $n } more in the report, { $late } delayed
 board-steps = Next steps
 board-steps-towards = Next steps towards { $tier }
 board-fixed = Fixed
 board-fixed-since = Fixed since { $month }: { $n } of { $of }
-board-marked-fixed = { $title } (marked as fixed on { $day })
 board-worse = Worse
 board-accepted = Risk accepted
 board-measured = Measured
@@ -64,8 +60,8 @@ board-rated-groups = Imported scores for whole groups, as of { $month }
 board-n-unanswered = { $n } unanswered
 board-checked-none = Answers are self-reported.
 board-checked = We checked { $n }.
-board-checked-before = We checked { $n } in an earlier review.
-board-checked-earlier = We checked { $n }, including { $earlier } in an earlier review.
+board-checked-before = We checked { $n } before this review.
+board-checked-earlier = We checked { $n }, including { $earlier } before this review.
 board-signed-by = Review signed by { $names }
 board-corrected = Corrected on { $day }
 board-finding-titled = Finding { $n }: { $title }
@@ -74,10 +70,6 @@ board-question-decided = a decision
 board-signed-on = Signed on { $day }
 board-estimate = Estimate
 board-count-critical = { $n } critical { $n ->
-    [one] finding
-   *[other] findings
-}
-board-count-open = { $n } open { $n ->
     [one] finding
    *[other] findings
 }
@@ -94,9 +86,21 @@ board-share-report = Report
 board-share-report-about = With every rating
 board-share-report-save = Save the report
 board-share-options = Options
-board-finding-open = { $title }: finding open
 board-fixed-later = { $title }: since fixed
-board-count-fixed = { $n } fixed
-board-was-imported = was { $value } in an imported file
+board-was-imported = was { $value } in an earlier spreadsheet
 board-was-other-questions = was { $value } on different questions
 board-was-in = was { $value } in { $last }
+board-contradicted = Worse than self-reported.
+board-also-done = Also done
+board-open-and-accepted = Open or accepted
+board-critical-accepted = { $n ->
+    [one] One critical risk is
+   *[other] { $n } critical risks are
+} accepted
+board-total-with-done = Total { $sum } (with finished work)
+board-failed-later = { $title }: failed a later check
+board-n-fixed = { $n ->
+    [one] One finding is
+   *[other] { $n } findings are
+} fixed
+board-checked-on = Checked on { $day }: { $text }

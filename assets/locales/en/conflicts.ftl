@@ -35,6 +35,5 @@ conflicts-unknown = Unknown person
 conflicts-this-device = this device
 conflicts-no-device = a removed device
 conflicts-dissents = { $name } dissents: “{ $what }”
-conflicts-plan = Plan
 conflicts-action = { $field } of “{ $title }”
-conflicts-action-torn = Action field: two people changed it at the same time
+conflicts-action-torn = Two people changed this at the same time

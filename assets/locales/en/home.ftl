@@ -52,7 +52,6 @@ home-calendar-closed = No longer due · { $title }
 home-today = Today
 home-weekdays = Monday Tuesday Wednesday Thursday Friday Saturday Sunday
 home-asked = asked on { $day }
-home-heard = replied on { $day }
 home-waiting-for-you = Waiting for you
 home-answers-due = Answers for { $review }
 home-next-review = Next security review

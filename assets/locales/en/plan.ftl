@@ -5,15 +5,8 @@ plan-settle = Resolve the disagreement
 plan-on-its-way = The framework hasn't synced to this device yet.
 plan-title = Plan
 plan-add = Add an action
-plan-findings = Findings and their actions
 plan-findings-hidden = Findings appear when collecting has ended
 plan-findings-none = No findings
-plan-findings-open =
-    { $n ->
-        [one] { $open } of { $n } finding open
-       *[other] { $open } of { $n } findings open
-    }
-plan-findings-of = from { $review }
 plan-next-review = next review due on { $day }
 plan-interval = Review interval
 plan-interval-quarter = Review every quarter
@@ -21,21 +14,16 @@ plan-interval-half-year = Review every six months
 plan-interval-year = Review every year
 plan-other-actions = Other actions
 plan-add-to = Add an action to “{ $title }”
-plan-state-of = Status of “{ $title }”
 plan-done-of = Done: { $title }
-plan-set-due = Set a date
-plan-set-owner = Choose an owner
+plan-set-owner = Assign
 plan-name-hint = Name
 plan-due-hint = in 3 months
 plan-cost-hint = €3,000
-plan-asked-on = Asked on { $day }
-plan-confirm = Reported as on track
-plan-details = Details and comments…
 plan-deleted = Deleted
 plan-total = Total { $sum }
 plan-risk = Accept the risk
-plan-risk-about = The finding stays listed, with management's response. The rating doesn't change.
-plan-risk-response = Management's response
+plan-risk-about = The finding stays listed, with today's date and your reason. Its open actions are dropped.
+plan-risk-response = Reason
 plan-risk-hint = Who accepted it, and why
 plan-routines = Routines
 plan-what-repeats = What repeats
@@ -57,8 +45,6 @@ plan-move-to = Move to “{ $title }”
 plan-moved = Moved
 plan-menu = More
 plan-back = Back to the plan
-plan-look-only = You have read-only access
-plan-status-only = Your action: you can set its status
 plan-conflict = Conflicting changes
 plan-nothing = Nothing is planned yet.
 
@@ -86,11 +72,6 @@ plan-no-finding = This finding is no longer listed
 plan-long-request = The decision requested can have at most { $n } characters
 plan-money-sign = { $sign }{ $number }
 plan-money-code = { $code } { $number }
-plan-total-partial =
-    { $n ->
-        [one] { $sum }, with { $n } action not costed
-       *[other] { $sum }, with { $n } actions not costed
-    }
 plan-amount-unreadable = “{ $text }” isn't an amount such as €3,000 or CHF 250.50
 plan-amount-ambiguous = “{ $text }” is ambiguous. Write it without a thousands separator
 plan-amount-no-currency = Add the currency, as in { $text } EUR
@@ -99,7 +80,6 @@ plan-days-overdue =
         [one] { $n } day overdue
        *[other] { $n } days overdue
     }
-plan-on-track = On track as of { $day }
 plan-counts =
     { $n ->
         [one] { $n } action: { $parts }
@@ -125,9 +105,7 @@ plan-stand-open = Open
 plan-stand-in-progress = In progress
 plan-stand-done = Done
 plan-stand-dropped = Dropped
-plan-conflict-field = { $field } of “{ $title }”: { $values }. The first counts until it is set again.
 plan-somebody = someone
-plan-said-by = { $value } by { $by }
 plan-field-node = Relates to
 plan-field-title = Title
 plan-field-description = Description
@@ -141,41 +119,20 @@ plan-field-heard = Status received
 plan-field-routine = Repeats
 plan-field-status = Status
 
-plan-lacks-day = The due date is invalid
 
-plan-action = Action
-plan-action-new = New action
-plan-take-back-hint = Removes the action from the plan. Undo restores it
 plan-take-back = Delete
 plan-what = What to do
 plan-what-hint = One line, beginning with a verb
-plan-more = Description
-plan-more-reads = Preview
-plan-more-hint = What, where, and when it counts as done
 plan-due = Due
-plan-status = Status
-plan-finding = Finding
-plan-finding-hint = What an exercise or an audit found
-plan-about-nothing = Nothing in particular
-plan-about = About
 plan-owner-nobody = Unassigned
 plan-owner = Owner
 plan-owner-else = Someone else
-plan-owner-else-hint = A name, if they are not in the list
-plan-conflict-text = The first value counts until one is chosen. The others stay in the history.
-plan-conflict-title = { $field } has conflicting values
-plan-keep = Keep { $value }
 plan-history = History
-plan-step-was = { $field }: { $value } (was { $was }) · { $by }, { $at }
-plan-comments = Comments
-plan-no-comments = There are no comments yet.
 plan-comment = Comment
-plan-comment-hint = What others should know about it
 plan-comment-add = Add comment
 plan-added = Added to the plan
-plan-finding-settled = This finding is resolved, or its risk is accepted
+plan-finding-settled = This finding is fixed, or its risk is accepted
 plan-finding-settled-remedy = Reopen it first, or add an action of your own
-plan-finding-conflict = Also recorded at the same time, and not counted: { $others }. Setting the finding's state again settles it.
 plan-import = Import actions…
 plan-pasted-cells = To import actions, drop the Excel or CSV file on this page
 plan-import-title = Import actions
@@ -191,3 +148,38 @@ plan-import-line = Line { $line }: { $why }
 plan-import-summary = { $new } new, { $changed } changed, { $same } already in the plan
 plan-field-finding = Finding
 plan-finding-aim = { $n }, aiming at { $level }
+plan-n-open = { $n } open
+plan-n-accepted = { $n } accepted
+plan-n-fixed = { $n } fixed
+plan-at-least = at least { $sum }
+plan-suggested = Suggested: { $text }
+plan-reported-done = Reported done
+plan-accepted = Accepted
+plan-accepted-on = Accepted on { $day }: { $reason }
+plan-agree-on-fix = Agree on a fix
+plan-from-check = From a check
+plan-fails-again = Fails again
+plan-keep-fixed = Keep as fixed
+plan-fixed-of = Fixed: { $title }
+plan-details-of = Details of “{ $title }”
+plan-reopen = Reopen
+plan-reopened = Reopened
+plan-drop = Drop the action
+plan-advice = Advice
+plan-add-check = Add a check
+plan-add-text = Add…
+plan-show-earlier = Show earlier work
+plan-earlier = Earlier
+plan-retest = What did the retest show?
+plan-not-retested = Not retested yet
+plan-still-open = Still open
+plan-event-opened = { $name } opened the finding
+plan-event-raised = The finding was opened
+plan-event-marked = { $name } marked it as “{ $state }”
+plan-event-due = { $name } moved the date from { $before } to { $after }
+plan-event-cost = { $name } changed the cost from { $before } to { $after }
+plan-event-owner = { $name } assigned it to { $after }
+plan-reopen-action = Reopen the action
+plan-delete-action = Delete the action
+plan-confirm-fixed = Confirm that it is fixed
+plan-comment-prompt = Add a comment…

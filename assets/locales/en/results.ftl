@@ -14,24 +14,12 @@ results-tier-in-general = How the framework describes this tier
 results-more = More details…
 results-signatures = Signatures
 results-findings-add = Add a finding
-results-findings-edit = Edit the finding: { $title }
-results-findings-plan-name = Add to plan: { $title }
-results-findings-confirm = Confirm fix
-results-findings-confirmed = { $n ->
-    [0] Resolved
-    [one] Resolved, and its action marked as done
-   *[other] Resolved, and { $n } actions marked as done
-}
-results-findings-confirm-name = Confirm fix: { $title }
 results-findings-unsaved = Save or cancel your text first
 results-findings-author-hint = Name, with job title or firm
 results-findings-mark-hint = For example, Confidential
 results-findings-title-hint = Backups have never been restored
-results-findings-question = Related question. Muster fills in any empty fields
-results-findings-no-question = No question
-results-findings-up = Move up
-results-findings-down = Move down
-results-findings-remove = Remove finding
+results-findings-question = Related question
+results-findings-remove = Delete the finding
 results-finish-review = Finish review
 results-finish-dialog = Finish the review
 results-finish-now = Sign and finish
@@ -213,12 +201,8 @@ results-hide-strength = Hide: { $title }
 results-show-hidden = Show hidden items
 results-findings-consequence = Consequence
 results-findings-response = Management's response
-results-findings-check-stays = The check keeps its own text. Change that in Discuss, under Checks.
-results-findings-state = State
-results-findings-open = Open
-results-findings-resolved = Resolved
-results-findings-closed = No longer open
-results-findings-accepted = Risk accepted
 results-coverage-imported = { $answered } of the { $of } that apply, in an imported review
 results-findings-summary-hint = Where you stand, in one or two sentences
 results-summary-placeholder = Add your own summary…
+results-finish-recovered = Rated well enough now. Mark as fixed:
+results-summary-changed = Meanwhile, a colleague saved this summary

@@ -192,12 +192,12 @@ fn standing<'a>(
     let option = scale.options.get(outcome.questions.get(&question.id)?.option?)?;
     let levels: Vec<&ScaleOption> = scale.levels().collect();
     let position = |id: &OptionId| levels.iter().position(|it| it.id == *id);
-    let first_met = levels.iter().position(|it| it.met == Some(true));
+
     Some(QuestionStanding {
         question,
         dimension,
         reached: position(&option.id)?,
-        sufficient: first_met.unwrap_or(levels.len() / 2),
+        sufficient: scale.sufficient_position(),
         target: target.and_then(position),
         levels,
     })

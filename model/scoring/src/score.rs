@@ -43,7 +43,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     answer::{Answer, AnswerValue, imported::ImportedFigures, judgement::Check},
-    framework::{Framework, Node},
+    framework::{Framework, Node, flat::FlatFramework},
 };
 use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
 pub use firmness::{DecisiveAgreements, Firmness, NarrowMargin};
@@ -56,6 +56,24 @@ pub use what_if::{AnswerChange, what_if};
 pub fn score_review(framework: &Framework, inputs: &ScoringInputs) -> ReviewOutcome {
     let scheme = measure_inputs::ScoringScheme::new(framework.pack(), inputs);
     live::LiveScoring::new(scheme, inputs).build_outcome(framework, inputs)
+}
+
+/// Rates each of `questions` by itself, even if it depends on another one. Those without a level are left out.
+pub fn rate_questions<'a>(
+    framework: &Framework,
+    inputs: &ScoringInputs,
+    questions: impl IntoIterator<Item = &'a NodeId>,
+) -> BTreeMap<NodeId, Rating> {
+    let flat = FlatFramework::narrowed(framework.pack(), inputs);
+    let rate = |question: &NodeId| {
+        let node = flat.node_index(question)?;
+        let position = flat.questions.binary_search(&node).ok()?;
+        let outcome = respondents::question_item(&flat, inputs, position)?.outcome;
+        let QuestionValue::Value { value, met, credit } = outcome.value else { return None };
+        let id = flat.scale_at(node)?.scale.options.get(outcome.option?)?.id.clone();
+        Some((question.clone(), Rating::Level { id, value, met, credit }))
+    };
+    questions.into_iter().filter_map(rate).collect()
 }
 
 /// Answers to one question, by member.
@@ -72,6 +90,8 @@ pub struct ScoringInputs {
     pub checks: BTreeMap<NodeId, Check>,
     /// Ratings of a finished review that today's rules wouldn't give. Each replaces all other inputs of its question.
     pub signed_ratings: BTreeMap<NodeId, Rating>,
+    /// Ratings that stay as they were in the previous review. Each replaces the answers of its question.
+    pub kept_ratings: BTreeMap<NodeId, Rating>,
     /// Name of each member's role in the workspace, for frameworks that ignore answers about one's own role.
     pub roles: BTreeMap<MemberId, String>,
     /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently on two devices.
@@ -134,6 +154,7 @@ impl ScoringInputs {
             agreed: BTreeMap::new(),
             checks: BTreeMap::new(),
             signed_ratings: BTreeMap::new(),
+            kept_ratings: BTreeMap::new(),
             roles: BTreeMap::new(),
             conflicts: BTreeSet::new(),
             assigned: Arc::default(),
@@ -159,6 +180,7 @@ impl ScoringInputs {
             agreed,
             checks,
             signed_ratings,
+            kept_ratings,
             roles,
             conflicts,
             assigned,
@@ -174,6 +196,7 @@ impl ScoringInputs {
             == (&other.agreed, &other.roles, &other.conflicts, &other.assigned, &other.facts)
             && *checks == other.checks
             && *signed_ratings == other.signed_ratings
+            && *kept_ratings == other.kept_ratings
             && (left_out, imported, imported_targets)
                 == (&other.left_out, &other.imported, &other.imported_targets)
             && (targets, baselines, as_of) == (&other.targets, &other.baselines, &other.as_of);

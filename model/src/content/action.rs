@@ -7,21 +7,26 @@ mod estimate;
 pub(crate) mod follow_up;
 mod routine;
 
-use std::{collections::BTreeMap, fmt};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+};
 
 use muster_base::{
     ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
     money::{Currency, Money},
     time::{Date, Timestamp},
 };
-use muster_scoring::{answer::judgement::FindingStatus, framework::Framework};
+use muster_scoring::{answer::setting::AuthoredSetting, framework::Framework};
 use serde::{Deserialize, Serialize};
+
+use crate::content::check::StoredChecks;
 
 pub use self::{
     estimate::Estimate,
     follow_up::{
         DecisionRequest, FollowUpEntry, FollowUpKey, FollowUpValue, MAX_REQUEST, ReviewInterval,
-        Verdict,
+        Verdict, WrittenSummary,
     },
     routine::{Completion, MAX_MONTHS, Routine, offered_routines, routine_entries},
 };
@@ -237,6 +242,16 @@ impl ActionEntry {
         }
     }
 
+    /// Returns whether a person has nothing to choose between the two. Muster sets the day of a tick, the review and the aim.
+    fn agrees_with(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Status(one), Self::Status(other)) => one.status_name() == other.status_name(),
+            (Self::Finding(Some(one)), Self::Finding(Some(other))) => one.id == other.id,
+            (Self::Review(_), _) => true,
+            _ => self == other,
+        }
+    }
+
     /// Returns whether it is a title that isn't blank. Each action needs one.
     pub fn is_title(&self) -> bool {
         matches!(self, Self::Title(text) if !text.trim().is_empty())
@@ -394,18 +409,11 @@ pub struct Action {
 }
 
 impl Action {
-    /// Builds an action from the current values of its fields. Returns `None` if it has no title or was removed. If a
-    /// field has several values, the first counts.
-    pub fn from_entries(
-        id: ActionId,
-        current_values: BTreeMap<ActionField, Vec<AuthoredEntry>>,
-        history: Vec<ActionStep>,
-    ) -> Option<Self> {
-        let title =
-            current_values.get(&ActionField::Title)?.iter().find(|it| it.entry.is_title())?;
-        let mut action = Self {
+    /// Returns an open action that has only a title.
+    pub fn new(id: ActionId, title: String) -> Self {
+        Self {
             id,
-            title: String::new(),
+            title,
             description: String::new(),
             origin: None,
             review: None,
@@ -419,9 +427,21 @@ impl Action {
             heard: None,
             routine: None,
             conflicts: BTreeMap::new(),
-            history,
+            history: Vec::new(),
             comments: Vec::new(),
-        };
+        }
+    }
+
+    /// Builds an action from the current values of its fields. Returns `None` if it has no title or was removed. If a
+    /// field has several values, the first counts.
+    pub fn from_entries(
+        id: ActionId,
+        current_values: BTreeMap<ActionField, Vec<AuthoredEntry>>,
+        history: Vec<ActionStep>,
+    ) -> Option<Self> {
+        let title =
+            current_values.get(&ActionField::Title)?.iter().find(|it| it.entry.is_title())?;
+        let mut action = Self { history, ..Self::new(id, String::new()) };
         action.apply_entry(&title.entry);
         for (field, values) in current_values {
             if matches!(field, ActionField::Asked | ActionField::Heard) {
@@ -431,7 +451,7 @@ impl Action {
                 }
             } else if let Some(first) = values.first() {
                 action.apply_entry(&first.entry);
-                if values.iter().any(|it| it.entry != first.entry) {
+                if values.iter().any(|it| !it.entry.agrees_with(&first.entry)) {
                     action.conflicts.insert(field, values);
                 }
             }
@@ -530,19 +550,6 @@ impl Action {
         self.status.closed_on().is_some()
     }
 
-    /// Returns whether the owner's last reply still applies: neither date nor status was changed since. A reply that
-    /// moved the date confirms nothing.
-    pub fn is_confirmed(&self) -> bool {
-        let changed_at = |field| {
-            let steps = self.history.iter().filter(|it| it.written.entry.field() == field);
-            steps.map(|it| it.written.at).max()
-        };
-        let heard = changed_at(ActionField::Heard);
-        self.heard.is_some()
-            && heard > changed_at(ActionField::Due)
-            && heard >= changed_at(ActionField::Status)
-    }
-
     /// Returns the time at which it was added, as claimed.
     pub fn added_at(&self) -> Option<Timestamp> {
         self.history.iter().map(|it| it.written.at).min()
@@ -571,15 +578,17 @@ impl Action {
     }
 }
 
-/// Every action of an assessment.
+/// The actions, findings and checks of an assessment.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ActionPlan {
     /// By id.
     pub actions: BTreeMap<ActionId, Action>,
-    /// Follow-ups from the time between two reviews.
+
     pub follow_ups: BTreeMap<FollowUpKey, FollowUpValue>,
-    /// State and response of the verdicts that differ from the one that counts, and were given concurrently.
-    pub conflicting_verdicts: BTreeMap<FollowUpKey, Vec<(FindingStatus, String)>>,
+    /// The differing values of each follow-up that was written concurrently. The first one counts.
+    pub conflicts: BTreeMap<FollowUpKey, Vec<AuthoredSetting<FollowUpValue>>>,
+    pub checks: StoredChecks,
+    pub deleted_actions: BTreeSet<ActionId>,
 }
 
 impl ActionPlan {

@@ -20,7 +20,6 @@ use super::{
     action::{ActionEntry, FollowUpEntry},
     agreement::Agreement,
     free_text::FreeTextEdit,
-    patch::Patch,
 };
 use crate::control::op::{RenameTarget, Role, Secrecy, WorkDecision};
 
@@ -53,12 +52,6 @@ pub enum Edit {
         review: Option<ReviewId>,
         /// Settings, each at most once.
         settings: Vec<Setting>,
-    },
-    /// Changes the summary or findings as one change.
-    Patch {
-        review: ReviewId,
-        /// Each part at most once.
-        patches: Vec<Patch>,
     },
     /// Adds or changes actions of the plan as one change. A new action needs a title.
     Plan {
@@ -224,7 +217,7 @@ pub enum Edit {
         /// Members who are no longer asked.
         remove: Vec<MemberId>,
     },
-    /// Opens a review with the user's and guests' answers in the previous one, and with the decision that it asked for.
+    /// Opens a review with the user's and guests' answers in the previous one, and with its summary and requested decision.
     ExtendReview {
         /// An [`Edit::OpenReview`].
         open: Box<Self>,

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::ids::{EnvelopeId, NodeId};
+use muster_base::ids::{NodeId, ReviewId};
 use muster_scoring::score::NodeFigures;
 use serde::{Deserialize, Serialize};
 
 /// The first entry of a signed copy. The review's tier is in its `Finish`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CopyHeader {
-    /// The `Finish` of the latest earlier review of the series that was finished and wasn't imported.
-    pub builds_on: Option<EnvelopeId>,
+    /// The review whose [last ratings](super::last_ratings) it was rated with.
+    pub builds_on: Option<ReviewId>,
     pub overall: NodeFigures,
     /// Number of [parts](CopyPart). Further ones are left over from an earlier version of the review.
     pub parts: usize,

@@ -14,6 +14,7 @@ pub struct SignedSummary {
     pub result: PastResult,
     /// Whether anything was answered, imported, decided or checked in the review.
     pub has_own_ratings: bool,
+    /// Only format 3 lists any.
     pub resolved: Vec<ResolvedFinding>,
     /// The files to fetch and to back up. A snapshot lists only those that the user may read.
     pub files: BTreeSet<ListedFile>,

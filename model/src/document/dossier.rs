@@ -4,6 +4,7 @@
 //! actions. A key has several current values if devices wrote it concurrently; the first one counts. A closed review
 //! reads the dossier as of the *heads* (latest edits) that its closing names.
 
+mod checks;
 mod entry;
 mod fields;
 mod known;
@@ -36,6 +37,7 @@ use super::{
 use crate::content::{
     action::{ActionEntry, ActionField, ActionState, FollowUpEntry},
     agreement::{Agreement, SharedDecision},
+    last_ratings::RatingsPart,
     retrospect::Retrospect,
     signed_copy::{CopyHeader, CopyPart},
     summary::SignedSummary,
@@ -77,6 +79,8 @@ pub enum DossierEdit {
     Copy { review: ReviewId, header: Box<CopyHeader> },
     /// Stores a part of the signed copy. They are numbered from 0.
     CopyPart { review: ReviewId, number: usize, part: CopyPart },
+    /// Stores a part of the last ratings. They are numbered from 0.
+    Ratings { review: ReviewId, number: usize, part: RatingsPart },
 }
 
 /// Settings by the review in which they were made (`None`: before the first review) and by key. Each has all its
@@ -112,8 +116,9 @@ impl Dossier<'_> {
             let key = DossierKey::for_edit(edit, RequestsId::default()).to_text();
             parents.extend(self.0.unseen_by(last, &key));
         }
+        let mut entries = plan::presence_entries(edits);
+        parents.extend(entries.keys().flat_map(|key| self.0.unseen_by(last, key)));
         let start = self.0.next_start(&parents);
-        let mut entries = BTreeMap::new();
         for (edit, number) in edits.iter().zip(0_u32..) {
             let key = DossierKey::for_edit(edit, RequestsId { start, number });
             if entries.insert(key.to_text(), entry_text(edit)).is_some() {
@@ -149,6 +154,7 @@ impl Dossier<'_> {
                 | DossierKey::Result(_)
                 | DossierKey::Copy(_)
                 | DossierKey::CopyPart(..)
+                | DossierKey::Ratings(..)
                 | DossierKey::Retrospect(_),
             )
             | None => false,
@@ -167,6 +173,7 @@ impl Dossier<'_> {
             | DossierKey::Result(_)
             | DossierKey::Copy(_)
             | DossierKey::CopyPart(..)
+            | DossierKey::Ratings(..)
             | DossierKey::Retrospect(_) => None,
         };
         edit.written_keys().filter_map(question).collect()
@@ -369,6 +376,7 @@ fn later_decisions(
             | DossierKey::Result(_)
             | DossierKey::Copy(_)
             | DossierKey::CopyPart(..)
+            | DossierKey::Ratings(..)
             | DossierKey::Retrospect(_) => None,
         };
         let new = values.iter().filter(|it| !known.contains(&it.edit));

@@ -26,7 +26,7 @@ use crate::{
 /// - the refusals of [`Permission::ChangePlan`], unless the owner of an action only reports its status
 /// - [`Refusal::Plan`] for an invalid value, or a new action without a title
 /// - [`Refusal::ActionOwnerUnknown`] if the owner was never a member
-/// - for a new action about a finding, the refusals of [`Permission::WriteFindings`], and [`Refusal::PlannedAlready`]
+/// - [`Refusal::PlannedAlready`] for a new action that its finding has already
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChangeActions {
     /// The assessment whose plan changes.
@@ -38,7 +38,7 @@ pub struct ChangeActions {
 }
 
 impl ChangeActions {
-    /// Refuses the new action `id` if `entry` ties it to a finding that is still secret, or has that very action.
+    /// Refuses the new action `id` if `entry` ties it to a finding that has that very action.
     fn check_finding(
         &self,
         workspace: &Workspace,
@@ -46,7 +46,7 @@ impl ChangeActions {
         entry: &ActionEntry,
     ) -> Result<(), Refusal> {
         let ActionEntry::Finding(Some(link)) = entry else { return Ok(()) };
-        workspace.may(Permission::WriteFindings(self.review.ok_or(Refusal::NoReview)?))?;
+
         let is_same = |it: &Action| {
             let title = it.current_entry(ActionField::Title);
             it.finding.as_ref().is_some_and(|it| it.id == link.id)
@@ -69,6 +69,31 @@ impl ChangeActions {
         let mut cleared = vec![ActionEntry::Asked(None), ActionEntry::Heard(None)];
         cleared.retain(|it| action.owner != *owner && !is_given(it.field()));
         Action::changed_entries(Some(action), cleared)
+    }
+
+    /// Returns the edit that keeps the findings of the changed actions, and so takes those that were proposals.
+    fn keep_findings(&self, context: &IntentContext<'_>) -> Option<Edit> {
+        let workspace = context.workspace;
+        workspace.may(Permission::ChangePlan).ok()?;
+        let mut linked = BTreeSet::new();
+        for (id, entry) in &self.entries {
+            let link = if let ActionEntry::Finding(link) = entry {
+                link.as_ref()
+            } else {
+                workspace.action(self.assessment, *id).ok().and_then(|it| it.finding.as_ref())
+            };
+            linked.extend(link.map(|it| &it.id));
+        }
+        linked.first()?;
+        let list = workspace
+            .findings(workspace.last_review(workspace.assessments.get(&self.assessment)?)?);
+        let now = list.occasion(workspace.me, context.today);
+        let entries: Vec<_> = linked
+            .into_iter()
+            .filter_map(|it| list.get(it))
+            .flat_map(|it| it.entries_to_keep(&now))
+            .collect();
+        (!entries.is_empty()).then_some(Edit::FollowUp { assessment: list.assessment, entries })
     }
 
     /// Returns the permission needed for one entry. Dropping an action changes the plan, unlike other statuses.
@@ -130,7 +155,9 @@ impl Intent for ChangeActions {
         if entries.is_empty() {
             return Ok(Changeset::default());
         }
-        Ok(Changeset::new(context, vec![Edit::Plan { assessment, entries }]))
+        let mut edits = vec![Edit::Plan { assessment, entries }];
+        edits.extend(self.keep_findings(context));
+        Ok(Changeset::new(context, edits))
     }
 }
 
@@ -165,12 +192,12 @@ fn trimmed(entry: &ActionEntry) -> ActionEntry {
 ///
 /// # Errors
 ///
-/// [`Refusal::Plan`] if the action doesn't exist, or the text is blank or too long.
+/// [`Refusal::Plan`] if the text is blank or too long.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CommentOnAction {
     /// The assessment whose plan has the action.
     pub assessment: AssessmentId,
-    /// An action that wasn't removed.
+    /// An action of the plan, or one that the same changeset adds. The replica refuses any other.
     pub action: ActionId,
     /// The comment. Spaces around it are dropped.
     pub text: String,
@@ -181,7 +208,7 @@ impl Intent for CommentOnAction {
         let (assessment, action, text) =
             (self.assessment, self.action, self.text.trim().to_owned());
         context.workspace.current_role()?;
-        context.workspace.action(assessment, action)?;
+
         action::check_comment(&text)?;
         Ok(Changeset::new(context, vec![Edit::CommentAction { assessment, action, text }]))
     }

@@ -1,22 +1,19 @@
-//! Work between two reviews: completing routines, settling findings, and asking management for a decision.
+//! Work between two reviews: completing routines, writing the summary, and asking management for a decision.
 
 use muster_base::{
     exact::Exact,
-    ids::{ActionId, AssessmentId, Name, ReviewId},
+    ids::{ActionId, AssessmentId, ReviewId},
     time::Date,
 };
-use muster_scoring::answer::judgement::FindingStatus;
+use muster_scoring::score::result_mark;
 
 use super::ChangeActions;
 use crate::{
-    content::{
-        action::{
-            ActionEntry, DecisionRequest, FollowUpKey, FollowUpValue, MAX_REQUEST, PlanError,
-            ReviewInterval, Routine, Verdict,
-        },
-        edit::Edit,
+    content::action::{
+        ActionEntry, DecisionRequest, FollowUpKey, FollowUpValue, MAX_REQUEST, PlanError,
+        ReviewInterval, Routine, WrittenSummary,
     },
-    findings::{ChangeFindings, FindingChange, MAX_JUDGEMENT_TEXT},
+    findings::{MAX_JUDGEMENT_TEXT, prepare_follow_up},
     intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
@@ -111,58 +108,39 @@ fn find_routine(
     Ok((routine, done.map(|it| it.day).collect()))
 }
 
-/// Resolves a finding, accepts its risk, or reopens it.
-///
-/// A signed or closed review stays as it is: the verdict gets its own date, and the next review begins with it.
+/// Sets the facilitator's summary of a review, also of a finished one. An empty text removes it.
 ///
 /// # Errors
 ///
-/// - the refusals of [`Permission::ChangePlan`] and [`Permission::WriteFindings`]
-/// - [`Refusal::Plan`] for an unknown finding
-/// - [`Refusal::AcceptedWithoutResponse`] or [`Refusal::TooLong`] for the response
-/// - in a running review, those of [`ChangeFindings`]
+/// The refusals of [`Permission::WriteFindings`], and [`Refusal::TooLong`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SetFindingStatus {
+pub struct WriteSummary {
     pub review: ReviewId,
-    pub id: Name,
-    pub status: FindingStatus,
-    /// Management's response. An accepted risk needs one; otherwise an empty text keeps the review's.
-    pub response: String,
+    pub text: String,
 }
 
-impl Intent for SetFindingStatus {
+impl Intent for WriteSummary {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, status) = (context.workspace, self.status);
-        workspace.may(Permission::ChangePlan)?;
-        workspace.may(Permission::WriteFindings(self.review))?;
-        let review = workspace.review(self.review)?;
-        let findings = review.findings(workspace.planning_framework(review.assessment)?);
-        let finding = findings.iter().find(|it| it.id == self.id).ok_or(PlanError::NoFinding)?;
-        let response = self.response.trim().to_owned();
-        LimitedText::Finding.check_length(&response, MAX_JUDGEMENT_TEXT)?;
-        if status == FindingStatus::RiskAccepted && response.is_empty() {
-            return Err(Refusal::AcceptedWithoutResponse);
-        }
-        let key = FollowUpKey::Verdict(review.id, self.id.clone());
-        if review.can_be_amended() {
-            let response = (!response.is_empty()).then_some(response);
-            let change =
-                Some(FindingChange { status: Some(status), response, ..FindingChange::default() });
-            let changeset = ChangeFindings { review: review.id, id: self.id.clone(), change }
-                .prepare(context)?;
-            return Ok(changeset.then(prepare_follow_up(context, review.assessment, key, None)));
-        }
-        let stored =
-            workspace.plans.get(&review.assessment).and_then(|it| it.verdict(review.id, &self.id));
-        if stored.is_some_and(|it| it.status == status && it.response == response)
-            && !has_conflict(context, review.assessment, &key)
-        {
-            return Ok(Changeset::default());
-        }
-        let is_as_reviewed =
-            status == FindingStatus::Open && finding.state.is_open() && response.is_empty();
-        let verdict = FollowUpValue::Verdict(Verdict { status, response, day: context.today });
-        Ok(prepare_follow_up(context, review.assessment, key, (!is_as_reviewed).then_some(verdict)))
+        let text = self.text.trim().to_owned();
+        context.workspace.may(if text.is_empty() {
+            Permission::Judge
+        } else {
+            Permission::WriteFindings(self.review)
+        })?;
+        LimitedText::Summary.check_length(&text, MAX_JUDGEMENT_TEXT)?;
+        let review = context.workspace.review(self.review)?;
+        let result = review.shareable().ok().and_then(|it| it.result.as_deref());
+        let summary = WrittenSummary {
+            text,
+            day: context.today,
+            about: result.map(result_mark).unwrap_or_default(),
+        };
+        Ok(prepare_follow_up(
+            context,
+            review.assessment,
+            FollowUpKey::Summary(review.id),
+            Some(FollowUpValue::Summary(summary)),
+        ))
     }
 }
 
@@ -216,26 +194,4 @@ fn trim_request(text: &str) -> Result<String, PlanError> {
     } else {
         Ok(text.to_owned())
     }
-}
-
-fn has_conflict(context: &IntentContext<'_>, assessment: AssessmentId, key: &FollowUpKey) -> bool {
-    context
-        .workspace
-        .plans
-        .get(&assessment)
-        .is_some_and(|it| it.conflicting_verdicts.contains_key(key))
-}
-
-/// Prepares writing `value`, unless it is the only one stored already.
-fn prepare_follow_up(
-    context: &IntentContext<'_>,
-    assessment: AssessmentId,
-    key: FollowUpKey,
-    value: Option<FollowUpValue>,
-) -> Changeset {
-    let stored = context.workspace.plans.get(&assessment).and_then(|it| it.follow_ups.get(&key));
-    if stored == value.as_ref() && !has_conflict(context, assessment, &key) {
-        return Changeset::default();
-    }
-    Changeset::new(context, vec![Edit::FollowUp { assessment, entries: vec![(key, value)] }])
 }

@@ -1,14 +1,21 @@
 //! The conflicts that the user may see, and those that stay hidden from them.
 
 use muster_base::ids::{MemberId, NodeId, ReviewId};
-use muster_scoring::answer::AnswerVersion;
+use muster_scoring::{
+    answer::{
+        AnswerVersion,
+        judgement::JudgementKey,
+        setting::{EffectiveSetting, ReviewSettings, Setting},
+    },
+    framework::Framework,
+};
 
 use crate::{
     control::ReviewState,
     document::{ConflictContent, ConflictingValue},
     snapshot::{
         LaneAccess, LaneView, Review, Workspace,
-        conflict::{Conflict, ConflictSubject, ConflictingField, FixedConflict},
+        conflict::{Conflict, ConflictSubject, FixedConflict, RivalEdit, RivalEdits, SharedValue},
     },
 };
 
@@ -105,20 +112,64 @@ impl Workspace {
         conflicts
     }
 
-    /// Returns every field of an action that was set to different values concurrently.
-    pub fn conflicting_fields(&self) -> Vec<ConflictingField> {
-        let plans = self.plans.iter();
-        let actions = plans.flat_map(|(at, plan)| plan.actions.values().map(|it| (*at, it)));
-        let fields = actions.flat_map(|(assessment, action)| {
-            action.conflicts.iter().map(move |(field, values)| ConflictingField {
-                assessment,
-                action: action.id,
-                title: action.title.clone(),
-                field: *field,
-                values: values.clone(),
-            })
-        });
-        fields.collect()
+    /// Returns every field of a plan, and every setting of a running review, that got different values concurrently.
+    pub fn rival_edits(&self) -> Vec<RivalEdits> {
+        let mut rivals = Vec::new();
+        for (&assessment, plan) in &self.plans {
+            for action in plan.actions.values() {
+                for values in action.conflicts.values() {
+                    let values = values.iter().map(|it| RivalEdit {
+                        value: SharedValue::Action(action.id, it.entry.clone()),
+                        by: it.by,
+                        at: it.at,
+                    });
+                    rivals.push(RivalEdits { assessment, values: values.collect() });
+                }
+            }
+            for (key, values) in &plan.conflicts {
+                let values = values.iter().map(|it| RivalEdit {
+                    value: SharedValue::FollowUp(key.clone(), it.value.clone()),
+                    by: it.by,
+                    at: it.at,
+                });
+                rivals.push(RivalEdits { assessment, values: values.collect() });
+            }
+        }
+        for review in self.reviews.values().filter(|it| it.can_be_amended()) {
+            let ReviewSettings { baselines, facts, targets, judgement, .. } = &review.settings;
+            rivals.extend(baselines.iter().filter_map(|it| {
+                rival_settings(review, it, |names| Setting::Baselines(names.unwrap_or_default()))
+            }));
+            for (id, it) in facts {
+                rivals.extend(rival_settings(review, it, |number| Setting::Fact {
+                    id: id.clone(),
+                    number,
+                }));
+            }
+            for (node, it) in targets {
+                rivals.extend(rival_settings(review, it, |target_level| Setting::Target {
+                    node: node.clone(),
+                    target_level,
+                }));
+            }
+            for (key, it) in judgement {
+                let has_equal_checks = matches!(key, JudgementKey::Check(question) if !review.has_rival_checks(question));
+                if !has_equal_checks
+                    && !matches!(key, JudgementKey::Carried(_) | JudgementKey::FindingNumbers)
+                {
+                    rivals.extend(rival_settings(review, it, |value| Setting::Judgement {
+                        key: key.clone(),
+                        value,
+                    }));
+                }
+            }
+        }
+        for it in &mut rivals {
+            let Ok(framework) = self.planning_framework(it.assessment) else { continue };
+            it.values
+                .sort_by_key(|rival| checked_level(framework, &rival.value).unwrap_or(usize::MAX));
+        }
+        rivals
     }
 }
 
@@ -133,4 +184,25 @@ impl ConflictingValue {
             at: version.at,
         }
     }
+}
+
+fn rival_settings<T: Clone>(
+    review: &Review,
+    setting: &EffectiveSetting<T>,
+    to_setting: impl Fn(Option<T>) -> Setting,
+) -> Option<RivalEdits> {
+    setting.conflicting_values.first()?;
+    let values =
+        std::iter::once(&setting.now).chain(&setting.conflicting_values).map(|it| RivalEdit {
+            value: SharedValue::Setting(review.id, to_setting(it.value.clone())),
+            by: it.by,
+            at: it.at,
+        });
+    Some(RivalEdits { assessment: review.assessment, values: values.collect() })
+}
+
+/// Returns the number of the level that `value` found, if it is a check.
+fn checked_level(framework: &Framework, value: &SharedValue) -> Option<usize> {
+    let (question, check) = value.as_check()?;
+    framework.scale_of(framework.node(question)?)?.level_number(&check.level)
 }

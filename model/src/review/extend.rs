@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::time::Date;
-use muster_scoring::answer::{judgement::JudgementKey, setting::Setting};
+use muster_scoring::answer::setting::Setting;
 
 use super::OpenReview;
 use crate::{
@@ -33,13 +33,8 @@ pub struct ExtendReview {
 impl Intent for ExtendReview {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let open = Box::new(self.open.checked_edit(context)?);
-        let mut settings =
+        let settings =
             Vec::from_iter(self.all_questions.then(|| Setting::Baselines(BTreeSet::new())));
-        let (last, key) =
-            (self.open.assessment.last_review(context.workspace), JudgementKey::Summary);
-        if let Some(summary) = last.and_then(|it| it.settings.judged(&key).cloned()) {
-            settings.push(Setting::Judgement { key, value: Some(summary) });
-        }
         Ok(Changeset::new(context, vec![Edit::ExtendReview { open, settings }]))
     }
 }

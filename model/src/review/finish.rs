@@ -1,11 +1,7 @@
 //! Finishing a review in one step: submitting, revealing, closing and signing.
 
 use muster_base::ids::ReviewId;
-use muster_scoring::{
-    answer::judgement::{JudgementKey, JudgementValue},
-    framework::Framework,
-    score::result_mark,
-};
+use muster_scoring::{framework::Framework, score::result_mark};
 
 use super::{
     SubmitAnswers,
@@ -19,7 +15,7 @@ use crate::{
         Permission,
         refusal::{LimitedText, Refusal},
     },
-    snapshot::{Review, checks::CheckReason},
+    snapshot::{Review, Workspace, checks::CheckReason},
 };
 
 /// Signs the result that the snapshot shows, and closes the review. Other members can still sign afterwards.
@@ -70,7 +66,7 @@ impl Intent for FinishReview {
             .with_cautions(about(awaited, Caution::UnsubmittedAtClosing))
             .with_cautions(unsettled_at_closing(workspace, review))
             .with_cautions(unsettled_question(framework, review))
-            .with_cautions(outdated_summary(review)))
+            .with_cautions(outdated_summary(workspace, review)))
     }
 }
 
@@ -103,12 +99,9 @@ fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution>
 }
 
 /// Returns a caution if the result of `review` has changed since its summary was written.
-fn outdated_summary(review: &Review) -> Option<Caution> {
-    let JudgementValue::Summary { about, .. } = review.settings.judged(&JudgementKey::Summary)?
-    else {
-        return None;
-    };
-    (*about != result_mark(review.result.as_ref()?)).then_some(Caution::SummaryOutdated)
+fn outdated_summary(workspace: &Workspace, review: &Review) -> Option<Caution> {
+    (workspace.written_summary(review)?.about != result_mark(review.result.as_ref()?))
+        .then_some(Caution::SummaryOutdated)
 }
 
 /// Returns the edits that submit the answers of the user and of guests, as far as these still count.

@@ -6,7 +6,7 @@ use crate::{
     document::ConflictContent,
     intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
-    snapshot::conflict::{Conflict, ConflictSubject, ConflictingField},
+    snapshot::conflict::{Conflict, ConflictSubject, RivalEdits, SharedValue},
 };
 
 /// Keeps one of the values of a conflict. The others stay in the history.
@@ -15,7 +15,7 @@ use crate::{
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::Resolve`], such as [`Refusal::ForeignAnswer`]. For a field of an action, those of
+/// The refusals of [`Permission::Resolve`], such as [`Refusal::ForeignAnswer`]. For a value in a dossier, those of
 /// [`Permission::ChooseForGroup`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeepValue {
@@ -58,11 +58,21 @@ impl Conflict {
     }
 }
 
-impl ConflictingField {
+impl RivalEdits {
     /// Returns the intent to keep the value at `index`, if there is one.
     pub fn keep_value(&self, index: usize) -> Option<KeepValue> {
-        let entries = vec![(self.action, self.values.get(index)?.entry.clone())];
-        let edit = Edit::Plan { assessment: self.assessment, entries };
+        let assessment = self.assessment;
+        let edit = match self.values.get(index)?.value.clone() {
+            SharedValue::Action(action, entry) => {
+                Edit::Plan { assessment, entries: vec![(action, entry)] }
+            }
+            SharedValue::FollowUp(key, value) => {
+                Edit::FollowUp { assessment, entries: vec![(key, value)] }
+            }
+            SharedValue::Setting(review, setting) => {
+                Edit::Set { assessment, review: Some(review), settings: vec![setting] }
+            }
+        };
         Some(KeepValue { permission: Permission::ChooseForGroup, edit })
     }
 }

@@ -33,10 +33,12 @@ impl Review {
             return Some(Stake::Tier);
         }
         let split = answers.splits_goal?;
-        let is_among_weakest = self.fills_findings_up() && split.greater_gaps < FIRST_LIST;
+        let is_among_weakest = self.earlier.builds_on.is_none()
+            && !self.is_imported()
+            && split.greater_gaps < FIRST_LIST;
         if split.is_essential {
             Some(Stake::Essential)
-        } else if is_among_weakest || self.has_stored_finding_on(&answers.question) {
+        } else if is_among_weakest {
             Some(Stake::Finding)
         } else {
             split.moves_headline.then_some(Stake::Score)
@@ -125,7 +127,7 @@ mod tests {
         #![proptest_config(ProptestConfig::with_cases(24))]
 
         #[test]
-        fn every_split_finding_is_listed_and_decisions_add_nothing(
+        fn every_split_weak_subject_is_listed_and_decisions_add_nothing(
             mut choices in vec(vec(1..5_usize, 2..4), 46),
         ) {
             let framework = shipped_framework("five-dimensions").unwrap();
@@ -138,8 +140,11 @@ mod tests {
                 positions
             });
             let listed = stakes(&framework, &inputs);
-            for finding in first_review(&framework, &inputs).findings(&framework) {
-                prop_assert_eq!(listed.contains_key(&finding.id), reached_by_some.contains(&finding.id));
+            let review = first_review(&framework, &inputs);
+            let mut weakest = review.ranked_questions(&framework);
+            weakest.retain(muster_scoring::advice::QuestionStanding::falls_short);
+            for id in weakest.iter().take(FIRST_LIST).map(|it| &it.question.id) {
+                prop_assert_eq!(listed.contains_key(id), reached_by_some.contains(id));
             }
             for id in listed.keys() {
                 inputs.agreed.insert(id.clone(), inputs.answers[id][&member(0)].value.clone());

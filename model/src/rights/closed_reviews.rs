@@ -20,7 +20,6 @@ impl Workspace {
         };
         if let Edit::Answer { review, .. }
         | Edit::Agree { review, .. }
-        | Edit::Patch { review, .. }
         | Edit::Assign { review, .. }
         | Edit::SetDue { review, .. }
         | Edit::Submit(review) = edit

@@ -33,14 +33,12 @@ pub enum Refusal {
     JudgedBeforeReveal,
     /// A finding has neither a title nor a question with a gap.
     FindingWithoutTitle,
-    /// A finding of an earlier review can be closed, but not removed.
-    EarlierFinding,
-    /// A finding is called resolved, although its question is still rated too low.
-    StillFallsShort,
+    /// A finding that came from a check would be fixed without another one.
+    NeedsRetest,
+    /// A finding would be fixed by a retest that found no more than before.
+    RetestNoBetter,
     /// A check is older than the one of an earlier review that it would replace.
     CheckSuperseded,
-    /// A check that failed in an earlier review is withdrawn, although its finding isn't resolved.
-    FailedCheckStands,
     /// A risk is accepted without management's response.
     AcceptedWithoutResponse,
     /// The finding has an open action with the same title.

@@ -1,5 +1,5 @@
-//! Content that an assessment keeps when it moves to another version of its framework: targets, baselines and the
-//! plan.
+//! Content that an assessment keeps when it moves to another version of its framework: targets, baselines, the
+//! plan with its findings and checks, and the last ratings.
 //!
 //! Facts (figures entered for a review, such as the number of incidents) aren't kept: they belong to that review.
 
@@ -8,15 +8,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{ActionId, MemberId, NodeId};
 use muster_scoring::{
     answer::{
+        Answer, AnswerValue,
         judgement::JudgementKey,
         setting::{ReviewSettings, Setting, SettingKey},
     },
-    framework::Framework,
+    framework::{Framework, Node},
 };
 
 use crate::{
-    content::action::{
-        Action, ActionEntry, ActionField, ActionOrigin, ActionPlan, FollowUpEntry, FollowUpKey,
+    content::{
+        action::{
+            Action, ActionEntry, ActionField, ActionOrigin, ActionPlan, FollowUpEntry, FollowUpKey,
+            FollowUpValue,
+        },
+        finding::FindingRecord,
+        last_ratings::{LastRating, LastRatings},
     },
     editions::successor_nodes::SuccessorNodes,
     snapshot::{Review, Workspace, succession::MigratedAssignments},
@@ -158,6 +164,49 @@ fn has_content(entry: &ActionEntry) -> bool {
 }
 
 impl Workspace {
+    /// Returns the findings and checks of the series of `review`, for a plan with the framework `to`.
+    pub fn migrate_findings(&self, review: &Review, to: &Framework) -> Vec<FollowUpEntry> {
+        let list = self.findings(review);
+        let Ok(from) = self.planning_framework(list.assessment) else { return Vec::new() };
+        let successors = crate::editions::unique_successors(from, to);
+        let mut entries = Vec::new();
+        for (id, mut record) in list.records_to_copy() {
+            // A finding outlives its question, and then needs words of its own.
+            if let Some(lost) = record.questions.first().and_then(|it| from.node(it))
+                && !successors.contains_key(&lost.id)
+            {
+                keep_wording(&mut record, from, lost);
+            }
+            record.questions =
+                record.questions.iter().filter_map(|it| successors.get(it).cloned()).collect();
+            entries.push(record.into_follow_up(id));
+        }
+        for (question, latest) in list.checks {
+            if let Some(successor) = successors.get(&question) {
+                entries.push((
+                    FollowUpKey::Check(latest.review, successor.clone()),
+                    Some(FollowUpValue::Check(Some(latest.check))),
+                ));
+            }
+        }
+        entries
+    }
+
+    /// Returns the last ratings of `earlier`, as far as they fit the framework `to`.
+    pub fn migrate_ratings(&self, earlier: &Review, to: &Framework) -> Option<LastRatings> {
+        let from = self.framework_of(earlier)?;
+        let successors = crate::editions::unique_successors(from, to);
+        let migrate = |(question, mut rating): (NodeId, LastRating)| {
+            let successor = successors.get(&question)?;
+            let fits = |value: &AnswerValue| {
+                to.check_answer(successor, &Answer::new(value.clone())).is_ok()
+            };
+            rating.agreed.take_if(|it| !it.agreement.value.as_ref().is_some_and(fits));
+            Some((successor.clone(), rating))
+        };
+        Some(earlier.last_ratings(from).into_iter().filter_map(migrate).collect())
+    }
+
     /// Returns the assignments for the review after `last`, which uses the framework `to`.
     ///
     /// They are those of `last`, except for removed questions and for members who may no longer answer.
@@ -166,6 +215,22 @@ impl Workspace {
         let mut assigned = migrate_assignments(from, to, &last.assignments).assigned;
         assigned.retain(|(member, _)| self.may_be_assigned(*member).is_ok());
         assigned
+    }
+}
+
+/// Fills the empty texts of `record` with those of its check and its `question`.
+fn keep_wording(record: &mut FindingRecord, framework: &Framework, question: &Node) {
+    let [sentence, advice] = [&question.anchors, &question.recommendation]
+        .map(|texts| Some(framework.localized(texts.get(record.level.as_ref()?)?)));
+    let seen = record.opened.check.as_ref().map(|it| it.seen.as_str());
+    for (text, wording) in [
+        (&mut record.title, Some(framework.short_title(question))),
+        (&mut record.observation, seen.or(sentence)),
+        (&mut record.advice, advice),
+    ] {
+        if text.is_empty() {
+            text.push_str(wording.unwrap_or_default());
+        }
     }
 }
 

@@ -232,6 +232,7 @@ impl<'a> Transition<'a> {
                 set_entry(&mut inputs.answers, &id, old.answers.get(&was));
                 set_entry(&mut inputs.agreed, &id, old.agreed.get(&was));
                 set_entry(&mut inputs.checks, &id, old.checks.get(&was));
+                set_entry(&mut inputs.kept_ratings, &id, old.kept_ratings.get(&was));
                 set_entry(&mut inputs.imported.questions, &id, old.imported.questions.get(&was));
                 let later_answers = after.inputs.answers.get(&id).cloned().unwrap_or_default();
                 shared.push(SharedQuestion { id, scale, level, later_answers });
@@ -341,9 +342,11 @@ impl<'a> Transition<'a> {
         for it in &self.shared {
             let is_judged = self.inputs.agreed.contains_key(&it.id)
                 || later.agreed.contains_key(&it.id)
+                || self.inputs.kept_ratings.contains_key(&it.id)
                 || self.inputs.checks.contains_key(&it.id);
             if !later.checks.contains_key(&it.id) && (!is_judged || self.follows_answers(it)) {
                 self.inputs.checks.remove(&it.id);
+                set_entry(&mut self.inputs.kept_ratings, &it.id, later.kept_ratings.get(&it.id));
                 self.inputs.answers.insert(it.id.clone(), Arc::clone(&it.later_answers));
                 set_entry(&mut self.inputs.agreed, &it.id, later.agreed.get(&it.id));
             }

@@ -5,57 +5,19 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use muster_base::{
-    ids::{NodeId, ReviewId},
-    time::Date,
-};
+use muster_base::ids::{NodeId, ReviewId};
 use muster_scoring::{framework::Framework, score::QuestionValue};
 
 use super::causes::ComparedAnswers;
 use crate::{
-    content::{
-        action::ActionPlan,
-        retrospect::{Causes, ImportedScores, PastResult, Retrospect},
-    },
+    content::retrospect::{Causes, ImportedScores, PastResult, Retrospect},
     snapshot::{Review, Workspace, basis::QuestionCounts, signing::Signature},
 };
 
-/// A plan with the day on which it is judged.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DatedPlan {
-    pub plan: Arc<ActionPlan>,
-    pub day: Date,
-}
-
 impl Workspace {
-    /// Returns the last review before `review` in its series whose result all members can see.
-    pub fn previous_result<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
-        self.earlier_results(review).pop()
-    }
-
-    /// Returns such reviews, oldest first. One that holds only what was carried over was abandoned, and is left out.
-    fn earlier_results<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {
-        let mut all = self.review_series(review);
-        all.retain(|it| {
-            it.id != review.id
-                && !it.hides_answers()
-                && it.has_complete_result()
-                && it.has_own_ratings()
-        });
-        all
-    }
-
     /// Returns the first signature that covers the current result of `review`.
     pub fn covering_signature(&self, review: &Review) -> Option<&Signature> {
         self.sign_off(review.id)?.signatures.iter().find(|it| it.is_valid() && !it.outdated)
-    }
-
-    /// Returns the current plan as of its last change, or as of `review` if that is later.
-    pub fn latest_plan(&self, review: &Review) -> DatedPlan {
-        let plan = self.plans.get(&review.assessment).cloned().unwrap_or_default();
-        let changes = plan.actions.values().flat_map(|it| &it.history);
-        let day = changes.map(|it| it.written.at.date()).fold(review.as_of, Date::max);
-        DatedPlan { plan, day }
     }
 
     /// Returns the retrospect that deliverables of `review` show; `None` for the first review of a series.

@@ -32,9 +32,6 @@ impl Review {
         question: &NodeId,
         agreed: &Agreement,
     ) -> BTreeSet<MemberId> {
-        if let Some(carried) = self.carried_decision(question) {
-            return self.changed_since(question, &carried.answers);
-        }
         if agreed.based_on.is_empty() {
             return BTreeSet::new();
         }

@@ -1,26 +1,18 @@
-//! Checks in a review: those that count, and the questions that deserve one.
-//!
-//! A check sets the rating of its question, and never expires. In later reviews it yields to changed answers. A failed
-//! one yields only to worse answers, and stops counting when its finding is resolved.
+//! The checks of a review, and the questions that deserve one. [`rating`](super::rating) decides which checks count.
 
-use std::{cmp::Ordering, collections::BTreeMap, iter::once, sync::Arc};
-
-use muster_base::ids::{MemberId, NodeId, OptionId};
+use muster_base::ids::{AssessmentId, MemberId, NodeId, ReviewId};
 use muster_scoring::{
     advice::{self, QuestionStanding},
     answer::{
-        Answer, AnswerBasis, AnswerValue,
-        judgement::{
-            Carried, CarriedContent, CarriedKey, Check, CheckMethod, FindingStatus, JudgementKey,
-            JudgementValue,
-        },
+        Answer, AnswerBasis,
+        judgement::{Check, JudgementKey, JudgementValue},
     },
     framework::Framework,
-    score::{QuestionValue, ScoringInputs, score_review},
 };
 use serde::Serialize;
 
-use super::Review;
+use super::{Review, Workspace};
+use crate::content::check::LatestChecks;
 
 /// Maximum number of suggestions: about a day's work.
 const MAX_SUGGESTED: usize = 10;
@@ -41,118 +33,25 @@ pub enum CheckReason {
     DecidesTier,
 }
 
-/// Effect of the findings on the check of an earlier review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Cap {
-    /// The check failed, and its findings are resolved.
-    Lifted,
-    /// The check failed, and one of its findings isn't resolved.
-    InForce,
+impl Workspace {
+    /// Returns the latest check of each question in the plan of `assessment`, whether or not a review has counted it yet.
+    pub fn latest_checks(&self, assessment: AssessmentId) -> LatestChecks {
+        let framework =
+            self.assessments.get(&assessment).and_then(|it| self.frameworks.get(&it.framework));
+        let Some((plan, framework)) = self.plans.get(&assessment).zip(framework) else {
+            return LatestChecks::new();
+        };
+        plan.checks.latest(framework, |review, _| self.ordinal_of(review))
+    }
+
+    /// Returns the position of a review, also of one that was removed.
+    pub fn ordinal_of(&self, review: ReviewId) -> Option<usize> {
+        let removed = self.removed_reviews.get(&review).map(|it| it.ordinal);
+        self.reviews.get(&review).map(|it| it.ordinal).or(removed)
+    }
 }
 
 impl Review {
-    /// Selects the checks that count, given all other `inputs`. Of concurrent ones it is the lowest.
-    pub(crate) fn counting_checks(
-        &self,
-        framework: &Framework,
-        inputs: &ScoringInputs,
-    ) -> BTreeMap<NodeId, Check> {
-        let select = |(id, check): (&NodeId, &Check)| {
-            let scale = framework.scale_of(framework.node(id)?)?;
-            let (_, lowest) = once(check)
-                .chain(self.settings.rival_checks(id))
-                .filter_map(|it| Some((scale.level_number(&it.level)?, it)))
-                .min_by_key(|it| it.0)?;
-            Some((id.clone(), lowest.clone()))
-        };
-        let mut checks: BTreeMap<_, _> =
-            self.settings.checks().into_iter().filter_map(select).collect();
-        checks.retain(|id, _| self.cap(id) != Some(Cap::Lifted));
-        // A check that gave way would disclose hidden answers.
-        if self.hides_answers() {
-            return checks;
-        }
-        let challenges = |id: &NodeId| self.challenges(framework, inputs, id).unwrap_or_default();
-        let doubted: Vec<_> = checks.extract_if(.., |id, _| !challenges(id).is_empty()).collect();
-        if doubted.is_empty() {
-            return checks;
-        }
-        let claimed =
-            score_review(framework, &ScoringInputs { checks: checks.clone(), ..inputs.clone() });
-        let direction = |id: &NodeId, check: &Check| {
-            let (scale, it) =
-                (framework.scale_of(framework.node(id)?)?, claimed.questions.get(id)?);
-            if it.value == QuestionValue::NotApplicable {
-                return Some(Ordering::Greater);
-            }
-            let level = scale.level_number(&scale.options.get(it.option?)?.id)?;
-            Some(level.cmp(&scale.level_number(&check.level)?))
-        };
-        for (id, check) in doubted {
-            if direction(&id, &check).is_none_or(|it| !challenges(&id).contains(&it)) {
-                checks.insert(id, check);
-            }
-        }
-        checks
-    }
-
-    /// Returns the directions in which changed answers may move the rating away from an earlier check of `question`.
-    /// A newcomer can only lower it. “Not applicable” counts as above every level.
-    fn challenges(
-        &self,
-        framework: &Framework,
-        inputs: &ScoringInputs,
-        question: &NodeId,
-    ) -> Option<Vec<Ordering>> {
-        let carried = self.carried_check(question)?;
-        let CarriedContent::Check(check) = &carried.content else { return None };
-        let scale = framework.scale_of(framework.node(question)?)?;
-        let number = |level: Option<&OptionId>| scale.level_number(level?);
-        let (checked, may_rise) = (number(Some(&check.level))?, self.cap(question).is_none());
-        let challenge = |(member, answer): (&MemberId, &Arc<Answer>)| {
-            let before = carried.answers.get(member).and_then(|it| number(it.as_ref()));
-            let now = if matches!(answer.value, AnswerValue::NotApplicable { .. }) {
-                usize::MAX
-            } else {
-                number(answer.value.option())?
-            };
-            if now < checked && before.is_none_or(|it| now < it) {
-                return Some(Ordering::Less);
-            }
-            (may_rise && now > checked && now > before?).then_some(Ordering::Greater)
-        };
-        Some(inputs.answers_to(question)?.iter().filter_map(challenge).collect())
-    }
-
-    /// Returns the cap on `question`; `None` unless its last check is from an earlier review, failed, and has a finding.
-    pub(crate) fn cap(&self, question: &NodeId) -> Option<Cap> {
-        self.carried_check(question)?;
-        let cap = |(key, it): (&CarriedKey, &Carried)| {
-            let (CarriedKey::Finding(id), CarriedContent::Finding { finding, failed_checks, .. }) =
-                (key, &it.content)
-            else {
-                return None;
-            };
-            failed_checks.get(question)?;
-            let status = match self.settings.judged(&JudgementKey::Finding(id.clone())) {
-                Some(JudgementValue::Finding(changed)) => changed.status,
-                Some(_) | None => finding.status,
-            };
-            Some(if status == Some(FindingStatus::Resolved) { Cap::Lifted } else { Cap::InForce })
-        };
-        self.settings.carried_parts().filter_map(cap).max()
-    }
-
-    /// Returns the review with the ratings that it has once the caps on `questions` are lifted.
-    pub(crate) fn without_caps(&self, framework: &Framework, questions: &[NodeId]) -> Self {
-        let mut review = self.clone();
-        if let Some(inputs) = review.inputs.as_mut().map(Arc::make_mut) {
-            inputs.checks.retain(|id, _| !questions.contains(id) || self.cap(id).is_none());
-            review.result = Some(Arc::new(score_review(framework, inputs)));
-        }
-        review
-    }
-
     /// Returns whether anything was answered, imported, decided or checked in this review.
     pub(crate) fn has_own_ratings(&self) -> bool {
         if self.is_unread() {
@@ -167,8 +66,8 @@ impl Review {
     }
 
     /// Returns whether `question` was checked in this review.
-    pub(crate) fn has_new_check(&self, question: &NodeId) -> bool {
-        self.check_of(question).is_some() && self.carried_check(question).is_none()
+    pub fn has_new_check(&self, question: &NodeId) -> bool {
+        self.check_of(question).is_some() && self.earlier_check(question).is_none()
     }
 
     /// Returns whether the rating is that of a check, and falls short.
@@ -176,17 +75,21 @@ impl Review {
         it.falls_short() && self.check_of(&it.question.id).is_some()
     }
 
+    /// Returns whether concurrent checks of `question` in this review differ in more than their authors.
+    pub(crate) fn has_rival_checks(&self, question: &NodeId) -> bool {
+        let Some(JudgementValue::Check(first)) =
+            self.settings.judged(&JudgementKey::Check(question.clone()))
+        else {
+            return false;
+        };
+        self.settings
+            .rival_checks(question)
+            .any(|it| *first != Check { by: first.by, ..it.clone() })
+    }
+
     /// Returns the check of `question`, if one counts.
     pub fn check_of(&self, question: &NodeId) -> Option<&Check> {
         self.inputs.as_ref()?.checks.get(question)
-    }
-
-    /// Returns the origin of the check of `question`, if that was made in an earlier review.
-    pub fn carried_check(&self, question: &NodeId) -> Option<&Carried> {
-        if self.settings.judged(&JudgementKey::Check(question.clone())).is_some() {
-            return None;
-        }
-        self.settings.carried(CarriedKey::Check(question.clone()))
     }
 
     /// Returns the rated questions, the most important gap first.
@@ -228,13 +131,14 @@ impl Review {
         }
         let doubt = |it: &QuestionStanding<'_>| {
             let id = &it.question.id;
-            let reason = if self.settings.rival_checks(id).next().is_some() {
+            let reason = if self.has_rival_checks(id) {
                 CheckReason::Conflict
             } else if !self.outvoted_tests(it).is_empty() {
                 CheckReason::OutvotedTest
-            } else {
-                self.changed_since(id, &self.carried_check(id)?.answers).first()?;
+            } else if self.contradicts_earlier_check(id) {
                 CheckReason::AnswerChanged
+            } else {
+                return None;
             };
             Some((id.clone(), reason))
         };
@@ -253,33 +157,6 @@ impl Review {
                 && self.check_of(id).is_none_or(|it| it.date < day)
         };
         self.answers_with_free_text(id).into_iter().filter(|it| is_outvoted(it.1)).collect()
-    }
-
-    /// Returns as checks the tests that `facilitator` entered as answers, and that other answers would outvote.
-    pub fn own_tests_as_checks(
-        &self,
-        framework: &Framework,
-        facilitator: MemberId,
-    ) -> Vec<(NodeId, Check)> {
-        let to_check = |it: &QuestionStanding<'_>| {
-            let (by, answer) =
-                self.outvoted_tests(it).into_iter().find(|it| it.0 == facilitator)?;
-            let AnswerBasis::Tested(date) = answer.basis else { return None };
-            let (level, evidence) = (answer.value.option()?.clone(), answer.evidence.clone());
-            // The note was written under the promise that no report prints it.
-            let check = Check {
-                level,
-                method: CheckMethod::Tested,
-                seen: String::new(),
-                date,
-                by,
-                evidence,
-            };
-            let is_judged =
-                self.settings.judged(&JudgementKey::Check(it.question.id.clone())).is_some();
-            (!is_judged).then(|| (it.question.id.clone(), check))
-        };
-        self.ranked_questions(framework).iter().filter_map(to_check).collect()
     }
 
     /// Returns whether more people don't know the answer to `question` than rated it, and no check settles it.

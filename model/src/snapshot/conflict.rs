@@ -1,13 +1,20 @@
-//! Conflicts: an answer, agreed answer or field of an action that was written concurrently.
+//! Conflicts: an answer, or any value of the facilitators, that was written concurrently.
 //!
 //! All values are kept until a member chooses one.
 
-use muster_base::ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId};
-use muster_scoring::answer::AnswerState;
+use muster_base::{
+    ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId},
+    time::Timestamp,
+};
+use muster_scoring::answer::{
+    AnswerState,
+    judgement::{Check, JudgementKey, JudgementValue},
+    setting::Setting,
+};
 
 use super::{LaneView, Review};
 use crate::{
-    content::action::{ActionField, AuthoredEntry},
+    content::action::{ActionEntry, FollowUpKey, FollowUpValue},
     document::ConflictingValue,
 };
 
@@ -32,17 +39,50 @@ pub enum ConflictSubject {
     Agreed,
 }
 
-/// A field of an action that was set to different values concurrently.
+/// Different values that facilitators gave one field concurrently.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ConflictingField {
-    /// Assessment whose plan has the action.
+pub struct RivalEdits {
     pub assessment: AssessmentId,
-    pub action: ActionId,
-    /// Title of the action.
-    pub title: String,
-    pub field: ActionField,
-    /// All values. The first one counts until the conflict is resolved.
-    pub values: Vec<AuthoredEntry>,
+    /// At least two. The first one counts until the conflict is resolved.
+    pub values: Vec<RivalEdit>,
+}
+
+/// One of several concurrent values.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RivalEdit {
+    pub value: SharedValue,
+    /// Author; `None` if unknown.
+    pub by: Option<MemberId>,
+    /// Time, as claimed by the author.
+    pub at: Timestamp,
+}
+
+/// A value in a dossier, with its place.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SharedValue {
+    Action(ActionId, ActionEntry),
+    FollowUp(FollowUpKey, Option<FollowUpValue>),
+    Setting(ReviewId, Setting),
+}
+
+impl SharedValue {
+    /// Returns the check that it holds, with its question.
+    pub fn as_check(&self) -> Option<(&NodeId, &Check)> {
+        match self {
+            Self::FollowUp(
+                FollowUpKey::Check(_, question),
+                Some(FollowUpValue::Check(Some(check))),
+            )
+            | Self::Setting(
+                _,
+                Setting::Judgement {
+                    key: JudgementKey::Check(question),
+                    value: Some(JudgementValue::Check(check)),
+                },
+            ) => Some((question, check)),
+            Self::Action(..) | Self::FollowUp(..) | Self::Setting(..) => None,
+        }
+    }
 }
 
 /// Conflicts in one member's answers that were still unresolved at the reveal.

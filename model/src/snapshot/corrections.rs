@@ -46,6 +46,11 @@ impl Workspace {
 
         let mut workspace = self.clone();
         workspace.sign_offs.insert(review.id, sign_off.into());
+        // The version has the findings and actions that it was signed with.
+        workspace.plans.insert(review.assessment, signed.signed_plan.clone().unwrap_or_default());
+        workspace.reviews.retain(|_, it| {
+            it.ordinal < review.ordinal || !self.is_in_series(review, it.assessment)
+        });
         workspace.reviews.insert(review.id, Arc::new(signed));
         Some(workspace)
     }

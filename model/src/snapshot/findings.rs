@@ -1,95 +1,459 @@
-//! The findings of a review: those that are still open from earlier ones, a facilitator's, and Muster's suggestions.
+//! The one list of findings of a series, with Muster's proposals.
 //!
-//! Failed essentials and failed checks become findings, unless one covers them or they were turned down. Only the first
-//! review of a series fills its list up with other weak subjects, so that work shortens the list.
+//! Muster proposes a finding for a failed essential or check, and reopening a fixed finding that fails again. Until the
+//! first signature, other weak subjects fill the list up. Editing a proposal takes it, and so does finishing the review.
 //!
-//! **Invariant:** a finding stays until it is resolved: by a facilitator, by new checks, or, if it is unchecked and in
-//! Muster's words, by the very people who rated it lowest. A critic who leaves resolves nothing.
+//! **Invariant:** only a person changes the state of a stored finding, no finding changes a rating, and no proposal comes
+//! from hidden answers.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+mod proposals;
 
-use muster_base::ids::{Name, NodeId};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    ops::Deref,
+    sync::Arc,
+};
+
+use muster_base::{
+    ids::{ActionId, AssessmentId, MemberId, Name, NodeId, OptionId},
+    time::Date,
+};
 use muster_scoring::{
-    advice::{self, QuestionStanding, find_standing},
-    answer::{
-        judgement::{
-            Carried, CarriedContent, CarriedKey, Finding, FindingStatus, JudgementKey,
-            JudgementValue, Severity,
-        },
-        setting::Setting,
-    },
+    advice::{self, QuestionStanding},
+    answer::judgement::{Check, JudgementKey, JudgementValue, Severity},
     framework::Framework,
     score::ScoringInputs,
 };
-use serde::Serialize;
 
-use super::Review;
-use crate::content::action::{Action, ActionOrigin, follow_up::Verdict};
+use super::{Review, Workspace, format_3};
+use crate::{
+    content::{
+        action::{Action, ActionPlan, FollowUpEntry, FollowUpKey, FollowUpValue, WrittenSummary},
+        check::{CheckOutcome, LatestChecks},
+        finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange},
+    },
+    control::ReviewState,
+};
 
-/// Number of findings up to which the first review fills its list.
+/// Number of findings up to which proposals fill the list before the first signature.
 pub(crate) const FIRST_LIST: usize = 5;
 
-/// State of a finding in a review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum FindingState {
-    New,
-    StillOpen,
-    /// Management accepts the risk. The finding stays listed in later reviews.
-    RiskAccepted,
-    /// It is listed for the last time.
-    Resolved,
+/// A finding in the list. It dereferences to its current fields.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ListedFinding {
+    pub id: Name,
+    /// Whether Muster proposes to open it, or to reopen it.
+    pub is_proposed: bool,
+    /// The level at which its first question falls short now, if it does.
+    pub shortfall: Option<OptionId>,
+    /// The latest check of its first question.
+    pub check: Option<Check>,
+    /// Whether that check falls short.
+    pub has_failed_check: bool,
+    /// Its record without the later changes of its fields.
+    pub(crate) stored: FindingRecord,
+    pub(crate) current: FindingRecord,
 }
 
-impl FindingState {
-    /// Returns whether the finding still calls for action.
-    pub fn is_open(self) -> bool {
-        matches!(self, Self::New | Self::StillOpen)
+impl Deref for ListedFinding {
+    type Target = FindingRecord;
+
+    fn deref(&self) -> &FindingRecord {
+        &self.current
     }
 }
 
-/// A finding as it stands in a review.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ReviewFinding {
-    /// The same in all reviews.
-    pub id: Name,
-    /// Unique in the series. New findings are numbered in the order of the list, and keep that number afterwards.
-    pub number: usize,
-    pub state: FindingState,
-    /// Title of the earlier review in which it was raised.
-    pub since: Option<String>,
-    /// The facilitator's choice, or else Muster's.
-    pub severity: Severity,
-    pub content: Finding,
+impl ListedFinding {
+    fn new(id: Name, stored: FindingRecord, plan: &ActionPlan) -> Self {
+        let mut current = stored.clone();
+        let [first, last] = [FindingField::Record, FindingField::State]
+            .map(|it| FollowUpKey::Finding(id.clone(), it));
+        for (_, value) in plan.follow_ups.range(first..=last) {
+            if let FollowUpValue::Finding(entry) = value {
+                current.apply_entry(entry.clone());
+            }
+        }
+        Self {
+            id,
+            is_proposed: false,
+            shortfall: None,
+            check: None,
+            has_failed_check: false,
+            stored,
+            current,
+        }
+    }
+
+    /// Returns whether `action` belongs to this finding.
+    pub fn is_addressed_by(&self, action: &Action) -> bool {
+        match &action.finding {
+            Some(link) => link.id == self.id,
+            None => self.unlinked_actions.contains(&action.id),
+        }
+    }
+
+    /// Returns whether `action` was part of a fix after which the finding was reopened.
+    pub fn is_of_earlier_fix(&self, action: &Action) -> bool {
+        action.is_closed()
+            && self.change.as_ref().is_some_and(|it| it.earlier_actions.contains(&action.id))
+    }
+
+    /// Returns whether `level` is above the lowest one at which the finding is known to have fallen short.
+    pub fn is_improved_by(&self, framework: &Framework, level: &OptionId) -> bool {
+        let Some(scale) =
+            self.questions.first().and_then(|it| framework.scale_of(framework.node(it)?))
+        else {
+            return false;
+        };
+        let before =
+            self.shortfall.iter().chain(&self.level).filter_map(|it| scale.level_number(it));
+        scale.level_number(level) > before.min()
+    }
+
+    /// Returns whether `action` is listed with the finding: it is neither of an earlier fix, nor open after the last one.
+    pub fn has_in_row(&self, action: &Action) -> bool {
+        !self.is_of_earlier_fix(action) && (self.state().is_open() || action.is_closed())
+    }
+
+    /// Returns whether a check showed the fault.
+    pub fn is_from_check(&self) -> bool {
+        let opened_by_check =
+            self.opened.check.as_ref().is_some_and(|it| Some(&it.level) == self.level.as_ref());
+        self.has_failed_check
+            || (opened_by_check && self.check.is_some() && self.shortfall.is_none())
+    }
+
+    /// Returns the entries that keep the finding as it is listed. Every edit of it writes them.
+    pub fn entries_to_keep(&self, now: &Occasion) -> BTreeMap<FollowUpKey, Option<FollowUpValue>> {
+        let mut record =
+            FindingRecord { number: self.number, severity: self.severity, ..self.stored.clone() };
+        let mut entries = Vec::new();
+        if self.is_proposed {
+            let occasion = self.occasion(now);
+            match self.change.clone() {
+                Some(change) => {
+                    entries.push(FindingEntry::State(Box::new(StateChange { occasion, ..change })));
+                }
+                None => record.opened = Occasion { day: now.day, by: now.by, ..record.opened },
+            }
+        }
+        entries.push(FindingEntry::Record(Box::new(record)));
+        entries.into_iter().map(|it| it.into_follow_up(&self.id)).collect()
+    }
+
+    /// Returns `now` with the latest check of this finding.
+    pub(crate) fn occasion(&self, now: &Occasion) -> Occasion {
+        Occasion { check: self.check.as_ref().map(CheckOutcome::from), ..now.clone() }
+    }
 }
 
-impl ReviewFinding {
-    /// Returns whether `action` was planned for this finding; or, if it has no such link, for one of its questions.
-    pub fn is_addressed_by(&self, action: &Action) -> bool {
-        if let Some(link) = &action.finding {
-            return link.id == self.id;
+/// The findings of a series.
+#[derive(Debug, Clone)]
+pub struct FindingList<'a> {
+    /// The assessment whose plan holds them: the latest edition.
+    pub assessment: AssessmentId,
+    pub plan: Arc<ActionPlan>,
+    /// The latest review of the series.
+    pub newest: &'a Review,
+    /// The latest review with a result that all members can see.
+    pub rated: Option<&'a Review>,
+    /// By state, then by severity, then by number.
+    pub findings: Vec<ListedFinding>,
+    /// They keep their ids and numbers, and aren't proposed again for the same reason.
+    pub deleted: Vec<ListedFinding>,
+    pub checks: LatestChecks,
+    /// The questions that fall short, the most important first.
+    shortfalls: Vec<proposals::Shortfall>,
+    /// The questions whose latest check falls short.
+    failed_checks: BTreeSet<NodeId>,
+}
+
+impl Workspace {
+    /// Returns the findings of the series of `review`, as they are now.
+    pub fn findings<'a>(&'a self, review: &'a Review) -> FindingList<'a> {
+        let assessment = self.planned_in(review);
+        let newest = self.newest_review(review);
+        let plan = self.plans.get(&assessment).cloned().unwrap_or_default();
+        let series = self.review_series(newest);
+        let listed = self.stored_findings(&series, &plan).into_iter();
+        let (deleted, findings) = listed.partition(|it| it.deleted.is_some());
+        let mut list = FindingList {
+            assessment,
+            plan,
+            newest,
+            rated: self.rated_review(newest),
+            findings,
+            deleted,
+            checks: self.latest_checks(assessment),
+            shortfalls: Vec::new(),
+            failed_checks: BTreeSet::new(),
+        };
+        list.separate_numbers();
+        list.add_proposals(self, &series);
+        for finding in &mut list.findings {
+            let Some(question) = finding.current.questions.first() else { continue };
+            if let Some(shortfall) = list.shortfalls.iter().find(|it| it.question == *question) {
+                finding.shortfall = Some(shortfall.level.clone());
+                if !finding.has_own_severity && finding.state() != FindingState::Fixed {
+                    finding.current.severity = finding.severity.max(shortfall.severity);
+                }
+            }
+            finding.check = list.checks.get(question).map(|it| it.check.clone());
+            finding.has_failed_check = list.failed_checks.contains(question);
         }
-        // An imported action names its finding only by the title.
-        action.node.as_ref().is_some_and(|it| self.content.questions.contains(it))
-            || matches!(&action.origin, Some(ActionOrigin::Finding(it)) if *it == self.content.title)
+        list.findings.sort_by_key(|it| (it.state(), Reverse(it.severity), it.number));
+        list
+    }
+
+    fn stored_findings(&self, series: &[&Review], plan: &ActionPlan) -> Vec<ListedFinding> {
+        let mut records = format_3::findings::read_findings(self, series, plan);
+        records.extend(plan.finding_records().map(|(id, it)| (id.clone(), it.clone())));
+        records.into_iter().map(|(id, it)| ListedFinding::new(id, it, plan)).collect()
+    }
+
+    /// Shows the actions of fixed and accepted findings as closed. A concurrent edit or format 3 may have left one open.
+    pub(super) fn close_actions_with_findings(&mut self) {
+        for (assessment, mut plan) in self.plans.clone() {
+            let open: Vec<Action> =
+                plan.work().filter(|it| !it.is_closed() && it.finding.is_some()).cloned().collect();
+            let newest = self
+                .assessments
+                .get(&assessment)
+                .filter(|_| !open.is_empty())
+                .and_then(|it| self.last_review(it));
+            let Some(newest) = newest else { continue };
+            for finding in self.stored_findings(&self.review_series(newest), &plan) {
+                let Some(change) = finding
+                    .change
+                    .as_ref()
+                    .filter(|it| !it.state.is_open() && finding.deleted.is_none())
+                else {
+                    continue;
+                };
+                // An action that the facilitator hadn't seen stays open. Format 3 recorded neither author nor actions.
+                let was_seen =
+                    |it: &Action| change.occasion.by.is_none() || change.actions.contains(&it.id);
+                for action in open.iter().filter(|it| finding.is_addressed_by(it) && was_seen(it)) {
+                    let status = change.state.of_actions(change.occasion.day);
+                    Arc::make_mut(&mut plan)
+                        .actions
+                        .insert(action.id, Action { status, ..action.clone() });
+                }
+            }
+            self.plans.insert(assessment, plan);
+        }
+    }
+
+    /// Returns the assessment whose plan holds the findings, actions and checks of the series of `review`.
+    pub fn planned_in(&self, review: &Review) -> AssessmentId {
+        match self.assessments.get(&review.assessment) {
+            Some(assessment) if review.is_unread() || !review.is_superseded => {
+                self.latest_in_series(assessment).id
+            }
+            Some(_) | None => review.assessment,
+        }
+    }
+
+    /// Returns the latest review in the series of `review`.
+    pub fn newest_review<'a>(&'a self, review: &'a Review) -> &'a Review {
+        let last = self.assessments.get(&review.assessment).and_then(|it| self.last_review(it));
+        last.filter(|it| it.id != review.id).unwrap_or(review)
+    }
+
+    /// Returns `review` if all members can see its result. While it is secret or unanswered, the previous one stands in.
+    pub fn rated_review<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
+        let is_shared = !review.hides_answers() && review.has_complete_result();
+        let is_unanswered = review.state == ReviewState::Open
+            && review.inputs.as_ref().is_none_or(|it| it.answers.is_empty());
+        if is_shared && !is_unanswered {
+            return Some(review);
+        }
+        self.previous_result(review).or(is_shared.then_some(review))
+    }
+
+    /// Returns the last review before `review` in its series whose result all members can see.
+    pub fn previous_result<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
+        self.earlier_results(review).pop()
+    }
+
+    /// Returns such reviews, oldest first. One that holds only what was carried over was abandoned, and is left out.
+    pub(crate) fn earlier_results<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {
+        let mut all = self.review_series(review);
+        all.retain(|it| {
+            it.id != review.id
+                && !it.hides_answers()
+                && it.has_complete_result()
+                && it.has_own_ratings()
+        });
+        all
+    }
+
+    /// Returns the facilitator's summary of `review`.
+    pub fn written_summary(&self, review: &Review) -> Option<WrittenSummary> {
+        let stored = self
+            .plans
+            .get(&review.assessment)
+            .and_then(|it| it.follow_ups.get(&FollowUpKey::Summary(review.id)));
+        let summary = match (stored, review.settings.judged(&JudgementKey::Summary)) {
+            (Some(FollowUpValue::Summary(summary)), _) => summary.clone(),
+            (_, Some(JudgementValue::Summary { text, about })) => {
+                WrittenSummary { text: text.clone(), day: review.as_of, about: about.clone() }
+            }
+            _ => return None,
+        };
+        (!summary.text.is_empty()).then_some(summary)
+    }
+}
+
+impl ActionPlan {
+    fn finding_records(&self) -> impl Iterator<Item = (&Name, &FindingRecord)> {
+        self.follow_ups.iter().filter_map(|entry| match entry {
+            (
+                FollowUpKey::Finding(id, FindingField::Record),
+                FollowUpValue::Finding(FindingEntry::Record(record)),
+            ) => Some((id, &**record)),
+            _ => None,
+        })
+    }
+}
+
+impl FindingList<'_> {
+    pub fn get(&self, id: &Name) -> Option<&ListedFinding> {
+        self.findings.iter().find(|it| it.id == *id)
+    }
+
+    /// Returns the finding to which `action` belongs.
+    pub fn finding_of(&self, action: &Action) -> Option<&ListedFinding> {
+        self.findings.iter().find(|it| it.is_addressed_by(action))
+    }
+
+    /// Returns the actions of `finding`, in the order in which they were added.
+    pub fn actions_of(&self, finding: &ListedFinding) -> Vec<&Action> {
+        let mut actions: Vec<_> =
+            self.plan.work().filter(|it| finding.is_addressed_by(it)).collect();
+        actions.sort_by_cached_key(|it| it.order_as_added());
+        actions
+    }
+
+    /// Returns the id for the suggested fix of `finding`. It is the same on every device, so that the fix is planned once.
+    pub fn suggested_action_id(&self, finding: &Name) -> ActionId {
+        let mut ids = blake3::Hasher::new_derive_key("muster suggested action v1")
+            .update(finding.as_str().as_bytes())
+            .finalize_xof();
+        loop {
+            let mut bytes = [0; 16];
+            ids.fill(&mut bytes);
+            let id = ActionId::from_bytes(bytes);
+            if !self.plan.actions.contains_key(&id) && !self.plan.deleted_actions.contains(&id) {
+                return id;
+            }
+        }
+    }
+
+    /// Returns the passed check that can serve as the retest of `finding`: it is new, and fixed no other finding.
+    pub fn passed_retest<'f>(&self, finding: &'f ListedFinding) -> Option<&'f Check> {
+        let check = finding
+            .check
+            .as_ref()
+            .filter(|_| !finding.has_failed_check && finding.shortfall.is_none())?;
+        let outcome = Some(CheckOutcome::from(check));
+        let others = self
+            .findings
+            .iter()
+            .filter(|it| it.id != finding.id && it.questions.first() == finding.questions.first());
+        let is_used = others
+            .flat_map(|it| &it.change)
+            .any(|it| it.state == FindingState::Fixed && it.occasion.check == outcome);
+        (!is_used && finding.opened.check != outcome).then_some(check)
+    }
+
+    /// Returns whether a retest at `level` can fix `finding`. It has to be higher, unless another finding keeps the level down.
+    pub(crate) fn may_be_fixed_at(
+        &self,
+        framework: &Framework,
+        finding: &ListedFinding,
+        level: &OptionId,
+    ) -> bool {
+        let mut others = self
+            .findings
+            .iter()
+            .filter(|it| it.id != finding.id && it.state() != FindingState::Fixed);
+        finding.is_improved_by(framework, level)
+            || others.any(|it| it.questions.first() == finding.questions.first())
+    }
+
+    /// Returns whether `finding` can be fixed only together with a new check.
+    pub fn needs_retest(&self, finding: &ListedFinding) -> bool {
+        finding.is_from_check() && self.passed_retest(finding).is_none()
+    }
+
+    /// Returns the occasion of a change that `by` makes on `day`.
+    pub fn occasion(&self, by: Option<MemberId>, day: Date) -> Occasion {
+        Occasion {
+            day,
+            by,
+            review: self.newest.id,
+            is_after_review: !self.newest.can_be_amended(),
+            check: None,
+        }
+    }
+
+    /// Returns the entries that store the proposals, the final numbers, and the findings of format 3.
+    pub fn entries_to_take_all(&self, now: &Occasion) -> Vec<FollowUpEntry> {
+        let entries =
+            self.findings.iter().chain(&self.deleted).flat_map(|it| it.entries_to_keep(now));
+        entries.filter(|(key, value)| self.plan.follow_ups.get(key) != value.as_ref()).collect()
+    }
+
+    /// Returns the findings with their current fields, for another plan. Proposals are left out, as they return by themselves.
+    pub fn records_to_copy(&self) -> impl Iterator<Item = (&Name, FindingRecord)> {
+        let kept = self
+            .findings
+            .iter()
+            .chain(&self.deleted)
+            .filter(|it| !it.is_proposed || it.change.is_some());
+        kept.map(|it| (&it.id, self.without_proposal(it)))
+    }
+
+    /// Returns the fields of `finding` as people have set them.
+    pub(crate) fn without_proposal(&self, finding: &ListedFinding) -> FindingRecord {
+        let stored = FindingRecord { number: finding.number, ..finding.stored.clone() };
+        ListedFinding::new(finding.id.clone(), stored, &self.plan).current
+    }
+
+    /// Returns a record for a new finding about `questions`, with the severity that Muster suggests.
+    pub(crate) fn new_record(&self, questions: Vec<NodeId>, now: Occasion) -> FindingRecord {
+        let mut record = FindingRecord::new(self.free_number(), now, questions);
+        let first = record.questions.first();
+        record.opened.check = first.and_then(|it| self.checks.get(it)).map(|it| (&it.check).into());
+        if let Some(shortfall) = self.shortfalls.iter().find(|it| Some(&it.question) == first) {
+            record.level = Some(shortfall.level.clone());
+            record.severity = shortfall.severity;
+        }
+        record
+    }
+
+    /// Returns the lowest number that isn't used. So taking one proposal doesn't renumber the others.
+    fn free_number(&self) -> usize {
+        let used: BTreeSet<usize> =
+            self.findings.iter().chain(&self.deleted).map(|it| it.number).collect();
+        (1..=used.len()).find(|it| !used.contains(it)).unwrap_or(used.len() + 1)
+    }
+
+    /// Renumbers findings that got the same number on two devices. The one that was opened first keeps it.
+    fn separate_numbers(&mut self) {
+        self.findings.sort_by_key(|it| it.opened.day);
+        let mut used = BTreeSet::new();
+        let repeated: Vec<_> = self.findings.extract_if(.., |it| !used.insert(it.number)).collect();
+        for mut finding in repeated {
+            finding.current.number = self.free_number();
+            self.findings.push(finding);
+        }
     }
 }
 
 impl Review {
-    /// Returns whether a facilitator wrote the observation of a finding in an earlier review.
-    pub fn has_earlier_observation(&self, it: &ReviewFinding) -> bool {
-        let (carried, text) =
-            (self.settings.carried(CarriedKey::Finding(it.id.clone())), &it.content.observation);
-        let earlier = carried.map(|it| &it.content);
-        !text.is_empty()
-            && matches!(earlier, Some(CarriedContent::Finding { finding, .. }) if finding.observation == *text)
-    }
-
-    /// Returns the findings: open ones first, and among them the most important first.
-    pub fn findings(&self, framework: &Framework) -> Vec<ReviewFinding> {
-        self.findings_among(&self.standings_for_findings(framework))
-    }
-
     /// Returns the rated questions as findings see them: targets that were set after the closing are ignored.
     pub fn standings_for_findings<'a>(
         &'a self,
@@ -106,134 +470,6 @@ impl Review {
         advice::rank_questions(framework, &inputs, outcome)
     }
 
-    /// Returns the [findings](Self::findings), given the rated questions.
-    pub fn findings_among(&self, ranked: &[QuestionStanding<'_>]) -> Vec<ReviewFinding> {
-        let mut stored: BTreeMap<&Name, Finding> = BTreeMap::new();
-        for (key, it) in self.settings.carried_parts() {
-            if let (CarriedKey::Finding(id), CarriedContent::Finding { finding, .. }) =
-                (key, &it.content)
-            {
-                stored.insert(id, finding.clone());
-            }
-        }
-        for (key, it) in &self.settings.judgement {
-            if let JudgementKey::Finding(id) = key
-                && let Some(finding) = it.now.value.as_ref().and_then(JudgementValue::to_finding)
-                && (stored.contains_key(id) || has_something_to_say(ranked, &finding))
-            {
-                stored.insert(id, finding);
-            }
-        }
-        let mut findings: Vec<_> = stored
-            .into_iter()
-            .map(|(id, it)| self.assess_finding(ranked, id.clone(), it))
-            .collect();
-        findings.sort_by_key(|it| it.content.position);
-        for id in self.suggested_questions(ranked, &findings) {
-            let finding = Finding { questions: vec![id.clone()], ..Finding::default() };
-            let finding = self.assess_finding(ranked, id.clone(), finding);
-            findings.insert(place_by_severity(&findings, finding.severity), finding);
-        }
-        self.number_new_findings(&mut findings);
-        findings.sort_by_key(|it| (!it.state.is_open(), it.state == FindingState::Resolved));
-        findings
-    }
-
-    /// Gives each new finding the number that it had in an earlier version, or else one that was never used.
-    fn number_new_findings(&self, findings: &mut [ReviewFinding]) {
-        let (last_carried, _) = self.carried_list();
-        let mut kept = self.numbers_of_earlier_versions();
-        // A correction of the previous review may have taken a number since.
-        kept.retain(|_, number| *number > last_carried);
-        let mut last = kept.values().copied().fold(last_carried, usize::max);
-        for it in findings.iter_mut().filter(|it| it.since.is_none()) {
-            it.number = kept.remove(&it.id).unwrap_or_else(|| {
-                last = last.saturating_add(1);
-                last
-            });
-        }
-    }
-
-    /// Returns the number of each finding of an earlier version, also of those that a correction took out.
-    pub(crate) fn numbers_of_earlier_versions(&self) -> BTreeMap<Name, usize> {
-        match self.settings.judged(&JudgementKey::FindingNumbers) {
-            Some(JudgementValue::FindingNumbers(numbers)) => numbers.clone(),
-            Some(_) | None => BTreeMap::new(),
-        }
-    }
-
-    /// Returns the setting with which the next version keeps the numbers of the findings; `None` if there are none.
-    pub fn setting_to_keep_numbers(&self, framework: &Framework) -> Option<Setting> {
-        if self.hides_answers() || self.sealed {
-            return None;
-        }
-        let mut numbers = self.numbers_of_earlier_versions();
-        for it in self.findings(framework) {
-            numbers.retain(|_, number| *number != it.number);
-            numbers.insert(it.id, it.number);
-        }
-        if numbers.is_empty() {
-            return None;
-        }
-        let value = Some(JudgementValue::FindingNumbers(numbers));
-        Some(Setting::Judgement { key: JudgementKey::FindingNumbers, value })
-    }
-
-    /// Works out state and severity of a finding. A new one has no number yet.
-    pub(crate) fn assess_finding(
-        &self,
-        ranked: &[QuestionStanding<'_>],
-        id: Name,
-        content: Finding,
-    ) -> ReviewFinding {
-        let standing = content.questions.first().and_then(|it| find_standing(ranked, it));
-        let mut suggested = standing.map(|it| self.suggested_severity(it));
-        let (mut number, mut status) = (0, content.status);
-        // A shortfall isn't resolved while it is there.
-        let is_evident = content.questions.iter().any(|id| {
-            (content.is_mere_shortfall() || self.has_new_check(id))
-                && find_standing(ranked, id).is_some_and(QuestionStanding::falls_short)
-        });
-        status.take_if(|it| *it == FindingStatus::Resolved && is_evident);
-        let carried = self.settings.carried(CarriedKey::Finding(id.clone()));
-        if let Some(carried) = carried
-            && let CarriedContent::Finding { number: earlier, severity, finding, level, .. } =
-                &carried.content
-        {
-            number = *earlier;
-            // A higher rating may have any cause, so only a facilitator lowers the severity.
-            suggested = suggested.max(Some(*severity));
-            // Management accepted the risk as it was. A greater one needs a new response.
-            let is_worse = standing.zip(*level).is_some_and(|(it, level)| it.position().0 < level);
-            status.take_if(|it| {
-                *it == FindingStatus::RiskAccepted
-                    && is_worse
-                    && content.response == finding.response
-            });
-            let has_recovered = content.is_mere_shortfall()
-                && status != Some(FindingStatus::Open)
-                && standing.is_some_and(|it| self.has_recovered(it, carried));
-            if has_recovered || self.passes_new_checks(ranked, &content) {
-                status = Some(FindingStatus::Resolved);
-            }
-        }
-        let state = match status {
-            Some(FindingStatus::Resolved) => FindingState::Resolved,
-            Some(FindingStatus::RiskAccepted) => FindingState::RiskAccepted,
-            Some(FindingStatus::Open) | None if carried.is_some() => FindingState::StillOpen,
-            Some(FindingStatus::Open) | None => FindingState::New,
-        };
-        let severity = content.severity.or(suggested).unwrap_or(Severity::Medium);
-        ReviewFinding {
-            id,
-            number,
-            state,
-            since: carried.map(|it| it.since.clone()),
-            severity,
-            content,
-        }
-    }
-
     /// Returns the severity that Muster suggests. Only a failed essential or check is more than medium.
     pub fn suggested_severity(&self, it: &QuestionStanding<'_>) -> Severity {
         if self.needs_finding(it) { it.severity() } else { it.severity().min(Severity::Medium) }
@@ -242,125 +478,5 @@ impl Review {
     /// Returns whether the question is a failed essential, or failed a check.
     pub(crate) fn needs_finding(&self, it: &QuestionStanding<'_>) -> bool {
         it.is_urgent() || self.fails_check(it)
-    }
-
-    /// Returns whether all questions of `finding` pass their checks, and one of these is new.
-    fn passes_new_checks(&self, ranked: &[QuestionStanding<'_>], finding: &Finding) -> bool {
-        let passes = |id| {
-            self.check_of(id).is_some()
-                && find_standing(ranked, id).is_some_and(|it| !it.falls_short())
-        };
-        finding.questions.iter().all(passes)
-            && finding.questions.iter().any(|it| self.has_new_check(it))
-    }
-
-    /// Returns whether the question of a `carried` finding is unchecked, and has reached its goal in the eyes of all
-    /// who rated it lowest.
-    fn has_recovered(&self, it: &QuestionStanding<'_>, carried: &Carried) -> bool {
-        let id = &it.question.id;
-        if it.falls_short() || self.check_of(id).is_some() {
-            return false;
-        }
-        let position = |level: Option<&Name>| it.position_of(level?);
-        let Some(lowest) = carried.answers.values().filter_map(|it| position(it.as_ref())).min()
-        else {
-            return false;
-        };
-        let needed = position(it.goal().map(|it| &it.id)).max(Some(lowest + 1));
-        let now = self.chosen_levels(id);
-        let mut critics =
-            carried.answers.iter().filter(|it| position(it.1.as_ref()) == Some(lowest));
-        critics.all(|(member, _)| now.get(member).and_then(|it| position(it.as_ref())) >= needed)
-    }
-
-    /// Returns the questions that become findings besides the `listed` ones, the most important first.
-    fn suggested_questions<'a>(
-        &self,
-        ranked: &[QuestionStanding<'a>],
-        listed: &[ReviewFinding],
-    ) -> Vec<&'a NodeId> {
-        let (_, dismissed) = self.carried_list();
-        // One that was turned down returns when it has become worse, or fails a new check.
-        let is_new = |it: &&QuestionStanding<'_>| {
-            let id = &it.question.id;
-            it.falls_short()
-                && listed.iter().all(|it| it.id != *id && !it.content.questions.contains(id))
-                && self.settings.judged(&JudgementKey::Finding(id.clone())).is_none()
-                && dismissed
-                    .get(id)
-                    .is_none_or(|then| self.has_new_check(id) || it.position().0 < *then)
-        };
-        let (mut all, others): (Vec<_>, Vec<_>) =
-            ranked.iter().filter(is_new).partition(|it| self.needs_finding(it));
-        all.sort_by_key(|it| Reverse(self.fails_check(it)));
-        if self.fills_findings_up() {
-            // Deleted findings keep their places, so that no other takes them.
-            let stored = self.settings.judgement.iter().filter(|(key, it)| {
-                matches!(key, JudgementKey::Finding(_)) && it.now.value.is_some()
-            });
-            let room = FIRST_LIST.saturating_sub(all.len() + stored.count());
-            all.extend(others.into_iter().take(room));
-        }
-        all.into_iter().map(|it| &it.question.id).collect()
-    }
-
-    /// Returns whether weak subjects fill the list up to [`FIRST_LIST`].
-    pub(crate) fn fills_findings_up(&self) -> bool {
-        !self.is_imported() && self.settings.carried(CarriedKey::List).is_none()
-    }
-
-    /// Returns whether a finding of a facilitator or of an earlier review is about `question`.
-    pub(crate) fn has_stored_finding_on(&self, question: &NodeId) -> bool {
-        let is_about = |it: &Finding| it.questions.contains(question);
-        let mut carried = self.settings.carried_parts().map(|it| &it.1.content);
-        let mut judged = self.settings.judgement.values().filter_map(|it| it.now.value.as_ref());
-        carried.any(|it| matches!(it, CarriedContent::Finding { finding, .. } if is_about(finding)))
-            || judged.any(|it| it.to_finding().as_ref().is_some_and(is_about))
-    }
-
-    /// Returns the fields of [`CarriedContent::List`].
-    pub(crate) fn carried_list(&self) -> (usize, BTreeMap<NodeId, usize>) {
-        match self.settings.carried(CarriedKey::List).map(|it| &it.content) {
-            Some(CarriedContent::List { last_number, dismissed }) => {
-                (*last_number, dismissed.clone())
-            }
-            Some(_) | None => Default::default(),
-        }
-    }
-}
-
-/// Returns the place for a new finding: after the last open one that is at least as severe.
-pub(crate) fn place_by_severity(findings: &[ReviewFinding], severity: Severity) -> usize {
-    findings
-        .iter()
-        .rposition(|it| it.state.is_open() && it.severity >= severity)
-        .map_or(0, |it| it + 1)
-}
-
-/// Returns whether `finding` has a title or observation of its own, or else a first question that falls short. Without
-/// either, Muster's wording would describe a strength, or nothing.
-pub(crate) fn has_something_to_say(ranked: &[QuestionStanding<'_>], finding: &Finding) -> bool {
-    let is_described = |question| {
-        let has_words = [&finding.observation, &finding.consequence, &finding.response]
-            .iter()
-            .any(|it| !it.is_empty());
-        has_words || find_standing(ranked, question).is_some_and(QuestionStanding::falls_short)
-    };
-    !finding.title.is_empty() || finding.questions.first().is_some_and(is_described)
-}
-
-impl Verdict {
-    /// Gives `finding` the state and the response of the verdict.
-    pub fn apply_to(&self, finding: &mut ReviewFinding) {
-        finding.content.status = Some(self.status);
-        finding.state = match self.status {
-            FindingStatus::Resolved => FindingState::Resolved,
-            FindingStatus::RiskAccepted => FindingState::RiskAccepted,
-            FindingStatus::Open if finding.since.is_some() => FindingState::StillOpen,
-            FindingStatus::Open => FindingState::New,
-        };
-        if !self.response.is_empty() {
-            finding.content.response.clone_from(&self.response);
-        }
     }
 }

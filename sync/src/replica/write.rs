@@ -47,7 +47,7 @@ use muster_model::{
 };
 use muster_scoring::{answer::setting::Setting, framework::Framework};
 
-use self::{guests::with_recording, judgement::judged_review};
+use self::guests::with_recording;
 use super::{
     Replica,
     keys::rule::{Audience, SealingKey},
@@ -99,10 +99,22 @@ fn is_document_edit(edit: &Edit) -> bool {
             | Edit::Comment { .. }
             | Edit::CommentAction { .. }
             | Edit::Set { .. }
-            | Edit::Patch { .. }
             | Edit::Plan { .. }
             | Edit::FollowUp { .. }
     )
+}
+
+/// Returns the review whose settings or state `edit` changes.
+fn amended_review(edit: &Edit) -> Option<ReviewId> {
+    let (Edit::Set { review: Some(review), .. }
+    | Edit::AcceptLate { review, .. }
+    | Edit::DiscardCorrection(review)
+    | Edit::RemoveReview(review)
+    | Edit::RestoreReview(review)) = edit
+    else {
+        return edit.concluded_review();
+    };
+    Some(*review)
 }
 
 impl Replica {
@@ -139,11 +151,8 @@ impl Replica {
                 if is_taken(it, &edit)? {
                     continue;
                 }
-                let judged = judged_review(&edit);
+
                 envelopes.extend(it.write_with_similar(edit, &mut edits, now)?);
-                if let Some(review) = judged {
-                    it.carry_judgement_from(review, now)?;
-                }
             }
             // An edit that was sealed meanwhile precedes one of the other envelopes in its log.
             envelopes.retain(|id| it.is_unsent(id) || it.state.index.contains(id));
@@ -198,7 +207,7 @@ impl Replica {
                 self.write_unsent_edits()?;
             }
         }
-        if let Some(review) = edit.changed_review().or_else(|| judged_review(&edit)) {
+        if let Some(review) = edit.changed_review().or_else(|| amended_review(&edit)) {
             self.read_review(review)?;
         }
         match edit {
@@ -215,7 +224,6 @@ impl Replica {
             Edit::Set { assessment, review, settings } => {
                 self.write_settings(assessment, review, &settings, now)
             }
-            Edit::Patch { review, patches } => self.write_patches(review, &patches, now),
             Edit::FollowUp { assessment, entries } => {
                 self.write_follow_ups(assessment, entries, now)
             }
@@ -478,7 +486,7 @@ impl Replica {
             }
         }
         let opening = self.write_op(op, now)?;
-        self.carry_judgement_into(ReviewId::of_op(opening), now)?;
+        self.store_previous_ratings(ReviewId::of_op(opening), now)?;
         self.clear_foreign_author(ReviewId::of_op(opening), now)?;
         Ok(vec![opening])
     }
@@ -534,8 +542,8 @@ impl Replica {
         }
         let written = self.write_one(Op::Reveal { review, lanes }, now)?;
         // Decisions about the previous review may have arrived since this one was opened.
-        self.carry_judgement_into(review, now)?;
-        self.record_own_tests(review, now)?;
+        self.store_previous_ratings(review, now)?;
+
         Ok(written)
     }
 

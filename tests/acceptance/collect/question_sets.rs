@@ -78,7 +78,16 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
     assert_has(&ana.ok(&["answer", "technology.backup", "2"]), "and so not scored: T");
     ana.commit(&leave_out("technology", None));
     assert_has(&ana.ok(&["status"]), "1 of 46");
-    assert_eq!(ana.ok(&["report", "-", "--review", "Second", "--full"]), signed);
+    // The findings are today's.
+    let without_findings = |report: &str| {
+        let mut lines: Vec<_> = report.lines().collect();
+        lines.retain(|line| {
+            ["| Critical", "- **Observation", "- **Advice"].iter().all(|it| !line.starts_with(it))
+        });
+        lines.join("\n")
+    };
+    let later = ana.ok(&["report", "-", "--review", "Second", "--full"]);
+    assert_eq!(without_findings(&later), without_findings(&signed));
 }
 
 #[test]

@@ -164,13 +164,16 @@ fn second_interview(locale: Locale, unfold: &str) -> String {
     let folder = tempfile::tempdir().unwrap();
     let ana = start(folder.path(), "--open");
     ana.ok(&["answer", "L2", "3"]);
+    let answers =
+        [("Dora", "2", "Not on every pier"), ("Eli", "3", ""), ("Sue", "3", "All 4 piers")];
+    for (name, level, _) in answers {
+        ana.ok(&["member", "add", name, "--dimensions", "leadership"]);
+        ana.ok(&["answer", "L2", level, "--for", name]);
+    }
     ana.ok(&["agree", "L2", "2", "--kind", "facilitator", "--reason", "The plan reaches IT only."]);
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "Second"]);
-    for (name, level, note) in
-        [("Dora", "2", "Not on every pier"), ("Eli", "3", ""), ("Sue", "3", "All 4 piers")]
-    {
-        ana.ok(&["member", "add", name, "--dimensions", "leadership"]);
+    for (name, level, note) in answers {
         ana.ok(&["answer", "L2", level, "--for", name, "--note", note]);
     }
     ana.ok(&["answer", "L1", "3", "--for", "Sue"]);

@@ -1,13 +1,12 @@
-//! Costs, routines and verdicts between two reviews.
+//! Costs, routines and the states of findings between two reviews.
 
 use muster_base::time::Timestamp;
-use muster_core::{plan::confirm_fix::ConfirmFix, setup::defaults};
+use muster_core::setup::defaults;
 use muster_model::{
-    content::action::PlanError,
+    content::action::{ActionState, PlanError},
     plan::{CompleteRoutine, WithdrawCompletion},
     review::ExtendReview,
 };
-use muster_scoring::answer::judgement::JudgementKey;
 use muster_system::local_time::today;
 use serde_json::json;
 
@@ -31,7 +30,7 @@ fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
         ana.ok(&["review", "end", "--yes"]);
         let next = ana.review();
         assert_ne!(next.id, finished.id);
-        assert_eq!(next.settings.judged_text(&JudgementKey::Summary), Some("We are close."));
+        assert_eq!(ana.snapshot().workspace.written_summary(&next).unwrap().text, "We are close.");
         let [before, after] = [&finished, &next].map(|review| {
             review.lanes[&gus].counted.values().map(|it| it.now.answer.clone()).collect::<Vec<_>>()
         });
@@ -41,7 +40,7 @@ fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
 }
 
 #[test]
-fn a_verdict_leaves_the_signed_result_alone_and_reaches_the_next_review() {
+fn a_fix_leaves_the_signed_result_alone_and_is_questioned_if_the_answer_stays() {
     let Team { ana, .. } = &Team::new(&[]);
     for question in ["L1", "L2"] {
         ana.ok(&["answer", question, "1"]);
@@ -55,9 +54,9 @@ fn a_verdict_leaves_the_signed_result_alone_and_reaches_the_next_review() {
         "that would be refused"
     );
     ana.ok(&["action", "edit", "Name", "--cost", "4000"]);
-    ana.ok(&["finding", "edit", "L1", "--state", "resolved"]);
-    let accept = ["finding", "edit", "L2", "--state", "risk-accepted", "--response", "Until May"];
-    assert!(ana.run(&accept[..5]).err.contains("response"));
+    ana.ok(&["finding", "edit", "L1", "--state", "fixed"]);
+    let accept = ["finding", "edit", "L2", "--state", "accepted", "--reason", "Until May"];
+    assert!(ana.run(&accept[..5]).err.contains("reason"));
     assert!(ana.ok(&accept).contains("(risk accepted)"));
     assert_eq!(fingerprint(), signed);
 
@@ -65,9 +64,7 @@ fn a_verdict_leaves_the_signed_result_alone_and_reaches_the_next_review() {
     for question in ["L1", "L2"] {
         ana.ok(&["answer", question, "1"]);
     }
-    let plan = &ana.json(&["finding", "list"]);
-    let states = [0, 1].map(|it| plan["findings"][it]["state"].clone());
-    assert_eq!(states, ["still-open", "risk-accepted"], "the new answer contradicts “resolved”");
+    assert_eq!(ana.finding_states(), "1 proposed, 2 accepted");
 }
 
 #[test]
@@ -121,42 +118,6 @@ fn a_cost_returns_from_a_sheet_unless_it_is_ambiguous() {
 }
 
 #[test]
-fn concurrent_verdicts_are_both_shown_until_one_is_chosen() {
-    let Team { ana, ben, .. } = &Team::new(&[]);
-    ana.ok(&["member", "edit", "Ben", "--role", "facilitator", "--yes"]);
-    ana.ok(&["answer", "L1", "1"]);
-    ana.ok(&["review", "finish", "--yes"]);
-    ben.sync_with(ana);
-    let set =
-        |state| ["--offline", "finding", "edit", "L1", "--state", state, "--response", "Agreed"];
-    ana.ok(&set("resolved"));
-    ben.ok(&set("risk-accepted"));
-    ben.sync_with(ana);
-    let notes = || ben.ok(&["finding", "list"]);
-    let shown = notes();
-    assert!(
-        ["not counted", "resolved", "risk accepted"].iter().all(|it| shown.contains(it)),
-        "{shown}"
-    );
-    ben.ok(&set(if shown.contains("not counted: resolved") {
-        "risk-accepted"
-    } else {
-        "resolved"
-    }));
-    assert!(!notes().contains("not counted"));
-}
-
-#[test]
-fn a_routine_counts_as_the_action_of_a_finding() {
-    let (_folder, ana) = start_review("five-dimensions");
-    ana.ok(&["answer", "T5", "1"]);
-    ana.add_offered_routine("Restore");
-    assert!(ana.ok(&["finding", "list"]).contains("Planned: Restore"));
-    let plan = ana.json(&["finding", "list"]);
-    assert_eq!(plan["findings"][0]["routines"], plan["routines"]);
-}
-
-#[test]
 fn the_interval_sets_the_day_of_the_next_review_and_lasts() {
     for (interval, months) in [("quarter", 3), ("half-year", 6), ("year", 12)] {
         let (_folder, ana) = start_review("five-dimensions");
@@ -173,7 +134,7 @@ fn the_interval_sets_the_day_of_the_next_review_and_lasts() {
 }
 
 #[test]
-fn a_confirmed_fix_completes_only_the_open_actions_of_its_finding() {
+fn a_fix_completes_only_the_open_actions_of_its_finding() {
     let Team { ana, .. } = &Team::new(&[]);
     for question in ["L1", "L2"] {
         ana.ok(&["answer", question, "1"]);
@@ -185,25 +146,9 @@ fn a_confirmed_fix_completes_only_the_open_actions_of_its_finding() {
     ana.ok(&["review", "finish", "--yes"]);
     let others = || ["Outsource", "Budget"].map(|it| ana.action(it).status);
     let before = others();
-    ana.ok(&["finding", "edit", "L1", "--state", "risk-accepted", "--response", "Until May"]);
-    assert!(!ana.action("Appoint").is_closed());
-    ana.ok(&["finding", "edit", "L1", "--state", "resolved"]);
-    assert!(ana.action("Appoint").is_closed());
+    ana.ok(&["finding", "edit", "L1", "--state", "accepted", "--reason", "Until May"]);
+    assert_eq!(ana.action("Appoint").status, ActionState::Dropped(today()));
+    ana.ok(&["finding", "edit", "L1", "--state", "fixed"]);
+    assert_eq!(ana.action("Appoint").status, ActionState::Done(today()));
     assert_eq!(others(), before);
-}
-
-#[test]
-fn an_action_of_two_findings_stays_open_until_both_are_confirmed() {
-    let Team { ana, .. } = &Team::new(&[]);
-    ana.ok(&["answer", "L1", "1"]);
-    ana.ok(&["action", "add", "Appoint", "--about", "L1"]);
-    ana.ok(&["finding", "add", "No deputy", "--about", "L1"]);
-    ana.ok(&["review", "finish", "--yes"]);
-    let (snapshot, review) = (ana.snapshot(), ana.review());
-    let mut closed = Vec::new();
-    for finding in review.findings(snapshot.workspace.framework_of(&review).unwrap()) {
-        ana.commit(&ConfirmFix::new(&ana.snapshot().workspace, review.id, finding.id));
-        closed.push(ana.action("Appoint").is_closed());
-    }
-    assert_eq!(closed, [false, true]);
 }

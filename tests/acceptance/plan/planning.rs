@@ -7,14 +7,17 @@ use muster_core::{
         import_table::RecordTable,
         table_import::{TableContext, TableImport, TableUse},
     },
-    plan::add_action::AddAction,
+    plan::{PlanView, add_action::AddAction},
     result::brief::quotable_answers,
     text::caution::describe_caution,
 };
 use muster_formats::SourceFile;
 use muster_model::{
-    content::action::{self, Action},
-    findings::{ChangeFindings, FindingChange, PickQuotation},
+    content::{
+        action::{self, Action},
+        finding::FindingEntry,
+    },
+    findings::{ChangeFinding, PickQuotation},
     review::FinishReview,
 };
 use muster_report::{
@@ -42,7 +45,8 @@ impl Device {
             .iter()
             .find(|it| framework.localized(&it.text).contains(words));
         let entries = action::routine_entries(framework, offer.unwrap(), today());
-        self.run_case(&AddAction::new(&review, entries).unwrap()).unwrap();
+        let plan = PlanView::new(&synced.workspace, &review, today());
+        self.run_case(&AddAction::new(&plan, entries).unwrap()).unwrap();
     }
 
     pub(crate) fn plan_file(&self, format: PlanFormat) -> Vec<u8> {
@@ -82,11 +86,11 @@ impl Device {
         [it.new, it.changed, it.same]
     }
 
-    pub(crate) fn change_finding(&self, number: usize, change: FindingChange) {
-        let (synced, review) = (self.snapshot(), self.review());
-        let findings = review.findings(synced.workspace.framework_of(&review).unwrap());
+    pub(crate) fn change_finding(&self, number: usize, entry: FindingEntry) {
+        let review = self.review();
+        let findings = self.snapshot().workspace.findings(&review).findings;
         let id = findings.into_iter().find(|it| it.number == number).unwrap().id;
-        self.commit(&ChangeFindings { review: review.id, id, change: Some(change) });
+        self.commit(&ChangeFinding { review: review.id, id, entries: vec![entry] });
     }
 
     /// Lets the report quote the answer that contains `words`.

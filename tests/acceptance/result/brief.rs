@@ -4,8 +4,8 @@ mod series;
 
 use std::fs;
 
-use muster_model::findings::FindingChange;
-use muster_scoring::answer::judgement::{JudgementKey, Severity};
+use muster_model::content::finding::FindingEntry;
+use muster_scoring::answer::judgement::JudgementKey;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -30,7 +30,7 @@ fn answer_all(ana: &Device, framework: &str, who: &str, index: usize) {
 }
 
 /// Returns an open review of the default framework in which each guest gave one level throughout.
-fn review_with(guests: &[(&str, usize)]) -> (TempDir, Device) {
+pub(crate) fn review_with(guests: &[(&str, usize)]) -> (TempDir, Device) {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.create_org("Harbour", "Ana");
@@ -41,6 +41,22 @@ fn review_with(guests: &[(&str, usize)]) -> (TempDir, Device) {
         answer_all(&ana, "five-dimensions", name, level - 1);
     }
     (temp_dir, ana)
+}
+
+#[track_caller]
+pub(crate) fn assert_says(text: &str, sentences: &[&str]) {
+    for sentence in sentences {
+        assert!(text.contains(sentence), "“{sentence}” is missing:\n{text}");
+    }
+}
+
+/// Finishes the review, and opens the next one, in which `guests` repeat their answers.
+pub(crate) fn repeat_review(ana: &Device, title: &str, guests: &[&str]) {
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", title]);
+    for guest in guests {
+        ana.ok(&["answer", "--confirm", "--for", guest]);
+    }
 }
 
 fn brief(ana: &Device) -> Value {
@@ -56,8 +72,8 @@ fn finding_titles(device: &Device) -> Vec<String> {
     findings.iter().map(|it| it["title"].as_str().unwrap().to_owned()).collect()
 }
 
-pub(crate) fn next_step(text: &str) -> FindingChange {
-    FindingChange { next_step: Some(text.to_owned()), ..FindingChange::default() }
+pub(crate) fn next_step(text: &str) -> FindingEntry {
+    FindingEntry::Advice(text.to_owned())
 }
 
 #[test]
@@ -167,7 +183,7 @@ fn a_missing_backup_is_the_first_finding_and_becomes_an_action_that_shows_next_t
         (&"Backup and restore".into(), &"critical".into())
     );
     let action = ana.json(&["action", "add", "--finding", "1", "Make an offline copy"]);
-    assert_eq!(brief(&ana)["findings"][0]["planned"][0], "Make an offline copy");
+    assert_eq!(ana.findings()[0]["actions"][0]["title"], "Make an offline copy");
     ana.ok(&["action", "edit", action["id"].as_str().unwrap(), "--status", "done"]);
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "H2"]);
@@ -176,7 +192,7 @@ fn a_missing_backup_is_the_first_finding_and_becomes_an_action_that_shows_next_t
 }
 
 #[test]
-fn the_facilitators_words_are_in_the_report_are_signed_and_are_frozen_by_the_closing() {
+fn the_facilitators_words_are_in_the_report_and_stay_editable() {
     let (_temp_dir, ana) = review_with(&[("Ben", 2)]);
     let suggested = finding_titles(&ana);
     ana.ok(&["review", "edit", "--summary", "We ask for a guard."]);
@@ -184,12 +200,12 @@ fn the_facilitators_words_are_in_the_report_are_signed_and_are_frozen_by_the_clo
     ana.write_judgement(JudgementKey::Marking, "Secret");
     ana.ok(&["member", "edit", "Ben", "--title", "Head of IT"]);
     ana.ok(&["finding", "add", "The gate is open", "--severity", "critical"]);
-    ana.ok(&["finding", "delete", "2"]);
+    ana.ok(&["finding", "delete", "1"]);
     ana.change_finding(2, next_step("Ask Ben."));
     assert_eq!(finding_titles(&ana)[..2], ["The gate is open", &suggested[1]]);
     let full = report(&ana, &[]);
     for text in
-        ["We ask for a guard.", "Ana, Acme", "Secret", "Ben, Head of IT", "**Next step**: Ask Ben."]
+        ["We ask for a guard.", "Ana, Acme", "Secret", "Ben, Head of IT", "**Advice**: Ask Ben."]
     {
         assert!(full.contains(text), "{text}: {full}");
     }
@@ -200,16 +216,13 @@ fn the_facilitators_words_are_in_the_report_are_signed_and_are_frozen_by_the_clo
     assert!(ana.finish_cautions().contains("changed since the summary was written"));
     let before = ana.json(&["result"])["fingerprint"].clone();
     ana.ok(&["review", "edit", "--summary", "All is well."]);
-    assert_ne!(ana.json(&["result"])["fingerprint"], before);
+    assert_eq!(ana.json(&["result"])["fingerprint"], before);
 
     ana.ok(&["review", "finish", "--yes"]);
-    assert!(ana.run(&["finding", "delete", "1"]).err.contains("can't change"));
+    ana.ok(&["finding", "delete", "2"]);
     ana.ok(&["review", "open", "H2"]);
-    let next = &ana.review().settings;
-    assert_eq!(
-        [JudgementKey::Marking, JudgementKey::Summary].map(|it| next.judged_text(&it)),
-        [Some("Secret"), None]
-    );
+    assert_eq!(ana.review().settings.judged_text(&JudgementKey::Marking), Some("Secret"));
+    assert_eq!(ana.snapshot().workspace.written_summary(&ana.review()), None);
 }
 
 #[test]
@@ -219,54 +232,35 @@ fn concurrent_markings_are_a_conflict_until_one_is_saved() {
     ana.write_judgement(JudgementKey::Marking, "Board only");
     phone.write_judgement(JudgementKey::Marking, "Public");
     ana.sync_with(&phone);
-    assert_eq!(brief(&ana)["conflicts"].as_array().unwrap().len(), 1);
+    assert_eq!(ana.json_undecided(&["resolve"])["conflicts"].as_array().unwrap().len(), 1);
     ana.write_judgement(JudgementKey::Marking, "Board only");
-    assert_eq!(brief(&ana)["conflicts"], serde_json::json!([]));
+    assert_eq!(ana.json(&["resolve"])["conflicts"], serde_json::json!([]));
 }
 
 #[test]
-fn concurrent_changes_of_the_judgement_merge_and_lose_no_words() {
+fn concurrent_findings_get_their_own_numbers_and_edits_of_different_fields_merge() {
     let (_temp_dir, ana) = review_with(&[("Ben", 2)]);
     let phone = ana.add_phone();
-    for (device, words) in [(&ana, "From the laptop"), (&phone, "From the phone")] {
-        device.ok(&["review", "edit", "--summary", words]);
-        device.ok(&["finding", "add", words]);
-    }
+    ana.ok(&["finding", "add", "From the laptop"]);
+    phone.ok(&["finding", "add", "From the phone"]);
+    ana.change_finding(1, next_step("Ask Ben."));
+    phone.ok(&["finding", "edit", "1", "--severity", "low"]);
     ana.sync_with(&phone);
-    let titles = finding_titles(&ana);
-    assert_eq!((titles.len(), &titles), (7, &finding_titles(&phone)));
-    let merged = brief(&ana);
-    let texts = merged["summary"].to_string();
-    assert!(texts.contains("From the laptop") && texts.contains("From the phone"), "{texts}");
-    assert_eq!(merged["conflicts"], serde_json::json!([]));
-
-    ana.change_finding(1, FindingChange { severity: Some(Severity::Low), ..next_step("Ask Ben.") });
-    phone.change_finding(
-        1,
-        FindingChange {
-            severity: Some(Severity::Medium),
-            position: Some(2),
-            ..FindingChange::default()
-        },
-    );
-    ana.sync_with(&phone);
-    let merged = brief(&ana);
-    assert_eq!(merged["findings"][2]["next_step"], "Ask Ben.");
-    assert_eq!(merged["conflicts"].as_array().unwrap().len(), 1);
-    ana.ok(&["finding", "edit", "3", "--severity", "low"]);
-    assert_eq!(brief(&ana)["conflicts"], serde_json::json!([]));
+    let merged = ana.findings();
+    assert_eq!(merged, phone.findings());
+    assert!(merged.iter().map(|it| it["number"].as_u64().unwrap()).eq(1..=7), "{merged:?}");
+    assert_eq!([&merged[0]["next_step"], &merged[0]["severity"]], ["Ask Ben.", "low"]);
+    assert_eq!(ana.json(&["resolve"])["conflicts"], serde_json::json!([]));
 }
 
 #[test]
-fn a_summary_or_finding_waits_for_the_reveal_of_a_blind_review() {
+fn a_summary_waits_for_the_reveal_of_a_blind_review() {
     let (_temp_dir, ana) = review_with(&[]);
     ana.answer_and_finish();
     ana.ok(&["review", "open", "H2", "--blind", "--assign", "none"]);
     ana.ok(&["invite", "Ben", "--out=-", "--offline"]);
-    for change in [&["review", "edit", "--summary"][..], &["finding", "add"]] {
-        let refused = ana.run(&[change, &["Ben says 1."]].concat());
-        assert!(refused.err.contains("wait until collecting ends"), "{}", refused.err);
-    }
+    let refused = ana.run(&["review", "edit", "--summary", "Ben says 1."]);
+    assert_says(&refused.err, &["wait until collecting ends"]);
 }
 
 #[test]
@@ -349,12 +343,11 @@ fn questions_that_are_unanswered_or_no_longer_apply_are_not_called_a_change() {
 }
 
 #[test]
-fn a_chosen_finding_in_musters_words_goes_when_its_gap_is_closed() {
+fn a_proposal_goes_when_its_gap_is_closed_unless_it_was_taken() {
     let (_temp_dir, ana) = review_with(&[("Ben", 2)]);
     ana.ok(&["finding", "edit", "T5", "--severity", "critical"]);
-    ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
-    let titles = finding_titles(&ana);
-    assert!(titles.len() == 4 && !titles.contains(&"Backup and restore".to_owned()), "{titles:?}");
+    answer_all(&ana, "five-dimensions", "Ben", 4);
+    assert_eq!(finding_titles(&ana), ["Backup and restore"]);
 }
 
 /// Returns a blind review of the default framework in which only `who` has answered: Ana herself, or a guest.

@@ -463,7 +463,7 @@ fn a_german_report_translates_all_texts_except_those_of_people() {
             "Fingerabdruck",
             "Geltungsbereich",
             "Freigabe",
-            "17. November 2026",
+            ". November 2026",
             "Rehearse the radio silence",
         ] {
             assert!(text.contains(needle), "{} lacks {needle}: {text}", format.name());

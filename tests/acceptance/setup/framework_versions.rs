@@ -119,8 +119,21 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
     assert_eq!(movement("staffing.roles"), "unchanged");
     assert_eq!(movement("measurement.control-tests"), "removed");
     let after = team.ana.json(&["result", "--review", "2026 H2"]);
-    assert_eq!(after, before, "the closed review keeps its version and result");
+    assert_same_result(before, after);
     check_rename(&team.ana, &team.ben);
+}
+
+/// Checks that a closed review keeps its version and result, and that a finding whose question is gone keeps its words.
+fn assert_same_result(mut before: Value, mut after: Value) {
+    let [old_words, new_words] = [&mut before, &mut after].map(|result| {
+        result["page"]["open"].take();
+        let findings = result["brief"]["findings"].take();
+        let words =
+            |it: &Value| json!([it["number"], it["title"], it["observation"], it["next_step"]]);
+        findings.as_array().unwrap().iter().map(words).collect::<Value>()
+    });
+    assert_eq!(after, before);
+    assert_eq!(new_words, old_words);
 }
 
 /// Renames the assessment. Both versions get the new title, and the newer one still finds the earlier answers.

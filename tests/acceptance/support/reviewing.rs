@@ -5,7 +5,6 @@ use std::{fs, sync::Arc};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::text::explain;
 use muster_model::{
-    content::patch::ShownTexts,
     control::op::RenameTarget,
     findings::WriteJudgement,
     people::EraseNotes,
@@ -79,7 +78,7 @@ impl Device {
     /// Writes a part of the facilitator's judgement, such as the author line.
     pub(crate) fn write_judgement(&self, key: JudgementKey, text: &str) {
         let texts = vec![(key, text.to_owned())];
-        self.commit(&WriteJudgement { review: self.review().id, texts, shown: ShownTexts::new() });
+        self.commit(&WriteJudgement { review: self.review().id, texts });
     }
 
     /// Takes the first piece of evidence out of the user's or a guest's answer.

@@ -9,7 +9,7 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_core::{
-    plan::{PlanAction, PlanView},
+    plan::{PlanAction, PlanFinding, PlanView},
     result::{brief::Brief, page::BoardSummary},
     setup::defaults,
 };
@@ -17,26 +17,25 @@ use muster_model::{
     content::{
         action::{self, ActionAssignee, ActionEntry, ActionState},
         edit::{Edit, GuestEdit, ImportedContent},
-        patch::ShownTexts,
+        finding::{FindingEntry, FindingState},
     },
     control::op::RenameTarget,
-    findings::{ChangeFindings, FindingChange, RecordCheck, WriteJudgement},
+    findings::{ChangeFinding, RecordCheck},
     intent::{Intent, IntentContext},
     people::AddGuest,
-    plan::{ChangeActions, CompleteRoutine, RequestDecision, SetFindingStatus},
+    plan::{ChangeActions, CompleteRoutine, RequestDecision, SetFindingState, WriteSummary},
     review::{Agree, FinishReview, ImportReview, OpenReview, Rename, Reveal, ReviewedAssessment},
     series::ChangeSettings,
     snapshot::{Review, Workspace},
 };
-use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
 use muster_scoring::answer::{
     Answer, AnswerRoute, AnswerValue,
-    judgement::{CheckMethod, Decision, FindingStatus, JudgementKey, Severity},
+    judgement::{CheckMethod, Decision, Severity},
     setting::{Setting, TargetLevel},
 };
 use muster_world::World;
 
-use crate::paper;
+use crate::{files::Files, paper};
 
 const NAME: &str = "Nora Quist";
 
@@ -210,7 +209,7 @@ impl Consultant {
             level: level(number),
             method,
             seen: seen.to_owned(),
-            date: self.review().as_of,
+            date: self.now.date(),
             evidence: Vec::new(),
         });
     }
@@ -223,19 +222,61 @@ impl Consultant {
         harm: &str,
     ) {
         let id = self.question(question);
-        let change = FindingChange {
-            questions: Some(vec![id.clone()]),
-            title: Some(title.to_owned()),
-            consequence: Some(harm.to_owned()),
-            severity: Some(severity),
-            ..FindingChange::default()
-        };
-        self.commit(&ChangeFindings { review: self.review().id, id, change: Some(change) });
+        let entries = vec![
+            FindingEntry::Questions(vec![id.clone()]),
+            FindingEntry::Title(title.to_owned()),
+            FindingEntry::Consequence(harm.to_owned()),
+            FindingEntry::Severity(severity),
+        ];
+        self.commit(&ChangeFinding { review: self.review().id, id, entries });
     }
 
-    pub(super) fn settle(&mut self, question: &str, status: FindingStatus, response: &str) {
-        let (review, id) = (self.review().id, self.question(question));
-        self.commit(&SetFindingStatus { review, id, status, response: response.to_owned() });
+    pub(super) fn finding(&self, question: &str) -> PlanFinding {
+        self.view()
+            .findings
+            .into_iter()
+            .find(|it| it.finding.id == self.question(question))
+            .unwrap()
+    }
+
+    #[track_caller]
+    pub(super) fn settle(&mut self, question: &str, state: FindingState, reason: &str) {
+        let intent = SetFindingState::new(self.review().id, self.question(question), state);
+        self.commit(&SetFindingState { reason: reason.to_owned(), ..intent });
+    }
+
+    /// Ticks a finding that came from a check, and answers the question about its retest.
+    pub(super) fn retest(
+        &mut self,
+        question: &str,
+        state: FindingState,
+        number: usize,
+        seen: &str,
+    ) {
+        let review = self.review().id;
+        let row = self.finding(question);
+        assert!(row.needs_retest);
+        let retest = row.retest(review, level(number), seen.to_owned(), self.now.date());
+        self.commit(&SetFindingState {
+            retest,
+            ..SetFindingState::new(review, row.finding.id, state)
+        });
+    }
+
+    /// Ticks the findings that Finish offers, which have to be those about `questions`.
+    #[track_caller]
+    pub(super) fn tick_recovered(&mut self, questions: &str) {
+        assert_eq!(self.list_references(self.view().recovered()), questions);
+        for question in questions.split(' ') {
+            self.settle(question, FindingState::Fixed, "");
+        }
+    }
+
+    fn list_references<'a>(&self, rows: impl Iterator<Item = &'a PlanFinding>) -> String {
+        let questions = rows.map(|it| self.world.framework.node(&it.finding.id).unwrap());
+        let mut references: Vec<_> = questions.map(|it| it.reference.as_str()).collect();
+        references.sort_unstable();
+        references.join(" ")
     }
 
     pub(super) fn ask_for(&mut self, decision: &str) {
@@ -243,18 +284,13 @@ impl Consultant {
     }
 
     pub(super) fn finish(&mut self, summary: &str) {
-        let (review, texts) = (self.review().id, vec![(JudgementKey::Summary, summary.to_owned())]);
-        self.commit(&WriteJudgement { review, texts, shown: ShownTexts::new() });
+        let review = self.review().id;
+        self.commit(&WriteSummary { review, text: summary.to_owned() });
         self.commit(&FinishReview { review, note: String::new() });
     }
 
-    pub(super) fn markdown(&self, kind: ReportKind) -> String {
-        let (workspace, review) = (&self.workspace, &self.review());
-        let source =
-            ReportSource { workspace, review, framework: workspace.framework_of(review).unwrap() };
-        let options = ReportOptions { kind, today: self.now.date(), ..ReportOptions::default() };
-        String::from_utf8(make_report(source, &options, ReportFormat::Markdown).unwrap().bytes)
-            .unwrap()
+    pub(super) fn files(&self) -> Files {
+        Files::new(&self.workspace, self.review().id, self.now.date())
     }
 
     fn set_fields(&mut self, id: ActionId, entries: Vec<ActionEntry>) {
@@ -271,10 +307,7 @@ impl Consultant {
     }
 
     pub(super) fn plan(&mut self, question: &str, title: &str, [owner, due]: [&str; 2], cost: u32) {
-        let found =
-            self.view().findings.into_iter().find(|it| it.finding.id == self.question(question));
-        let mut entries = found.unwrap().finding.action_entries();
-        entries.retain(|it| !it.is_title());
+        let mut entries = self.finding(question).finding.link_entries();
         entries.extend([
             ActionEntry::Title(title.to_owned()),
             self.owner(owner),
@@ -292,6 +325,7 @@ impl Consultant {
         self.change(action, ActionEntry::Due(Some(day(due))));
     }
 
+    /// Reports actions as done, as their owners would.
     pub(super) fn mark_done(&mut self, actions: &[&str]) {
         for it in actions {
             self.change(it, ActionEntry::Status(ActionState::Done(self.now.date())));
@@ -318,23 +352,15 @@ impl Consultant {
         });
     }
 
-    /// Checks the signed score, the questions of the open findings, and how many of all findings are fixed.
+    /// Checks the signed score, the questions of the open findings, and how many of the listed findings are fixed.
     #[track_caller]
     pub(super) fn assert_state(&self, score: &str, open: &str, fixed: (usize, usize)) {
         let (review, view) = (self.review(), self.view());
         assert!(self.workspace.covering_signature(&review).is_some());
         let overall = review.result.as_ref().unwrap().overall().unwrap().value.as_ref().unwrap();
         assert_eq!(overall.rounded(3).to_string(), score);
-        let findings = view.findings.iter().map(|it| &it.finding).filter(|it| it.state.is_open());
-        assert!(
-            findings.clone().is_sorted_by(|a, b| a.severity >= b.severity),
-            "the worst is first"
-        );
-        let mut listed: Vec<_> = findings
-            .map(|it| self.world.framework.node(&it.id).unwrap().reference.as_str())
-            .collect();
-        listed.sort_unstable();
-        assert_eq!((listed.join(" ").as_str(), (view.fixed.len(), view.raised)), (open, fixed));
+        assert_eq!(self.list_references(view.findings_in(FindingState::Open)), open);
+        assert_eq!((view.findings_in(FindingState::Fixed).count(), view.findings.len()), fixed);
     }
 
     /// Typesets today's page, and checks that it has `phrases`.

@@ -1,17 +1,21 @@
 //! The work between two reviews: actions are postponed, repriced and added, routines are done, findings are closed.
 
-use muster_base::{exact::Exact, ids::ActionId, money::Money, time::Date};
+use muster_base::{
+    exact::Exact,
+    ids::{ActionId, ReviewId},
+    money::Money,
+    time::Date,
+};
 use muster_model::{
     content::{
-        action::{self, ActionEntry, ActionState},
+        action::{self, ActionEntry},
         edit::Edit,
     },
-    plan::{CompleteRoutine, RequestDecision, SetFindingStatus},
+    plan::{CompleteRoutine, RequestDecision},
 };
-use muster_scoring::answer::judgement::FindingStatus;
 
-use super::Series;
-use crate::ledger::{RepeatedTask, Round, Task};
+use super::{Period, Series};
+use crate::ledger::RepeatedTask;
 
 impl Series {
     pub(super) fn draw_cost(&mut self) -> Option<Money> {
@@ -25,31 +29,24 @@ impl Series {
         Date::of_days(self.ledger.day.days_since_epoch() + [-20, -1, 0, 90][self.rng.below(4)])
     }
 
-    pub(super) fn follow_up(&mut self, last: &Round) {
+    pub(super) fn follow_up(&mut self, review: ReviewId, period: Period) {
         self.change_tasks();
         self.run_routines();
-        let (workspace, review) = (self.snapshot(), last.review);
         if self.rng.once_in(2) {
             let text = format!("Approve budget {}", self.ledger.round);
             self.ledger.request = Some((text.clone(), self.ledger.day));
-            self.commit(&workspace, &RequestDecision { review, text });
+            self.commit(&RequestDecision { review, text });
         }
-        let open: Vec<_> = last.brief.open_findings().map(|it| it.id.clone()).collect();
-        if self.rng.once_in(3) && !open.is_empty() {
-            let id = open[self.rng.below(open.len())].clone();
-            let status = [FindingStatus::Resolved, FindingStatus::RiskAccepted][self.rng.below(2)];
-            self.ledger.verdicts.insert(id.clone(), status);
-            if status == FindingStatus::Resolved {
-                self.ledger.resolved.insert(id.clone());
-            }
-            let response = format!("Decided after R{}", self.ledger.round);
-            self.commit(&workspace, &SetFindingStatus { review, id, status, response });
+        if period == Period::Eventful && self.rng.once_in(2) {
+            self.check_questions(review, 3);
         }
+        self.work_on_findings(review, if period == Period::Calm { 0 } else { 8 });
+        self.note_estimates();
     }
 
     /// Gives some of the new tasks another date and cost, up to a week after they were entered.
     pub(super) fn correct_estimates(&mut self) {
-        self.now = self.now.plus_millis([0, 1, 7][self.rng.below(3)] * 86_400_000);
+        self.pass_days(&[0, 1, 7]);
         let mut tasks = std::mem::take(&mut self.ledger.tasks);
         for task in &mut tasks {
             if !self.ledger.estimates.contains_key(&task.id) && self.rng.once_in(3) {
@@ -78,20 +75,12 @@ impl Series {
         let (mut tasks, mut entries) = (std::mem::take(&mut self.ledger.tasks), Vec::new());
         let known = tasks.len();
         if self.rng.once_in(3) {
-            let id = ActionId::from_bytes([u8::try_from(known).unwrap(); 16]);
-            entries.push((id, ActionEntry::Title(format!("Task {known}"))));
-            tasks.push(Task {
-                id,
-                finding: "none".parse().unwrap(),
-                due: self.ledger.day,
-                cost: None,
-                state: ActionState::Open,
-
-                closed_after: None,
-            });
+            let task = self.new_task(None);
+            entries.push((task.id, ActionEntry::Title(task.title.clone())));
+            tasks.push(task);
         }
         for (nth, task) in tasks.iter_mut().enumerate() {
-            if nth == known || (task.closed_after.is_none() && self.rng.once_in(3)) {
+            if nth == known || (task.is_open() && self.rng.once_in(3)) {
                 (task.due, task.cost) = (self.draw_due(), self.draw_cost());
                 entries.extend(
                     [ActionEntry::Due(Some(task.due)), ActionEntry::Cost(task.cost.clone())]
@@ -137,7 +126,7 @@ impl Series {
                 .then(|| Exact::count(self.rng.below(101)));
             it.figures.extend(figure.clone().map(|it| (day, it)));
             it.due = day.plus_months(stored.months.into()).unwrap();
-            self.commit(&workspace, &CompleteRoutine { assessment, routine: it.id, day, figure });
+            self.commit(&CompleteRoutine { assessment, routine: it.id, day, figure });
         }
         self.ledger.routines = routines;
     }

@@ -5,13 +5,17 @@ use std::{fmt::Debug, sync::Arc};
 
 use muster_base::ids::{MemberId, ReviewId};
 use muster_model::{
-    content::{edit::Edit, free_text::FreeTextEdit},
+    content::{
+        edit::Edit,
+        finding::{FindingEntry, FindingState},
+        free_text::FreeTextEdit,
+    },
     control::op::{RenameTarget, Role, Secrecy},
-    findings::{ChangeFindings, FindingChange},
+    findings::ChangeFinding,
     intent::{Intent as _, IntentContext},
+    plan::SetFindingState,
     snapshot::Workspace,
 };
-use muster_scoring::answer::judgement::FindingStatus;
 use muster_sync::{replica::Replica, store::SqliteStore};
 use muster_world::{
     NOW, World,
@@ -47,7 +51,7 @@ impl Story {
         world.join("ana", "cleo");
         let respondents = ["ben", "cleo"].map(|it| world.snapshot(it).me.unwrap());
         let mut story = Self { world, rng: SeededRng::new(seed), reviews: Vec::new(), respondents };
-        for status in [None, Some(FindingStatus::Resolved)] {
+        for status in [None, Some(FindingState::Fixed)] {
             let review = story.world.open_review(Secrecy::Blind);
             story.world.sync_all();
             for (name, count) in [("ben", usize::MAX), ("cleo", 5)] {
@@ -80,13 +84,15 @@ impl Story {
         self.world.edit(name, Edit::Answer { review, answers }).unwrap();
     }
 
-    fn write_finding(&mut self, review: ReviewId, status: Option<FindingStatus>) {
-        let title = Some("The gate is open at night".to_owned());
-        let change = Some(FindingChange { title, status, ..FindingChange::default() });
+    fn write_finding(&mut self, review: ReviewId, status: Option<FindingState>) {
+        let id = "gate".parse().unwrap();
+        let entries = vec![FindingEntry::Title("The gate is open at night".to_owned())];
         let context =
             IntentContext { workspace: &self.world.snapshot("ana"), now: NOW, today: NOW.date() };
-        let changeset =
-            ChangeFindings { review, id: "gate".parse().unwrap(), change }.prepare(&context);
+        let changeset = match status {
+            Some(state) => SetFindingState::new(review, id, state).prepare(&context),
+            None => ChangeFinding { review, id, entries }.prepare(&context),
+        };
         for edit in changeset.unwrap().into_edits() {
             self.edit(edit);
         }
@@ -170,10 +176,10 @@ impl Story {
 /// Returns all that later reviews show of earlier ones.
 fn overview(workspace: &Workspace) -> impl PartialEq + Debug + use<> {
     let reviews = workspace.reviews.values();
-    let earlier: Vec<_> =
-        reviews.map(|it| (workspace.past_result(it), workspace.resolved_findings(it))).collect();
-    assert!(earlier.iter().any(|(_, resolved)| !resolved.is_empty()));
-    (earlier, workspace.current_retrospect(workspace.current_review().unwrap()))
+    let earlier: Vec<_> = reviews.map(|it| workspace.past_result(it)).collect();
+    let findings = workspace.findings(workspace.current_review().unwrap()).findings;
+    assert!(findings.iter().any(|it| it.state() == FindingState::Fixed));
+    (earlier, findings, workspace.current_retrospect(workspace.current_review().unwrap()))
 }
 
 #[test]

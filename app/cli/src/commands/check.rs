@@ -4,10 +4,12 @@ use std::path::PathBuf;
 
 use muster_base::time::Date;
 use muster_core::{
-    result::brief::{BriefCheck, describe_check_reason},
+    plan::PlanFinding,
+    result::brief::{BriefCheck, describe_check_reason, listed_checks},
     text::{i18n::tr, labels::question_label},
 };
 use muster_model::{
+    content::finding::FindingState,
     control::ReviewState,
     findings::{RecordCheck, WithdrawCheck},
 };
@@ -27,8 +29,8 @@ use crate::{
 
 /// Rate a question by what you tested or saw yourself
 ///
-/// A check overrides answers and agreed answers. In later reviews, one that passed stands until an answer changes, and
-/// one that failed until its finding is resolved. Without a question, this lists the checks and suggests what to check.
+/// A check outranks answers and agreed answers, until it is repeated or they fall below it. One that is made between
+/// reviews counts in the next. Without a question, this lists the checks and suggests what to check.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster check T5 2 --tested \"The restore took two days.\"")]
 pub(crate) struct Args {
@@ -118,9 +120,9 @@ fn print_checks(
 ) -> Result<(), Failure> {
     let (review, framework) = (&context.review, &context.framework);
     let questions = only.map_or_else(|| framework.questions(), |it| vec![it]);
-    let describe = |it: &Node| {
-        Some(BriefCheck::new(context.workspace(), framework, it, review.check_of(&it.id)?))
-    };
+    let listed = listed_checks(context.workspace(), review);
+    let describe =
+        |it: &Node| Some(BriefCheck::new(context.workspace(), framework, it, listed.get(&it.id)?));
     let checks: Vec<BriefCheck> = questions.into_iter().filter_map(describe).collect();
     for it in &checks {
         out.line(format!("{}: {}\n  {}", it.subject, it.level, it.describe()))?;
@@ -132,6 +134,17 @@ fn print_checks(
         }
         (None, true) => out.line(tr!("agree-checks-none"))?,
         (_, false) => {}
+    }
+    if let Some(question) = only {
+        let check = listed.get(&question.id);
+        if check.is_some() && check != review.check_of(&question.id) && !review.can_be_amended() {
+            out.line(tr!("agree-check-next-review"))?;
+        }
+        for PlanFinding { finding, .. } in context.plan_view().findings_in(FindingState::Open) {
+            if finding.questions.contains(&question.id) {
+                out.line(format!("Open finding {}", finding.heading()))?;
+            }
+        }
     }
     let is_wanted = only.is_none() && review.state != ReviewState::Closed;
     let suggested = if is_wanted { review.suggested_checks(framework) } else { Vec::new() };

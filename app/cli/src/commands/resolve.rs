@@ -1,5 +1,7 @@
 //! `muster resolve`.
 
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+
 use muster_core::{
     discuss::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
     people::{
@@ -66,6 +68,11 @@ impl Entry<'_> {
                 },
             ),
             Self::Conflict(case) => match &case.place {
+                ConflictPlace::FollowUp(_) | ConflictPlace::Setting(..) => {
+                    let mut hasher = DefaultHasher::new();
+                    json!(case.place).to_string().hash(&mut hasher);
+                    (case.question.clone(), format!("{:08x}", hasher.finish() >> 32))
+                }
                 ConflictPlace::Action(action, field) => {
                     (case.question.clone(), format!("{}:{field}", action.short()))
                 }

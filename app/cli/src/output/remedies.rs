@@ -27,8 +27,9 @@ pub(crate) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::NotRevealed | Refusal::AgreedBeforeReveal => {
             "`muster review end` shows the answers to all"
         }
-        Refusal::EarlierFinding => "Use `muster finding edit NUMBER --state resolved`",
-        Refusal::AcceptedWithoutResponse => "Add --response TEXT",
+        Refusal::RetestNoBetter => "Use --state open to record the retest",
+        Refusal::NeedsRetest => "Add --retest LEVEL --seen TEXT, or report its action as done",
+        Refusal::AcceptedWithoutResponse => "Add --reason TEXT",
         Refusal::PlannedAlready => "Give a title, or change the action with `muster action edit`",
         Refusal::NotClosed { .. } | Refusal::NotFinished => {
             "Finish it with `muster review finish` first"

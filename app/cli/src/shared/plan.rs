@@ -1,19 +1,21 @@
 //! Options and output that the commands for findings and actions share.
 
 use clap::ValueEnum;
-use muster_base::ids::{ActionId, Name, ReviewId};
+use muster_base::ids::{ActionId, Name};
 use muster_core::{
-    plan::{PlanAction, PlanFinding, PlanView},
-    result::brief::BriefFinding,
+    plan::{PlanAction, PlanFinding, PlanTotal, PlanView},
+    result::page::OpenItem,
     text::{
-        i18n::tr,
-        labels,
+        labels::{self, join_filled},
         money::{format_money, parse_typed_money},
     },
 };
 use muster_model::{
-    content::action::{Action, ActionAssignee, ActionEntry},
-    findings::FindingChange,
+    content::{
+        action::{Action, ActionAssignee, ActionEntry, PlanError},
+        finding::{FindingEntry, FindingState},
+    },
+    rights::refusal::Refusal,
 };
 use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
@@ -30,27 +32,33 @@ impl ReviewContext {
         PlanView::new(self.workspace(), &self.review, local_time::today())
     }
 
-    /// Finds a finding of today's plan by its number or question, and returns it with its review.
-    pub(crate) fn find_finding(&self, wanted: &str) -> Result<(ReviewId, BriefFinding), Failure> {
+    /// Finds a finding by its number, or by a question that has only one.
+    pub(crate) fn find_finding(&self, wanted: &str) -> Result<PlanFinding, Failure> {
         let view = self.plan_view();
-        let mut findings = view.findings.into_iter().map(|it| it.finding);
-        let found = if let Ok(number) = wanted.trim().parse::<usize>() {
-            findings.find(|it| it.number == number)
+        let mut found: Vec<_> = view.all_findings().collect();
+        if let Ok(number) = wanted.trim().parse::<usize>() {
+            found.retain(|it| it.finding.number == number);
         } else {
             let question = find::question(&self.framework, wanted).ok();
-            question.and_then(|question| findings.find(|it| it.questions.contains(&question.id)))
+            found.retain(|row| question.is_some_and(|it| row.finding.questions.contains(&it.id)));
+        }
+        let problem = match found.as_slice() {
+            [only] => return Ok(PlanFinding::clone(only)),
+            [] => format!("There is no finding “{wanted}”"),
+            _ => format!("“{wanted}” has several findings"),
         };
-        view.review.zip(found).ok_or_else(|| {
-            Failure::usage(
-                format!("There is no finding “{wanted}”"),
-                "`muster finding list` shows their numbers",
-            )
-        })
+        Err(Failure::usage(problem, "`muster finding list` shows their numbers"))
     }
 
     /// Finds an action by the beginning of its id or title.
     pub(crate) fn find_action(&self, wanted: &str) -> Result<&Action, Failure> {
-        find::action(self.workspace().plans.get(&self.review.assessment).map(AsRef::as_ref), wanted)
+        find::action(
+            self.workspace()
+                .plans
+                .get(&self.workspace().planned_in(&self.review))
+                .map(AsRef::as_ref),
+            wanted,
+        )
     }
 }
 
@@ -79,20 +87,27 @@ enum SeverityArgument {
 }
 
 impl FindingOptions {
-    pub(crate) fn into_change(self, context: &ReviewContext) -> Result<FindingChange, Failure> {
+    pub(crate) fn into_entries(
+        self,
+        context: &ReviewContext,
+        title: Option<String>,
+    ) -> Result<Vec<FindingEntry>, Failure> {
         let find = |it: &String| find::question(&context.framework, it).map(|it| it.id.clone());
-        Ok(FindingChange {
-            questions: self.about.map(|all| all.iter().map(find).collect()).transpose()?,
-            observation: self.observed,
-            consequence: self.consequence,
-            severity: self.severity.map(|it| match it {
-                SeverityArgument::Critical => Severity::Critical,
-                SeverityArgument::High => Severity::High,
-                SeverityArgument::Medium => Severity::Medium,
-                SeverityArgument::Low => Severity::Low,
-            }),
-            ..FindingChange::default()
-        })
+        let questions = self.about.map(|all| all.iter().map(find).collect()).transpose()?;
+        let severity = self.severity.map(|it| match it {
+            SeverityArgument::Critical => Severity::Critical,
+            SeverityArgument::High => Severity::High,
+            SeverityArgument::Medium => Severity::Medium,
+            SeverityArgument::Low => Severity::Low,
+        });
+        let entries = [
+            questions.map(FindingEntry::Questions),
+            title.map(FindingEntry::Title),
+            self.observed.map(FindingEntry::Observation),
+            self.consequence.map(FindingEntry::Consequence),
+            severity.map(FindingEntry::Severity),
+        ];
+        Ok(entries.into_iter().flatten().collect())
     }
 }
 
@@ -163,13 +178,25 @@ fn find_owner(
 
 pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<(), Failure> {
     let it = &group.finding;
-    out.line(format!("{} · {}", it.heading(), labels::severity(it.severity)))?;
-    let mut lines = vec![it.statement()];
+    let origin = if it.is_proposed { "proposed" } else { "" };
+    out.line(join_filled(&[&it.heading(), labels::severity(it.severity), origin], " · "))?;
+    let today = local_time::today();
+    let mut lines =
+        vec![if it.state == FindingState::Fixed { it.note.clone() } else { it.statement() }];
     lines.extend(it.details());
-    if !it.planned.is_empty() {
-        lines.push(tr!("brief-planned", names = it.planned.join("; ")));
+    lines.push(it.describe_acceptance(today));
+    for action in group.work() {
+        let item = OpenItem::of_action(action, today);
+        let due = if action.is_open() || group.is_reported_done() {
+            join_filled(&[&item.due, &item.delay], ", ")
+        } else {
+            action.describe_state()
+        };
+        lines.push(join_filled(
+            &[&action.describe_fix(), &item.owner, &due, &PlanTotal::new([action]).describe()],
+            " · ",
+        ));
     }
-    lines.extend(group.conflict.clone());
     lines.iter().filter(|it| !it.is_empty()).try_for_each(|it| out.line(format!("   {it}")))
 }
 
@@ -180,11 +207,11 @@ pub(crate) fn print_saved_finding(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let view = session.context()?.plan_view();
-    let saved = view.findings.iter().find(|it| it.finding.id == *id);
-    match saved {
-        Some(it) => print_finding(it, out)?,
-        None => out.line("Saved. It is listed once the review has answers.")?,
-    }
+    let saved = view
+        .all_findings()
+        .find(|it| it.finding.id == *id)
+        .ok_or(Refusal::from(PlanError::NoFinding))?;
+    print_finding(saved, out)?;
     out.json(saved)
 }
 
@@ -205,7 +232,7 @@ pub(crate) fn print_actions(actions: &[&PlanAction], out: &mut CliOutput) -> Res
                 it.cost.as_ref().map(format_money),
                 it.first_cost.as_ref().map(format_money),
             ),
-            it.describe_state(local_time::today()),
+            it.describe_state(),
         ]);
     }
     out.table(&rows)
@@ -218,9 +245,8 @@ pub(crate) fn print_saved_action(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let (workspace, assessment) = (context.workspace(), context.review.assessment);
-    let latest = muster_core::plan::add_action::planned_in(workspace, assessment);
-    let action = workspace.action(assessment, id).or_else(|_| workspace.action(latest, id))?;
+    let workspace = context.workspace();
+    let action = workspace.action(workspace.planned_in(&context.review), id)?;
     let saved = PlanAction::new(context.workspace(), &context.review, action, local_time::today());
     print_actions(&[&saved], out)?;
     out.json(saved)

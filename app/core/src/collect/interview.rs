@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::MemberId;
 use muster_model::snapshot::{Review, Workspace, visible::Seal};
 use muster_scoring::{
-    answer::{AnswerValue, judgement::CarriedContent},
+    answer::AnswerValue,
     framework::{Framework, Node},
 };
 
@@ -41,7 +41,7 @@ impl EarlierRating {
             Some(Self { heading, tag, number, value, reason, origin })
         };
         if let Some(check) = review.check_of(&question.id) {
-            let origin = review.carried_check(&question.id)?.since.clone();
+            let origin = labels::format_day(review.earlier_check(&question.id)?.date);
             let value = AnswerValue::Option(check.level.clone());
             return rating(
                 &value,
@@ -51,9 +51,10 @@ impl EarlierRating {
                 origin,
             );
         }
-        let carried = review.carried_decision(&question.id)?;
-        let CarriedContent::Decision { value, reason, .. } = &carried.content else { return None };
-        let origin = tr!("notes-decision-stands", review = &carried.since);
+        let earlier = review.earlier_agreement(&question.id)?;
+        let value = earlier.agreement.value.as_ref()?;
+        let reason = &earlier.agreement.reason;
+        let origin = tr!("notes-decision-stands", review = &earlier.since);
         rating(value, reason, tr!("notes-last-decision"), tr!("notes-tag-decided"), origin)
     }
 

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_base::ids::{MemberId, Name, NodeId, ReviewId};
+use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_model::{
     content::agreement::{Agreement, SharedDecision},
     control::ReviewState,
@@ -47,26 +47,23 @@ impl DecisionFormatter<'_> {
                 let what = what.unwrap_or_else(taken_back);
                 tr!("explain-late-agreed", place = place(question), name = by, what = what)
             }
-            SharedDecision::Set(Setting::Target { node, target_level }) => {
-                let target_level =
-                    target_level.as_ref().map(|it| labels::target_level(self.framework, node, it));
-                let target_level = target_level.unwrap_or_else(taken_back);
-                tr!("explain-late-target", place = place(node), name = by, what = target_level)
-            }
-            SharedDecision::Set(Setting::Baselines(names)) => {
-                let names: Vec<&str> = names.iter().map(Name::as_str).collect();
-                let all = tr!("reports-whole-framework").to_owned();
-                let what = if names.is_empty() { all } else { names.join(", ") };
-                tr!("explain-late-baselines", name = by, what = what)
-            }
-            SharedDecision::Set(Setting::Fact { id, number }) => {
-                let number = number.as_ref().map_or_else(taken_back, labels::format_figure);
-                tr!("explain-late-fact", fact = id.to_string(), name = by, what = number)
-            }
-            SharedDecision::Set(Setting::Judgement { key, value }) => {
-                let what = labels::describe_judgement(value.as_ref());
-                let part = labels::judgement_part(key);
-                tr!("brief-late-part", part = part, name = by, what = what)
+            SharedDecision::Set(setting) => {
+                let what = labels::describe_setting(self.framework, setting);
+                match setting {
+                    Setting::Target { node, .. } => {
+                        tr!("explain-late-target", place = place(node), name = by, what = what)
+                    }
+                    Setting::Baselines(_) => tr!("explain-late-baselines", name = by, what = what),
+                    Setting::Fact { id, .. } => {
+                        tr!("explain-late-fact", fact = id.to_string(), name = by, what = what)
+                    }
+                    Setting::Judgement { key, .. } => tr!(
+                        "brief-late-part",
+                        part = labels::judgement_part(key),
+                        name = by,
+                        what = what
+                    ),
+                }
             }
         }
     }

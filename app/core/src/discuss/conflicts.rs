@@ -1,22 +1,26 @@
 //! Items with conflicting values: the values, their authors, and the reason why the user can't choose.
 //!
-//! An *item* here is one person's answer, an agreed answer, or a field of an action in the plan.
+//! An *item* here is one person's answer, an agreed answer, or any other value that facilitators share.
+
+mod shared;
 
 use muster_base::ids::{ActionId, MemberId, NodeId, ReviewId};
 use muster_model::{
     content::{
-        action::{ActionField, AuthoredEntry},
+        action::{ActionField, FollowUpKey},
         agreement::Agreement,
     },
     document::{ConflictContent, ConflictingValue},
     review::KeepValue,
-    rights::Permission,
     snapshot::{
         Review, Workspace,
-        conflict::{Conflict, ConflictSubject, ConflictingField},
+        conflict::{Conflict, ConflictSubject},
     },
 };
-use muster_scoring::framework::{Framework, Node};
+use muster_scoring::{
+    answer::setting::SettingKey,
+    framework::{Framework, Node},
+};
 use serde::Serialize;
 
 use crate::{
@@ -32,6 +36,9 @@ pub enum ConflictPlace {
     Answer(ReviewId, NodeId, Option<MemberId>),
     /// A field of an action.
     Action(ActionId, ActionField),
+    /// A field of a finding, a check between reviews, the summary or the requested decision.
+    FollowUp(FollowUpKey),
+    Setting(ReviewId, SettingKey),
 }
 
 /// An item with conflicting values.
@@ -73,7 +80,7 @@ pub fn conflict_cases(workspace: &Workspace) -> Vec<ConflictCase> {
     let mut cases: Vec<ConflictCase> =
         all.iter().filter_map(|it| ConflictCase::new(workspace, it)).collect();
     cases.extend(
-        workspace.conflicting_fields().iter().map(|it| ConflictCase::from_field(workspace, it)),
+        workspace.rival_edits().iter().filter_map(|it| shared::describe_rivals(workspace, it)),
     );
     cases.sort_by_key(|it| it.why_not.is_some());
     cases
@@ -113,38 +120,6 @@ impl ConflictCase {
             why_not,
             page,
         })
-    }
-
-    /// Describes a field of an action with conflicting values.
-    fn from_field(workspace: &Workspace, conflicts: &ConflictingField) -> Self {
-        let refusal = workspace.may(Permission::ChooseForGroup).err();
-        let framework = workspace.reviews.values().find(|it| it.assessment == conflicts.assessment);
-        let framework = framework.and_then(|it| workspace.framework_of(it));
-        let value = |(index, it): (usize, &AuthoredEntry)| ConflictValue {
-            text: framework.map_or_else(String::new, |framework| {
-                labels::capitalize(&labels::describe_entry(workspace, framework, &it.entry))
-            }),
-            details: String::new(),
-            source: format!(
-                "{}, {}",
-                describe_author(workspace, it.by),
-                labels::format_moment(it.at)
-            ),
-            keep: conflicts.keep_value(index),
-        };
-        let field = labels::action_field(conflicts.field);
-        let assessment = workspace.assessments.get(&conflicts.assessment);
-        let assessment = assessment.map_or("", |it| it.title.as_str());
-        let location = [assessment, tr!("conflicts-plan")].into_iter().filter(|it| !it.is_empty());
-        Self {
-            place: ConflictPlace::Action(conflicts.action, conflicts.field),
-            location: location.collect::<Vec<_>>().join(" · "),
-            question: tr!("conflicts-action", field = field, title = &conflicts.title),
-            explanation: tr!("conflicts-action-torn").to_owned(),
-            values: conflicts.values.iter().enumerate().map(value).collect(),
-            why_not: refusal.map(|it| refusal::headline(&it)),
-            page: Screen::Plan,
-        }
     }
 }
 

@@ -63,7 +63,7 @@ fn state_of(review: &Review, question: &NodeId) -> AgreementState {
         _ if review.check_of(question).is_some() => AgreementState::Checked,
         [] => AgreementState::Open,
         [(agreed, _, _)] => match review.changed_since_agreement(question, agreed).len() {
-            0 if review.carried_decision(question).is_some() => AgreementState::Carried,
+            0 if review.earlier_agreement(question).is_some() => AgreementState::Carried,
             0 => AgreementState::Settled(agreed.decision),
             n => AgreementState::Outdated(n),
         },

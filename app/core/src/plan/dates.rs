@@ -76,7 +76,7 @@ pub struct DatedItem {
     pub site: String,
     /// Name of the owner; may be empty.
     pub owner: String,
-    /// The last request for its status, or the last reply; may be empty.
+    /// The last request for its status; may be empty.
     pub remark: String,
     /// `None` if it is not the user's business.
     #[serde(skip)]
@@ -233,13 +233,7 @@ fn answering_step(workspace: &Workspace, review: &Review) -> Option<DueStep> {
 }
 
 fn describe_contact(action: &Action, today: Date) -> String {
-    match (action.asked, action.heard) {
-        (Some(asked), heard) if heard < Some(asked) => {
-            tr!("home-asked", day = format_near_day(asked, today))
-        }
-        (_, Some(heard)) => tr!("home-heard", day = format_near_day(heard, today)),
-        (_, None) => String::new(),
-    }
+    action.asked.map(|it| tr!("home-asked", day = format_near_day(it, today))).unwrap_or_default()
 }
 
 /// Returns the name of the day of the week.

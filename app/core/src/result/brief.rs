@@ -8,11 +8,13 @@ mod context;
 mod examination;
 mod findings;
 mod firmness;
+mod fix_title;
 mod headline;
 mod overall;
 mod rating;
 mod reasons;
 mod recalculation;
+mod wording;
 
 mod scores;
 mod statement;
@@ -21,11 +23,9 @@ use std::{borrow::Cow, sync::Arc};
 
 use muster_model::{
     content::{action::ActionPlan, retrospect::Retrospect},
-    series::retrospect::DatedPlan,
-    snapshot::{Review, Workspace, basis::QuestionCounts, findings::ReviewFinding, visible::Seal},
+    snapshot::{Review, Workspace, basis::QuestionCounts, visible::Seal},
 };
 use muster_scoring::{
-    answer::judgement::{JudgementKey, JudgementValue},
     framework::Framework,
     score::{ReviewOutcome, ScoringInputs},
 };
@@ -35,21 +35,23 @@ pub use self::{
     change::{MovedSubject, TrendPoint, cause_label, describe_causes, name_causes},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
     examination::{
-        BriefCheck, Essential, describe_check_reason, describe_standing_judgement, method_label,
+        BriefCheck, Essential, describe_check_reason, describe_standing_judgement, listed_checks,
+        method_label,
     },
-    findings::{BriefFinding, GapAdvice, Strength, describe_done_actions},
+    findings::{GapAdvice, Strength, describe_done_actions},
     headline::{describe_headline, preview_headline},
     overall::OverallScore,
     rating::{ShortRating, settled_tier},
     recalculation::{describe_recalculation, list_differences},
     scores::{ScoreRow, ScoreTable},
     statement::{EarlierSource, Statement, Trend, to_lines},
+    wording::{BriefFinding, ObservationSource},
 };
 pub(crate) use self::{
     scores::{ScoreFormat, format_past_score, format_score},
     statement::{join_counts, list_some},
+    wording::describe_findings,
 };
-use crate::text::labels;
 
 /// Longest text that counts as a short title, in characters. Imported frameworks may have only whole sentences.
 const MAX_SUBJECT: usize = 50;
@@ -86,7 +88,7 @@ pub struct Brief {
     pub scores: ScoreTable,
     /// The groups below each dimension that have a score, such as the categories of a function.
     pub details: Vec<ScoreTable>,
-    /// Open ones first, and among them the most important first.
+    /// Today's findings, by state and severity.
     pub findings: Vec<BriefFinding>,
 
     pub strengths: Vec<Strength>,
@@ -112,8 +114,6 @@ pub struct Brief {
     pub peer_sources: Vec<String>,
     /// Every gap with its advice, the most important first.
     pub gaps: Vec<GapAdvice>,
-    /// Versions of the summary or a finding that were written concurrently and don't count.
-    pub conflicts: Vec<String>,
 }
 
 /// A review with its result.
@@ -143,7 +143,7 @@ struct BriefSource<'a> {
     now: ScoredReview<'a>,
     /// `None` in the first review of a series.
     before: Option<Arc<Retrospect>>,
-    plan: DatedPlan,
+    plan: Arc<ActionPlan>,
 }
 
 impl BriefSource<'_> {
@@ -175,7 +175,10 @@ impl Brief {
 
     /// Builds the brief for those who work with the result: with today's targets.
     pub fn current(workspace: &Workspace, review: &Review) -> Option<Self> {
-        let plan = workspace.latest_plan(review);
+        let list = workspace.findings(review);
+        let mut findings = describe_findings(workspace, &list, workspace.previous_result(review));
+        findings.retain(|it| !it.is_past);
+        let plan = list.plan;
         let renamed = workspace.with_names_of(review);
         let workspace = renamed.as_ref().unwrap_or(workspace);
         let now = ScoredReview::new(workspace, review)?;
@@ -185,9 +188,6 @@ impl Brief {
         };
         let (source, framework) = (BriefSource { workspace, now, before, plan }, now.framework);
         let ranked = review.standings_for_findings(framework);
-        let listed = review.findings_among(&ranked);
-        let findings: Vec<_> =
-            listed.iter().map(|it| findings::describe_finding(&source, &ranked, it)).collect();
         let (scores, details) = scores::score_tables(&source);
         let note = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));
         let note =
@@ -201,13 +201,13 @@ impl Brief {
             basis: examination::describe_basis(&source),
             note: note.trim().to_owned(),
             recalculation: describe_recalculation(workspace, review).unwrap_or_default(),
-            summary: summary(review),
+            summary: workspace.written_summary(review).map(|it| it.text).unwrap_or_default(),
             essentials: examination::list_essentials(now, &ranked),
             overall: OverallScore::new(&source),
             scores,
             details,
 
-            strengths: findings::find_strengths(now, &ranked, &listed),
+            strengths: findings::find_strengths(now, &ranked, &findings),
             since: change::describe_since(&source),
 
             moved: change::moved_subjects(&source),
@@ -220,7 +220,7 @@ impl Brief {
             peers,
             peer_sources,
             gaps: findings::describe_gaps(&source, &review.ranked_questions(framework)),
-            conflicts: labels::judgement_conflicts(source.now.review),
+
             findings,
         })
     }
@@ -241,28 +241,6 @@ impl Brief {
     }
 }
 
-/// Returns the findings that the plan follows: those of `review`, with the later verdicts in `verdicts`.
-pub(crate) fn followed_findings(
-    workspace: &Workspace,
-    review: &Review,
-    plan: &DatedPlan,
-    verdicts: &ActionPlan,
-) -> Vec<(ReviewFinding, BriefFinding)> {
-    let review = with_signed_targets(workspace, review);
-    let Some(now) = ScoredReview::new(workspace, &review) else { return Vec::new() };
-    let source = BriefSource { workspace, now, before: None, plan: plan.clone() };
-    let ranked = review.standings_for_findings(now.framework);
-    let listed = review.findings_among(&ranked);
-    let describe = |mut finding: ReviewFinding| {
-        if let Some(verdict) = verdicts.verdict(review.id, &finding.id) {
-            verdict.apply_to(&mut finding);
-        }
-        let described = findings::describe_finding(&source, &ranked, &finding);
-        (finding, described)
-    };
-    listed.into_iter().map(describe).collect()
-}
-
 /// Returns `review` with the targets that it had when it was signed.
 pub fn with_signed_targets<'a>(workspace: &Workspace, review: &'a Review) -> Cow<'a, Review> {
     let signed = workspace.covering_signature(review).and_then(|it| it.review.as_deref());
@@ -276,12 +254,5 @@ pub fn with_signed_targets<'a>(workspace: &Workspace, review: &'a Review) -> Cow
             Cow::Owned(review)
         }
         None => Cow::Borrowed(review),
-    }
-}
-
-fn summary(review: &Review) -> String {
-    match review.settings.judged(&JudgementKey::Summary) {
-        Some(JudgementValue::Summary { text, .. }) => text.clone(),
-        Some(_) | None => String::new(),
     }
 }

@@ -85,7 +85,7 @@ impl SiteSummary {
             }
             if let Some(review) = rated {
                 row.add_rating(workspace, review);
-                row.add_findings(&crate::plan::follow_plan(workspace, review, today));
+                row.add_findings(&PlanView::new(workspace, review, today));
             }
             rows.push(row);
         }

@@ -13,7 +13,10 @@ mod standing;
 use std::cmp::Reverse;
 
 use muster_base::{ids::NodeId, time::Date};
-use muster_model::snapshot::{Review, Workspace, findings::FindingState};
+use muster_model::{
+    content::finding::FindingState,
+    snapshot::{Review, Workspace},
+};
 use muster_scoring::{answer::judgement::Severity, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;
@@ -25,11 +28,8 @@ pub use self::{
 use super::brief::{Brief, BriefFinding, ScoreTable, Statement};
 use crate::{
     charts::scores::ScoreChart,
-    plan::{FixedFinding, PlanRoutine, PlanView, follow_plan},
-    text::{
-        day::{format_month, format_near_day},
-        i18n::tr,
-    },
+    plan::{PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
+    text::{day::format_month, i18n::tr, labels::join_filled},
 };
 
 /// Room for the facilitator's summary on the printed page.
@@ -48,10 +48,12 @@ pub struct BoardSummary {
     pub headline: String,
     /// Counts the open findings, without a full stop.
     pub status: String,
-    /// The facilitator's own words. They are left out once a finding is resolved in a later month, as they may call it open.
+    /// The facilitator's own words.
     pub summary: String,
     /// Month of the rating, if the review was finished in an earlier one.
     pub rated_in: Option<String>,
+    /// Month in which the summary was written, if that is an earlier one.
+    pub written_in: Option<String>,
     /// The decision that the board is asked for.
     pub decision: String,
     pub standing: Standing,
@@ -59,20 +61,20 @@ pub struct BoardSummary {
     pub scores: ScoreTable,
     /// Those that are met come first.
     pub essentials: Vec<PageEntry>,
-    /// The open findings, and then the open actions that belong to none of them.
+    /// The open and accepted findings by severity, and then the open actions that belong to none of them.
     pub open: Vec<OpenItem>,
-    /// Sum of the costs in `open`.
+    /// The total of the plan, with its first value.
     pub total: String,
     /// Steps towards the next tier, if no finding is open.
     pub steps: PageList,
-    /// The resolved findings of the whole series, newest first.
+    /// The findings that were fixed since the previous review.
     pub fixed: PageList,
     /// Takes the place of `fixed` while that is empty.
     pub strengths: PageList,
     /// Subjects that are rated lower than last time.
     pub worse: PageList,
-    /// Findings whose risk was accepted.
-    pub accepted: PageList,
+    /// Other actions that were done since then.
+    pub done: PageList,
     /// The latest figure of each routine.
     pub measured: PageList,
     pub overdue_routines: PageList,
@@ -95,6 +97,8 @@ pub struct PageEntry {
     pub is_met: Option<bool>,
     /// Whether it rests on answers alone, while other subjects were checked.
     pub is_unchecked: bool,
+    /// The cost of finished work, with its first value.
+    pub cost: String,
 }
 
 impl PageEntry {
@@ -134,20 +138,13 @@ struct PageSource<'a> {
     findings: Vec<&'a BriefFinding>,
     /// Without any check, the footnote says so once, and nothing is marked.
     has_checks: bool,
-    /// The last day on which the review's texts could be edited.
-    written_on: Date,
 }
 
 impl BoardSummary {
     /// Joins `brief`, which is that of `review`, with the plan of `today`.
     pub fn new(workspace: &Workspace, review: &Review, brief: &Brief, today: Date) -> Self {
-        let plan = &follow_plan(workspace, review, today);
-        // The plan doesn't follow a result that only an early reader can see.
-        let findings = if plan.review == Some(review.id) {
-            plan.findings.iter().map(|it| &it.finding).collect()
-        } else {
-            brief.findings.iter().collect()
-        };
+        let plan = &PlanView::new(workspace, review, today);
+        let findings = plan.findings.iter().map(|it| &it.finding).collect();
         let source = PageSource {
             review,
             framework: workspace.framework_of(review).map(AsRef::as_ref),
@@ -155,17 +152,20 @@ impl BoardSummary {
             plan,
             findings,
             has_checks: !brief.checks.is_empty(),
-            written_on: if review.can_be_amended() { today } else { signed_on(workspace, review) },
         };
-        let ((open, total), previous) = (open::list_open(&source), source.previous_name());
-        let accepted = source.findings.iter().filter(|it| it.state == FindingState::RiskAccepted);
+        let previous = source.previous_name();
+        let written_on = workspace.written_summary(review).map(|it| it.day);
+        let done = plan.other_actions.iter().filter(|it| it.progress == Progress::Done);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
         let rated_on = local_time::judged_on(review);
         Self {
             day: today,
             headline: standing::state_headline(brief),
             status: source.count_open(),
-            summary: source.current_summary(),
+            summary: brief.summary.clone(),
+            written_in: written_on
+                .filter(|it| is_in_later_month(today, *it))
+                .map(|it| format_month(it, today)),
             rated_in: (!review.can_be_amended() && is_in_later_month(today, rated_on))
                 .then(|| format_month(rated_on, today)),
             decision: plan
@@ -177,15 +177,18 @@ impl BoardSummary {
             standing: Standing::new(brief, &previous),
             scores: ScoreTable { previous_title: previous, ..brief.scores.clone().best_first() },
             essentials: source.essentials(),
-            open,
-            total,
+            open: open::list_open(&source),
+            total: plan.total().describe(),
             steps: source.steps(),
             fixed: source.fixed(),
             strengths: source.strengths(),
             worse: source.worse(),
-            accepted: PageList::new(
-                tr!("board-accepted"),
-                accepted.map(|it| PageEntry::plain(it.title.clone())),
+            done: PageList::new(
+                tr!("board-also-done"),
+                done.map(|it| PageEntry {
+                    cost: PlanTotal::new([it]).describe(),
+                    ..PageEntry::plain(it.title.clone())
+                }),
             ),
             measured: PageList::new(tr!("board-measured"), latest_figures(plan)),
             overdue_routines: PageList::new(
@@ -198,15 +201,21 @@ impl BoardSummary {
 
     /// Returns the headline and the status as sentences, a line each.
     pub fn title(&self) -> String {
+        let headline = self.dated_headline();
         match self.status.as_str() {
-            "" => format!("{}.", self.headline),
-            status => format!("{}.\n{status}.", self.headline),
+            "" => format!("{headline}."),
+            status => format!("{headline}.\n{status}."),
         }
     }
 
-    /// Puts the review's month, if that is an earlier one, before `text`: the summary or its beginning.
+    /// Puts the month of an earlier rating before the headline, which would otherwise read as today's news.
+    pub fn dated_headline(&self) -> String {
+        join_filled(&[self.rated_in.as_deref().unwrap_or_default(), &self.headline], ": ")
+    }
+
+    /// Puts the summary's month, if that is an earlier one, before `text`: the summary or its beginning.
     pub fn date_summary(&self, text: &str) -> String {
-        match &self.rated_in {
+        match &self.written_in {
             Some(month) if !text.is_empty() => {
                 tr!("board-earlier-summary", month = month, text = text)
             }
@@ -226,9 +235,9 @@ impl BoardSummary {
         chart
     }
 
-    /// Returns the items of `open` that are findings.
+    /// Returns the items of `open` that are open findings.
     pub fn open_findings(&self) -> impl Iterator<Item = &OpenItem> + Clone {
-        self.open.iter().filter(|it| it.finding.is_some())
+        self.open.iter().filter(|it| it.state == Some(FindingState::Open))
     }
 }
 
@@ -245,25 +254,29 @@ impl PageSource<'_> {
         if then == now { before.review.clone() } else { then }
     }
 
-    /// Returns the summary, unless a finding was resolved in a later month.
-    fn current_summary(&self) -> String {
-        let mut fixes = self.plan.fixed.iter().filter_map(|it| it.decided_on);
-        if fixes.any(|it| is_in_later_month(it, self.written_on)) {
-            String::new()
-        } else {
-            self.brief.summary.clone()
-        }
-    }
-
     fn count_open(&self) -> String {
         let critical = self.open_findings().filter(|it| it.severity == Severity::Critical).count();
         let is_unrated =
             matches!(self.brief.headline, Statement::NoResult(_)) || self.review.rates_groups();
-        match (critical, self.open_findings().count()) {
+        let open = match (critical, self.open_findings().count()) {
             (_, 0) if is_unrated => String::new(),
             (_, 0) => tr!("board-none-open").to_owned(),
             (0, n) => tr!("board-n-open", n = n),
             (n, _) => tr!("board-n-critical", n = n),
+        };
+        // An update would otherwise repeat the headline of its review.
+        let fixes = self.plan.findings_in(FindingState::Fixed).flat_map(|it| &it.listed.change);
+        let is_update = fixes
+            .clone()
+            .any(|it| it.occasion.review == self.review.id && it.occasion.is_after_review);
+        let fixed_since = if is_update { fixes.count() } else { 0 };
+        let accepted = self.plan.findings_in(FindingState::Accepted);
+        match accepted.filter(|it| it.finding.severity == Severity::Critical).count() {
+            0 if fixed_since > 0 => {
+                join_filled(&[&open, &tr!("board-n-fixed", n = fixed_since)], ". ")
+            }
+            0 => open,
+            n => join_filled(&[&open, &tr!("board-critical-accepted", n = n)], ". "),
         }
     }
 
@@ -273,29 +286,45 @@ impl PageSource<'_> {
             text: text.to_owned(),
             is_met,
             is_unchecked: self.has_checks && check.is_none(),
+            cost: String::new(),
         }
     }
 
-    /// Returns whether `question` has findings, and all are resolved.
-    fn is_resolved(&self, question: &NodeId) -> bool {
-        let mut own = self.findings.iter().filter(|it| it.questions.contains(question)).peekable();
-        own.peek().is_some() && own.all(|it| it.state == FindingState::Resolved)
+    /// Returns whether `question` has findings, and all were fixed since it was rated.
+    fn is_fixed(&self, question: &NodeId) -> bool {
+        let rated_on = local_time::judged_on(self.review);
+        let mut own = self
+            .plan
+            .findings
+            .iter()
+            .filter(|it| it.finding.questions.contains(question))
+            .peekable();
+        own.peek().is_some()
+            && own.all(|row| {
+                row.listed.change.as_ref().is_some_and(|it| {
+                    it.state == FindingState::Fixed && it.occasion.day >= rated_on
+                })
+            })
     }
 
-    /// Returns whether `question` has an open finding that a tick would contradict.
-    fn has_serious_finding(&self, question: &NodeId) -> bool {
-        self.open_findings()
-            .any(|it| it.severity >= Severity::High && it.questions.contains(question))
+    /// Returns whether `question` failed a check that its rating doesn't count yet.
+    fn has_failed_since(&self, question: &NodeId) -> bool {
+        let mut findings = self.plan.findings.iter().map(|it| &it.listed);
+        findings.any(|it| {
+            it.questions.first() == Some(question)
+                && it.has_failed_check
+                && it.check.as_ref() != self.review.check_of(question)
+        })
     }
 
     fn essentials(&self) -> Vec<PageEntry> {
         let entries = self.brief.essentials.iter().map(|it| match it.is_met {
-            Some(false) if self.is_resolved(&it.question) => PageEntry {
-                is_met: it.is_met,
-                ..PageEntry::plain(tr!("board-fixed-later", title = &it.title))
-            },
-            Some(true) if self.has_serious_finding(&it.question) => {
-                PageEntry::plain(tr!("board-finding-open", title = &it.title))
+            // Once the rating is out of date, neither a cross nor a tick is true.
+            Some(false) if self.is_fixed(&it.question) => {
+                PageEntry::plain(tr!("board-fixed-later", title = &it.title))
+            }
+            Some(true) if self.has_failed_since(&it.question) => {
+                PageEntry::plain(tr!("board-failed-later", title = &it.title))
             }
             Some(_) => self.entry(&it.title, it.is_met, self.review.check_of(&it.question)),
             None => PageEntry::plain(tr!("board-unrated", title = &it.title)),
@@ -325,33 +354,49 @@ impl PageSource<'_> {
         PageList::new(heading, steps.map(PageEntry::plain))
     }
 
-    /// Lists each resolved finding in the words of the check that it passed, or else by its subject. Its title would
-    /// read as if the fault were still there.
+    /// Lists each fixed finding in the words of its retest, or else by its subject. Its title would read as if the fault
+    /// were still there.
     fn fixed(&self) -> PageList {
-        let PlanView { fixed, raised, since, day, .. } = self.plan;
+        let PlanView { findings, since, day, .. } = self.plan;
+        let fixed = self.plan.findings_in(FindingState::Fixed);
         let month = format_month(since.unwrap_or(*day), *day);
-        let entries = fixed.iter().map(|FixedFinding { finding: it, decided_on, .. }| {
-            let seen = it.seen.as_deref().filter(|it| !it.is_empty());
-            let subject =
-                self.framework.and_then(|of| Some(of.short_title(of.node(it.question.as_ref()?)?)));
-            let quoted = tr!("labels-quoted", text = &it.title);
-            let title = seen.or(subject.filter(|it| !it.ends_with('?'))).unwrap_or(&quoted);
-            let Some(decided_on) = decided_on.filter(|_| it.seen.is_none()) else {
-                return self.entry(title, Some(true), it.seen.as_ref());
+        let heading =
+            tr!("board-fixed-since", month = month, n = fixed.clone().count(), of = findings.len());
+        let describe = |row: &PlanFinding| {
+            let finding = &row.finding;
+            let seen = Some(finding.note.as_str()).filter(|it| !it.is_empty());
+            let subject = self
+                .framework
+                .and_then(|it| Some(it.short_title(it.node(finding.questions.first()?)?)));
+            // A subject that has further findings isn't fixed as a whole.
+            let is_only = self
+                .findings
+                .iter()
+                .filter(|it| it.questions.first() == finding.questions.first())
+                .count()
+                == 1;
+            let quoted = if row.listed.title.is_empty() {
+                finding.title.clone()
+            } else {
+                tr!("labels-quoted", text = &finding.title)
             };
-            // No check can be recorded after the review, so Muster doesn't know whether there was one.
             let text =
-                tr!("board-marked-fixed", title = title, day = format_near_day(decided_on, *day));
-            PageEntry { is_met: Some(true), ..PageEntry::plain(text) }
-        });
-        PageList::new(
-            tr!("board-fixed-since", month = month, n = fixed.len(), of = *raised),
-            entries,
-        )
+                seen.or(subject.filter(|it| is_only && !it.ends_with('?'))).unwrap_or(&quoted);
+            PageEntry {
+                cost: PlanTotal::new(&row.actions).describe(),
+                ..self.entry(text, Some(true), seen.as_ref())
+            }
+        };
+        // A month after the first review, it is news that nothing was fixed.
+        let is_expected = !findings.is_empty()
+            && !self.review.is_imported()
+            && since.is_some_and(|it| day.days_since_epoch() - it.days_since_epoch() > 31);
+        let entries: Vec<_> = fixed.map(describe).collect();
+        if is_expected { PageList { heading, entries } } else { PageList::new(heading, entries) }
     }
 
     fn strengths(&self) -> PageList {
-        if !self.plan.fixed.is_empty() {
+        if self.plan.findings_in(FindingState::Fixed).next().is_some() {
             return PageList::default();
         }
         let entries = self
@@ -372,13 +417,6 @@ impl PageSource<'_> {
             .map(|it| self.entry(&it.title, Some(false), self.review.check_of(&it.question)));
         PageList::new(tr!("board-worse"), entries)
     }
-}
-
-/// Returns the day on which this version of `review` was first signed, or else the day of its rating.
-fn signed_on(workspace: &Workspace, review: &Review) -> Date {
-    let signatures = workspace.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);
-    let first = signatures.map(|it| local_time::local_day(it.at)).min();
-    first.unwrap_or_else(|| local_time::judged_on(review))
 }
 
 fn is_in_later_month(day: Date, other: Date) -> bool {

@@ -6,7 +6,7 @@ use muster_formats::answers::sheet::is_level_number;
 
 use muster_base::{
     exact::Exact,
-    ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
+    ids::{DeviceId, MemberId, Name, NodeId, OptionId, ReviewId, RungId},
     names::is_same_name,
     time::{Date, Timestamp},
 };
@@ -14,8 +14,10 @@ use muster_model::{
     content::{
         action::{
             ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding,
+            ReviewInterval,
         },
         agreement::Agreement,
+        finding::{FindingField, FindingState},
     },
     control::{
         ReviewState,
@@ -27,7 +29,7 @@ use muster_scoring::{
     answer::{
         Answer, AnswerBasis, AnswerValue,
         judgement::{Decision, FindingStatus, JudgementKey, JudgementValue, Severity},
-        setting::{TargetLevel, supported::AvailableTarget},
+        setting::{Setting, TargetLevel, supported::AvailableTarget},
     },
     framework::{Framework, Node, Scale},
     score::Tier,
@@ -75,27 +77,7 @@ pub fn unlisted_conflicts(workspace: &Workspace) -> Vec<String> {
             questions = questions.collect::<Vec<_>>().join(", ")
         ))
     });
-    let running = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);
-    hidden.chain(fixed).chain(running.flat_map(|it| judgement_conflicts(it))).collect()
-}
-
-/// Names the versions of the summary, the marking and findings that were written concurrently and don't count.
-pub fn judgement_conflicts(review: &Review) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for (key, setting) in review.settings.judgement.iter().filter(|it| {
-        matches!(it.0, JudgementKey::Summary | JudgementKey::Finding(_) | JudgementKey::Marking)
-    }) {
-        let counted = describe_judgement(setting.now.value.as_ref());
-        for other in &setting.conflicting_values {
-            let text = describe_judgement(other.value.as_ref());
-            // Versions that differ only in their place in the list lose no words.
-            if text != counted && !text.is_empty() {
-                let part = judgement_part(key);
-                sentences.push(tr!("brief-conflict", part = part, text = text));
-            }
-        }
-    }
-    sentences
+    hidden.chain(fixed).collect()
 }
 
 /// Returns name and colour of `member`.
@@ -528,6 +510,50 @@ pub fn judgement_part(key: &JudgementKey) -> &'static str {
     }
 }
 
+/// Names the state of a finding.
+pub fn finding_state(state: FindingState) -> &'static str {
+    match state {
+        FindingState::Open => tr!("plan-stand-open"),
+        FindingState::Accepted => tr!("plan-accepted"),
+        FindingState::Fixed => tr!("board-fixed"),
+    }
+}
+
+/// Says how often reviews take place.
+pub fn review_interval(interval: ReviewInterval) -> &'static str {
+    match interval {
+        ReviewInterval::Quarter => tr!("plan-interval-quarter"),
+        ReviewInterval::HalfYear => tr!("plan-interval-half-year"),
+        ReviewInterval::Year => tr!("plan-interval-year"),
+    }
+}
+
+/// Returns the value of `setting` as text.
+pub fn describe_setting(framework: &Framework, setting: &Setting) -> String {
+    match setting {
+        Setting::Target { node, target_level: Some(level) } => target_level(framework, node, level),
+        Setting::Fact { number: Some(number), .. } => format_figure(number),
+        Setting::Target { .. } | Setting::Fact { .. } => tr!("labels-taken-back").to_owned(),
+        Setting::Baselines(names) if names.is_empty() => tr!("reports-whole-framework").to_owned(),
+        Setting::Baselines(names) => names.iter().map(Name::as_str).collect::<Vec<_>>().join(", "),
+        Setting::Judgement { value, .. } => describe_judgement(value.as_ref()),
+    }
+}
+
+/// Names a field of a finding.
+pub fn finding_field(field: FindingField) -> &'static str {
+    match field {
+        FindingField::Record | FindingField::Title => tr!("brief-finding"),
+        FindingField::Questions => tr!("results-findings-question"),
+        FindingField::Severity => tr!("brief-severity"),
+        FindingField::Observation => tr!("brief-observation"),
+        FindingField::Consequence => tr!("brief-consequence"),
+        FindingField::Advice => tr!("plan-advice"),
+        FindingField::Response => tr!("brief-response"),
+        FindingField::State => tr!("plan-field-status"),
+    }
+}
+
 /// Returns the words that a facilitator wrote into a part of the judgement; “taken back” if there are none.
 pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
     match value {
@@ -614,16 +640,13 @@ fn describe_addressed(
     let is_listed = |it: &&Arc<Review>| {
         workspace.framework_of(it).is_some_and(|it| it.hash() == framework.hash())
     };
-    let find = |it: &Arc<Review>| {
-        it.shareable().ok()?.findings(framework).into_iter().find(|it| it.id == link.id)
-    };
+    let find = |it: &Arc<Review>| workspace.findings(it).get(&link.id).cloned();
     let mut reviews: Vec<_> = workspace.reviews.values().filter(is_listed).collect();
     reviews.sort_by_key(|it| it.ordinal);
     let Some(finding) = reviews.into_iter().rev().find_map(find) else {
         return tr!("labels-taken-back").to_owned();
     };
-    match finding.content.questions.first().and_then(|it| framework.node(it)).zip(link.aim.clone())
-    {
+    match finding.questions.first().and_then(|it| framework.node(it)).zip(link.aim.clone()) {
         Some((question, aim)) => {
             let level = describe_statement(framework, question, &AnswerValue::Option(aim));
             tr!("plan-finding-aim", n = finding.number, level = level)

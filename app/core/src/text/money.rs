@@ -30,12 +30,12 @@ pub fn format_sums(total: &CostTotal) -> String {
     total.sums.iter().map(format_money).collect::<Vec<_>>().join(" + ")
 }
 
-/// Returns the sums with the number of actions that they leave out; `None` if no cost was entered.
+/// Formats `total`, as a lower limit if costs are missing; `None` if there is no cost at all.
 pub fn describe_total(total: &CostTotal) -> Option<String> {
     match total.without_cost {
         _ if total.sums.is_empty() => None,
         0 => Some(format_sums(total)),
-        n => Some(tr!("plan-total-partial", sum = format_sums(total), n = n)),
+        _ => Some(tr!("plan-at-least", sum = format_sums(total))),
     }
 }
 

@@ -107,7 +107,7 @@ fn describe_result(page: &BoardSummary) -> String {
     if tiers.len() > 1 {
         lines.push(tr!("ask-result-tiers", tiers = tiers.join(", ")));
     }
-    let findings = page.open.iter().filter(|it| it.finding.is_some()).take(MAX_FINDINGS);
+    let findings = page.open_findings().take(MAX_FINDINGS);
     let findings: Vec<String> = findings.map(|it| format!("- {}", it.title)).collect();
     if !findings.is_empty() {
         lines.push(format!("\n{}", tr!("ask-result-findings")));

@@ -152,7 +152,11 @@ fn own_program() -> io::Result<PathBuf> {
 }
 
 fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
-    let limit = if matches!(request, PdfRequest::Typeset(_)) { TYPESET_LIMIT } else { SHORT_LIMIT };
+    let limit = if matches!(request, PdfRequest::Typeset(_) | PdfRequest::DrawPage(..)) {
+        TYPESET_LIMIT
+    } else {
+        SHORT_LIMIT
+    };
     own_program()
         .map_err(|err| format!("can't be started: {err}"))
         .and_then(|program| send_request(&program, request, limit))

@@ -24,7 +24,7 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
         first_due: None,
         first_cost: None,
         asked: None,
-        heard: None,
+
         change_times: Vec::new(),
     };
     let text = calendar::write_calendar(std::slice::from_ref(&action), &[], "Plan");

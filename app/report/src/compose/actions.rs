@@ -24,6 +24,10 @@ pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
         ]);
         out.push(Block::Text(count_actions(&actions, plan.day)));
         out.push(table("", header, actions.iter().map(|it| action_row(plan, it)).collect()));
+        let total = plan.total().describe();
+        if !total.is_empty() {
+            out.push(Block::Text(tr!("plan-total", sum = total)));
+        }
     }
     let runs = plan
         .routines
@@ -43,7 +47,8 @@ fn action_row(plan: &PlanView, action: &PlanAction) -> Vec<DocumentCell> {
     // A suggested title is the first sentence of its description.
     let rest = action.description.strip_prefix(&format!("{}.", action.title));
     let detail = rest.unwrap_or(&action.description).trim_start();
-    let adds_detail = action.is_open() && detail != action.title;
+    let is_stock = plan.findings.iter().any(|it| it.finding.next_step == action.description);
+    let adds_detail = action.is_open() && detail != action.title && !is_stock;
     let title = join_filled(&[&action.title, &finding], " · ");
     let with_first = |[now, first]: [Option<String>; 2]| {
         let was = first.map(|it| tr!("board-was", value = it)).unwrap_or_default();
@@ -85,11 +90,7 @@ pub(crate) fn describe_action_origin(action: &PlanAction) -> String {
 
 pub(crate) fn describe_action_status(action: &PlanAction) -> String {
     let label = labels::capitalize(labels::status(action.status));
-    match action.status.closed_on() {
-        Some(day) => tr!("labels-status-on", status = label, day = labels::format_day(day)),
-        None if action.is_overdue() => tr!("reports-action-overdue", status = label),
-        None => label,
-    }
+    if action.is_overdue() { tr!("reports-action-overdue", status = label) } else { label }
 }
 
 fn text_or_dash(text: &str) -> String {

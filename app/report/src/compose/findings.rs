@@ -1,75 +1,87 @@
 //! The sections with the findings and the checks. Actions are in the plan's section.
 
+use std::cmp::Reverse;
+
 use muster_core::{
+    plan::{PlanAction, PlanFinding},
     result::{
-        brief::{Brief, BriefCheck, BriefFinding},
+        brief::BriefCheck,
         page::{DECISION_ROOM, SUMMARY_ROOM},
     },
-    text::{i18n::tr, labels},
+    text::{
+        i18n::tr,
+        labels::{self, join_filled},
+    },
 };
-use muster_model::snapshot::findings::FindingState;
+use muster_model::content::finding::FindingState;
 
 use super::{ReportFacts, cells, columns, pair};
 use crate::document::{Block, CellAlign, DocumentCell, FindingSheet, Table};
 
-/// Composes each unresolved finding in full, in the order of the numbers that other sections cite, and lists
-/// the resolved ones.
+/// Composes each finding that isn't fixed in full, by severity, and lists the fixed ones.
 pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
     let Some((brief, page)) = facts.brief.as_ref().zip(facts.page.as_ref()) else {
         return Vec::new();
     };
     let mut out = Vec::new();
     for (heading, text, is_on_page) in [
-        (
-            tr!("report-section-summary"),
-            &brief.summary,
-            page.summary == brief.summary && SUMMARY_ROOM.holds(&page.summary),
-        ),
+        (tr!("report-section-summary"), &brief.summary, SUMMARY_ROOM.holds(&page.summary)),
         (tr!("brief-request"), &page.decision, DECISION_ROOM.holds(&page.decision)),
     ] {
         if !is_on_page {
             out.extend([Block::Heading(heading.to_owned()), Block::Text(text.clone())]);
         }
     }
-    let mut by_number: Vec<_> = unresolved(facts).collect();
-    by_number.sort_by_key(|it| it.number);
-    out.extend(by_number.into_iter().map(|it| Block::Finding(finding_sheet(it, brief, facts))));
-    if !facts.plan.fixed.is_empty() {
-        let fixed = facts.plan.fixed.iter().map(|it| {
-            tr!("board-finding-titled", n = it.finding.number, title = &it.finding.title)
-        });
-        out.extend([
-            Block::Heading(tr!("results-findings-resolved").to_owned()),
-            Block::List(fixed.collect()),
-        ]);
+    let mut by_severity: Vec<_> = unfixed(facts).collect();
+    by_severity.sort_by_key(|it| Reverse(it.finding.severity));
+    out.extend(by_severity.into_iter().map(|it| Block::Finding(finding_sheet(it, facts))));
+    let describe = |PlanFinding { finding, .. }: &PlanFinding| {
+        join_filled(
+            &[
+                &tr!("board-finding-titled", n = finding.number, title = &finding.title),
+                &finding.note,
+            ],
+            " → ",
+        )
+    };
+    let fixed: Vec<_> = facts.plan.findings_in(FindingState::Fixed).map(describe).collect();
+    if !fixed.is_empty() {
+        out.extend([Block::Heading(page.fixed.heading.clone()), Block::List(fixed)]);
     }
-    out.extend(brief.conflicts.iter().cloned().map(Block::Note));
     out
 }
 
-fn unresolved(facts: &ReportFacts) -> impl Iterator<Item = &BriefFinding> {
-    facts.plan.findings.iter().map(|it| &it.finding).filter(|it| it.state != FindingState::Resolved)
+fn unfixed(facts: &ReportFacts) -> impl Iterator<Item = &PlanFinding> {
+    facts.plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed)
 }
 
-fn finding_sheet(it: &BriefFinding, brief: &Brief, facts: &ReportFacts) -> FindingSheet {
-    let checks = brief.checks.iter().filter(|check| it.questions.contains(&check.question));
+fn finding_sheet(row: &PlanFinding, facts: &ReportFacts) -> FindingSheet {
+    let it = &row.finding;
+    // The words of a check are printed once.
+    let describe = |check: &BriefCheck| {
+        if it.observation.contains(&check.seen) { check.byline() } else { check.describe() }
+    };
     let seen: Vec<String> =
-        checks.flat_map(|it| [vec![it.describe()], it.evidence.clone()].concat()).collect();
-    // Without the facilitator's own words, the observation is the check, which has a field of its own here.
-    let observation =
-        if seen.contains(&it.observation) { it.rating.clone() } else { it.statement() };
-    let needs_step = it.state.is_open() && it.planned.is_empty();
+        it.check.iter().flat_map(|it| [vec![describe(it)], it.evidence.clone()].concat()).collect();
+    let needs_advice = !row.listed.advice.is_empty()
+        || row.work().any(|action| action.is_open() && action.title == it.fix);
+    let actions: Vec<String> =
+        row.actions.iter().filter(|it| !it.is_dropped()).map(PlanAction::describe_fix).collect();
     let value = facts.values.iter().find(|value| it.questions.first() == Some(&value.id));
     let mut fields = vec![
-        pair(tr!("brief-observation"), &observation),
+        pair(tr!("brief-observation"), &it.statement()),
         pair(tr!("reports-note"), value.map_or("", |it| it.remark)),
         pair(tr!("brief-seen"), &seen.join("\n")),
         pair(tr!("brief-consequence"), &it.consequence),
-        pair(tr!("brief-next-step"), if needs_step { &it.next_step } else { "" }),
-        pair(tr!("brief-response"), &it.response),
+        pair(tr!("plan-advice"), if needs_advice { &it.next_step } else { "" }),
+        pair(tr!("reports-action"), &actions.join("\n")),
+        pair(
+            tr!("brief-response"),
+            &join_filled(&[&it.describe_acceptance(facts.plan.day), &it.response], "\n"),
+        ),
         pair(tr!("brief-field-based-on"), &it.subjects.join("; ")),
     ];
-    fields.retain(|it| !it.1.is_empty());
+    fields.retain(|(_, text)| !text.is_empty());
     FindingSheet { severity: it.severity, title: it.heading(), fields }
 }
 
@@ -78,8 +90,9 @@ pub(super) fn compose_checks(facts: &ReportFacts) -> Vec<Block> {
     let Some((mut table, brief)) = check_table(facts).zip(facts.brief.as_ref()) else {
         return Vec::new();
     };
-    for (row, check) in table.rows.iter_mut().zip(&brief.checks) {
-        let finding = unresolved(facts).find(|it| it.questions.contains(&check.question));
+    for (row, check) in table.rows.iter_mut().zip(brief.checks.iter().chain(&facts.later_checks)) {
+        let finding =
+            unfixed(facts).map(|it| &it.finding).find(|it| it.check.as_ref() == Some(check));
         if let (Some(finding), Some(seen)) = (finding, row.last_mut()) {
             *seen = DocumentCell::new(tr!("board-see-finding", n = finding.number));
         }
@@ -89,7 +102,8 @@ pub(super) fn compose_checks(facts: &ReportFacts) -> Vec<Block> {
 
 /// Returns the table of the checks; `None` if there are none.
 pub(crate) fn check_table(facts: &ReportFacts) -> Option<Table> {
-    let checks = facts.brief.as_ref().map(|it| &it.checks).filter(|it| !it.is_empty())?;
+    let checks = [facts.brief.as_ref()?.checks.as_slice(), &facts.later_checks].concat();
+    checks.first()?;
     let columns = columns(&[
         (tr!("brief-subject"), 26, CellAlign::Start),
         (tr!("reports-level-reached"), 18, CellAlign::Start),

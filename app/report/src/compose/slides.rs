@@ -5,7 +5,7 @@ mod plan;
 
 use muster_core::{
     result::{
-        brief::{Brief, Statement, to_lines},
+        brief::{Brief, to_lines},
         page::{BoardSummary, OpenItem},
     },
     text::{
@@ -13,6 +13,7 @@ use muster_core::{
         labels,
     },
 };
+use muster_model::content::finding::FindingState;
 
 use super::{
     ReportFacts, draft_notice, first_page_facts, join_filled,
@@ -21,7 +22,7 @@ use super::{
 };
 use crate::{
     options::ReportOptions,
-    page::{PrintedList, count_rows, print_essentials, starred_title},
+    page::{PrintedList, count_rows, has_asterisk, print_essentials, starred_title},
     slides::deck::{DecisionSlide, FindingCard, ScoreSlide, Slide, SlideContent, SlideDeck},
 };
 
@@ -48,8 +49,11 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
     if let Some((brief, page)) = facts.brief.as_ref().zip(facts.page.as_ref()) {
         slides.push(score_slide(facts, brief, page));
         slides.extend(change_slide(brief, page));
-        slides.extend(finding_slide(brief, page));
-        slides.extend(plan::plan_slide(&facts.plan));
+        let plan = plan::plan_slide(&facts.plan);
+        // Without a plan, its slide goes to further findings.
+        let room = if plan.is_some() { MAX_FINDINGS } else { 2 * MAX_FINDINGS };
+        slides.extend(finding_slides(brief, page, room));
+        slides.extend(plan);
         slides.extend(decision_slide(facts, brief, page));
     } else {
         slides.push(slide_without_result(facts));
@@ -104,7 +108,7 @@ fn slide_without_result(facts: &ReportFacts) -> Slide {
 
 /// Explains the asterisk, if one of `texts` has it.
 fn explain_asterisk<'a>(mut texts: impl Iterator<Item = &'a String>) -> String {
-    if texts.any(|it| it.ends_with('*')) {
+    if texts.any(|it| has_asterisk(it)) {
         format!("* {}", tr!("board-not-checked"))
     } else {
         String::new()
@@ -115,8 +119,12 @@ fn explain_asterisk<'a>(mut texts: impl Iterator<Item = &'a String>) -> String {
 fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide {
     let sealed = facts.results_page.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
     let mut chart = page.chart();
-    let mut notes =
-        [vec![brief.lead()], to_lines(&brief.strengths), to_lines(&brief.firmness)].concat();
+    let mut notes = [
+        vec![brief.lead(), page.footnote.clone()],
+        to_lines(&brief.strengths),
+        to_lines(&brief.firmness),
+    ]
+    .concat();
     notes.extend(brief.reasons.iter().chain(chart.rows.iter().map(|it| &it.description)).cloned());
     let figures = brief.featured.iter().filter(|it| !it.figure.is_empty());
     notes.extend(figures.map(|it| format!("{}: {}.", it.title, it.figure)));
@@ -128,7 +136,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
     let asterisk = explain_asterisk(essentials.lines.iter().map(|it| &it.1));
     Slide {
         topic: tr!("slides-scores"),
-        title: page.headline.clone(),
+        title: page.dated_headline(),
         content: SlideContent::Scores(Box::new(ScoreSlide {
             summary: page.date_summary(&page.summary),
             chart,
@@ -137,7 +145,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
             essentials,
         })),
         footnote: join_filled(
-            &[&sealed.unwrap_or_default(), &asterisk, &page.footnote, &cut.unwrap_or_default()],
+            &[&sealed.unwrap_or_default(), &asterisk, &cut.unwrap_or_default()],
             " ",
         ),
         notes,
@@ -150,14 +158,7 @@ fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
         [&page.fixed, &page.worse, &page.measured].into_iter().filter(|it| !it.entries.is_empty());
     let mut lists: Vec<_> = lists.map(|it| PrintedList::new(it, MAX_LINES, MAX_LINE)).collect();
     let first = lists.first_mut()?;
-    // Only the subjects that fell are listed, so the title counts those that rose too.
-    let balance = brief.since.iter().find_map(|it| {
-        let Statement::QuestionsMoved { higher: higher @ 1.., lower, .. } = it else { return None };
-        Some(tr!("slides-moved", higher = *higher, lower = *lower))
-    });
-    let title = if let Some(balance) = balance.filter(|_| !page.worse.entries.is_empty()) {
-        balance
-    } else if page.fixed.entries.is_empty() {
+    let title = if page.fixed.entries.is_empty() {
         tr!("brief-since").to_owned()
     } else {
         std::mem::replace(&mut first.heading, tr!("board-fixed").to_owned())
@@ -171,56 +172,66 @@ fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     })
 }
 
-/// Shows the first open findings, or else the steps towards the next tier.
-fn finding_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
-    let open: Vec<OpenItem> = page.open_findings().cloned().collect();
-    let (listed, rest) = open.split_at(open.len().min(MAX_FINDINGS));
-    let cards: Vec<_> = listed.iter().filter_map(|it| finding_card(brief, it)).collect();
-    let accepted =
-        page.accepted.entries.iter().map(|it| format!("{}: {}", page.accepted.heading, it.text));
-    let accepted = accepted.collect::<Vec<_>>().join(" · ");
-    let asterisk = explain_asterisk(cards.iter().map(|it| &it.title));
-    let content = if cards.is_empty() {
-        page.steps.entries.first().filter(|_| !page.status.is_empty())?;
-        SlideContent::Lists(vec![PrintedList::new(&page.steps, MAX_LINES, MAX_LINE)])
-    } else {
-        SlideContent::Findings(cards)
-    };
-    let findings = brief
-        .findings
-        .iter()
-        .filter(|it| open.iter().any(|item| item.finding.as_ref() == Some(&it.id)));
-    Some(Slide {
+/// Shows up to `room` findings that aren't fixed, or else the steps towards the next tier.
+fn finding_slides(brief: &Brief, page: &BoardSummary, room: usize) -> Vec<Slide> {
+    let new_slide = |content| Slide {
         topic: tr!("brief-findings"),
         title: page.status.clone(),
         content,
-        footnote: join_filled(
-            &[&labels::capitalize(&count_rows(rest)), &accepted, &asterisk],
-            " · ",
-        ),
-        notes: findings
+        footnote: String::new(),
+        notes: Vec::new(),
+    };
+    let open: Vec<OpenItem> = page.open.iter().filter(|it| it.finding.is_some()).cloned().collect();
+    if open.is_empty() && !page.steps.entries.is_empty() && !page.status.is_empty() {
+        return vec![new_slide(SlideContent::Lists(vec![PrintedList::new(
+            &page.steps,
+            MAX_LINES,
+            MAX_LINE,
+        )]))];
+    }
+    let notes = |items: &[OpenItem]| -> Vec<String> {
+        let findings = brief
+            .findings
+            .iter()
+            .filter(|it| items.iter().any(|item| item.finding.as_ref() == Some(&it.id)));
+        findings
             .flat_map(|it| [vec![it.heading(), it.statement()], it.details()].concat())
-            .collect(),
-    })
+            .collect()
+    };
+    let (listed, rest) = open.split_at(open.len().min(room));
+    let mut slides = Vec::new();
+    for items in listed.chunks(MAX_FINDINGS) {
+        let cards: Vec<_> = items.iter().filter_map(finding_card).collect();
+        let footnote = explain_asterisk(cards.iter().map(|it| &it.title));
+        let mut slide =
+            Slide { footnote, notes: notes(items), ..new_slide(SlideContent::Findings(cards)) };
+        if !slides.is_empty() {
+            tr!("slides-further-findings").clone_into(&mut slide.title);
+        }
+        slides.push(slide);
+    }
+    if let Some(last) = slides.last_mut() {
+        let no_fixes = if page.fixed.entries.is_empty() { page.fixed.heading.as_str() } else { "" };
+        last.footnote =
+            join_filled(&[&labels::capitalize(&count_rows(rest)), no_fixes, &last.footnote], " · ");
+        last.notes.extend(notes(rest));
+    }
+    slides
 }
 
-fn finding_card(brief: &Brief, item: &OpenItem) -> Option<FindingCard> {
-    let finding = brief.findings.iter().find(|it| item.finding.as_ref() == Some(&it.id))?;
+fn finding_card(item: &OpenItem) -> Option<FindingCard> {
+    let sequel = if item.state == Some(FindingState::Accepted) {
+        (tr!("board-accepted"), item.action.clone())
+    } else {
+        let promise =
+            join_filled(&[&item.owner, &join_filled(&[&item.due, &item.delay], ", ")], " · ");
+        (tr!("reports-action"), join_filled(&[&item.action_with_count(), &promise], "\n"))
+    };
     Some(FindingCard {
-        severity: finding.severity,
+        severity: item.severity?,
         title: starred_title(item, MAX_LINE),
         text: item.detail.clone(),
-        sequel: if item.lacks_action() {
-            (tr!("brief-next-step"), finding.next_step.clone())
-        } else {
-            (
-                tr!("reports-action"),
-                join_filled(
-                    &[&item.action_with_count(), &join_filled(&[&item.owner, &item.due], " · ")],
-                    "\n",
-                ),
-            )
-        },
+        sequel,
     })
 }
 
@@ -228,6 +239,8 @@ fn decision_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Op
     if page.decision.is_empty() {
         return None;
     }
+    let total =
+        if page.total.is_empty() { String::new() } else { tr!("plan-total", sum = &page.total) };
     let (bands, share) = brief.overall.scale().unzip();
     Some(Slide {
         topic: tr!("slides-conclusion"),
@@ -236,11 +249,11 @@ fn decision_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Op
             request: page.decision.clone(),
             bands: bands.unwrap_or_default(),
             score: share.map(|it| (it, page.standing.score.clone())),
-            doubts: if brief.firmness.is_empty() {
-                vec![page.footnote.clone()]
-            } else {
-                to_lines(&brief.firmness)
-            },
+            facts: [&page.headline, &page.status, &total]
+                .into_iter()
+                .filter(|it| !it.is_empty())
+                .cloned()
+                .collect(),
         }),
         footnote: describe_signatures(facts),
         notes: Vec::new(),

@@ -5,6 +5,14 @@
 pub(super) struct Limits {
     /// Open findings and actions.
     pub rows: usize,
+    /// Rows up to which those are listed in which no person wrote anything.
+    pub stock_rows: usize,
+    /// Rows that have the framework's sentence on what is missing.
+    pub stock_details: usize,
+    /// Rows that have the framework's advice.
+    pub stock_advice: usize,
+    /// Essentials that are met.
+    pub passed: usize,
     /// Rows that have their second line, and more than one action.
     pub details: usize,
     /// Rows whose second line has the outcome of a check as well as the consequence.
@@ -24,6 +32,10 @@ pub(super) struct Limits {
 impl Limits {
     const WIDEST: Self = Self {
         rows: 8,
+        stock_rows: 8,
+        stock_details: 8,
+        stock_advice: 8,
+        passed: 12,
         details: 8,
         evidence: 8,
         lines: 6,
@@ -35,16 +47,18 @@ impl Limits {
     };
 
     /// Values of the [parts](Self::parts). Each stage is reached before the next begins, so that no part vanishes while
-    /// another is long.
-    const STAGES: [[usize; 9]; 7] = [
-        // evidence, strengths, names, lines, essentials, details, length, rows, dimensions
-        [2, 3, 3, 4, 8, 3, 10, 6, 14],
-        [1, 1, 3, 3, 8, 2, 10, 5, 14],
-        [0, 0, 2, 3, 5, 2, 8, 4, 14],
-        [0, 0, 1, 2, 5, 1, 6, 3, 10],
-        [0, 0, 1, 1, 3, 0, 3, 3, 6],
-        [0, 0, 0, 1, 2, 0, 3, 2, 5],
-        [0, 0, 0, 0, 0, 0, 2, 1, 1],
+    /// another is long. The first three cut nothing that a person wrote.
+    const STAGES: [[usize; 13]; 10] = [
+        [0, 0, 5, 5, 8, 8, 8, 3, 6, 8, 12, 8, 14],
+        [0, 0, 3, 3, 8, 8, 8, 2, 6, 8, 12, 8, 14],
+        [0, 0, 3, 3, 0, 0, 8, 2, 6, 8, 12, 8, 14],
+        [0, 0, 3, 3, 0, 0, 2, 2, 4, 5, 10, 6, 14],
+        [0, 0, 3, 3, 0, 0, 0, 2, 3, 3, 10, 5, 10],
+        [0, 0, 3, 3, 0, 0, 0, 2, 3, 2, 8, 4, 10],
+        [0, 0, 3, 3, 0, 0, 0, 1, 2, 1, 6, 3, 10],
+        [0, 0, 3, 3, 0, 0, 0, 1, 1, 0, 3, 3, 6],
+        [0, 0, 2, 2, 0, 0, 0, 0, 1, 0, 3, 2, 5],
+        [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 2, 1, 1],
     ];
 
     /// Tightens the limits until the page `fits`, and then takes back the cuts that gained nothing.
@@ -91,18 +105,21 @@ impl Limits {
     }
 
     /// Returns the limits in the order in which they are lowered within a stage.
-    fn parts(&mut self) -> [&mut usize; 9] {
-        let Self {
-            rows,
-            details,
-            evidence,
-            lines,
-            strengths,
-            names,
-            essentials,
-            dimensions,
-            length,
-        } = self;
-        [evidence, strengths, names, lines, essentials, details, length, rows, dimensions]
+    fn parts(&mut self) -> [&mut usize; 13] {
+        [
+            &mut self.strengths,
+            &mut self.passed,
+            &mut self.essentials,
+            &mut self.stock_rows,
+            &mut self.stock_details,
+            &mut self.stock_advice,
+            &mut self.evidence,
+            &mut self.names,
+            &mut self.lines,
+            &mut self.details,
+            &mut self.length,
+            &mut self.rows,
+            &mut self.dimensions,
+        ]
     }
 }

@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 use muster_base::time::{Date, Timestamp};
 use muster_core::{
     plan::{PlanAction, PlanView, RoutineRun},
-    text::{i18n::tr, labels},
+    text::{
+        i18n::tr,
+        labels::{self, join_filled},
+    },
 };
 use muster_model::content::action::{
     Action, ActionComment, ActionEntry, ActionField, ActionStep, AuthoredEntry,
@@ -13,7 +16,7 @@ use muster_model::content::action::{
 use serde::Serialize;
 
 use super::CommentFacts;
-use crate::ReportSource;
+use crate::{ReportSource, facts::later_checks};
 
 /// An action with its history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -89,7 +92,22 @@ pub(super) fn describe_follow_ups(source: ReportSource<'_>, day: Date) -> Vec<St
         return Vec::new();
     };
     let view = PlanView::new(source.workspace, source.review, day);
-    let mut lines = view.describe_verdicts();
+    let mut lines = Vec::new();
+    for row in view.all_findings() {
+        if let Some(change) = &row.listed.change
+            && !change.state.is_open()
+        {
+            lines.push(join_filled(
+                &[&labels::format_day(change.occasion.day), &row.finding.heading(), &change.note],
+                ": ",
+            ));
+        }
+    }
+    lines.extend(
+        later_checks(source)
+            .iter()
+            .map(|it| format!("{}: {}. {}", it.subject, it.level, it.describe())),
+    );
     lines.extend(
         view.request
             .map(|it| tr!("plan-requested-on", day = labels::format_day(it.day), text = it.text)),

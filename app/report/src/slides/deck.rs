@@ -76,7 +76,7 @@ pub(crate) struct PlanSlide {
     pub periods: Vec<String>,
     pub rows: Vec<TimelineRow>,
     pub total: String,
-    /// Remark on actions that have no cost.
+    /// The part of the total that belongs to finished work.
     pub remark: String,
 }
 
@@ -92,12 +92,12 @@ pub(crate) struct TimelineRow {
     pub overrun: String,
 }
 
-/// The decision that is asked for, beside the doubts about the result.
+/// The decision that is asked for, beside the result and the total.
 pub(crate) struct DecisionSlide {
     pub request: String,
     /// Start and name of each tier.
     pub bands: Vec<(f32, String)>,
     /// Position and label of the score; `None` if there is no scale to draw.
     pub score: Option<(f32, String)>,
-    pub doubts: Vec<String>,
+    pub facts: Vec<String>,
 }

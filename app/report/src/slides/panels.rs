@@ -110,8 +110,7 @@ pub(super) fn draw_decision(canvas: &mut Canvas<'_>, slide: &DecisionSlide) {
         &texts.map(|it| it.ink(Ink::WHITE)),
     );
     let (left, mut top) = (REQUEST_WIDTH + 40.0, 34.0);
-    canvas
-        .text(area(left, 0.0, WIDTH - left, 24.0), &[Lead.text(tr!("slides-about-result")).bold()]);
+    canvas.text(area(left, 0.0, WIDTH - left, 24.0), &[Lead.text(tr!("slides-scores")).bold()]);
     let axis = Axis { left, width: WIDTH - left };
     if let Some((share, label)) = &slide.score {
         axis.draw_bands(canvas, &slide.bands, top, 36.0);
@@ -120,12 +119,12 @@ pub(super) fn draw_decision(canvas: &mut Canvas<'_>, slide: &DecisionSlide) {
         canvas.text(place, &[Small.text(label).bold().ink(Ink::Accent)]);
         top += 78.0;
     }
-    let height = ((HEIGHT - top) / to_float(slide.doubts.len())).min(84.0);
+    let height = ((HEIGHT - top) / to_float(slide.facts.len())).min(84.0);
     let mut texts = Vec::new();
-    for (nth, doubt) in slide.doubts.iter().enumerate() {
+    for (nth, fact) in slide.facts.iter().enumerate() {
         let y = top + height * to_float(nth);
         canvas.rule(left, y, axis.width);
-        texts.push((area(left, y, axis.width, height).middle(), [Body.text(doubt)]));
+        texts.push((area(left, y, axis.width, height).middle(), [Body.text(fact)]));
     }
     canvas.matching_texts(&texts);
 }

@@ -75,8 +75,10 @@ fn summary_sheet(facts: &ReportFacts) -> WorkbookSheet {
 }
 
 fn finding_sheet(facts: &ReportFacts) -> WorkbookSheet {
-    let rows = facts.brief.iter().flat_map(|it| &it.findings).map(|it| {
-        let (subjects, planned) = (it.subjects.join("\n"), it.planned.join("\n"));
+    let rows = facts.plan.all_findings().map(|row| {
+        let it = &row.finding;
+        let subjects = it.subjects.join("\n");
+        let planned = row.work().map(PlanAction::describe_fix).collect::<Vec<_>>().join("\n");
         [
             labels::severity(it.severity),
             &it.heading(),

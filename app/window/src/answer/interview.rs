@@ -291,8 +291,7 @@ fn draw_check_button(
 ) {
     let why_not = cx.why_not(Permission::WriteFindings(question.place.review));
     let id = &question.card.id;
-    let is_checked =
-        cx.review().is_some_and(|it| it.check_of(id).is_some() && it.carried_check(id).is_none());
+    let is_checked = cx.review().is_some_and(|it| it.has_new_check(id));
     ui.horizontal(|ui| {
         if Button::secondary(tr!("notes-check")).why_not(why_not.as_deref()).ui(ui).clicked() {
             cx.route(Route::RecordCheck(id.clone()));

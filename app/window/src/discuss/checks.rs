@@ -6,7 +6,7 @@ use egui::Ui;
 use muster_base::ids::{NodeId, OptionId, ReviewId};
 use muster_core::{
     plan::RoutineTest,
-    result::brief::{BriefCheck, describe_check_reason, method_label},
+    result::brief::{BriefCheck, describe_check_reason, listed_checks, method_label},
     text::{advice::Advice, day::parse_relative_day, i18n::tr, labels, refusal},
 };
 use muster_model::{
@@ -114,7 +114,11 @@ impl CheckForm {
     }
 }
 
-/// Returns whether the user may change checks and quotations.
+fn may_check(cx: &PageContext<'_, Drafts>) -> bool {
+    cx.why_not(Permission::Judge).is_none()
+}
+
+/// Returns whether the user may change the judgement of the answers in `review`.
 pub(super) fn may_judge(cx: &PageContext<'_, Drafts>, review: &Review) -> bool {
     review.state != ReviewState::Closed
         && cx.why_not(Permission::WriteFindings(review.id)).is_none()
@@ -192,7 +196,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
     layout::column(ui, theme::PAGE, |ui| {
         text::muted(ui, tr!("agree-checks-about"));
         let questions = review.questions(framework);
-        if may_judge(cx, review) {
+        if may_check(cx) {
             let (mut chosen, name) = (None, tr!("agree-checks-choose"));
             let scored = questions.iter().filter(|it| it.scale.is_some());
             let entries =
@@ -207,15 +211,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
             if let Some(question) = chosen {
                 begin(cx, review, question);
             }
-        } else if review.state != ReviewState::Closed {
-            text::optional(
-                ui,
-                text::small,
-                &cx.why_not(Permission::WriteFindings(review.id)).unwrap_or_default(),
-            );
         }
+        let listed = listed_checks(shown.workspace, review);
         let checks: Vec<_> =
-            questions.iter().filter_map(|it| Some((*it, review.check_of(&it.id)?))).collect();
+            questions.iter().filter_map(|it| Some((*it, listed.get(&it.id)?))).collect();
         if checks.is_empty() {
             text::body(ui, tr!("agree-checks-none"));
         }
@@ -266,8 +265,7 @@ fn draw_check(
     let described = BriefCheck::new(workspace, framework, question, check);
     text::strong(ui, &format!("{}: {}", framework.short_title(question), described.level));
     text::body(ui, &described.describe());
-    let own =
-        RecordCheck::own(workspace, review.id, &question.id).ok().filter(|_| may_judge(cx, review));
+    let own = RecordCheck::own(workspace, review.id, &question.id).ok().filter(|_| may_check(cx));
     for (piece, name) in check.evidence.iter().zip(&described.evidence) {
         ui.horizontal_wrapped(|ui| {
             evidence::ui(ui, cx, check.by, piece);
@@ -281,7 +279,7 @@ fn draw_check(
             }
         });
     }
-    if !may_judge(cx, review) {
+    if !may_check(cx) {
         return;
     }
     ui.horizontal_wrapped(|ui| {
@@ -383,7 +381,12 @@ pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     if let Some((review, mut task)) = cx.drafts.page.checks.saving.take() {
         match task.take() {
             None => cx.drafts.page.checks.saving = Some((review, task)),
-            Some(Ok(_)) => drop(cx.drafts.page.checks.forms.remove(&review)),
+            Some(Ok(_)) => {
+                cx.drafts.page.checks.forms.remove(&review);
+                if cx.review().is_some_and(|it| !it.can_be_amended()) {
+                    cx.show_done(tr!("agree-check-next-review"));
+                }
+            }
             Some(Err(failure)) => cx.show_failure(failure),
         }
     }

@@ -1,6 +1,6 @@
 //! Conflicts: items that were edited concurrently on two devices. All values are kept until the user chooses one.
 //!
-//! An *item* here is one person's answer, an agreed answer, or a field of an action in the plan.
+//! An *item* here is one person's answer, an agreed answer, or any other value that facilitators share.
 
 pub mod data;
 
@@ -128,6 +128,7 @@ fn rewrite_value(cx: &mut PageContext<'_, Drafts>, case: &ConflictCase) {
             cx.push_effect(Effect::ShowQuestion(Some(question)));
         }
         ConflictPlace::Action(action, _) => cx.route(Route::EditAction(action)),
+        ConflictPlace::FollowUp(_) | ConflictPlace::Setting(..) => {}
     }
     cx.push_effect(Effect::Run(WindowCommand::Go(case.page)));
 }

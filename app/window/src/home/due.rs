@@ -8,10 +8,7 @@ use muster_core::{
     plan::dates::{DatedItem, DueStep, awaits_next_review},
     text::{advice::Advice, i18n::tr},
 };
-use muster_model::{
-    content::action::{ActionEntry, ActionState},
-    plan::ChangeActions,
-};
+use muster_model::{content::action::ActionState, plan::SetActionState};
 use muster_system::local_time;
 
 use super::{HomeDraft, data::Agenda};
@@ -169,12 +166,8 @@ fn mark_done(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem, action: Acti
     if let Some(reason) = cx.state.read_only.as_ref().or(synced.sync.read_only.as_ref()) {
         return cx.show_warning(tr!("shell-no-change"), reason);
     }
-    let done = ActionEntry::Status(ActionState::Done(local_time::local_day(cx.now)));
-    let change = ChangeActions {
-        assessment: item.assessment,
-        review: Some(item.review),
-        entries: vec![(action, done)],
-    };
+    let state = ActionState::Done(local_time::local_day(cx.now));
+    let change = SetActionState { review: item.review, action, state };
     match cx.prepare_in(&synced.workspace, &change) {
         Ok(changeset) => {
             cx.commit_confirmed(changeset);

@@ -4,9 +4,12 @@
 use std::collections::BTreeMap;
 
 use egui::{Color32, Key, Response, RichText, Ui};
-use muster_base::ids::{ActionId, Name, ReviewId};
+use muster_base::ids::{ActionId, Name};
 use muster_core::{
-    plan::owners::{find_owner, list_owners},
+    plan::{
+        PlanAction, PlanTotal, PlanView,
+        owners::{find_owner, list_owners},
+    },
     text::{
         day::{format_near_day, parse_due_day},
         i18n::tr,
@@ -15,40 +18,61 @@ use muster_core::{
     },
 };
 use muster_model::{
-    content::action::{Action, ActionAssignee, ActionEntry, ActionPlan},
+    content::{
+        action::{Action, ActionAssignee, ActionEntry, ActionPlan},
+        finding::FindingEntry,
+    },
+    findings::ChangeFinding,
     intent::{Changeset, Intent},
-    plan::ChangeActions,
-    rights::Permission,
+    plan::CommentOnAction,
 };
 use muster_sync::format::randomness::new_action_id;
 
-use super::{Drafts, data::PlanContext, grid};
+use super::{Drafts, RowId, grid};
 use crate::{
     command::Effect,
-    page::PageContext,
+    page::{PageContext, ShownReview},
     theme,
     widgets::{
-        Button, cell, dialog,
+        cell, dialog, layout,
         people::{self, PersonBadge},
         picker, popup, text,
     },
 };
 
 /// The cells that are being edited.
-#[derive(Debug, Default)]
-pub(super) struct CellEdits(BTreeMap<(ActionId, TypedField), CellEdit>);
+pub(super) type CellEdits = BTreeMap<Cell, CellEdit>;
 
-/// A field that is typed in its cell.
+/// A cell in which text is typed.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Cell {
+    Action(ActionId, TypedField),
+    Finding(Name, FindingText),
+}
+
+/// A field of an action that is typed in its cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum TypedField {
     Title,
     Owner,
     Due,
     Cost,
+    Description,
+    Comment,
+}
+
+/// A field of a finding that is typed in its cell.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum FindingText {
+    Title,
+    Observation,
+    Consequence,
+    Advice,
+    Response,
 }
 
 #[derive(Debug, Default)]
-struct CellEdit {
+pub(super) struct CellEdit {
     typed: String,
     /// The text that means no change. It is never saved, so that it can't take back another member's change.
     original: String,
@@ -58,80 +82,107 @@ struct CellEdit {
     new_row: Option<NewRow>,
 }
 
-/// An action that is added once it has a title.
+/// A finding or an action that is added once it has a title.
 #[derive(Debug)]
 pub(super) struct NewRow {
-    /// The finding below which it stands; `None` for a routine.
-    pub finding: Option<Name>,
-    pub review: Option<ReviewId>,
-    /// Its fields. A title among them is the suggestion.
+    pub place: RowPlace,
+    /// The other fields of an action.
     pub entries: Vec<ActionEntry>,
 }
 
-impl TypedField {
-    fn label(self) -> &'static str {
+/// The list that gets a new row.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum RowPlace {
+    Findings,
+    ActionsOf(Name),
+    OtherActions,
+    Routines,
+}
+
+/// A cell while it isn't edited.
+pub(super) struct CellText<'a> {
+    /// Title of its row.
+    pub subject: &'a str,
+    /// The value as it is typed.
+    pub value: &'a str,
+    pub shown: &'a str,
+    pub ink: Color32,
+}
+
+impl FindingText {
+    fn entry(self, text: String) -> FindingEntry {
         match self {
-            Self::Title => tr!("plan-field-title"),
-            Self::Owner => tr!("plan-owner"),
-            Self::Due => tr!("plan-due"),
-            Self::Cost => tr!("plan-field-cost"),
+            Self::Title => FindingEntry::Title(text),
+            Self::Observation => FindingEntry::Observation(text),
+            Self::Consequence => FindingEntry::Consequence(text),
+            Self::Advice => FindingEntry::Advice(text),
+            Self::Response => FindingEntry::Response(text),
         }
     }
+}
 
-    fn hint(self) -> &'static str {
+impl Cell {
+    fn row(&self) -> RowId {
         match self {
-            Self::Title => tr!("plan-what-hint"),
-            Self::Owner => tr!("plan-name-hint"),
-            Self::Due => tr!("plan-due-hint"),
-            Self::Cost => tr!("plan-cost-hint"),
+            Self::Action(id, _) => RowId::Action(*id),
+            Self::Finding(id, _) => RowId::Finding(id.clone()),
         }
     }
 
-    /// Returns the value as it is typed.
-    fn text(self, action: &Action) -> String {
-        match (self, &action.owner) {
-            (Self::Title, _) => action.title.clone(),
-            (Self::Owner, Some(ActionAssignee::Named(name))) => name.clone(),
-            (Self::Owner, _) => String::new(),
-            (Self::Due, _) => action.due.map(labels::format_day).unwrap_or_default(),
-            (Self::Cost, _) => action.cost.as_ref().map(format_money).unwrap_or_default(),
+    pub(super) fn label(&self) -> &'static str {
+        match self {
+            Self::Action(_, TypedField::Title) => tr!("plan-what"),
+            Self::Action(_, TypedField::Owner) => tr!("plan-owner"),
+            Self::Action(_, TypedField::Due) => tr!("plan-due"),
+            Self::Action(_, TypedField::Cost) => tr!("plan-field-cost"),
+            Self::Action(_, TypedField::Description) => tr!("plan-field-description"),
+            Self::Action(_, TypedField::Comment) => tr!("plan-comment"),
+            Self::Finding(_, text) => labels::finding_field(text.entry(String::new()).field()),
         }
     }
 
-    fn parse(self, context: &PlanContext<'_>, typed: &str) -> Result<ActionEntry, String> {
-        Ok(match (self, typed.trim()) {
-            (Self::Title, text) => ActionEntry::Title(text.to_owned()),
-            (Self::Owner, "") => ActionEntry::Owner(None),
-            (Self::Owner, name) => {
-                ActionEntry::Owner(Some(find_owner(context.workspace, context.plan(), name)))
+    fn hint(&self) -> &'static str {
+        match self {
+            Self::Action(_, TypedField::Title) => tr!("plan-what-hint"),
+            Self::Action(_, TypedField::Owner) => tr!("plan-name-hint"),
+            Self::Action(_, TypedField::Due) => tr!("plan-due-hint"),
+            Self::Action(_, TypedField::Cost) => tr!("plan-cost-hint"),
+            Self::Finding(_, FindingText::Title) => tr!("results-findings-title-hint"),
+            Self::Action(..) | Self::Finding(..) => "",
+        }
+    }
+
+    fn is_paragraph(&self) -> bool {
+        match self {
+            Self::Action(_, field) => {
+                matches!(field, TypedField::Description | TypedField::Comment)
             }
-            (Self::Due, "") => ActionEntry::Due(None),
-            (Self::Due, text) => ActionEntry::Due(Some(
-                parse_due_day(text, context.today).ok_or(tr!("labels-day-wrong"))?,
-            )),
-            (Self::Cost, text) => ActionEntry::Cost(parse_typed_money(
-                text,
-                context.plan().and_then(ActionPlan::currency),
-            )?),
-        })
+            Self::Finding(_, text) => *text != FindingText::Title,
+        }
     }
 }
 
 /// Draws and changes the rows of the plan in one frame.
 pub(super) struct Rows<'a, 'b> {
     pub cx: &'a mut PageContext<'b, Drafts>,
-    pub context: &'a PlanContext<'a>,
+    pub shown: ShownReview<'a>,
+    pub view: &'a PlanView,
     /// Whether the user may change the whole plan.
     pub may_plan: bool,
 }
 
-impl<'a, 'b> Rows<'a, 'b> {
-    pub(super) fn new(cx: &'a mut PageContext<'b, Drafts>, context: &'a PlanContext<'a>) -> Self {
-        Self { may_plan: cx.why_not(Permission::ChangePlan).is_none(), cx, context }
+impl<'a> Rows<'a, '_> {
+    pub(super) fn plan(&self) -> Option<&'a ActionPlan> {
+        self.shown.workspace.plans.get(&self.view.assessment).map(AsRef::as_ref)
     }
 
-    fn edits(&mut self) -> &mut BTreeMap<(ActionId, TypedField), CellEdit> {
-        &mut self.cx.drafts.page.cells.entry(self.context.review.assessment).or_default().0
+    /// Returns a stored action; `None` for a suggestion.
+    pub(super) fn action(&self, id: ActionId) -> Option<&'a Action> {
+        self.plan()?.actions.get(&id)
+    }
+
+    fn edits(&mut self) -> &mut CellEdits {
+        self.cx.drafts.page.cells.entry(self.view.assessment).or_default()
     }
 
     /// Carries out `intent`, and offers to undo it in a message.
@@ -144,44 +195,63 @@ impl<'a, 'b> Rows<'a, 'b> {
     }
 
     /// Sets a field of `action`, and offers to undo that.
-    pub(super) fn set(&mut self, action: &Action, entry: ActionEntry, headline: &str) {
-        self.commit(
-            &self.context.change_actions(vec![(action.id, entry)]),
-            headline,
-            &action.title,
-        );
+    pub(super) fn set(&mut self, action: &PlanAction, entry: ActionEntry, headline: &str) {
+        self.commit(&self.view.change_action(action.id, vec![entry]), headline, &action.title);
     }
 
-    /// Draws a title, a due date or a cost, or its editor.
-    pub(super) fn draw_value(&mut self, ui: &mut Ui, action: &Action, field: TypedField) {
-        let name = format!("{}: {}", field.label(), action.title);
-        self.edit_on_typing(ui, action, field);
-        if self.draw_editor(ui, (action.id, field), &name) {
-            return;
-        }
-        let (colors, today) = (theme::colors(ui), self.context.today);
-        let ink = if action.is_closed() { colors.muted } else { colors.ink };
-        let (shown, ink) = match (field, action.due) {
-            (TypedField::Due, Some(day)) => (
-                format_near_day(day, today),
-                if action.is_overdue(today) { colors.bad.ink } else { ink },
-            ),
-            (TypedField::Due, None) => self.placeholder(ui, action, tr!("plan-set-due")),
-            (TypedField::Cost, _) if action.cost.is_none() => ("–".to_owned(), colors.muted),
-            _ => (field.text(action), ink),
+    /// Draws the text of `cell`, or its editor.
+    pub(super) fn draw_cell(&mut self, ui: &mut Ui, cell: &Cell, text: &CellText<'_>) {
+        let name = format!("{}: {}", cell.label(), text.subject);
+        layout::keyed(ui, cell.label(), |ui| {
+            self.edit_on_typing(ui, cell, text.value);
+            if self.draw_editor(ui, cell, &name) {
+                return;
+            }
+            let button = if matches!(cell, Cell::Action(_, TypedField::Comment)) {
+                Some(cell::value(ui, &name, text.shown, text.ink))
+            } else {
+                self.draw_button(ui, &name, text.shown, text.ink)
+            };
+            if button.is_some_and(|it| it.clicked()) {
+                self.begin_edit(cell, text.value);
+            }
+        });
+    }
+
+    /// Draws the title of `action` as `shown`.
+    pub(super) fn draw_title(
+        &mut self,
+        ui: &mut Ui,
+        action: &PlanAction,
+        shown: &str,
+        ink: Color32,
+    ) {
+        let text = CellText { subject: &action.title, value: &action.title, shown, ink };
+        self.draw_cell(ui, &Cell::Action(action.id, TypedField::Title), &text);
+    }
+
+    /// Draws the date of an open action, with its delay below.
+    pub(super) fn draw_due(&mut self, ui: &mut Ui, action: &PlanAction) {
+        let colors = theme::colors(ui);
+        let text = CellText {
+            subject: &action.title,
+            value: &action.due.map(labels::format_day).unwrap_or_default(),
+            shown: &action
+                .due
+                .map_or_else(|| "–".to_owned(), |it| format_near_day(it, self.view.day)),
+            ink: if action.is_overdue() { colors.bad.ink } else { colors.ink },
         };
-        if self.draw_button(ui, &name, &shown, ink).is_some_and(|it| it.clicked()) {
-            self.begin_edit(action, field);
-        }
+        self.draw_cell(ui, &Cell::Action(action.id, TypedField::Due), &text);
+        grid::warning(ui, &action.describe_delay(self.view.day));
     }
 
-    /// Returns the text and colour of a missing value that an open action needs.
-    fn placeholder(&self, ui: &Ui, action: &Action, request: &str) -> (String, Color32) {
-        if self.may_plan && !action.is_closed() {
-            (request.to_owned(), theme::colors(ui).accent)
-        } else {
-            ("–".to_owned(), theme::colors(ui).muted)
-        }
+    /// Draws the cost, with the first one below.
+    pub(super) fn draw_cost(&mut self, ui: &mut Ui, action: &PlanAction) {
+        let value = &action.cost.as_ref().map(format_money).unwrap_or_default();
+        let shown = if value.is_empty() { "–" } else { value };
+        let text = CellText { subject: &action.title, value, shown, ink: theme::colors(ui).ink };
+        self.draw_cell(ui, &Cell::Action(action.id, TypedField::Cost), &text);
+        grid::warning(ui, &PlanTotal::new([action]).describe_first());
     }
 
     /// Draws a value as a button, or as text if the user can't change it.
@@ -199,30 +269,35 @@ impl<'a, 'b> Rows<'a, 'b> {
         None
     }
 
-    pub(super) fn draw_owner(&mut self, ui: &mut Ui, action: &Action) {
-        let (workspace, name) =
-            (self.context.workspace, format!("{}: {}", tr!("plan-owner"), action.title));
+    pub(super) fn draw_owner(&mut self, ui: &mut Ui, action: &PlanAction) {
+        let workspace = self.shown.workspace;
+        let colors = theme::colors(ui);
+        let cell = Cell::Action(action.id, TypedField::Owner);
+        let name = format!("{}: {}", cell.label(), action.title);
         ui.horizontal_top(|ui| {
             if let Some((_, early)) =
-                self.cx.drafts.page.typed_action.take_if(|it| it.0 == action.id)
+                self.cx.drafts.page.typed_action.take_if(|(id, _)| *id == action.id)
             {
                 cell::type_into(ui, early);
             }
-            self.edit_on_typing(ui, action, TypedField::Owner);
-            if self.draw_editor(ui, (action.id, TypedField::Owner), &name) {
+            self.edit_on_typing(ui, &cell, outsider_name(action));
+            if self.draw_editor(ui, &cell, &name) {
                 return;
             }
             if let Some(ActionAssignee::Member(id)) = action.owner {
                 let person = labels::member_label(workspace, id);
-                let margin = egui::Margin { left: cell::PADDING, top: 2, ..egui::Margin::ZERO };
+                let margin = egui::Margin { left: cell::PADDING, ..egui::Margin::ZERO };
                 let badge = PersonBadge { name: &person.name, seniority: person.seniority };
                 egui::Frame::new()
                     .inner_margin(margin)
                     .show(ui, |ui| people::avatar(ui, badge, 24.0));
             }
             let (shown, ink) = match &action.owner {
-                Some(it) => (labels::action_owner(workspace, it), theme::colors(ui).ink),
-                None => self.placeholder(ui, action, tr!("plan-set-owner")),
+                Some(it) => (labels::action_owner(workspace, it), colors.ink),
+                None if self.may_plan && action.is_open() => {
+                    (tr!("plan-set-owner").to_owned(), colors.accent)
+                }
+                None => ("–".to_owned(), colors.muted),
             };
             if let Some(button) = self.draw_button(ui, &name, &shown, ink) {
                 draw_menu(ui, button, &name, |ui| self.draw_owners(ui, action));
@@ -230,91 +305,72 @@ impl<'a, 'b> Rows<'a, 'b> {
         });
     }
 
-    fn draw_owners(&mut self, ui: &mut Ui, action: &Action) {
+    fn draw_owners(&mut self, ui: &mut Ui, action: &PlanAction) {
         let mut owner = action.owner.clone();
-        for it in list_owners(self.context.workspace, self.context.plan()) {
-            let name = labels::action_owner(self.context.workspace, &it);
+        for it in list_owners(self.shown.workspace, self.plan()) {
+            let name = labels::action_owner(self.shown.workspace, &it);
             picker::value_entry(ui, &mut owner, Some(it), &name);
         }
         picker::value_entry(ui, &mut owner, None, tr!("plan-owner-nobody"));
         if picker::list_entry(ui, false, tr!("plan-owner-else")).clicked() {
-            self.begin_edit(action, TypedField::Owner);
+            self.begin_edit(&Cell::Action(action.id, TypedField::Owner), outsider_name(action));
         }
         if owner != action.owner {
-            self.cx
-                .commit(&self.context.change_actions(vec![(action.id, ActionEntry::Owner(owner))]));
+            self.cx.commit(&self.view.change_action(action.id, vec![ActionEntry::Owner(owner)]));
         }
     }
 
-    /// Draws the menu at the end of a row: the details of `action`, and then the `changes` if the user may plan.
-    pub(super) fn draw_row_menu(
-        &mut self,
-        ui: &mut Ui,
-        action: &Action,
-        changes: impl FnOnce(&mut Self, &mut Ui),
-    ) {
-        let name = tr!("collect-more-for", name = &action.title);
-        popup::show(&Button::icon_only(theme::icon::ELLIPSIS, &name).ui(ui), |ui| {
-            if picker::list_entry(ui, false, tr!("plan-details")).clicked() {
-                self.cx.drafts.page.open(self.context.workspace.id, action);
-            }
-            if self.may_plan {
-                changes(self, ui);
-            }
-        });
-    }
-
-    /// Returns whether the title of a new routine is being typed.
-    pub(super) fn has_new_routine(&mut self) -> bool {
-        self.edits().values().filter_map(|it| it.new_row.as_ref()).any(|it| it.finding.is_none())
+    /// Returns the cells in which the titles of new rows in `place` are being typed.
+    pub(super) fn new_rows(&mut self, place: &RowPlace) -> Vec<Cell> {
+        let edits = self
+            .edits()
+            .iter()
+            .filter(|(_, edit)| edit.new_row.as_ref().is_some_and(|it| it.place == *place));
+        edits.map(|(cell, _)| cell.clone()).collect()
     }
 
     /// Lets typing replace the value of the focused cell, as in a spreadsheet.
-    fn edit_on_typing(&mut self, ui: &Ui, action: &Action, field: TypedField) {
-        if cell::is_typed_into(ui) && !self.edits().contains_key(&(action.id, field)) {
-            self.begin_edit(action, field);
+    fn edit_on_typing(&mut self, ui: &Ui, cell: &Cell, value: &str) {
+        if cell::is_typed_into(ui) && !self.edits().contains_key(cell) {
+            self.begin_edit(cell, value);
         }
     }
 
-    fn begin_edit(&mut self, action: &Action, field: TypedField) {
-        let typed = field.text(action);
-        self.edits().insert(
-            (action.id, field),
-            CellEdit { original: typed.clone(), typed, ..CellEdit::default() },
-        );
+    fn begin_edit(&mut self, cell: &Cell, value: &str) {
+        let edit =
+            CellEdit { original: value.to_owned(), typed: value.to_owned(), ..CellEdit::default() };
+        self.edits().insert(cell.clone(), edit);
     }
 
     /// Adds a row in which the title is typed.
-    pub(super) fn begin_row(&mut self, mut row: NewRow) {
-        let suggested = row.entries.extract_if(.., |it| matches!(it, ActionEntry::Title(_))).next();
-        let typed = if let Some(ActionEntry::Title(it)) = suggested { it } else { String::new() };
-        let edit = CellEdit { typed, new_row: Some(row), ..CellEdit::default() };
-        match new_action_id() {
-            Ok(id) => drop(self.edits().insert((id, TypedField::Title), edit)),
-            Err(err) => self.cx.show_error(&err.into()),
-        }
+    pub(super) fn begin_row(&mut self, row: NewRow) {
+        let cell = match new_action_id() {
+            Ok(id) if row.place == RowPlace::Findings => {
+                Cell::Finding(Name::nearest(&id.to_string()), FindingText::Title)
+            }
+            Ok(id) => Cell::Action(id, TypedField::Title),
+            Err(err) => return self.cx.show_error(&err.into()),
+        };
+        self.edits().insert(cell, CellEdit { new_row: Some(row), ..CellEdit::default() });
     }
 
-    /// Draws the unsaved rows below `finding`, or below the routines.
-    pub(super) fn draw_new_rows(&mut self, ui: &mut Ui, finding: Option<&Name>) {
-        let is_here =
-            |it: &CellEdit| it.new_row.as_ref().is_some_and(|it| it.finding.as_ref() == finding);
-        let keys: Vec<_> = self.edits().iter().filter(|it| is_here(it.1)).map(|it| *it.0).collect();
-        for key in keys {
-            grid::wide_row(ui, key.0, |ui| {
+    /// Draws the unsaved rows in `place`.
+    pub(super) fn draw_new_rows(&mut self, ui: &mut Ui, place: &RowPlace) {
+        for cell in self.new_rows(place) {
+            grid::wide_row(ui, cell.row(), |ui| {
                 ui.horizontal(|ui| {
                     ui.add_space(theme::ROW);
-                    self.draw_editor(ui, key, tr!("plan-what"));
+                    self.draw_editor(ui, &cell, cell.label());
                 });
             });
-            self.draw_problems(ui, key.0);
+            self.draw_problems(ui, &cell.row());
         }
     }
 
-    /// Draws the reasons why input in the row of `action` isn't saved.
-    pub(super) fn draw_problems(&mut self, ui: &mut Ui, action: ActionId) {
-        let edits = self.edits().iter().filter(|it| it.0.0 == action);
-        for problem in edits.filter_map(|it| it.1.problem.as_ref()) {
+    /// Draws the reasons why input in `row` isn't saved.
+    pub(super) fn draw_problems(&mut self, ui: &mut Ui, row: &RowId) {
+        let edits = self.edits().iter().filter(|(cell, _)| cell.row() == *row);
+        for problem in edits.filter_map(|(_, edit)| edit.problem.as_ref()) {
             let sentence = RichText::new(problem).small().color(theme::colors(ui).bad.ink);
             ui.with_layout(egui::Layout::top_down(egui::Align::Max), |ui| {
                 grid::padded(ui, |ui| text::announce(&ui.label(sentence), problem));
@@ -323,13 +379,15 @@ impl<'a, 'b> Rows<'a, 'b> {
     }
 
     /// Draws the editor of a cell, and saves it when it is left. Returns `false` if the cell isn't being edited.
-    fn draw_editor(&mut self, ui: &mut Ui, key: (ActionId, TypedField), name: &str) -> bool {
-        let Some(mut edit) = self.edits().remove(&key) else { return false };
+    fn draw_editor(&mut self, ui: &mut Ui, key: &Cell, name: &str) -> bool {
+        let Some(mut edit) = self.edits().remove(key) else { return false };
         let has_appeared = !std::mem::replace(&mut edit.was_drawn, true);
         if has_appeared {
             cell::focus_editor(ui, &edit.typed);
+            ui.scroll_to_cursor(None);
         }
-        let field = cell::editor(ui, name, key.1.hint(), &mut edit.typed);
+        let draw_field = if key.is_paragraph() { cell::paragraph_editor } else { cell::editor };
+        let field = draw_field(ui, name, key.hint(), &mut edit.typed);
         // The click that opened the field was outside of it, and would take its focus away.
         if has_appeared && !cell::is_typed_into(ui) {
             cell::focus_editor(ui, &edit.typed);
@@ -345,58 +403,96 @@ impl<'a, 'b> Rows<'a, 'b> {
         if is_cancelled {
             ui.ctx().request_repaint();
         } else if has_focus || (edit.problem.is_some() && !is_entered) {
-            self.edits().insert(key, edit);
+            self.edits().insert(key.clone(), edit);
         } else {
             let adds_row = is_new && !edit.typed.trim().is_empty();
             self.save(key, edit);
             let goes_on =
                 is_entered || ui.input(|it| it.key_pressed(Key::Tab) && !it.modifiers.shift);
-            if adds_row && goes_on && !self.edits().contains_key(&key) {
-                self.cx.drafts.page.typed_action = Some((key.0, String::new()));
+            if adds_row && goes_on && !self.edits().contains_key(key) {
+                let page = &mut self.cx.drafts.page;
+                match key {
+                    Cell::Action(id, _) => page.typed_action = Some((*id, String::new())),
+                    Cell::Finding(..) => page.unfolded = Some(key.row()),
+                }
             }
             ui.ctx().request_repaint();
         }
-        if (is_entered || is_cancelled) && (!is_new || self.edits().contains_key(&key)) {
+        if (is_entered || is_cancelled) && (!is_new || self.edits().contains_key(key)) {
             field.request_focus();
         }
         true
     }
 
     /// Saves `edit`, or keeps it with the reason why that isn't possible.
-    fn save(&mut self, key: (ActionId, TypedField), edit: CellEdit) {
+    fn save(&mut self, cell: &Cell, edit: CellEdit) {
         if edit.typed.trim() == edit.original {
             return;
         }
-        match self.prepare_edit(key.0, key.1, &edit) {
+        match self.prepare_edit(cell, &edit) {
             Ok(changeset) => self.cx.commit_confirmed(changeset),
             Err(problem) => {
-                drop(self.edits().insert(key, CellEdit { problem: Some(problem), ..edit }));
+                self.edits().insert(cell.clone(), CellEdit { problem: Some(problem), ..edit });
             }
         }
     }
 
-    fn prepare_edit(
-        &self,
-        id: ActionId,
-        field: TypedField,
-        edit: &CellEdit,
-    ) -> Result<Changeset, String> {
-        let mut entries = vec![(id, field.parse(self.context, &edit.typed)?)];
-        entries.extend(edit.new_row.iter().flat_map(|it| &it.entries).map(|it| (id, it.clone())));
-        let review = edit.new_row.as_ref().and_then(|it| it.review);
-        self.cx.prepare(&ChangeActions { review, ..self.context.change_actions(entries) })
+    fn prepare_edit(&self, cell: &Cell, edit: &CellEdit) -> Result<Changeset, String> {
+        let text = edit.typed.trim().to_owned();
+        let (id, field) = match cell.clone() {
+            Cell::Action(id, field) => (id, field),
+            Cell::Finding(id, field) => {
+                return self.cx.prepare(&ChangeFinding {
+                    review: self.shown.review.id,
+                    id,
+                    entries: vec![field.entry(text)],
+                });
+            }
+        };
+        let entry = match field {
+            TypedField::Title => ActionEntry::Title(text),
+            TypedField::Description => ActionEntry::Description(text),
+            TypedField::Owner if text.is_empty() => ActionEntry::Owner(None),
+            TypedField::Owner => {
+                ActionEntry::Owner(Some(find_owner(self.shown.workspace, self.plan(), &text)))
+            }
+            TypedField::Due if text.is_empty() => ActionEntry::Due(None),
+            TypedField::Due => ActionEntry::Due(Some(
+                parse_due_day(&text, self.view.day).ok_or(tr!("labels-day-wrong"))?,
+            )),
+            TypedField::Cost => ActionEntry::Cost(parse_typed_money(
+                &text,
+                self.plan().and_then(ActionPlan::currency),
+            )?),
+            TypedField::Comment => {
+                let taken = self.cx.prepare(&self.view.change_action(id, Vec::new()))?;
+                return Ok(taken.then(self.cx.prepare(&CommentOnAction {
+                    assessment: self.view.assessment,
+                    action: id,
+                    text,
+                })?));
+            }
+        };
+        let mut entries = vec![entry];
+        entries.extend(edit.new_row.iter().flat_map(|it| it.entries.clone()));
+        self.cx.prepare(&self.view.change_action(id, entries))
     }
 
-    /// Saves the cells that were being edited when the user left the page.
+    /// Saves the cells that were being edited when their row or page was closed.
     pub(super) fn save_all(&mut self) {
         let left: Vec<_> = self.edits().extract_if(.., |_, it| it.problem.is_none()).collect();
         for (key, edit) in left {
-            self.save(key, edit);
+            self.save(&key, edit);
             if let Some(problem) = self.edits().get(&key).and_then(|it| it.problem.clone()) {
                 self.cx.show_warning(tr!("shell-no-change"), &problem);
             }
         }
     }
+}
+
+/// Returns the name of an owner who isn't a member; empty for any other.
+fn outsider_name(action: &PlanAction) -> &str {
+    if let Some(ActionAssignee::Named(name)) = &action.owner { name } else { "" }
 }
 
 /// Draws the menu of `button`, which gets the focus back after a choice with the keyboard.

@@ -1,294 +1,186 @@
-//! The form of an action with its comments and history.
-//!
-//! Rights come in three steps. Facilitators and owners edit the whole plan, the owner of an action can set its status,
-//! and every member can comment unless the workspace is read-only. Each `why_not_*` holds the reason why the user can't
-//! do something, or `None` if they can.
-
-use std::iter::once;
+//! The questions before a finding changes its state: the outcome of the retest, or the reason for accepting the risk.
 
 use egui::Ui;
-use muster_base::ids::{ActionId, NodeId};
-use muster_core::text::{i18n::tr, labels};
+use muster_base::{
+    ids::{Name, OptionId},
+    time::Date,
+};
+use muster_core::{
+    plan::PlanFinding,
+    result::brief::BriefFinding,
+    text::{day::parse_relative_day, i18n::tr, labels, refusal},
+};
 use muster_model::{
-    content::action::{Action, ActionEntry, ActionOrigin},
-    rights::Permission,
+    content::finding::FindingState, plan::SetFindingState, rights::refusal::Refusal,
 };
-use muster_sync::format::randomness::new_action_id;
+use muster_scoring::{
+    answer::AnswerValue,
+    framework::{Framework, Node, Scale},
+};
 
-use super::{
-    Drafts, PlanRequests, comments,
-    data::{self, PlanContext, PlanRights},
-    form::{self, ActionForm, FormStatus},
-};
+use super::cells::Rows;
 use crate::{
-    command::KeyShortcut,
-    page::{PageContext, day_field},
-    theme::{self, icon},
+    page::day_field,
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, field, layout, picker, prose, text,
+        field,
+        level::{self, LevelMark},
+        text,
     },
 };
 
-/// Button of the form that was pressed.
-enum ActionFormButton {
-    Save,
-    Cancel,
-    Remove,
-    /// Keeps this one of several conflicting values.
-    KeepValue(ActionEntry),
-    AddComment(String),
+/// Input of either dialog.
+#[derive(Debug)]
+pub(super) struct StateDialog {
+    finding: Name,
+    /// The reason, or the words of the retest.
+    text: String,
+    /// `None` if the risk is accepted.
+    retest: Option<Retest>,
 }
 
-/// Draws the form, if it is open.
-pub(super) fn ui(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    context: &PlanContext<'_>,
-    rights: PlanRights<'_>,
-    requests: &mut PlanRequests,
-) {
-    let Some(mut form) = cx.drafts.page.forms.remove(&context.workspace.id) else { return };
-    let action = form.id.and_then(|it| context.action(it));
-    let why_not_edit_plan = rights.why_not;
-    let can_edit = why_not_edit_plan.is_none();
-    let why_not_set_status = rights.why_not_status(context, action);
-    let why_not_save =
-        why_not_set_status.map(str::to_owned).or_else(|| form_problem(cx, context, &form));
-    let title = if form.id.is_some() { tr!("plan-action") } else { tr!("plan-action-new") };
-    let result = dialog::show(ui, title, 600.0, |ui| {
-        dialog::head(ui, title, &describe_origin(context, &form));
-        draw_reason(ui, why_not_edit_plan, why_not_set_status);
-        let (mut kept_value, mut new_comment) = (None, None);
-        dialog::scrolled(ui, |ui| {
-            ui.set_width(ui.available_width() - theme::M);
-            ui.add_enabled_ui(can_edit, |ui| draw_fields(ui, context, &mut form));
-            ui.add_enabled_ui(why_not_set_status.is_none(), |ui| {
-                draw_status(ui, why_not_edit_plan, &mut form);
-            });
-            if let Some(action) = action {
-                kept_value = draw_conflicts(ui, context, action, why_not_edit_plan);
-                new_comment = comments::ui(ui, cx, context, action, &mut form.comment);
-                draw_history(ui, context, action);
-            }
+#[derive(Debug)]
+struct Retest {
+    level: Option<OptionId>,
+    day: String,
+}
+
+impl StateDialog {
+    pub(super) fn acceptance(finding: &BriefFinding) -> Self {
+        Self { finding: finding.id.clone(), text: String::new(), retest: None }
+    }
+
+    pub(super) fn retest(finding: &BriefFinding, today: Date) -> Self {
+        Self {
+            retest: Some(Retest { level: None, day: labels::format_day(today) }),
+            ..Self::acceptance(finding)
+        }
+    }
+}
+
+impl Rows<'_, '_> {
+    pub(super) fn draw_state_dialog(&mut self, ui: &mut Ui) {
+        let Some(mut form) = self.cx.drafts.page.dialog.take() else { return };
+        let Some(row) = self.view.findings.iter().find(|it| it.finding.id == form.finding) else {
+            return;
+        };
+        let title = if form.retest.is_some() { tr!("plan-retest") } else { tr!("plan-risk") };
+        let result = dialog::show(ui, title, 560.0, |ui| match &mut form.retest {
+            Some(retest) => self.draw_retest(ui, row, retest, &mut form.text),
+            None => self.draw_acceptance(ui, &row.finding, &mut form.text),
         });
-        if form.is_changed() {
-            dialog::mark_stored_text(ui);
+        if matches!(result, DialogResult::Open) {
+            self.cx.drafts.page.dialog = Some(form);
         }
-        let pressed = draw_buttons(ui, why_not_save.as_deref(), action.filter(|_| can_edit));
-        pressed
-            .or(kept_value.map(ActionFormButton::KeepValue))
-            .or(new_comment.map(ActionFormButton::AddComment))
-    });
-    match result {
-        DialogResult::Open => cx.drafts.page.restore(context.workspace.id, form),
-        DialogResult::Dismissed | DialogResult::With(ActionFormButton::Cancel) => {}
-        DialogResult::With(ActionFormButton::KeepValue(entry)) => {
-            requests.entries.extend(form.id.map(|it| (it, entry)));
-            if form.is_changed() {
-                cx.drafts.page.restore(context.workspace.id, form);
+    }
+
+    /// Returns `Some` once the dialog is done.
+    fn draw_acceptance(
+        &mut self,
+        ui: &mut Ui,
+        finding: &BriefFinding,
+        reason: &mut String,
+    ) -> Option<()> {
+        dialog::head(ui, tr!("plan-risk"), tr!("plan-risk-about"));
+        text::strong(ui, &finding.title);
+        dialog::scrolled(ui, |ui| {
+            field::area(ui, tr!("plan-risk-response"), tr!("plan-risk-hint"), 3, reason)
+        });
+        let intent = SetFindingState {
+            reason: reason.clone(),
+            ..SetFindingState::new(self.shown.review.id, finding.id.clone(), FindingState::Accepted)
+        };
+        let why_not = self.cx.prepare(&intent).err();
+        if dialog::confirm(ui, Button::primary(tr!("files-save")).why_not(why_not.as_deref()))? {
+            self.commit(&intent, tr!("board-accepted"), &finding.title);
+        }
+        Some(())
+    }
+
+    /// Returns `Some` once the dialog is done.
+    fn draw_retest(
+        &mut self,
+        ui: &mut Ui,
+        row: &PlanFinding,
+        retest: &mut Retest,
+        seen: &mut String,
+    ) -> Option<()> {
+        let title = &row.finding.title;
+        let review = self.shown.review.id;
+        let today = self.view.day;
+        let framework = self.shown.framework;
+        dialog::head(ui, tr!("plan-retest"), title);
+        dialog::scrolled(ui, |ui| {
+            if let Some(question) = row.finding.questions.first().and_then(|it| framework.node(it))
+            {
+                ui.scope(|ui| draw_levels(ui, framework, question, &mut retest.level));
             }
-        }
-        DialogResult::With(ActionFormButton::AddComment(comment)) => {
-            requests.comment = form.id.map(|it| (it, comment));
-            cx.drafts.page.restore(context.workspace.id, form);
-        }
-        DialogResult::With(ActionFormButton::Remove) => {
-            requests.entries.extend(form.removal_entry());
-        }
-        DialogResult::With(ActionFormButton::Save) => {
-            request_save(cx, &form, context, requests);
-        }
-    }
-}
-
-/// Returns the entries that save the form as the action `id`. Without the right to plan, only the status is saved.
-fn entries_to_save(
-    context: &PlanContext<'_>,
-    form: &ActionForm,
-    id: ActionId,
-) -> Vec<(ActionId, ActionEntry)> {
-    let mut entries = form.changed_entries(context.action(id), id, context.today);
-    if context.workspace.may(Permission::ChangePlan).is_err() {
-        entries.retain(|(_, it)| matches!(it, ActionEntry::Status(_)));
-    }
-    entries
-}
-
-/// Returns the reason why the form can't be saved, if there is one.
-fn form_problem(
-    cx: &PageContext<'_, Drafts>,
-    context: &PlanContext<'_>,
-    form: &ActionForm,
-) -> Option<String> {
-    if form.has_invalid_due(context.today) {
-        return Some(tr!("plan-lacks-day").to_owned());
-    }
-    // A new action gets its id only when it is saved.
-    let id = form.id.unwrap_or(ActionId::from_bytes([0; 16]));
-    let fields = cx.prepare(&context.change_actions(entries_to_save(context, form, id))).err();
-    let has_comment = !form.comment.trim().is_empty();
-    fields.or_else(|| has_comment.then(|| comments::why_not(cx, context, id, &form.comment))?)
-}
-
-/// Requests to save the changed fields of an action, and its new comment.
-fn request_save(
-    cx: &mut PageContext<'_, Drafts>,
-    form: &ActionForm,
-    context: &PlanContext<'_>,
-    requests: &mut PlanRequests,
-) {
-    let id = match form.id.map_or_else(new_action_id, Ok) {
-        Ok(id) => id,
-        Err(err) => return cx.show_error(&err.into()),
-    };
-    let comment = form.comment.trim();
-    if !comment.is_empty() {
-        requests.comment = form.id.map(|it| (it, comment.to_owned()));
-    }
-    let entries = entries_to_save(context, form, id);
-    requests.entries.extend(entries);
-}
-
-fn describe_origin(context: &PlanContext<'_>, form: &ActionForm) -> String {
-    match &form.origin {
-        Some(ActionOrigin::Finding(_)) | None => String::new(),
-        Some(origin) => labels::describe_origin(context.framework, origin),
-    }
-}
-
-/// Draws the buttons of the form. `removable` is the saved action, if the user can remove it.
-fn draw_buttons(
-    ui: &mut Ui,
-    why_not_save: Option<&str>,
-    removable: Option<&Action>,
-) -> Option<ActionFormButton> {
-    dialog::buttons(ui, |ui| {
-        let keys = KeyShortcut::SUBMIT.text();
-        let save = Button::primary(tr!("files-save")).icon(icon::CHECK).key(&keys);
-        if save.why_not(why_not_save).ui(ui).clicked() {
-            return Some(ActionFormButton::Save);
-        }
-        if Button::secondary(tr!("widgets-cancel")).ui(ui).clicked() {
-            return Some(ActionFormButton::Cancel);
-        }
-        let hint = tr!("plan-take-back-hint");
-        if removable.is_some() && Button::danger(tr!("plan-take-back")).hint(hint).ui(ui).clicked()
-        {
-            return Some(ActionFormButton::Remove);
-        }
-        None
-    })
-}
-
-fn draw_fields(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
-    ui.spacing_mut().item_spacing.y = theme::S;
-    field::field(ui, tr!("plan-what"), tr!("plan-what-hint"), &mut form.title);
-    field::area(ui, tr!("plan-more"), tr!("plan-more-hint"), 2, &mut form.description);
-    if prose::has_formatting(ui, &form.description) {
-        text::caption(ui, tr!("plan-more-reads"));
-        layout::quoted(ui, |ui| prose::prose(ui, &form.description));
-        ui.add_space(theme::XS);
-    }
-    draw_node_choice(ui, context, form);
-    draw_owner(ui, context, form);
-    day_field::draw_field(ui, tr!("plan-due"), &mut form.due, context.today);
-    if form.origin.as_ref().is_none_or(|it| it.finding_text().is_some()) {
-        field::field(ui, tr!("plan-finding"), tr!("plan-finding-hint"), &mut form.finding);
-    }
-}
-
-/// Draws the reason why the user can't change the action, or can change only its status.
-fn draw_reason(ui: &mut Ui, why_not_edit_plan: Option<&str>, why_not_set_status: Option<&str>) {
-    if let Some(reason) = why_not_edit_plan {
-        let is_mine = why_not_set_status.is_none();
-        let title = if is_mine { tr!("plan-status-only") } else { tr!("plan-look-only") };
-        feedback::note_card(ui, title, reason);
-        ui.add_space(theme::S);
-    }
-}
-
-/// Draws the choice of the status. Only those who can change the whole plan can drop an action.
-fn draw_status(ui: &mut Ui, why_not_edit_plan: Option<&str>, form: &mut ActionForm) {
-    text::caption(ui, tr!("plan-status"));
-    let mut statuses = FormStatus::ALL.to_vec();
-    let is_current = |it: &FormStatus| form.status == *it;
-    statuses
-        .retain(|it| why_not_edit_plan.is_none() || *it != FormStatus::Dropped || is_current(it));
-    picker::one_of(
-        ui,
-        tr!("plan-status"),
-        &mut form.status,
-        statuses.into_iter().map(|it| (it, it.label())),
-    );
-}
-
-/// Draws the choice of the question or dimension that the action is about.
-fn draw_node_choice(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
-    let name = |node: &NodeId| labels::node_title(context.framework, node);
-    let current = form.node.as_ref().map_or_else(|| tr!("plan-about-nothing").to_owned(), name);
-    text::caption(ui, tr!("plan-about"));
-    let selection = picker::Selection { value: &mut form.node, shown: &current };
-    picker::select(ui, tr!("plan-about"), ui.available_width() - theme::M, selection, || {
-        let nodes =
-            form::node_choices(context.framework).into_iter().map(|(id, name)| (Some(id), name));
-        once((None, tr!("plan-about-nothing").to_owned())).chain(nodes)
-    });
-}
-
-fn draw_owner(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
-    let mut people = labels::all_members(context.workspace);
-    people.retain(|person| {
-        context.workspace.members.get(&person.id).is_some_and(|it| it.removed.is_none())
-    });
-    let name = form.owner.map(|it| labels::member_label(context.workspace, it).name);
-    let other =
-        if form.named.trim().is_empty() { tr!("plan-owner-nobody") } else { form.named.trim() };
-    let current = name.unwrap_or_else(|| other.to_owned());
-    text::caption(ui, tr!("plan-owner"));
-    let selection = picker::Selection { value: &mut form.owner, shown: &current };
-    picker::select(ui, tr!("plan-owner"), 240.0, selection, || {
-        once((None, tr!("plan-owner-nobody").to_owned()))
-            .chain(people.into_iter().map(|it| (Some(it.id), it.name)))
-    });
-    if form.owner.is_none() {
-        field::field(ui, tr!("plan-owner-else"), tr!("plan-owner-else-hint"), &mut form.named);
-    }
-}
-
-/// Draws the history of an action.
-fn draw_history(ui: &mut Ui, context: &PlanContext<'_>, action: &Action) {
-    ui.add_space(theme::S);
-    text::heading(ui, tr!("plan-history"));
-    for line in data::list_history(context, action) {
-        text::small(ui, &line);
-    }
-}
-
-/// Draws the conflicting values of an action, and a note if it has fields that only a newer version of Muster can read.
-/// Returns the value that the user keeps, if they choose one.
-fn draw_conflicts(
-    ui: &mut Ui,
-    context: &PlanContext<'_>,
-    action: &Action,
-    why_not_edit_plan: Option<&str>,
-) -> Option<ActionEntry> {
-    ui.add_space(theme::S);
-    let mut kept_value = None;
-    for (field, values) in &action.conflicts {
-        let field = labels::action_field(*field);
-        let sentence = tr!("plan-conflict-text");
-        feedback::warning_card(ui, &tr!("plan-conflict-title", field = field), sentence);
-        ui.horizontal_wrapped(|ui| {
-            for value in values {
-                let label = tr!("plan-keep", value = data::describe_value(context, value));
-                if Button::secondary(&label).why_not(why_not_edit_plan).ui(ui).clicked() {
-                    kept_value = Some(value.entry.clone());
+            field::area(ui, tr!("agree-check-seen"), tr!("agree-check-seen-hint"), 2, seen);
+            day_field::draw_past_field(ui, tr!("agree-check-day"), &mut retest.day, today);
+        });
+        let check = retest
+            .level
+            .clone()
+            .ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))
+            .and_then(|level| {
+                let date = parse_relative_day(&retest.day, today).ok_or(tr!("labels-day-wrong"))?;
+                row.retest(review, level, seen.clone(), date)
+                    .ok_or_else(|| tr!("plan-no-finding").to_owned())
+            });
+        // The blue button doesn't call a retest that found no more than last time a fix.
+        let is_better =
+            retest.level.as_ref().is_none_or(|it| row.listed.is_improved_by(framework, it));
+        dialog::buttons(ui, |ui| {
+            for (state, label) in [
+                (FindingState::Fixed, tr!("board-fixed")),
+                (FindingState::Open, tr!("plan-still-open")),
+            ] {
+                let button = if state.is_open() == is_better {
+                    Button::secondary(label)
+                } else {
+                    Button::primary(label)
+                };
+                let intent = SetFindingState {
+                    retest: check.clone().ok(),
+                    ..SetFindingState::new(review, row.finding.id.clone(), state)
+                };
+                let why_not = check.clone().and_then(|_| self.cx.prepare(&intent)).err();
+                if button.why_not(why_not.as_deref()).ui(ui).clicked() {
+                    self.commit(&intent, label, title);
+                    return Some(());
                 }
             }
-        });
-        ui.add_space(theme::XS);
+            let is_put_off = Button::link(tr!("plan-not-retested")).ui(ui).clicked();
+            is_put_off
+                .then(|| self.commit(&self.view.report_done(row), tr!("plan-reported-done"), title))
+        })
     }
-    kept_value
+}
+
+/// Draws the levels of `question` side by side, and the sentence of the `chosen` one.
+fn draw_levels(ui: &mut Ui, framework: &Framework, question: &Node, chosen: &mut Option<OptionId>) {
+    let levels = framework.scale_of(question).into_iter().flat_map(Scale::levels);
+    ui.horizontal_wrapped(|ui| {
+        for option in levels {
+            let name = labels::capitalize(&labels::describe_statement(
+                framework,
+                question,
+                &AnswerValue::Option(option.id.clone()),
+            ));
+            let mark = if chosen.as_ref() == Some(&option.id) {
+                LevelMark::Chosen
+            } else {
+                LevelMark::None
+            };
+            let label = framework.localized(&option.label);
+            if level::button(ui, if label.is_empty() { &name } else { label }, &name, mark)
+                .clicked()
+            {
+                *chosen = Some(option.id.clone());
+            }
+        }
+    });
+    let sentence = chosen.as_ref().and_then(|it| question.anchors.get(it));
+    text::optional(ui, text::small, sentence.map_or("", |it| framework.localized(it)));
 }

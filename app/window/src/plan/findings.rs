@@ -1,327 +1,359 @@
-//! The table of findings with their actions, and the dialog in which a risk is accepted.
+//! The table of findings. A finding with one action is one row with one tick; further actions are indented rows.
 
-use egui::Ui;
-use muster_base::ids::ReviewId;
+use egui::{TextStyle, Ui};
 use muster_core::{
-    plan::{PlanAction, PlanFinding, PlanView, confirm_fix::ConfirmFix},
+    plan::{PlanAction, PlanFinding, PlanTotal, Progress},
     result::brief::BriefFinding,
-    text::{day::format_near_day, i18n::tr, labels, money::describe_total},
+    text::{i18n::tr, labels},
 };
 use muster_model::{
-    content::action::{Action, ActionEntry, ActionField},
-    plan::SetFindingStatus,
+    content::{
+        action::ActionState,
+        finding::{FindingEntry, FindingState},
+    },
+    findings::ChangeFinding,
+    plan::{SetActionState, SetFindingState},
     rights::Permission,
-    snapshot::findings::FindingState,
 };
-use muster_scoring::answer::judgement::{FindingStatus, Severity};
+use muster_scoring::answer::judgement::Severity;
 
 use super::{
-    cells::{NewRow, Rows, TypedField, draw_menu},
-    form::FormStatus,
-    grid::{self, Column, RowKey},
+    RowId,
+    cells::{Cell, CellText, FindingText, NewRow, RowPlace, Rows, draw_menu},
+    dialogs::StateDialog,
+    grid::{self, Column},
 };
 use crate::{
     theme::{self, ColorPair},
-    widgets::{
-        Button, cell,
-        dialog::{self, DialogResult},
-        field, layout, picker, text,
-    },
+    widgets::{Button, cell, layout, picker, text},
 };
 
-/// Input for accepting the risk of a finding.
-#[derive(Debug)]
-pub(super) struct RiskForm {
-    title: String,
-    intent: SetFindingStatus,
-}
+/// Width of the place for a finding's severity.
+const SEVERITY_WIDTH: f32 = 76.0;
+
+/// Distance of a finding's title from the edge of its row.
+pub(super) const INDENT: f32 = theme::ROW + SEVERITY_WIDTH;
 
 impl Rows<'_, '_> {
-    pub(super) fn draw_findings(&mut self, ui: &mut Ui, view: &PlanView) {
-        let headings = [
-            tr!("plan-findings"),
-            tr!("plan-owner"),
-            tr!("plan-due"),
-            tr!("plan-status"),
-            tr!("plan-field-cost"),
-        ];
-        grid::table(ui, headings, |ui| {
-            if let Some(review) = view.review {
-                for it in &view.findings {
-                    self.draw_finding(ui, view, review, it);
-                }
-            }
-            let mut others = view.other_actions.iter().chain(&view.earlier_actions).peekable();
-            if !view.findings.is_empty() && others.peek().is_some() {
-                grid::group_row(ui, RowKey::OtherActions, |ui, column| {
-                    if column == Column::Title {
-                        grid::padded(ui, |ui| text::strong(ui, tr!("plan-other-actions")));
-                    }
-                });
-            }
-            for it in others {
-                self.draw_action(ui, view, it);
-            }
-            grid::wide_row(ui, RowKey::Total, |ui| grid::padded(ui, |ui| draw_totals(ui, view)));
-        });
-    }
-
-    fn draw_finding(
-        &mut self,
-        ui: &mut Ui,
-        view: &PlanView,
-        review: ReviewId,
-        group: &PlanFinding,
-    ) {
-        let it = &group.finding;
-        grid::group_row(ui, RowKey::Finding(&it.id), |ui, column| {
-            grid::padded(ui, |ui| match column {
-                Column::Title => draw_finding_title(ui, it),
-                Column::State => self.draw_finding_state(ui, review, group),
-                Column::End if self.may_plan && it.state.is_open() => {
-                    self.draw_add(ui, review, group);
-                }
-                Column::Owner | Column::Due | Column::End | Column::Menu => {}
-            });
-        });
-        let note = if it.state == FindingState::RiskAccepted {
-            Some(tr!("brief-response-is", text = &it.response))
-        } else if let (Some(routine), []) = (group.routines.first(), &*group.actions) {
-            Some(format!("{}, {}", routine.title, routine.rhythm()))
-        } else {
-            None
-        };
-        if let Some(note) = note {
-            grid::wide_row(ui, RowKey::Note(&it.id), |ui| {
-                grid::padded(ui, |ui| text::muted(ui, &note));
-            });
-        }
-        if let Some(conflict) = &group.conflict {
-            grid::wide_row(ui, RowKey::Conflict(&it.id), |ui| {
-                grid::padded(ui, |ui| text::strong(ui, conflict));
-            });
-        }
-        for action in &group.actions {
-            self.draw_action(ui, view, action);
-        }
-        self.draw_new_rows(ui, Some(&it.id));
-    }
-
-    fn draw_add(&mut self, ui: &mut Ui, review: ReviewId, group: &PlanFinding) {
-        let it = &group.finding;
-        if Button::link(tr!("plan-add"))
-            .name(&tr!("plan-add-to", title = &it.title))
-            .ui(ui)
-            .clicked()
+    pub(super) fn draw_findings(&mut self, ui: &mut Ui) {
+        let view = self.view;
+        let has_others =
+            !view.other_actions.is_empty() || !self.new_rows(&RowPlace::OtherActions).is_empty();
+        let has_earlier = !view.earlier_findings.is_empty() || !view.earlier_actions.is_empty();
+        if view.findings.is_empty()
+            && !has_others
+            && !has_earlier
+            && self.new_rows(&RowPlace::Findings).is_empty()
         {
-            let mut entries = it.action_entries();
-            // The next step is suggested for the first action only.
-            if !group.actions.is_empty() || it.next_step.is_empty() {
-                entries.retain(|it| {
-                    !matches!(it.field(), ActionField::Title | ActionField::Description)
-                });
-            }
-            self.begin_row(NewRow { finding: Some(it.id.clone()), review: Some(review), entries });
+            return;
         }
-    }
-
-    fn draw_finding_state(&mut self, ui: &mut Ui, review: ReviewId, group: &PlanFinding) {
-        let it = &group.finding;
-        let colors = theme::colors(ui);
-        let plain = ColorPair { fill: colors.well, ink: colors.ink };
-        let (current, pair) = match it.state {
-            FindingState::New | FindingState::StillOpen => (FindingStatus::Open, plain),
-            FindingState::Resolved => (FindingStatus::Resolved, colors.good),
-            FindingState::RiskAccepted => (FindingStatus::RiskAccepted, colors.info),
-        };
-        let label = |status| match status {
-            FindingStatus::Open => tr!("plan-stand-open").to_owned(),
-            FindingStatus::Resolved => labels::capitalize(tr!("brief-state-resolved")),
-            FindingStatus::RiskAccepted => labels::capitalize(tr!("brief-state-accepted")),
-        };
-        let name = tr!("plan-state-of", title = &it.title);
-        let button = cell::pill(ui, &label(current), pair, self.may_plan.then_some(name.as_str()));
-        draw_menu(ui, button, &name, |ui| {
-            for status in
-                [FindingStatus::Open, FindingStatus::Resolved, FindingStatus::RiskAccepted]
-            {
-                if !picker::list_entry(ui, status == current, &label(status)).clicked() {
-                    continue;
+        let headings =
+            [tr!("brief-finding"), tr!("plan-owner"), tr!("plan-due"), tr!("plan-field-cost")];
+        grid::table(ui, grid::FINDINGS, &headings, |ui| {
+            for row in view.findings_in(FindingState::Open) {
+                self.draw_finding(ui, row);
+            }
+            self.draw_new_rows(ui, &RowPlace::Findings);
+            if has_others {
+                grid::group_row(ui, tr!("plan-other-actions"));
+                self.draw_other_actions(ui, &view.other_actions);
+                self.draw_new_rows(ui, &RowPlace::OtherActions);
+            }
+            for state in [FindingState::Accepted, FindingState::Fixed] {
+                for (nth, row) in view.findings_in(state).enumerate() {
+                    if nth == 0 {
+                        grid::group_row(ui, labels::finding_state(state));
+                    }
+                    self.draw_finding(ui, row);
                 }
-                let mut intent =
-                    SetFindingStatus { review, id: it.id.clone(), status, response: String::new() };
-                if status == FindingStatus::RiskAccepted {
-                    intent.response.clone_from(&it.response);
-                    self.cx.drafts.page.risk = Some(RiskForm { title: it.title.clone(), intent });
-                } else if status == FindingStatus::Resolved && status != current {
-                    let intent = ConfirmFix::new(self.context.workspace, review, it.id.clone());
-                    let headline = tr!("results-findings-confirmed", n = intent.action_count());
-                    self.commit(&intent, &headline, &it.title);
-                } else if status != current || group.conflict.is_some() {
-                    self.commit(&intent, &label(status), &it.title);
-                }
+            }
+            draw_total(ui, &view.total());
+            if has_earlier {
+                self.draw_earlier(ui);
             }
         });
     }
 
-    fn draw_action(&mut self, ui: &mut Ui, view: &PlanView, row: &PlanAction) {
-        let Some(action) = self.context.action(row.id) else {
-            return;
+    pub(super) fn draw_add_finding(&mut self, ui: &mut Ui) {
+        if Button::link(tr!("results-findings-add")).ui(ui).clicked() {
+            self.begin_row(NewRow { place: RowPlace::Findings, entries: Vec::new() });
+        }
+    }
+
+    fn draw_earlier(&mut self, ui: &mut Ui) {
+        let page = &mut self.cx.drafts.page;
+        // The row that was searched for isn't among those above.
+        page.shows_earlier |= page.scrolls_to_row;
+        if !page.shows_earlier {
+            return grid::wide_row(ui, "earlier", |ui| {
+                page.shows_earlier = Button::ghost(tr!("plan-show-earlier")).ui(ui).clicked();
+            });
+        }
+        grid::group_row(ui, tr!("plan-earlier"));
+        for row in &self.view.earlier_findings {
+            self.draw_finding(ui, row);
+        }
+        self.draw_other_actions(ui, &self.view.earlier_actions);
+    }
+
+    fn draw_other_actions(&mut self, ui: &mut Ui, actions: &[PlanAction]) {
+        for action in actions {
+            layout::rule(ui);
+            self.draw_action(ui, None, action);
+        }
+    }
+
+    fn draw_finding(&mut self, ui: &mut Ui, row: &PlanFinding) {
+        let id = RowId::Finding(row.finding.id.clone());
+        let is_accepted = row.finding.state == FindingState::Accepted;
+        let actions: Vec<_> = if row.finding.state.is_open() {
+            row.actions.iter().chain(&row.suggestion).collect()
+        } else {
+            row.work().collect()
         };
-        grid::row(ui, row.id, |ui, column| match column {
+        let only = actions.first().copied().filter(|_| actions.len() == 1 && !is_accepted);
+        let unfolded = &mut self.cx.drafts.page.unfolded;
+        if only.is_some_and(|it| *unfolded == Some(RowId::Action(it.id))) {
+            *unfolded = Some(id.clone());
+        }
+        layout::rule(ui);
+        grid::row(ui, grid::FINDINGS, &id, |ui, column| match (column, only) {
+            (Column::Title, _) => {
+                ui.horizontal_top(|ui| {
+                    self.draw_finding_tick(ui, row, only);
+                    self.draw_severity(ui, &row.finding);
+                    ui.vertical(|ui| self.draw_titles(ui, row, only));
+                });
+            }
+            (Column::Due, _) if row.is_reported_done() => {
+                grid::padded(ui, |ui| {
+                    cell::pill(ui, tr!("plan-reported-done"), theme::colors(ui).good, None)
+                });
+            }
+            (Column::Menu, _) => self.draw_fold_button(ui, &id, &row.finding.title),
+            (_, Some(action)) => self.draw_action_cell(ui, action, column),
+            (_, None) => {}
+        });
+        if let Some(action) = only {
+            self.draw_problems(ui, &RowId::Action(action.id));
+        } else {
+            for action in actions {
+                self.draw_action(ui, Some(row), action);
+            }
+        }
+        self.draw_new_rows(ui, &RowPlace::ActionsOf(row.finding.id.clone()));
+        self.draw_if_unfolded(ui, &id, |rows, ui| rows.draw_finding_details(ui, row, only));
+        self.draw_problems(ui, &id);
+    }
+
+    fn draw_titles(&mut self, ui: &mut Ui, row: &PlanFinding, only: Option<&PlanAction>) {
+        let finding = &row.finding;
+        let colors = theme::colors(ui);
+        let tag = match finding.state {
+            FindingState::Open if finding.is_proposed && row.listed.change.is_some() => {
+                tr!("plan-fails-again")
+            }
+            FindingState::Open if row.listed.is_from_check() => tr!("plan-from-check"),
+            FindingState::Open | FindingState::Accepted | FindingState::Fixed => "",
+        };
+        let title = finding.title.as_str();
+        ui.horizontal_top(|ui| {
+            let mut width = ui.available_width();
+            if !tag.is_empty() {
+                width = cell::width_of(ui, title, theme::strong())
+                    .min(width - cell::width_of(ui, tag, TextStyle::Small));
+            }
+            ui.vertical(|ui| {
+                ui.set_width(width);
+                ui.style_mut().override_text_style = Some(theme::strong());
+                let text = CellText { subject: title, value: title, shown: title, ink: colors.ink };
+                self.draw_cell(ui, &Cell::Finding(finding.id.clone(), FindingText::Title), &text);
+            });
+            if !tag.is_empty() {
+                ui.vertical(|ui| {
+                    ui.add_space(theme::XS);
+                    text::small(ui, tag);
+                });
+            }
+        });
+        if let Some(action) = only {
+            self.draw_title(ui, action, &action.describe_fix(), colors.muted);
+        } else if finding.accepted_on.is_some() {
+            grid::padded(ui, |ui| text::muted(ui, &finding.describe_acceptance(self.view.day)));
+        }
+    }
+
+    fn draw_severity(&mut self, ui: &mut Ui, finding: &BriefFinding) {
+        let colors = theme::colors(ui);
+        let pair = match finding.severity {
+            Severity::Critical if finding.state != FindingState::Fixed => colors.bad,
+            Severity::High if finding.state != FindingState::Fixed => colors.warn,
+            Severity::Critical | Severity::High | Severity::Medium | Severity::Low => {
+                ColorPair { fill: colors.well, ink: colors.muted }
+            }
+        };
+        let name = format!("{}: {}", tr!("brief-severity"), finding.title);
+        ui.vertical(|ui| {
+            ui.set_width(SEVERITY_WIDTH);
+            ui.add_space(2.0);
+            let button = cell::pill(
+                ui,
+                labels::severity(finding.severity),
+                pair,
+                self.may_plan.then_some(&name),
+            );
+            draw_menu(ui, button, &name, |ui| {
+                for severity in
+                    [Severity::Critical, Severity::High, Severity::Medium, Severity::Low]
+                {
+                    if picker::list_entry(
+                        ui,
+                        severity == finding.severity,
+                        labels::severity(severity),
+                    )
+                    .clicked()
+                    {
+                        self.change_finding(finding, FindingEntry::Severity(severity));
+                    }
+                }
+            });
+        });
+    }
+
+    pub(super) fn change_finding(&mut self, finding: &BriefFinding, entry: FindingEntry) {
+        self.cx.commit(&ChangeFinding {
+            review: self.shown.review.id,
+            id: finding.id.clone(),
+            entries: vec![entry],
+        });
+    }
+
+    pub(super) fn set_state(&mut self, finding: &BriefFinding, state: FindingState) {
+        let headline =
+            if state.is_open() { tr!("plan-reopened") } else { labels::finding_state(state) };
+        self.commit(
+            &SetFindingState::new(self.shown.review.id, finding.id.clone(), state),
+            headline,
+            &finding.title,
+        );
+    }
+
+    /// Draws the tick of a finding. For the owner of its `only` action, it is the tick of that action.
+    fn draw_finding_tick(&mut self, ui: &mut Ui, row: &PlanFinding, only: Option<&PlanAction>) {
+        let finding = &row.finding;
+        if finding.state == FindingState::Accepted {
+            ui.add_sized([theme::ROW, 24.0], egui::Label::new("–"));
+            return;
+        }
+        if let Some(action) = only
+            && !self.may_plan
+        {
+            return self.draw_action_tick(ui, Some(row), action);
+        }
+        let name = tr!("plan-fixed-of", title = &finding.title);
+        let is_fixed = finding.state == FindingState::Fixed;
+        if !ui.add_enabled_ui(self.may_plan, |ui| cell::tick(ui, &name, is_fixed)).inner.clicked() {
+            return;
+        }
+        if is_fixed {
+            self.set_state(finding, FindingState::Open);
+        } else if row.needs_retest {
+            self.cx.drafts.page.dialog = Some(StateDialog::retest(finding, self.view.day));
+        } else {
+            self.set_state(finding, FindingState::Fixed);
+        }
+    }
+
+    fn draw_action(&mut self, ui: &mut Ui, finding: Option<&PlanFinding>, action: &PlanAction) {
+        let id = RowId::Action(action.id);
+        let colors = theme::colors(ui);
+        grid::row(ui, grid::FINDINGS, &id, |ui, column| match column {
             Column::Title => {
                 ui.horizontal_top(|ui| {
-                    self.draw_done(ui, action);
-                    self.draw_value(ui, action, TypedField::Title);
+                    if finding.is_some() {
+                        ui.add_space(INDENT);
+                    }
+                    self.draw_action_tick(ui, finding, action);
+                    let shown =
+                        if finding.is_some() { &action.describe_fix() } else { &action.title };
+                    self.draw_title(
+                        ui,
+                        action,
+                        shown,
+                        if action.is_open() { colors.ink } else { colors.muted },
+                    );
                 });
             }
+            Column::Menu if self.action(action.id).is_some() => {
+                self.draw_fold_button(ui, &id, &action.title);
+            }
+            Column::Owner | Column::Due | Column::State | Column::End | Column::Menu => {
+                self.draw_action_cell(ui, action, column);
+            }
+        });
+        self.draw_if_unfolded(ui, &id, |rows, ui| rows.draw_action_details(ui, action));
+        self.draw_problems(ui, &id);
+    }
+
+    fn draw_action_cell(&mut self, ui: &mut Ui, action: &PlanAction, column: Column) {
+        match column {
             Column::Owner => self.draw_owner(ui, action),
-            Column::Due => self.draw_value(ui, action, TypedField::Due),
-            Column::State => self.draw_action_state(ui, action, row),
-            Column::End => self.draw_value(ui, action, TypedField::Cost),
-            Column::Menu => self.draw_row_menu(ui, action, |rows, ui| {
-                if picker::list_entry(ui, false, tr!("plan-take-back")).clicked() {
-                    rows.set(action, ActionEntry::Removed, tr!("plan-deleted"));
-                }
-                rows.draw_move_entries(ui, view, action);
-            }),
-        });
-        self.draw_problems(ui, row.id);
-    }
-
-    fn may_report(&self, action: &Action) -> bool {
-        self.cx
-            .why_not(Permission::ReportStatus(self.context.review.assessment, action.id))
-            .is_none()
-    }
-
-    fn set_status(&mut self, action: &Action, status: FormStatus) {
-        self.set(action, ActionEntry::Status(status.status(self.context.today)), status.label());
-    }
-
-    fn draw_done(&mut self, ui: &mut Ui, action: &Action) {
-        let (status, name) =
-            (FormStatus::new(action.status), tr!("plan-done-of", title = &action.title));
-        let is_done = status == FormStatus::Done;
-        let is_enabled = status != FormStatus::Dropped && self.may_report(action);
-        if ui.add_enabled_ui(is_enabled, |ui| cell::tick(ui, &name, is_done)).inner.clicked() {
-            self.set_status(action, if is_done { FormStatus::Open } else { FormStatus::Done });
-        }
-    }
-
-    fn draw_action_state(&mut self, ui: &mut Ui, action: &Action, row: &PlanAction) {
-        let (colors, today) = (theme::colors(ui), self.context.today);
-        let mut lines = vec![row.describe_state(today)];
-        if let Some(day) = row.asked.filter(|_| row.awaits_reply()) {
-            lines.push(tr!("plan-asked-on", day = format_near_day(day, today)));
-        }
-        let name = format!("{}: {}", tr!("plan-status"), action.title);
-        let ink = if row.is_overdue() { colors.bad.ink } else { colors.muted };
-        if !self.may_report(action) {
-            return grid::padded(ui, |ui| ui.colored_label(ink, lines.join("\n")));
-        }
-        let button = cell::value(ui, &name, &lines.join("\n"), ink);
-        draw_menu(ui, button, &name, |ui| {
-            for status in FormStatus::ALL {
-                let is_offered = status != FormStatus::Dropped || self.may_plan;
-                let is_current = status == FormStatus::new(action.status);
-                if is_offered
-                    && picker::list_entry(ui, is_current, status.label()).clicked()
-                    && !is_current
-                {
-                    self.set_status(action, status);
-                }
+            Column::Due if action.is_open() => self.draw_due(ui, action),
+            Column::Due if action.is_dropped() => {
+                grid::padded(ui, |ui| text::muted(ui, &action.describe_state()));
             }
-            let on_track = tr!("plan-confirm");
-            if self.may_plan
-                && row.is_open()
-                && !row.is_overdue()
-                && picker::list_entry(ui, false, on_track).clicked()
-            {
-                self.set(action, ActionEntry::Heard(Some(today)), on_track);
-            }
-        });
-    }
-
-    /// Draws an entry for each open finding to which `action` can be moved.
-    fn draw_move_entries(&mut self, ui: &mut Ui, view: &PlanView, action: &Action) {
-        let others =
-            view.findings.iter().filter(|it| it.actions.iter().all(|it| it.id != action.id));
-        for it in others.map(|it| &it.finding).filter(|it| it.state.is_open()) {
-            let entry = picker::list_entry(ui, false, &tr!("plan-move-to", title = &it.title));
-            if entry.clicked() {
-                // Origin and subject are replaced only if they came from the previous finding.
-                let is_link = |field| {
-                    field == ActionField::Finding
-                        || (action.finding.is_some()
-                            && matches!(field, ActionField::Origin | ActionField::Node))
-                };
-                let links = it.action_entries().into_iter().filter(|it| is_link(it.field()));
-                let intent = self.context.change_actions(links.map(|it| (action.id, it)).collect());
-                self.commit(&intent, tr!("plan-moved"), &action.title);
-            }
+            Column::End if !action.is_dropped() => self.draw_cost(ui, action),
+            Column::Title | Column::Due | Column::State | Column::End | Column::Menu => {}
         }
     }
 
-    pub(super) fn draw_risk_dialog(&mut self, ui: &mut Ui) {
-        let Some(mut form) = self.cx.drafts.page.risk.take() else { return };
-        let result = dialog::show(ui, tr!("plan-risk"), 520.0, |ui| {
-            dialog::head(ui, tr!("plan-risk"), tr!("plan-risk-about"));
-            text::strong(ui, &form.title);
-            dialog::scrolled(ui, |ui| {
-                field::area(
-                    ui,
-                    tr!("plan-risk-response"),
-                    tr!("plan-risk-hint"),
-                    3,
-                    &mut form.intent.response,
-                )
-            });
-            let why_not = self.cx.prepare(&form.intent).err();
-            dialog::confirm(ui, Button::primary(tr!("files-save")).why_not(why_not.as_deref()))
-        });
-        match result {
-            DialogResult::Open => self.cx.drafts.page.risk = Some(form),
-            DialogResult::With(true) => self.commit(
-                &form.intent,
-                &labels::capitalize(tr!("brief-state-accepted")),
-                &form.title,
-            ),
-            DialogResult::With(false) | DialogResult::Dismissed => {}
+    fn draw_action_tick(
+        &mut self,
+        ui: &mut Ui,
+        finding: Option<&PlanFinding>,
+        action: &PlanAction,
+    ) {
+        let name = tr!("plan-done-of", title = &action.title);
+        let is_done = action.progress == Progress::Done;
+        let may_report = self.action(action.id).is_some()
+            && self.cx.why_not(Permission::ReportStatus(self.view.assessment, action.id)).is_none();
+        let is_enabled = may_report
+            && !action.is_dropped()
+            && (self.may_plan || finding.is_none_or(|it| it.finding.state.is_open()));
+        if !ui.add_enabled_ui(is_enabled, |ui| cell::tick(ui, &name, is_done)).inner.clicked() {
+            return;
         }
+        let retested = finding.filter(|row| {
+            self.may_plan
+                && row.needs_retest
+                && row.work().all(|it| it.is_open() == (it.id == action.id))
+        });
+        if let Some(row) = retested {
+            self.cx.drafts.page.dialog = Some(StateDialog::retest(&row.finding, self.view.day));
+        } else {
+            self.set_action_state(
+                action,
+                if is_done { ActionState::Open } else { ActionState::Done(self.view.day) },
+            );
+        }
+    }
+
+    pub(super) fn set_action_state(&mut self, action: &PlanAction, state: ActionState) {
+        let intent = SetActionState { review: self.shown.review.id, action: action.id, state };
+        self.commit(&intent, &labels::capitalize(labels::status(state)), &action.title);
     }
 }
 
-fn draw_finding_title(ui: &mut Ui, it: &BriefFinding) {
-    let colors = theme::colors(ui);
-    let pair = match it.severity {
-        Severity::Critical => colors.bad,
-        Severity::High => colors.warn,
-        Severity::Medium | Severity::Low => colors.info,
-    };
-    ui.horizontal_wrapped(|ui| {
-        ui.spacing_mut().item_spacing.x = theme::S;
-        text::strong(ui, &it.title).on_hover_text(it.statement());
-        cell::pill(ui, labels::severity(it.severity), pair, None);
+fn draw_total(ui: &mut Ui, total: &PlanTotal) {
+    let sum = total.describe_now();
+    if sum.is_empty() {
+        return;
+    }
+    grid::wide_row(ui, "total", |ui| {
+        ui.set_max_width(ui.available_width() - grid::MENU_WIDTH);
+        ui.with_layout(egui::Layout::top_down(egui::Align::Max), |ui| {
+            grid::padded(ui, |ui| text::strong(ui, &tr!("plan-total", sum = sum)));
+            grid::warning(ui, &total.describe_first());
+        });
     });
-}
-
-fn draw_totals(ui: &mut Ui, view: &PlanView) {
-    let draw_cost = |ui: &mut Ui| {
-        let Some(total) = describe_total(&view.cost()) else { return };
-        let label = text::strong(ui, &tr!("plan-total", sum = total));
-        let missing: Vec<&str> = view.without_cost().map(|it| it.title.as_str()).collect();
-        if !missing.is_empty() {
-            label.on_hover_text(missing.join("\n"));
-        }
-    };
-    let draw_counts = |ui: &mut Ui| text::muted(ui, &view.counts().describe());
-    ui.spacing_mut().item_spacing.x = theme::L;
-    ui.set_max_width(ui.available_width() - grid::MENU_WIDTH);
-    if ui.available_width() < theme::PAGE {
-        draw_counts(ui);
-        draw_cost(ui);
-    } else {
-        layout::row_with_controls(ui, draw_cost, draw_counts);
-    }
 }

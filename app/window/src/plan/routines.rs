@@ -3,7 +3,7 @@
 use egui::Ui;
 use muster_base::{ids::ActionId, time::Date};
 use muster_core::{
-    plan::{PlanRoutine, PlanView, add_action::AddAction},
+    plan::{PlanAction, PlanRoutine, PlanView, add_action::AddAction},
     text::{
         day::{format_near_day, parse_relative_day},
         i18n::tr,
@@ -12,16 +12,13 @@ use muster_core::{
     },
 };
 use muster_model::{
-    content::action::{
-        Action, ActionEntry, ActionState, ReviewInterval, Routine, offered_routines,
-        routine_entries,
-    },
+    content::action::{ActionEntry, ReviewInterval, Routine, offered_routines, routine_entries},
     plan::{CompleteRoutine, SetInterval, WithdrawCompletion},
 };
 
 use super::{
-    cells::{NewRow, Rows, TypedField, draw_menu},
-    data::PlanContext,
+    RowId,
+    cells::{NewRow, RowPlace, Rows, draw_menu},
     grid::{self, Column},
 };
 use crate::{
@@ -51,47 +48,31 @@ impl CompletionForm {
         Self { routine, day: labels::format_day(day), figure: String::new() }
     }
 
-    fn intent(&self, context: &PlanContext<'_>) -> Result<CompleteRoutine, String> {
+    fn intent(&self, view: &PlanView) -> Result<CompleteRoutine, String> {
         let figure = match self.figure.trim() {
             "" => None,
             typed => Some(parse_typed_number(typed).ok_or(tr!("plan-figure-unreadable"))?),
         };
-        let day = parse_relative_day(&self.day, context.today).ok_or(tr!("labels-day-wrong"))?;
-        Ok(CompleteRoutine {
-            assessment: context.review.assessment,
-            routine: self.routine,
-            day,
-            figure,
-        })
+        let day = parse_relative_day(&self.day, view.day).ok_or(tr!("labels-day-wrong"))?;
+        Ok(CompleteRoutine { assessment: view.assessment, routine: self.routine, day, figure })
     }
 }
 
 impl Rows<'_, '_> {
-    /// Draws the interval between reviews, with the menu that changes it.
-    pub(super) fn draw_review_interval(&mut self, ui: &mut Ui, view: &PlanView) {
-        let (assessment, name) = (view.assessment, tr!("plan-interval"));
-        let current = self.context.workspace.review_interval(assessment);
-        let label = |it| match it {
-            ReviewInterval::Quarter => tr!("plan-interval-quarter"),
-            ReviewInterval::HalfYear => tr!("plan-interval-half-year"),
-            ReviewInterval::Year => tr!("plan-interval-year"),
-        };
-        if !self.may_plan {
-            text::muted(ui, label(current));
-            return;
-        }
-        let button = Button::link(label(current)).ui(ui);
-        draw_menu(ui, button, name, |ui| {
-            for interval in ReviewInterval::ALL {
-                if picker::list_entry(ui, interval == current, label(interval)).clicked() {
-                    self.commit(&SetInterval { assessment, interval }, name, label(interval));
-                }
+    /// Draws the intervals between reviews as the entries of a menu.
+    pub(super) fn draw_review_intervals(&mut self, ui: &mut Ui) {
+        let assessment = self.view.assessment;
+        let current = self.shown.workspace.review_interval(assessment);
+        for interval in ReviewInterval::ALL {
+            let label = labels::review_interval(interval);
+            if picker::list_entry(ui, interval == current, label).clicked() {
+                self.commit(&SetInterval { assessment, interval }, tr!("plan-interval"), label);
             }
-        });
+        }
     }
 
     pub(super) fn draw_routines(&mut self, ui: &mut Ui, view: &PlanView) {
-        if view.routines.is_empty() && !self.has_new_routine() {
+        if view.routines.is_empty() && self.new_rows(&RowPlace::Routines).is_empty() {
             return;
         }
         ui.add_space(theme::M);
@@ -103,11 +84,11 @@ impl Rows<'_, '_> {
             tr!("plan-last-time"),
             tr!("plan-field-routine"),
         ];
-        grid::table(ui, headings, |ui| {
+        grid::table(ui, grid::ROUTINES, &headings, |ui| {
             for it in &view.routines {
                 self.draw_routine(ui, it);
             }
-            self.draw_new_rows(ui, None);
+            self.draw_new_rows(ui, &RowPlace::Routines);
         });
     }
 
@@ -119,11 +100,11 @@ impl Rows<'_, '_> {
     }
 
     fn draw_offers(&mut self, ui: &mut Ui) {
-        let PlanContext { framework, review, today, .. } = *self.context;
-        let due = Routine::first_day(today);
-        for offer in offered_routines(framework, self.context.plan()) {
+        let framework = self.shown.framework;
+        let due = Routine::first_day(self.view.day);
+        for offer in offered_routines(framework, self.plan()) {
             if picker::list_entry(ui, false, framework.localized(&offer.text)).clicked() {
-                match AddAction::new(review, routine_entries(framework, offer, due)) {
+                match AddAction::new(self.view, routine_entries(framework, offer, due)) {
                     Ok(case) => drop(self.cx.run(case)),
                     Err(err) => self.cx.show_failure(case_advice(err)),
                 }
@@ -134,14 +115,22 @@ impl Rows<'_, '_> {
                 ActionEntry::Routine(Some(Routine { months: 6, figure: None })),
                 ActionEntry::Due(Some(due)),
             ];
-            self.begin_row(NewRow { finding: None, review: Some(review.id), entries });
+            self.begin_row(NewRow { place: RowPlace::Routines, entries });
         }
     }
 
     fn draw_routine(&mut self, ui: &mut Ui, it: &PlanRoutine) {
-        let Some(action) = self.context.action(it.id) else { return };
-        let (today, mut opened_day) = (self.context.today, None);
-        grid::row(ui, it.id, |ui, column| match column {
+        let Some(action) = self.action(it.id) else { return };
+        let today = self.view.day;
+        let id = RowId::Action(it.id);
+        // The date of a routine moves on with every completion, which is no delay.
+        let row = &PlanAction {
+            first_due: None,
+            ..PlanAction::new(self.shown.workspace, self.shown.review, action, today)
+        };
+        let mut opened_day = None;
+        layout::rule(ui);
+        grid::row(ui, grid::ROUTINES, &id, |ui, column| match column {
             Column::Title => {
                 ui.horizontal_top(|ui| {
                     let name = tr!("plan-done-of", title = &it.title);
@@ -149,16 +138,11 @@ impl Rows<'_, '_> {
                     if tick.inner.clicked() {
                         opened_day = Some(today);
                     }
-                    self.draw_value(ui, action, TypedField::Title);
+                    self.draw_title(ui, row, &row.title, theme::colors(ui).ink);
                 });
             }
-            Column::Owner => self.draw_owner(ui, action),
-            Column::Due => {
-                self.draw_value(ui, action, TypedField::Due);
-                if let Some(n) = it.days_overdue(today) {
-                    grid::padded(ui, |ui| text::small(ui, &tr!("plan-days-overdue", n = n)));
-                }
-            }
+            Column::Owner => self.draw_owner(ui, row),
+            Column::Due => self.draw_due(ui, row),
             Column::State => {
                 let name = format!("{}: {}", tr!("plan-last-time"), it.title);
                 let button = self.draw_button(
@@ -171,21 +155,17 @@ impl Rows<'_, '_> {
                     opened_day = Some(it.history.last().map_or(today, |it| it.day));
                 }
             }
-            Column::End => self.draw_interval(ui, action, it),
-            Column::Menu => self.draw_row_menu(ui, action, |rows, ui| {
-                if picker::list_entry(ui, false, tr!("plan-stop-routine")).clicked() {
-                    let stopped = ActionEntry::Status(ActionState::Dropped(today));
-                    rows.set(action, stopped, tr!("plan-routine-stopped"));
-                }
-            }),
+            Column::End => self.draw_interval(ui, row, it),
+            Column::Menu => self.draw_fold_button(ui, &id, &row.title),
         });
-        self.draw_problems(ui, it.id);
+        self.draw_if_unfolded(ui, &id, |rows, ui| rows.draw_action_details(ui, row));
+        self.draw_problems(ui, &id);
         if let Some(day) = opened_day {
             self.cx.drafts.page.completion = Some(CompletionForm::new(it.id, day));
         }
     }
 
-    fn draw_interval(&mut self, ui: &mut Ui, action: &Action, it: &PlanRoutine) {
+    fn draw_interval(&mut self, ui: &mut Ui, action: &PlanAction, it: &PlanRoutine) {
         let name = format!("{}: {}", tr!("plan-field-routine"), it.title);
         let Some(button) = self.draw_button(ui, &name, &it.rhythm(), theme::colors(ui).muted)
         else {
@@ -215,19 +195,14 @@ impl Rows<'_, '_> {
                 if let Some(label) = routine.figure_label() {
                     field::field(ui, &label, tr!("plan-figure-hint"), &mut form.figure);
                 }
-                day_field::draw_past_field(
-                    ui,
-                    tr!("plan-done-on"),
-                    &mut form.day,
-                    self.context.today,
-                );
+                day_field::draw_past_field(ui, tr!("plan-done-on"), &mut form.day, self.view.day);
                 self.draw_completions(ui, routine);
             });
-            let why_not = form.intent(self.context).and_then(|it| self.cx.prepare(&it)).err();
+            let why_not = form.intent(self.view).and_then(|it| self.cx.prepare(&it)).err();
             text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
             dialog::confirm(ui, Button::primary(tr!("files-save")).why_not(why_not.as_deref()))
         });
-        match (result, form.intent(self.context)) {
+        match (result, form.intent(self.view)) {
             (DialogResult::Open, _) => self.cx.drafts.page.completion = Some(form),
             (DialogResult::With(true), Ok(intent)) => {
                 self.commit(&intent, tr!("plan-stand-done"), &routine.title);
@@ -242,7 +217,7 @@ impl Rows<'_, '_> {
             let draw_delete = |ui: &mut Ui| {
                 let name = format!("{}: {line}", tr!("plan-take-back"));
                 if Button::icon_only(icon::TRASH_2, &name).ui(ui).clicked() {
-                    let assessment = self.context.review.assessment;
+                    let assessment = self.view.assessment;
                     self.commit(
                         &WithdrawCompletion { assessment, routine: routine.id, day: run.day },
                         tr!("plan-deleted"),

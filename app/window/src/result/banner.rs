@@ -37,7 +37,7 @@ pub(super) fn ui(
     page: &ResultPage,
 ) {
     // An editor first appears in the frame after the click, which would otherwise take its focus away.
-    let is_edited = cx.drafts.page.editors.is_open(shown.review.id, None);
+    let is_edited = cx.drafts.page.editors.is_open(shown.review.id);
     let (width, corner) = (ui.available_width(), theme::CORNER_CARD);
     let has_steps =
         width > MIN_STEPS_WIDTH && (2..=MAX_STEPS).contains(&page.view.standing.tiers.len());
@@ -68,7 +68,7 @@ pub(super) fn ui(
             .show(ui, |ui| draw_summary(ui, cx, shown, page));
     });
     if is_edited {
-        card(ui, |ui| editor::draw_if_open(ui, cx, shown, &page.brief, None));
+        card(ui, |ui| editor::draw_if_open(ui, cx, shown, &page.brief));
     }
 }
 

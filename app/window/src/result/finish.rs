@@ -1,14 +1,17 @@
 //! The dialog that signs and finishes a review.
 
 use egui::{CornerRadius, Frame, Margin, RichText, TextStyle, Ui};
+use muster_base::{ids::Name, time::Date};
 use muster_core::{
     navigation::screen::Screen,
-    text::{advice::Advice, caution::describe_caution, i18n::tr, labels},
+    plan::PlanView,
+    text::{advice::Advice, caution::describe_caution, i18n::tr},
 };
 use muster_intake::response::waiting;
 use muster_model::{
+    content::finding::FindingState,
     intent::{Caution, Changeset},
-    plan::RequestDecision,
+    plan::{RequestDecision, SetFindingState},
     review::FinishReview,
     rights::Permission,
     snapshot::{Review, Workspace},
@@ -27,7 +30,7 @@ use crate::{
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, field, layout,
+        feedback, field, layout, text,
     },
 };
 
@@ -37,16 +40,33 @@ pub(super) struct FinishDialog {
     decision: RequestDecision,
     /// The decision that was stored when the dialog opened.
     stored: String,
+    recovered: Vec<RecoveredFinding>,
     task: Task<Committed>,
 }
 
+/// An open finding whose rating has recovered.
+#[derive(Debug)]
+struct RecoveredFinding {
+    id: Name,
+    title: String,
+    is_ticked: bool,
+}
+
 impl FinishDialog {
-    pub(super) fn new(workspace: &Workspace, review: &Review) -> Self {
+    pub(super) fn new(workspace: &Workspace, review: &Review, today: Date) -> Self {
+        let plan = PlanView::new(workspace, review, today);
+        // A better rating needn't cure a fault that a person described.
+        let recovered = plan.recovered().map(|it| RecoveredFinding {
+            id: it.finding.id.clone(),
+            title: it.finding.title.clone(),
+            is_ticked: it.is_unworded(),
+        });
         let request = workspace.plans.get(&review.assessment).and_then(|it| it.request(review.id));
         let stored = request.map(|it| it.text.clone()).unwrap_or_default();
         Self {
             decision: RequestDecision { review: review.id, text: stored.clone() },
             stored,
+            recovered: recovered.collect(),
             task: Task::Idle,
         }
     }
@@ -61,7 +81,11 @@ impl FinishDialog {
 
     fn prepare(&self, cx: &PageContext<'_, Drafts>) -> Result<Changeset, String> {
         let finish = FinishReview { review: self.decision.review, note: String::new() };
-        Ok(self.prepare_decision(cx)?.then(cx.prepare(&finish)?))
+        let ticked = self.recovered.iter().filter(|it| it.is_ticked);
+        let fixes: Vec<_> = ticked
+            .map(|it| SetFindingState::new(finish.review, it.id.clone(), FindingState::Fixed))
+            .collect();
+        Ok(self.prepare_decision(cx)?.then(cx.prepare(&fixes)?).then(cx.prepare(&finish)?))
     }
 }
 
@@ -144,7 +168,13 @@ fn draw_content(
     dialog::head(ui, tr!("results-finish-dialog"), "");
     let (missing_name, takes_a_look) = dialog::scrolled(ui, |ui| {
         if let Some(page) = super::visible_page(cx, shown).as_ref() {
-            draw_headline(ui, &page.view.title());
+            // Ticking changes the number of open findings.
+            let headline = if state.recovered.is_empty() {
+                page.view.title()
+            } else {
+                format!("{}.", page.view.headline)
+            };
+            draw_headline(ui, &headline);
         }
         let missing_name = names::draw_fields(ui, cx);
         // The scope keeps the id of the field below, and so its focus.
@@ -155,6 +185,7 @@ fn draw_content(
             tr!("results-dialog-note-hint"),
             &mut state.decision.text,
         );
+        draw_recovered(ui, &mut state.recovered);
         feedback::failure(ui, state.task.error());
         let replies = waiting::about_questions(shown.workspace, shown.review);
         let unclear: usize = replies.iter().map(|it| it.answers.len()).sum();
@@ -171,7 +202,7 @@ fn draw_content(
                 .cautions()
                 .first()
                 .map(|it| describe_caution(shown.workspace, it).headline)
-                .or_else(|| labels::judgement_conflicts(shown.review).into_iter().next()),
+                .or_else(|| has_rival_edits(cx).then(|| tr!("plan-conflict").to_owned())),
         };
         (missing_name, warning.is_some_and(|it| draw_warning(ui, &it)))
     });
@@ -186,6 +217,21 @@ fn draw_content(
     let choice =
         dialog::confirm(ui, finish).map(|it| if it { Choice::Finish } else { Choice::Cancel });
     choice.or(takes_a_look.then_some(Choice::TakeALook))
+}
+
+fn has_rival_edits(cx: &PageContext<'_, Drafts>) -> bool {
+    cx.shown().is_some_and(|shown| {
+        shown.workspace.rival_edits().iter().any(|it| it.assessment == shown.review.assessment)
+    })
+}
+
+fn draw_recovered(ui: &mut Ui, findings: &mut [RecoveredFinding]) {
+    if !findings.is_empty() {
+        text::caption(ui, tr!("results-finish-recovered"));
+    }
+    for it in findings {
+        it.is_ticked = field::tick(ui, &it.title, it.is_ticked).unwrap_or(it.is_ticked);
+    }
 }
 
 fn draw_headline(ui: &mut Ui, headline: &str) {
@@ -231,6 +277,7 @@ fn show_cause(cx: &mut PageContext<'_, Drafts>, caution: Option<&Caution>) {
             ]);
         }
         Some(Caution::ConflictingAgreements(..)) => cx.push_effect(Effect::Go(Screen::Discuss)),
+        None if has_rival_edits(cx) => cx.push_effect(Effect::Go(Screen::Conflicts)),
         Some(Caution::SummaryOutdated | Caution::Clock(_)) | None => {}
         Some(_) => cx.push_effect(Effect::Go(Screen::Collect)),
     }

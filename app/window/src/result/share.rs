@@ -11,7 +11,6 @@ use std::{path::PathBuf, sync::Arc};
 use egui::{Align, Layout, ScrollArea, Ui, UiBuilder, Vec2};
 use muster_base::ids::ReviewId;
 use muster_core::{
-    plan::rated_review,
     result::{page::DECISION_ROOM, site_comparison},
     text::{advice::Advice, i18n::tr},
     use_case::{FollowUp, Outcome},
@@ -124,9 +123,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 fn report_input(cx: &PageContext<'_, Drafts>) -> Option<ReportInput> {
     let (synced, shown) = cx.synced_workspace().zip(cx.review())?;
     let workspace = &synced.workspace;
-    let review = rated_review(workspace, shown)
-        .and_then(|it| workspace.reviews.get(&it.id))
-        .unwrap_or(shown);
+    let review =
+        workspace.rated_review(shown).and_then(|it| workspace.reviews.get(&it.id)).unwrap_or(shown);
     Some(ReportInput {
         workspace: Arc::clone(synced),
         review: Arc::clone(review),

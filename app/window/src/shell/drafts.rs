@@ -68,7 +68,6 @@ impl PageDrafts {
         swap(&mut self.discuss.page, &mut other.discuss.page);
         swap(&mut self.setup.new_review, &mut other.setup.new_review);
         swap(&mut self.result.page.editors, &mut other.result.page.editors);
-        self.plan.page.swap_forms(&mut other.plan.page);
     }
 }
 

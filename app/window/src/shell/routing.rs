@@ -58,7 +58,9 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     layout::keyed(ui, (screen, cx.state.workspace, review), |ui| draw_page(screen, ui, cx));
     if screen != Screen::Plan {
         cx.drafts.plan.page.leave();
-        plan::draw_form_above(screen, ui, &mut cx.for_plan());
+    }
+    if !matches!(screen, Screen::Plan | Screen::Result) {
+        plan::save_open_cells(&mut cx.for_plan());
     }
     discuss::checks::draw_dialog(ui, &mut cx.for_discuss());
     result::share::ui(ui, &mut cx.for_result());
@@ -97,7 +99,8 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         Screen::Result => {
             cx.drafts.result.page.has_unsaved_check =
                 cx.review().is_some_and(|it| cx.drafts.discuss.page.checks.has_unsaved(it.id));
-            result::ui(ui, &mut cx.for_result());
+            let (mut page, rows) = cx.split(|it| (&mut it.result, &mut it.plan));
+            result::ui(ui, &mut page, |ui, cx| plan::draw_findings(ui, &mut cx.with(rows)));
         }
         Screen::Plan => draw_plan(ui, cx),
         Screen::Collect => {
@@ -144,9 +147,9 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::RecordCheck(question) => {
             discuss::checks::open_dialog(&mut cx.for_discuss(), &question);
         }
-        Route::NewAction(origin) => plan::begin_action(&mut cx.for_plan(), origin),
+        Route::NewAction(origin) => plan::add_action(&mut cx.for_plan(), origin),
         Route::CompleteRoutine(routine) => plan::complete_routine(&mut cx.for_plan(), routine),
-        Route::EditAction(action) => plan::open_action(&mut cx.for_plan(), action),
+        Route::EditAction(action) => cx.drafts.plan.page.open(action),
         Route::Rename(workspace, target, name) => {
             correct::open_name_dialog(cx, workspace, target, &name);
         }

@@ -277,7 +277,7 @@ fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
             let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
             let plan = workspace.plans.get(&review.assessment);
             if let Some(action) = plan.and_then(|it| it.actions.get(&id)) {
-                cx.drafts.plan.page.open(workspace.id, action);
+                cx.drafts.plan.page.open(action.id);
                 cx.push_effect(Effect::Go(Screen::Plan));
             }
         }

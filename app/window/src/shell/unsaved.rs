@@ -4,7 +4,7 @@ use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_model::snapshot::Workspace;
 use serde::{Deserialize, Serialize};
 
-use crate::{answer, discuss, plan, setup::new_review, shell::drafts::PageDrafts};
+use crate::{answer, discuss, setup::new_review, shell::drafts::PageDrafts};
 
 /// Unsaved input of one workspace.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -18,10 +18,8 @@ pub struct UnsavedText {
     checks: Vec<(ReviewId, discuss::checks::CheckForm)>,
     /// Comments on questions on Discuss.
     comments: Vec<(ReviewId, NodeId, String)>,
-    /// The summary or a finding on Result.
+    /// The summary on Result.
     judgements: Vec<(ReviewId, crate::result::editor::Editor)>,
-    /// The form on Plan.
-    action: Option<plan::form::ActionForm>,
     /// The form on New review.
     review: Option<new_review::data::NewReviewForm>,
 }
@@ -51,7 +49,7 @@ impl PageDrafts {
             comments,
             checks: self.discuss.page.checks.unsaved(workspace),
             judgements: self.result.page.editors.unsaved(workspace),
-            action: self.plan.page.unsaved(workspace.id),
+
             review: self.setup.new_review.unsaved(workspace.id),
         };
         let exists = |review: &ReviewId| workspace.reviews.contains_key(review);
@@ -69,9 +67,6 @@ impl PageDrafts {
         self.result.page.editors.restore(unsaved.judgements);
         self.discuss.page.checks.restore(unsaved.checks);
         self.discuss.page.restore(workspace, unsaved.agreements, unsaved.comments);
-        if let Some(form) = unsaved.action {
-            self.plan.page.restore(workspace, form);
-        }
         if let Some(form) = unsaved.review {
             self.setup.new_review.restore(workspace, form);
         }

@@ -10,7 +10,6 @@ use muster_model::{
         agreement::Agreement,
         edit::{Edit, GuestEdit},
         free_text::{FreeTextEdit, LineTopic},
-        patch::Patch,
     },
     control::op::RenameTarget,
     document::DossierView,
@@ -205,7 +204,7 @@ impl UndoHistory {
                 let (settings, subject) = undo_settings(current, settings);
                 (Edit::Set { assessment: *assessment, review: *review, settings }, subject)
             }
-            Edit::Patch { review, patches } => undo_patches(*review, patches),
+
             Edit::Plan { assessment, entries } => {
                 let (entries, subject) = undo_plan(workspace.plans.get(assessment), entries);
                 (Edit::Plan { assessment: *assessment, entries }, subject)
@@ -502,12 +501,6 @@ fn undo_settings(
         settings.iter().map(|it| current.restoring_setting(&it.key())).collect();
     let subject = settings_subject(&restored);
     (restored, subject)
-}
-
-fn undo_patches(review: ReviewId, patches: &[Patch]) -> (Edit, UndoSubject) {
-    let settings: Vec<Setting> = patches.iter().map(Patch::to_setting).collect();
-    let patches = patches.iter().map(Patch::inverse).collect();
-    (Edit::Patch { review, patches }, settings_subject(&settings))
 }
 
 /// Returns the entries that undo `entries`, and the subject of the change. They restore the current value of each

@@ -11,13 +11,16 @@ use crate::theme::{self, ColorPair, icon};
 /// Room between a value and the edge of its cell.
 pub const PADDING: i8 = 6;
 
+/// Height of a cell with one line.
+const HEIGHT: f32 = 24.0;
+
 /// A value that looks like text and acts as a button. It shares its id with the [`editor`] that replaces it, and so
 /// keeps the focus.
 pub fn value(ui: &mut Ui, name: &str, shown: &str, ink: Color32) -> Response {
     let (colors, padding) = (theme::colors(ui), f32::from(PADDING));
-    let galley =
-        paint::lines(ui, shown, TextStyle::Body, padding.mul_add(-2.0, ui.available_width()));
-    let height = (galley.size().y + theme::S).max(theme::ROW);
+    let style = ui.style().override_text_style.clone().unwrap_or(TextStyle::Body);
+    let galley = paint::lines(ui, shown, style, padding.mul_add(-2.0, ui.available_width()));
+    let height = (galley.size().y + theme::XS).max(HEIGHT);
     let (_, rect) = ui.allocate_space(Vec2::new(ui.available_width(), height));
     let response = ui.interact(rect, ui.make_persistent_id("cell"), Sense::click());
     if response.hovered() {
@@ -30,6 +33,11 @@ pub fn value(ui: &mut Ui, name: &str, shown: &str, ink: Color32) -> Response {
     response.widget_info(|| WidgetInfo::labeled(Role::Button, ui.is_enabled(), name));
     ui.ctx().accesskit_node_builder(response.id, |it| it.set_value(shown));
     response.on_hover_cursor(CursorIcon::PointingHand)
+}
+
+/// Returns the width that a [`value`] needs to show `words` on one line.
+pub fn width_of(ui: &Ui, words: &str, style: TextStyle) -> f32 {
+    paint::line(ui, words, style, f32::INFINITY).size().x + theme::L
 }
 
 /// Returns whether text is typed while this cell has the focus. A space only presses its [`value`].
@@ -58,49 +66,58 @@ pub fn focus_editor(ui: &Ui, typed: &str) {
 
 /// The field in which a [`value`] is changed.
 pub fn editor(ui: &mut Ui, name: &str, hint: &str, typed: &mut String) -> Response {
-    let edit = TextEdit::singleline(typed)
-        .id(ui.make_persistent_id("cell"))
+    let field = ui.add(fit_to_cell(ui, TextEdit::singleline(typed), hint));
+    focus::track_typing(field, typed).accessible_name(name)
+}
+
+/// An [`editor`] whose text wraps. Enter leaves it, and Shift+Enter begins a new line.
+pub fn paragraph_editor(ui: &mut Ui, name: &str, hint: &str, typed: &mut String) -> Response {
+    let new_line = egui::KeyboardShortcut::new(egui::Modifiers::SHIFT, egui::Key::Enter);
+    let field = ui.add(fit_to_cell(
+        ui,
+        TextEdit::multiline(typed).desired_rows(1).return_key(new_line),
+        hint,
+    ));
+    if field.has_focus() && ui.input(|it| it.key_pressed(egui::Key::Enter) && !it.modifiers.shift) {
+        field.surrender_focus();
+    }
+    focus::track_typing(field, typed).accessible_name(name)
+}
+
+fn fit_to_cell<'t>(ui: &Ui, edit: TextEdit<'t>, hint: &str) -> TextEdit<'t> {
+    edit.id(ui.make_persistent_id("cell"))
         .hint_text(text::hint(ui, hint))
-        .margin(Margin::symmetric(PADDING, 5))
-        .desired_width(ui.available_width());
-    focus::track_typing(ui.add(edit), typed).accessible_name(name)
+        .margin(Margin::symmetric(PADDING, 3))
+        .desired_width(ui.available_width())
 }
 
 /// A checkbox at the beginning of a row.
 pub fn tick(ui: &mut Ui, name: &str, on: impl Into<ToggleState>) -> Response {
     let (colors, is_on) = (theme::colors(ui), on.into().is_on());
-    let (rect, response) = ui.allocate_exact_size(Vec2::splat(theme::ROW), Sense::click());
+    let (rect, response) = ui.allocate_exact_size(Vec2::new(theme::ROW, HEIGHT), Sense::click());
+    let square = egui::Rect::from_center_size(rect.center(), Vec2::splat(18.0));
     let edge = if is_on || response.hovered() { colors.accent } else { colors.edge };
     let fill = if is_on { colors.accent } else { colors.card };
-    ui.painter().rect(rect.shrink(5.0), 4.0, fill, Stroke::new(1.0, edge), StrokeKind::Inside);
+    ui.painter().rect(square, 4.0, fill, Stroke::new(1.0, edge), StrokeKind::Inside);
     if is_on {
         paint::icon(ui.painter(), rect.center(), icon::CHECK, 14.0, colors.on_accent);
     }
-    paint::ring(ui, &response, rect.shrink(5.0), colors);
+    paint::ring(ui, &response, square, colors);
     response.widget_info(|| WidgetInfo::selected(Role::CheckBox, ui.is_enabled(), is_on, name));
     response.on_hover_cursor(CursorIcon::PointingHand)
 }
 
-/// A coloured word. With a `menu`, it is a button of that name, with an arrow.
+/// A coloured word. With a `menu`, it is a button of that name.
 pub fn pill(ui: &mut Ui, shown: &str, pair: ColorPair, menu: Option<&str>) -> Response {
     let galley = paint::line(ui, shown, TextStyle::Small, f32::INFINITY);
-    let (padding, sense) =
-        if menu.is_some() { (36.0, Sense::click()) } else { (18.0, Sense::hover()) };
-    let (rect, response) =
-        ui.allocate_exact_size(Vec2::new(galley.size().x + padding, 20.0), sense);
+    let sense = if menu.is_some() { Sense::click() } else { Sense::hover() };
+    let (rect, response) = ui.allocate_exact_size(Vec2::new(galley.size().x + 18.0, 20.0), sense);
     ui.painter().rect_filled(rect, 10.0, pair.fill);
     paint::start_at(ui.painter(), rect.left_center() + Vec2::X * 9.0, galley, pair.ink);
     let Some(name) = menu else {
         response.widget_info(|| WidgetInfo::labeled(Role::Label, true, shown));
         return response;
     };
-    paint::icon(
-        ui.painter(),
-        rect.right_center() - Vec2::X * 15.0,
-        icon::CHEVRON_DOWN,
-        13.0,
-        pair.ink,
-    );
     paint::focus(ui, &response, theme::colors(ui));
     response.widget_info(|| WidgetInfo::labeled(Role::ComboBox, ui.is_enabled(), name));
     ui.ctx().accesskit_node_builder(response.id, |it| it.set_value(shown));

@@ -58,22 +58,6 @@ pub fn pasted(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut Str
     })
 }
 
-/// Adjusts a field whose text was replaced while the user may be typing. `moved` maps old places to new ones.
-pub fn follow_replaced_text(field: &Response, moved: impl Fn(usize) -> usize) {
-    if let Some(mut state) = TextEditState::load(&field.ctx, field.id) {
-        if let Some(mut range) = state.cursor.char_range() {
-            for end in [&mut range.primary, &mut range.secondary] {
-                end.index = moved(end.index.into()).into();
-            }
-            state.cursor.set_char_range(Some(range));
-        }
-        // The field's undo restores whole texts, which would take the replacement back as if the user had done so.
-        state.clear_undoer();
-        state.store(&field.ctx, field.id);
-    }
-    field.ctx.request_repaint();
-}
-
 /// Adds a field to the form, across the available width.
 fn add_wide(ui: &mut Ui, label: &str, edit: TextEdit<'_>) -> Response {
     let width = ui.available_width();

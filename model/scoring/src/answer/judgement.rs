@@ -1,8 +1,7 @@
-//! The facilitator's judgement of a review: a summary, checks, findings, and what is carried over from last time.
+//! The facilitator's judgement of a review: checks, questions that are left out, and what a report says about its authors.
 //!
 //! Each part is a [setting](super::setting::Setting::Judgement), so it is merged, signed and frozen by the closing like
-//! the others. Scores depend only on checks, on decisions that are carried over, on questions that are left out, on imported
-//! numbers, and on the roles in a copy's origin.
+//! the others. Format 3 also stored the summary, findings and copies from the previous review here. Those are only read.
 //!
 //! **Invariant:** these types are stored as JSON. Released variants keep their names and fields.
 
@@ -38,7 +37,7 @@ pub enum JudgementKey {
     JobTitle(MemberId),
     /// The file from which the review was imported.
     Source,
-    /// The check of a question. [`JudgementValue::Removed`] withdraws one that was carried over.
+    /// The check of a question. [`JudgementValue::Removed`] withdraws an earlier one.
     Check(NodeId),
     /// The wording of a question as a strength, as a text; or [`JudgementValue::Removed`] to hide it.
     Strength(NodeId),

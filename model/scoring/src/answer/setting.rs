@@ -4,7 +4,7 @@
 //! Their [judgement](super::judgement) is stored in the same way.
 //!
 //! A setting applies from the review in which it was made, or from the first one. Later reviews inherit it; earlier
-//! ones don't change. Facts, the summary and findings are exceptions: they belong to one review.
+//! ones don't change. Facts and quotations are exceptions: they belong to one review.
 
 pub mod supported;
 

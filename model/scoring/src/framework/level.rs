@@ -37,6 +37,12 @@ impl Scale {
         self.numbered_levels().find(|(_, level)| level.id == *id).map(|(number, _)| number)
     }
 
+    /// Returns the position, from 0, of the first level that meets the requirement, or else of the middle one.
+    pub fn sufficient_position(&self) -> usize {
+        let first_met = self.levels().position(|it| it.met == Some(true));
+        first_met.unwrap_or(self.levels().count() / 2)
+    }
+
     /// Returns the level with this number. The number may differ from the level's position on the scale.
     pub fn level_by_number(&self, number: usize) -> Option<&ScaleOption> {
         self.numbered_levels().find(|(it, _)| *it == number).map(|(_, level)| level)

@@ -80,6 +80,13 @@ pub(crate) fn collect_node_dates(
         AnswerValue::DontKnow | AnswerValue::NotApplicable { .. } => Vec::new(),
     });
     let mut days: Vec<Date> = recorded.flatten().collect();
+    // A passed check is evidence.
+    if let Some(check) = inputs.checks.get(&node.id)
+        && let Some(scale) = flat.scale_at(node_index).map(|it| it.scale)
+        && scale.levels().skip(scale.sufficient_position()).any(|it| it.id == check.level)
+    {
+        days.push(check.date);
+    }
     days.sort_unstable();
     // The same day in the answers of two respondents counts once.
     days.dedup();

@@ -372,7 +372,8 @@ impl<'a> QuestionContext<'a> {
     /// Returns the value of the signed rating; `None` if there is none, or the scale lacks its level.
     fn signed_value(&self) -> Option<(QuestionState, ValueSource)> {
         let how = ValueSource::Signed;
-        Some(match self.inputs.signed_ratings.get(&self.node.id)?.clone() {
+        let signed = self.inputs.signed_ratings.get(&self.node.id);
+        Some(match signed.or_else(|| self.inputs.kept_ratings.get(&self.node.id))?.clone() {
             Rating::Level { id, value, met, credit } => {
                 let option = self.scale.scale.options.iter().position(|it| it.id == id)?;
                 (QuestionState::Value(CombinedValue { option, value, met, credit }), how)

@@ -59,6 +59,7 @@ fn apply_change(framework: &Framework, inputs: &mut ScoringInputs, change: &Answ
     }
     inputs.conflicts.remove(&change.question);
     inputs.signed_ratings.remove(&change.question);
+    inputs.kept_ratings.remove(&change.question);
     inputs.imported.questions.remove(&change.question);
     // Number of personal answers that must exist. An agreed answer needs none, but it can't hold evidence, so a proven
     // change needs one. Without agreed answers, a question only has a value with a quorum of answers.

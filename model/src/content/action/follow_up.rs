@@ -1,16 +1,18 @@
-//! Follow-ups between two reviews: verdicts on findings, the decision asked for, and completed routines.
+//! Follow-ups, which can be written on any day: findings, checks between reviews, the summary, the decision asked for, and
+//! completed routines.
 //!
 //! **Invariant:** they are no input of the review that they name, so they change neither its result nor its signature.
 
 use muster_base::{
     exact::Exact,
-    ids::{ActionId, Name, ReviewId},
+    ids::{ActionId, Name, NodeId, ReviewId},
     time::Date,
 };
-use muster_scoring::answer::judgement::FindingStatus;
+use muster_scoring::answer::judgement::{Check, FindingStatus};
 use serde::{Deserialize, Serialize};
 
 use super::{ActionPlan, Estimate};
+use crate::content::finding::{FindingEntry, FindingField};
 
 /// Maximum length of the decision asked for, in characters.
 pub const MAX_REQUEST: usize = 400;
@@ -19,7 +21,11 @@ pub const MAX_REQUEST: usize = 400;
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FollowUpKey {
-    /// A finding of a review.
+    Finding(Name, FindingField),
+    /// The check of a question after a review.
+    Check(ReviewId, NodeId),
+    Summary(ReviewId),
+    /// A finding of a review, in format 3.
     Verdict(ReviewId, Name),
     /// The decision that a review asks for.
     Request(ReviewId),
@@ -35,17 +41,61 @@ pub enum FollowUpKey {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FollowUpValue {
+    Finding(FindingEntry),
+    /// `None` withdraws the check before it.
+    Check(Option<Check>),
+    Summary(WrittenSummary),
     Verdict(Verdict),
     Request(DecisionRequest),
-    Completion { figure: Option<Exact> },
+    Completion {
+        figure: Option<Exact>,
+    },
     Estimate(Estimate),
     Interval(ReviewInterval),
+}
+
+impl FollowUpValue {
+    /// Returns whether both say the same, whoever wrote them and when. Two records of one finding always do.
+    pub(crate) fn agrees_with(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Finding(FindingEntry::Record(_)), _) => true,
+            (
+                Self::Finding(FindingEntry::State(one)),
+                Self::Finding(FindingEntry::State(other)),
+            ) => one.state == other.state && one.note == other.note,
+            (Self::Verdict(one), Self::Verdict(other)) => {
+                one.status == other.status && one.response == other.response
+            }
+            (Self::Check(Some(one)), Self::Check(Some(other))) => {
+                *one == Check { by: one.by, ..other.clone() }
+            }
+            (Self::Summary(one), Self::Summary(other)) => one.text == other.text,
+            (Self::Request(one), Self::Request(other)) => one.text == other.text,
+            _ => self == other,
+        }
+    }
+
+    /// Returns whether it only takes an earlier value away.
+    pub(crate) fn is_deletion(&self) -> bool {
+        matches!(self, Self::Finding(FindingEntry::Record(it)) if it.deleted.is_some())
+            || matches!(self, Self::Summary(it) if it.text.is_empty())
+            || *self == Self::Check(None)
+    }
+}
+
+/// A facilitator's own words about a result.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WrittenSummary {
+    pub text: String,
+    pub day: Date,
+    /// The [`result_mark`](muster_scoring::score::result_mark) of the result that it was written about.
+    pub about: String,
 }
 
 /// A follow-up to write; `None` takes it back.
 pub type FollowUpEntry = (FollowUpKey, Option<FollowUpValue>);
 
-/// A facilitator's verdict on a finding, given after its review.
+/// A facilitator's verdict on a finding, as format 3 stored it after a review.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
     pub status: FindingStatus,
@@ -74,7 +124,7 @@ impl DecisionRequest {
 
 impl ActionPlan {
     /// Returns the verdict that a finding got after `review`.
-    pub fn verdict(&self, review: ReviewId, finding: &Name) -> Option<&Verdict> {
+    pub(crate) fn verdict(&self, review: ReviewId, finding: &Name) -> Option<&Verdict> {
         let value = self.follow_ups.get(&FollowUpKey::Verdict(review, finding.clone()))?;
         if let FollowUpValue::Verdict(it) = value { Some(it) } else { None }
     }

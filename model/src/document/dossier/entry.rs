@@ -28,6 +28,7 @@ pub(super) enum DossierKey {
     Result(ReviewId),
     Copy(ReviewId),
     CopyPart(ReviewId, usize),
+    Ratings(ReviewId, usize),
     FollowUp(FollowUpKey),
     /// A field of the summary or of a finding, by name.
     Field(ReviewId, JudgementKey, String),
@@ -59,6 +60,7 @@ impl DossierKey {
             DossierEdit::Result { review, .. } => Self::Result(*review),
             DossierEdit::Copy { review, .. } => Self::Copy(*review),
             DossierEdit::CopyPart { review, number, .. } => Self::CopyPart(*review, *number),
+            DossierEdit::Ratings { review, number, .. } => Self::Ratings(*review, *number),
             DossierEdit::FollowUp((key, _)) => Self::FollowUp(key.clone()),
             DossierEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
             DossierEdit::Plan { action, entry } => {
@@ -96,6 +98,7 @@ pub(super) fn entry_text(edit: &DossierEdit) -> String {
         DossierEdit::Result { summary, .. } => to_json(summary),
         DossierEdit::Copy { header, .. } => to_json(header),
         DossierEdit::CopyPart { part, .. } => to_json(part),
+        DossierEdit::Ratings { part, .. } => to_json(part),
         DossierEdit::FollowUp((_, value)) => to_json(value),
         DossierEdit::Set { setting, .. } => to_json(setting),
         DossierEdit::Plan { entry, .. } => to_json(entry),

@@ -1,4 +1,4 @@
-//! The summary and the findings in a dossier, stored field by field.
+//! Reads the summary and the findings of format 3, which stored them with their review, field by field.
 //!
 //! The key of such a *part* holds either a whole setting (such as a removal) or a [`FieldBase`]. Each
 //! field that was changed has a key of its own, which overrides the base. So two people who begin with the same
@@ -6,12 +6,7 @@
 //!
 //! Every edit of a text also writes its field. The next edit of that field therefore has all of them as ancestors.
 
-use std::collections::BTreeMap;
-
-use muster_base::{
-    ids::{DeviceId, EditId, ReviewId},
-    time::Timestamp,
-};
+use muster_base::ids::{EditId, ReviewId};
 use muster_scoring::answer::{
     judgement::{Finding, JudgementKey, JudgementValue},
     setting::{Setting, SettingKey},
@@ -23,20 +18,14 @@ use super::{
     Dossier, DossierEntries,
     entry::{DossierKey, from_json, read_setting, to_json},
 };
-use crate::{
-    content::{
-        patch::{Patch, TextField},
-        splice::{find_splices, merge_texts, padded},
-    },
-    document::{
-        AuthoredValue, InvalidEdit,
-        edit::{TextBase, TextEdit, TextId},
-        known::is_fully_read,
-    },
-};
+use crate::document::{AuthoredValue, edit::TextId, known::is_fully_read};
 
 /// Most distinct concurrent values that are read for a field, and most bases for a part.
 const MAX_VERSIONS: usize = 16;
+
+/// The fields that merged as text.
+const TEXT_FIELDS: [&str; 6] =
+    ["text", "title", "observation", "next_step", "consequence", "response"];
 
 /// The fields of a summary or finding by name.
 type Fields = Map<String, Value>;
@@ -45,7 +34,7 @@ type Fields = Map<String, Value>;
 #[derive(Serialize, Deserialize)]
 struct FieldBase {
     base: Fields,
-    /// See [`Patch::is_incidental`].
+    /// Whether it only kept a finding's place while another one changed. It then yields to concurrent values.
     incidental: bool,
 }
 
@@ -81,37 +70,7 @@ struct Part<'a> {
     entries: &'a DossierEntries,
 }
 
-/// The content of an edit that is being prepared.
-#[derive(Default)]
-struct Draft {
-    entries: BTreeMap<String, String>,
-    texts: Vec<TextEdit>,
-}
-
 impl Dossier<'_> {
-    /// Encodes `patches` as one edit, like [`Self::prepare_edit`].
-    ///
-    /// # Errors
-    ///
-    /// [`InvalidEdit::Empty`] if they change nothing, and [`InvalidEdit::TooLarge`].
-    pub fn prepare_patches(
-        self,
-        author: DeviceId,
-        at: Timestamp,
-        review: ReviewId,
-        patches: &[Patch],
-    ) -> Result<Vec<u8>, InvalidEdit> {
-        let (entries, mut draft) = (&self.settings_and_fields(review, None), Draft::default());
-        for it in patches {
-            Part { dossier: self, review, key: &it.key, heads: None, entries }
-                .apply_patch(it, &mut draft);
-        }
-        let last = self.0.last_edit_of(author);
-        let replaced = draft.entries.keys().flat_map(|key| self.0.unseen_by(last, key));
-        let parents = replaced.chain(last).collect();
-        self.0.prepare_text_edit(at, parents, draft.entries, &draft.texts)
-    }
-
     /// Returns the settings that were made in `review` as of `heads`, with whole settings in place of the bases.
     pub(super) fn assembled_settings(
         self,
@@ -137,10 +96,6 @@ impl Dossier<'_> {
 }
 
 impl Part<'_> {
-    fn own_key(&self) -> DossierKey {
-        DossierKey::Setting(Some(self.review), SettingKey::Judgement(self.key.clone()))
-    }
-
     fn field_key(&self, name: &str) -> DossierKey {
         DossierKey::Field(self.review, self.key.clone(), name.to_owned())
     }
@@ -238,93 +193,6 @@ impl Part<'_> {
             base: Some(stored),
         })
     }
-
-    /// Adds the entries and splices for `patch` to `draft`.
-    fn apply_patch(&self, patch: &Patch, draft: &mut Draft) {
-        let own_key = self.own_key();
-        let version = self.versions(self.stored(&own_key)).into_iter().next();
-        let (current, base) = version.map_or((None, None), |it| (it.value.content, it.value.base));
-        let has_fields = |it: &Option<JudgementValue>| {
-            matches!(it, Some(JudgementValue::Summary { .. } | JudgementValue::Finding(_)))
-        };
-        let is_stale = current != patch.before;
-        // Neither a move nor an undo overrules a removal that has arrived meanwhile.
-        if is_stale && !has_fields(&current) && (patch.is_incidental || !has_fields(&patch.after)) {
-            return;
-        }
-        let is_removal = patch.after == Some(JudgementValue::Removed);
-        if is_removal || !(is_stale || has_fields(&patch.after)) {
-            draft.entries.insert(own_key.to_text(), self.whole(patch.after.clone()));
-            return;
-        }
-        let current = fields_or_origin(current.as_ref(), patch);
-        self.patch_fields(patch, &current, draft);
-        if base.is_none() || !patch.is_incidental {
-            let base = FieldBase {
-                base: base.map_or(current, |it| it.base),
-                incidental: patch.is_incidental,
-            };
-            draft.entries.insert(own_key.to_text(), to_json(&base));
-        }
-    }
-
-    /// Applies the difference that `patch` makes to the `current` fields.
-    fn patch_fields(&self, patch: &Patch, current: &Fields, draft: &mut Draft) {
-        let before = fields_or_origin(patch.before.as_ref(), patch);
-        let after = fields_or_origin(patch.after.as_ref(), patch);
-        for (name, now) in current {
-            let (Some(before), Some(after)) = (before.get(name), after.get(name)) else { continue };
-            let field = TextField::from_name(name);
-            let wording = |it: &Value| match it.as_str() {
-                None | Some("") => {
-                    field.and_then(|it| patch.shown.get(&it)).cloned().unwrap_or_default()
-                }
-                Some(text) => text.to_owned(),
-            };
-            let wanted = if before == after {
-                now.clone()
-            } else if field.is_some() && now != before {
-                merge_texts(&wording(before), &wording(after), &wording(now)).trim().into()
-            } else {
-                after.clone()
-            };
-            let values = self.field_values(current, name);
-            // After a whole setting, the key of a field may still hold an earlier value.
-            let counted = values.first().filter(|it| it.value.content == *now);
-            let is_settled = values.is_empty()
-                || (counted.is_some() && (values.len() == 1 || !patch.settles_conflict));
-            let text = counted.and_then(|it| it.value.text.clone());
-            let stored = match wanted.as_str() {
-                _ if wanted == *now && is_settled => continue,
-                _ if wanted == *now => text.map_or(StoredField::Value(wanted), StoredField::Text),
-                Some(new) if field.is_some() && !new.is_empty() => {
-                    let edit = self.edit_text(name, text, &wording(now), new);
-                    let id = edit.base.id();
-                    draft.texts.push(edit);
-                    StoredField::Text(id)
-                }
-                Some(_) | None => StoredField::Value(wanted),
-            };
-            draft.entries.insert(self.field_key(name).to_text(), to_json(&stored));
-        }
-    }
-
-    /// Returns the edit that changes a field from `old` to `new`. It continues `text`, which holds `old`, or begins one.
-    fn edit_text(&self, name: &str, text: Option<TextId>, old: &str, new: &str) -> TextEdit {
-        let key = self.field_key(name);
-        if let Some(id) = text
-            && let Some(stored) = self.dossier.0.text(&key.to_text(), &id, None)
-        {
-            let splices = find_splices(&stored, &padded(new));
-            return TextEdit { key: key.to_text(), base: TextBase::Existing(id), splices };
-        }
-        // A field that was cleared begins a new text, even with the same wording.
-        let replaced: Vec<u8> =
-            self.stored(&key).iter().flat_map(|it| *it.edit.as_bytes()).collect();
-        let (salt, wording) = (*blake3::hash(&replaced).as_bytes(), padded(old));
-        let splices = find_splices(&wording, &padded(new));
-        TextEdit { key: key.to_text(), base: TextBase::New { salt, wording }, splices }
-    }
 }
 
 /// Returns `part` with `base` and the `changed` fields; `None` if a field is missing or has the wrong type.
@@ -347,7 +215,7 @@ pub(super) fn is_known_base(part: &JudgementKey, text: &str) -> bool {
 /// Returns whether this version knows the field `name` of `part`, and reads its value `text` completely.
 pub(super) fn is_known_field(part: &JudgementKey, name: &str, text: &str) -> bool {
     let read = from_json(text).and_then(|stored| match stored {
-        StoredField::Text(_) => TextField::from_name(name).map(|_| stored),
+        StoredField::Text(_) => TEXT_FIELDS.contains(&name).then_some(stored),
         StoredField::Value(value) => {
             let blank = if *part == JudgementKey::Summary {
                 JudgementValue::Summary { text: String::new(), about: String::new() }
@@ -360,10 +228,6 @@ pub(super) fn is_known_field(part: &JudgementKey, name: &str, text: &str) -> boo
         }
     });
     is_fully_read(text, read)
-}
-
-fn fields_or_origin(value: Option<&JudgementValue>, patch: &Patch) -> Fields {
-    value.and_then(to_fields).or_else(|| to_fields(&patch.origin)).unwrap_or_default()
 }
 
 /// Returns the fields of a summary or finding, sorted by name; `None` for other values.

@@ -7,12 +7,19 @@ use super::{
     entry::{DossierKey, from_json, read_setting},
     fields::{is_known_base, is_known_field},
 };
-use crate::{content::agreement::Agreement, document::known::is_fully_read};
+use crate::{
+    content::{
+        action::{FollowUpKey, FollowUpValue},
+        agreement::Agreement,
+        last_ratings::RatingsPart,
+    },
+    document::known::is_fully_read,
+};
 
 impl Dossier<'_> {
     /// Returns whether this version reads `key` and all of its `text`, as far as a result may depend on them.
     ///
-    /// None depends on the plan, and a stored result that can't be read is calculated again.
+    /// None depends on actions or findings, and a stored result that can't be read is calculated again.
     pub(in crate::document) fn is_known_entry(key: &str, text: &str) -> bool {
         match DossierKey::parse(key) {
             Some(DossierKey::Agreed(..)) => {
@@ -25,6 +32,10 @@ impl Dossier<'_> {
                 true
             }
             Some(DossierKey::Setting(_, about)) => is_fully_read(text, read_setting(&about, text)),
+            Some(DossierKey::FollowUp(FollowUpKey::Check(..))) => {
+                is_fully_read(text, from_json::<Option<FollowUpValue>>(text))
+            }
+            Some(DossierKey::Ratings(..)) => is_fully_read(text, from_json::<RatingsPart>(text)),
             Some(DossierKey::Requests(..)) => from_json::<String>(text).is_some(),
             Some(
                 DossierKey::Retrospect(_)

@@ -3,12 +3,13 @@
 //! Keys are sorted, and begin with their kind and review. A part is therefore a few ranges of keys.
 
 use muster_base::ids::{EditId, ReviewId};
+use muster_scoring::answer::{judgement::JudgementKey, setting::SettingKey};
 
 use super::{
     Dossier, DossierEntries,
     entry::{DossierKey, to_json},
 };
-use crate::document::DocumentEdit;
+use crate::{content::action::FollowUpKey, document::DocumentEdit};
 
 /// Beginnings of the settings that every review adds and no other inherits. Those of other reviews aren't even parsed.
 const NOT_INHERITED: [&str; 4] = [
@@ -23,7 +24,7 @@ const NOT_INHERITED: [&str; 4] = [
 pub(crate) enum DossierPart {
     /// The entries that concern only this review.
     Review(ReviewId),
-    /// The settings that later reviews inherit.
+    /// The settings, checks and ratings that later reviews depend on.
     Inherited,
     Plan,
     Requests,
@@ -38,8 +39,14 @@ impl DossierKey {
             | Self::Copy(review)
             | Self::CopyPart(review, _)
             | Self::Field(review, ..) => DossierPart::Review(*review),
+            Self::Setting(
+                _,
+                SettingKey::Judgement(JudgementKey::Check(_) | JudgementKey::Carried(_)),
+            ) => DossierPart::Inherited,
             Self::Setting(Some(review), key) if !key.is_inherited() => DossierPart::Review(*review),
-            Self::Setting(..) => DossierPart::Inherited,
+            Self::Setting(..) | Self::Ratings(..) | Self::FollowUp(FollowUpKey::Check(..)) => {
+                DossierPart::Inherited
+            }
             Self::Action(..) | Self::FollowUp(_) => DossierPart::Plan,
             Self::Requests(..) => DossierPart::Requests,
         }
@@ -100,7 +107,7 @@ impl Dossier<'_> {
         entries
     }
 
-    fn read_range(
+    pub(super) fn read_range(
         self,
         prefix: &str,
         heads: Option<&[EditId]>,

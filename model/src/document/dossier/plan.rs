@@ -7,10 +7,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{ActionId, DeviceId, EditId, MemberId};
-use muster_scoring::answer::judgement::FindingStatus;
+use muster_scoring::answer::setting::AuthoredSetting;
 
 use super::{
-    Dossier,
+    Dossier, DossierEdit,
     entry::{DossierKey, from_json, read_action_entry, read_status_report},
 };
 use crate::{
@@ -20,6 +20,9 @@ use crate::{
     },
     document::{AuthoredValue, PastValue},
 };
+
+/// The field that every edit of an action sets, and its deletion clears. So an edit survives a concurrent deletion.
+const PRESENCE: &str = "present";
 
 /// Everything in a dossier about the fields of one action.
 #[derive(Default)]
@@ -71,37 +74,55 @@ impl ActionFields {
 }
 
 impl Dossier<'_> {
-    /// Returns the actions, without unauthorised status reports. `member_id_of` returns the member to whom a device
-    /// belongs.
+    /// Returns the plan, without unauthorised status reports. `member_id_of` returns the member to whom a device belongs.
     pub fn plan(self, member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
-        let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
-        let (mut follow_ups, mut conflicting_verdicts) = (BTreeMap::new(), BTreeMap::new());
-        for (key, mut values) in ["action", "follow-up"].into_iter().flat_map(|it| self.entries(it))
-        {
-            if let DossierKey::FollowUp(key) = &key
-                && let Some(value) =
-                    values.iter().find_map(|it| from_json::<FollowUpValue>(&it.value))
-            {
-                let others = other_verdicts(&value, &values);
-                if !others.is_empty() {
-                    conflicting_verdicts.insert(key.clone(), others);
-                }
-                follow_ups.insert(key.clone(), value);
+        let mut plan = ActionPlan { checks: self.checks(None), ..ActionPlan::default() };
+        for (key, values) in self.entries("follow-up") {
+            let DossierKey::FollowUp(key) = key else { continue };
+            let distinct = distinct_follow_ups(&values, member_id_of);
+            let Some(value) = distinct.first().and_then(|it| it.value.clone()) else { continue };
+            if distinct.len() > 1 {
+                plan.conflicts.insert(key.clone(), distinct);
             }
+            plan.follow_ups.insert(key, value);
+        }
+        let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
+        for (key, mut values) in self.entries("action") {
             let DossierKey::Action(action, field) = &key else { continue };
+            if field == PRESENCE {
+                continue;
+            }
             let mut history = self.0.history_until(&key.to_text(), values.clone());
-            let is_unauthorised_report = |it: &AuthoredValue<String>| {
-                read_status_report(&it.value).is_some()
-                    && !self.was_assigned(*action, member_id_of(&it.device))
+            let is_void = |it: &AuthoredValue<String>| {
+                if read_status_report(&it.value).is_some() {
+                    !self.was_assigned(*action, member_id_of(&it.device))
+                } else {
+                    read_action_entry(field, &it.value) == Some(ActionEntry::Removed)
+                        && values.contains(it)
+                        && self.is_present(*action)
+                }
             };
-            if history.iter().any(|it| is_unauthorised_report(&it.written)) {
-                values = drop_values(&mut history, is_unauthorised_report);
+            if history.iter().any(|it| is_void(&it.written)) {
+                values = drop_values(&mut history, is_void);
             }
             fields.entry(*action).or_default().add_field(field, &values, history, member_id_of);
         }
-        let actions = fields.into_iter().filter_map(|(id, it)| Some((id, it.into_action(id)?)));
-        let actions: BTreeMap<ActionId, Action> = actions.collect();
-        ActionPlan { actions, follow_ups, conflicting_verdicts }
+        for (id, fields) in fields {
+            if let Some(action) = fields.into_action(id) {
+                plan.actions.insert(id, action);
+            } else {
+                plan.deleted_actions.insert(id);
+            }
+        }
+        plan
+    }
+
+    /// Returns whether `action` has an edit that no deletion has seen.
+    fn is_present(self, action: ActionId) -> bool {
+        self.0
+            .values(&presence_key(action), None)
+            .iter()
+            .any(|it| from_json(&it.value) == Some(true))
     }
 
     /// Returns whether `action` was ever assigned to `member`.
@@ -126,27 +147,45 @@ impl Dossier<'_> {
     }
 }
 
-/// Returns state and response of those `values` that differ from `counted`, if that is a verdict.
-fn other_verdicts(
-    counted: &FollowUpValue,
-    values: &[AuthoredValue<String>],
-) -> Vec<(FindingStatus, String)> {
-    let FollowUpValue::Verdict(counted) = counted else { return Vec::new() };
-    let read = |it: &AuthoredValue<String>| match from_json::<Option<FollowUpValue>>(&it.value)? {
-        Some(FollowUpValue::Verdict(other)) => Some((other.status, other.response)),
-        // Reopening a finding takes its verdict back.
-        None => Some((FindingStatus::Open, String::new())),
-        Some(
-            FollowUpValue::Request(_)
-            | FollowUpValue::Completion { .. }
-            | FollowUpValue::Estimate(_)
-            | FollowUpValue::Interval(_),
-        ) => None,
-    };
-    let verdicts = values.iter().filter_map(read);
-    verdicts
-        .filter(|(status, response)| *status != counted.status || *response != counted.response)
+fn presence_key(action: ActionId) -> String {
+    DossierKey::Action(action, PRESENCE.to_owned()).to_text()
+}
+
+/// Returns the entry of [`PRESENCE`] for each action that `edits` change.
+pub(super) fn presence_entries(edits: &[DossierEdit]) -> BTreeMap<String, String> {
+    let mut actions = BTreeMap::new();
+    for edit in edits {
+        if let DossierEdit::Plan { action, entry } = edit {
+            *actions.entry(*action).or_insert(true) &= *entry != ActionEntry::Removed;
+        }
+    }
+    actions
+        .into_iter()
+        .map(|(action, is_present)| (presence_key(action), is_present.to_string()))
         .collect()
+}
+
+/// Reads the concurrent `values` of a follow-up. Equal ones count once, and a deletion yields to any other.
+fn distinct_follow_ups(
+    values: &[AuthoredValue<String>],
+    member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
+) -> Vec<AuthoredSetting<FollowUpValue>> {
+    let mut read: Vec<AuthoredValue<FollowUpValue>> =
+        values.iter().filter_map(|it| Some(it.with_value(from_json(&it.value)?))).collect();
+    if !read.iter().all(|it| it.value.is_deletion()) {
+        read.retain(|it| !it.value.is_deletion());
+    }
+    let mut distinct: Vec<AuthoredSetting<FollowUpValue>> = Vec::new();
+    for written in read {
+        if !distinct.iter().flat_map(|it| &it.value).any(|it| it.agrees_with(&written.value)) {
+            distinct.push(AuthoredSetting {
+                value: Some(written.value),
+                by: member_id_of(&written.device),
+                at: written.at,
+            });
+        }
+    }
+    distinct
 }
 
 /// Removes the values that `is_dropped` selects from the history of an entry, as if they had never been written.

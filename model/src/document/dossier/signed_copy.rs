@@ -1,22 +1,43 @@
 //! Writes a signed copy in parts, and reads it as of the heads that a `Finish` pins.
 
-use muster_base::ids::{EditId, EnvelopeId, ReviewId};
+use muster_base::ids::{EditId, ReviewId};
 use muster_scoring::score::StoredResult;
 
 use super::{
     Dossier, DossierEdit,
     entry::{DossierKey, from_json, to_json},
 };
-use crate::content::signed_copy::{CopyHeader, CopyPart};
+use crate::content::{
+    last_ratings::{LastRatings, RatingsPart},
+    signed_copy::{CopyHeader, CopyPart},
+};
 
 /// Length of a part as JSON, in bytes, from which the next part begins. It is half of what an edit holds.
 const PART_BYTES: usize = 128 * 1024;
 
 impl DossierEdit {
+    /// Returns the entries that store the last `ratings` of `review`. Each needs an edit of its own.
+    pub fn for_last_ratings(review: ReviewId, ratings: LastRatings) -> Vec<Self> {
+        let mut edits = Vec::new();
+        let mut ratings = ratings.into_iter().peekable();
+        while edits.is_empty() || ratings.peek().is_some() {
+            let mut part = RatingsPart::default();
+            let mut length = 0;
+            while length < PART_BYTES
+                && let Some((question, rating)) = ratings.next()
+            {
+                length += part.insert(question, rating);
+            }
+            part.continues = ratings.peek().is_some();
+            edits.push(Self::Ratings { review, number: edits.len(), part });
+        }
+        edits
+    }
+
     /// Returns the entries that store `result` for `review`. Each needs an edit of its own.
     pub fn for_signed_copy(
         review: ReviewId,
-        builds_on: Option<EnvelopeId>,
+        builds_on: Option<ReviewId>,
         result: StoredResult,
     ) -> Vec<Self> {
         let mut edits = Vec::new();
@@ -39,6 +60,22 @@ impl DossierEdit {
 }
 
 impl Dossier<'_> {
+    /// Returns the last ratings of `review` as of `heads`, or now; `None` unless all their parts can be read.
+    pub fn last_ratings(self, review: ReviewId, heads: Option<&[EditId]>) -> Option<LastRatings> {
+        let mut ratings = LastRatings::new();
+        let mut number = 0;
+        loop {
+            let values = self.0.values(&DossierKey::Ratings(review, number).to_text(), heads);
+            let part: RatingsPart = from_json(&values.first()?.value)?;
+            let continues = part.continues;
+            ratings.extend(part.into_ratings());
+            if !continues {
+                return Some(ratings);
+            }
+            number += 1;
+        }
+    }
+
     /// Returns the header of the signed copy of `review` as of `heads`. A review that 0.3.0 finished has none.
     pub fn copy_header(self, review: ReviewId, heads: &[EditId]) -> Option<CopyHeader> {
         from_json(&self.0.values(&DossierKey::Copy(review).to_text(), Some(heads)).first()?.value)

@@ -174,9 +174,7 @@ fn hostile_splice(
     applied: &[EditId],
     bases: &mut Vec<TextBase>,
 ) -> Vec<u8> {
-    let honest = texts::patch(dossier, |it| it.observation = format!("Tür {} is open.", random.0));
-    let bytes =
-        Dossier(dossier).prepare_patches(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
+    let bytes = texts::encode_sentence(dossier, &format!("Tür {} is open.", random.byte()));
     let (mut edit, mut texts): (EditContent, Vec<TextEdit>) = postcard::from_bytes(&bytes).unwrap();
     bases.push(texts[0].base.clone());
     for _ in 0..=random.roll(2) {
@@ -234,12 +232,6 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
             assert_eq!(changes(&other), changes(&dossier));
             assert_eq!(texts::versions(&other, None), texts::versions(&dossier, None));
         }
-        texts::write(
-            texts::patch(&dossier, |it| it.observation = "Repaired.".into()),
-            &mut dossier,
-            B,
-        );
-        assert_eq!(texts::finding(&dossier).observation, "Repaired.");
     }
 }
 

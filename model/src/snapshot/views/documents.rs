@@ -471,7 +471,8 @@ impl DocumentStore {
             stream.left_out.keys().filter_map(|it| stream.changes.get(it)?.edit.as_deref().ok());
         for part in pending.flat_map(DossierPart::written_by) {
             *self.part_revisions.entry((id, part)).or_default() += 1;
-            if part == DossierPart::Plan {
+            // The plan also lists the checks.
+            if matches!(part, DossierPart::Plan | DossierPart::Inherited) {
                 stream.action_plan.take();
             }
         }

@@ -12,7 +12,9 @@ use muster_scoring::answer::{
 };
 use serde::Serialize;
 
-use crate::{content::agreement::Agreement, document::DossierView};
+use crate::{
+    content::agreement::Agreement, document::DossierView, snapshot::rating::EarlierJudgement,
+};
 
 /// Letters that neither look nor sound alike.
 const LETTERS: [char; 16] =
@@ -25,6 +27,7 @@ pub(super) struct FingerprintInputs<'a> {
     pub(super) lanes: BTreeMap<MemberId, Vec<EditId>>,
     pub(super) dossier: &'a DossierView,
     pub(super) settings: &'a ReviewSettings,
+    pub(super) earlier: &'a EarlierJudgement,
     pub(super) as_of: Date,
 }
 
@@ -38,10 +41,18 @@ impl FingerprintInputs<'_> {
         let ReviewSettings { baselines, facts, targets, judgement, .. } = self.settings;
         let baselines = baselines.as_ref().map(EffectiveSetting::values);
         let settings = (baselines, setting_values(facts), setting_values(targets));
-        let scored = hash_value(
+        let mut scored = hash_value(
             "muster inputs v1",
             &(self.framework, &self.lanes, agreed, self.as_of, settings),
         );
+        let EarlierJudgement { checks, ratings, is_format_3, .. } = self.earlier;
+        if !is_format_3 && !checks.is_empty() {
+            let checks: Vec<_> = checks
+                .iter()
+                .map(|(question, it)| (question, &it.check, ratings.get(question)))
+                .collect();
+            scored = hash_value("muster checks v1", &(scored.as_bytes(), checks));
+        }
         let mut judgement = setting_values(judgement);
         // Merely beginning a correction doesn't change the fingerprint.
         judgement.retain(|key, _| **key != JudgementKey::FindingNumbers);

@@ -4,6 +4,7 @@
 //! the exception, if no score depends on them: they are plans for the future, and can still be set.
 
 use std::{
+    cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
@@ -33,14 +34,17 @@ use super::{
     settings,
 };
 use crate::{
-    content::agreement::SharedDecision,
+    content::{agreement::SharedDecision, check::CheckStage},
     control::{
         Amendment,
         fold::{ControlState, FoldedReview},
         op::Role,
     },
     document::DossierView,
-    snapshot::{LaneAccess, LaneView, Review, ReviewContent, agreement_basis, collect_answers},
+    snapshot::{
+        LaneAccess, LaneView, Review, ReviewContent, agreement_basis, collect_answers,
+        rating::EarlierJudgement,
+    },
 };
 
 pub(super) struct ReviewSource<'a> {
@@ -83,6 +87,55 @@ impl ReviewSource<'_> {
     /// Returns the settings that count for a review: in a closed one, those at its closing.
     pub(super) fn review_settings(&self, folded: &FoldedReview) -> ReviewSettings {
         self.review_settings_at(folded.assessment, Some(folded.id), dossier_heads(folded))
+    }
+
+    /// Returns the reviews that `folded` may build on, the latest first.
+    fn earlier_reviews(&self, folded: &FoldedReview) -> Vec<ReviewId> {
+        let mut reviews: Vec<_> = self
+            .control
+            .reviews
+            .values()
+            .filter(|it| it.ordinal < folded.ordinal && it.removed.is_none())
+            .collect();
+        reviews.sort_by_key(|it| Reverse(it.ordinal));
+        reviews.into_iter().map(|it| it.id).collect()
+    }
+
+    /// Reads the checks and ratings from before `folded`: for a finished review, those that it was finished with.
+    fn earlier_judgement(
+        &self,
+        folded: &FoldedReview,
+        settings: &ReviewSettings,
+    ) -> EarlierJudgement {
+        let dossier = self.documents.dossier(folded.assessment);
+        let heads = dossier_heads(folded);
+        let header = dossier.zip(heads).and_then(|(it, heads)| it.copy_header(folded.id, heads));
+        let is_format_3 =
+            heads.is_some() && header.is_none() && self.documents.has_signed_dossier(folded);
+        let mut earlier = EarlierJudgement { is_format_3, ..EarlierJudgement::default() };
+        let Some((dossier, framework)) = dossier.zip(review_framework(self, folded)) else {
+            return earlier;
+        };
+        if folded.date.is_some_and(|it| it.imported) {
+            return earlier;
+        }
+        earlier.checks = dossier.checks(heads).latest(framework, |review, stage| {
+            let ordinal = self.control.reviews.get(&review)?.ordinal;
+            let is_earlier = (ordinal, stage) < (folded.ordinal, CheckStage::During);
+            (is_earlier && (!is_format_3 || review == folded.id)).then_some(ordinal)
+        });
+        let candidates = match heads {
+            Some(_) => Vec::from_iter(header.and_then(|it| it.builds_on)),
+            None => self.earlier_reviews(folded),
+        };
+        match candidates.into_iter().find_map(|it| Some((it, dossier.last_ratings(it, heads)?))) {
+            Some((review, ratings)) => {
+                earlier.builds_on = Some(review);
+                earlier.ratings = ratings;
+            }
+            None => earlier.add_copies(settings),
+        }
+        earlier
     }
 
     /// Returns the settings to show, given the `counted` ones that the result is computed with.
@@ -149,19 +202,22 @@ struct CachedReview {
 }
 
 impl CachedReview {
-    /// Returns the settings of an unfinished review, unless they may have changed.
-    fn unchanged_settings(
+    /// Returns an unfinished review, unless its settings or its earlier judgement may have changed.
+    fn with_unchanged_dossier(
         &self,
         source: &ReviewSource<'_>,
         folded: &FoldedReview,
-    ) -> Option<&ReviewSettings> {
-        let ReviewCacheKey { folded: before, dossier, scopes, .. } = &self.cache_key;
+    ) -> Option<&Review> {
+        let ReviewCacheKey { folded: before, dossier, scopes, earlier, has_pack, .. } =
+            &self.cache_key;
         let is_unchanged = before.finish().is_none()
             && folded.finish().is_none()
+            && *has_pack
+            && *earlier == source.earlier_reviews(folded)
             && *dossier == source.documents.dossier_revision(folded)
             && *scopes
                 == settings::setting_scopes(source.control, folded.assessment, Some(folded.id));
-        is_unchanged.then_some(&self.review.settings)
+        is_unchanged.then_some(&self.review)
     }
 }
 
@@ -173,6 +229,7 @@ struct ReviewCacheKey {
     people: Vec<Option<Role>>,
     /// The reviews whose settings apply to this one.
     scopes: settings::SettingScopes,
+    earlier: Vec<ReviewId>,
     me: Option<MemberId>,
     is_only_reader: bool,
     /// Revision of each lane, and whether it can be read here.
@@ -203,6 +260,7 @@ impl ReviewCacheKey {
             folded: Arc::clone(folded),
             people: people.iter().chain(&source.me).map(role).collect(),
             scopes: settings::setting_scopes(source.control, folded.assessment, Some(folded.id)),
+            earlier: source.earlier_reviews(folded),
             me: source.me,
             is_only_reader: source.is_only_reader(),
             lanes: people.iter().copied().map(lane).collect(),
@@ -239,6 +297,8 @@ impl ReviewCache {
         };
         let lanes = people.iter().map(build_lane).collect();
         let (mut review, _) = build_review(past, folded, &lanes, None);
+        review.signed_plan =
+            past.documents.action_plan(folded.assessment, &|it| past.control.member_id_of(it));
         if let Some(current) = current
             && current.review.inputs == review.inputs
             && current.review.result == review.result
@@ -362,9 +422,15 @@ fn build_review(
     work::count(|it| &it.reviews_computed);
     let framework = review_framework(source, folded);
     let lanes = build_lanes(folded, cached);
-    let unchanged = previous.as_ref().and_then(|it| it.unchanged_settings(source, folded));
-    let counted = unchanged.cloned().unwrap_or_else(|| source.review_settings(folded));
+    let unchanged = previous.as_ref().and_then(|it| it.with_unchanged_dossier(source, folded));
+    let counted =
+        unchanged.map_or_else(|| source.review_settings(folded), |it| it.settings.clone());
+    let earlier = unchanged.map_or_else(
+        || Arc::new(source.earlier_judgement(folded, &counted)),
+        |it| Arc::clone(&it.earlier),
+    );
     let content = ReviewContent {
+        earlier,
         is_private: source.is_private(&lanes),
         settings: source.shown_settings(folded, framework, &counted),
         sealed: cached.values().any(|it| it.is_incomplete),
@@ -376,11 +442,12 @@ fn build_review(
     let mut review =
         Review { as_of: as_of(folded, cached), ..new_review(source, folded, content.into()) };
     review.restore_deciders();
-    review.dossier.add_carried_decisions(&counted);
+
     let scored = framework.map(|framework| {
         let old_review = previous.as_ref().map(|it| it.review.as_ref());
         let mut inputs = scoring_inputs(source, framework, folded, &review, old_review);
         inputs.conflicts.extend(cached.values().flat_map(|it| &it.summary.conflicts).cloned());
+        review.apply_judgement(framework, &mut inputs);
         let inputs = Arc::new(inputs);
         let old_score = previous.and_then(|it| it.scored);
         let scored = ScoredReview::update_or_score(framework, &inputs, old_score);
@@ -418,6 +485,7 @@ fn set_fingerprint(
         lanes: counting.map(|(member, it)| (*member, it.heads.clone())).collect(),
         dossier: &review.dossier,
         settings: counted,
+        earlier: &review.earlier,
         as_of: review.as_of,
     }
     .hash();
@@ -489,7 +557,7 @@ fn scoring_inputs(
         ..ScoringInputs::new(review.as_of)
     };
     review.add_source_numbers(framework, &mut inputs);
-    inputs.checks = review.counting_checks(framework, &inputs);
+
     inputs
 }
 

@@ -30,6 +30,7 @@ impl WorkspaceViews {
         workspace.warnings.extend(sign_off::broken_signatures(&workspace));
         workspace.warnings = cap_warnings(workspace.warnings);
         self.add_unread_reviews(&mut workspace, readable);
+        workspace.close_actions_with_findings();
         workspace
     }
 

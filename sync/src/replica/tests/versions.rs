@@ -357,19 +357,19 @@ fn new_facts_about_the_plan_are_silent_and_block_nothing() {
 }
 
 #[test]
-fn a_signed_copy_names_the_finish_that_it_builds_on() {
+fn a_signed_copy_names_the_review_that_it_builds_on() {
     let mut team = Team::new();
     let assessment = team.ana.control().reviews[&team.review].assessment;
-    let mut previous = None;
+    // The team's first review stays open, and counts all the same.
+    let mut previous = Some(team.review);
     for _ in 0..3 {
-        // The team's first review stays open, and is passed over.
         let review = open_directly(&mut team.ana, assessment);
         answer_all(&mut team.ana, review, 2);
         team.ana.commit_edit(Edit::CloseReview(review), NOW).unwrap();
         let finish = team.ana.control().reviews[&review].finish().unwrap();
         let dossier = team.ana.state.views.dossier(assessment).unwrap();
         assert_eq!(dossier.copy_header(review, &finish.state.dossier).unwrap().builds_on, previous);
-        previous = Some(finish.op);
+        previous = Some(review);
     }
 }
 

@@ -28,17 +28,10 @@ impl Replica {
         reason: String,
         now: Timestamp,
     ) -> WriteResult {
-        let snapshot = self.snapshot();
-        let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
+        // The findings of format 3 follow from the ratings, which the correction may change.
+        self.store_findings(review, now)?;
         let ids = self.write_one(ControlOp::CorrectReview { review, reason }, now)?;
-        if let Some(numbers) =
-            snapshot.framework_of(shown).and_then(|it| shown.setting_to_keep_numbers(it))
-        {
-            self.write_settings(shown.assessment, Some(review), &[numbers], now)?;
-        }
-        if snapshot.follows_correction(shown) {
-            self.carry_judgement_into(review, now)?;
-        }
+        self.store_previous_ratings(review, now)?;
         Ok(ids)
     }
 

@@ -13,8 +13,9 @@ use muster_base::{
 };
 use muster_model::{
     content::{
-        action::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
-        agreement::{Agreement, SharedDecision},
+        action::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey, FollowUpValue},
+        agreement::Agreement,
+        check::{BEFORE_ALL_REVIEWS, CheckOutcome, LatestChecks},
         edit::Edit,
         free_text::FreeTextEdit,
     },
@@ -28,7 +29,7 @@ use muster_model::{
 };
 use muster_scoring::answer::{
     Answer,
-    judgement::{CarriedContent, Check, JudgementKey, JudgementValue},
+    judgement::{Check, JudgementKey, JudgementValue},
     setting::{ReviewSettings, Setting, SettingKey},
 };
 
@@ -115,6 +116,7 @@ impl Copier<'_> {
             if let Some(plan) = old.plans.get(&original) {
                 self.copy_plan(plan, assessment)?;
             }
+            self.copy_findings(original, assessment)?;
         }
 
         for member in members {
@@ -160,12 +162,16 @@ impl Copier<'_> {
         let assignments = original.assignments.iter().flat_map(|(member, nodes)| {
             nodes.iter().map(|node| (self.people.id(*member), node.clone()))
         });
+        let assignments = assignments.collect();
+        if !original.is_imported() {
+            self.copy_checks(&original.earlier.checks, assessment)?;
+        }
         let opening = ControlOp::OpenReview {
             assessment,
             title: original.title.clone(),
             secrecy: original.secrecy,
             due: original.due,
-            assignments: assignments.collect(),
+            assignments,
             date: Some(ReviewDate { day: original.as_of, imported: original.is_imported() }),
         };
         let review = ReviewId::of_op(self.replica.write_op(opening, self.now)?);
@@ -173,19 +179,10 @@ impl Copier<'_> {
         self.copy_levels(original, review)?;
         self.replica.write_edit(Edit::Reveal(review), self.now)?;
         self.copy_dossier(original, assessment, review)?;
+        self.match_ratings(original, assessment, review)?;
         self.replica.write_edit(Edit::CloseReview(review), self.now)?;
         let targets = later_targets(&original.settings).into_iter().map(|[_, after]| after);
         self.write_settings(assessment, Some(review), targets.collect())?;
-        // Checks and findings that came after the closing count in the next review.
-        for late in &original.dossier.late {
-            if let SharedDecision::Set(it @ Setting::Judgement { .. }) = &late.decision {
-                self.write_settings(
-                    assessment,
-                    Some(review),
-                    vec![self.people.setting(it.clone())],
-                )?;
-            }
-        }
         Ok(())
     }
 
@@ -229,21 +226,17 @@ impl Copier<'_> {
         review: ReviewId,
     ) -> Result<(), WriteError> {
         let origin = self.old.origin_for_copy(original).ok_or(Refusal::PackNotHere)?;
-        let origin = (JudgementKey::Origin, JudgementValue::Origin(Box::new(origin)));
-        // Of concurrent checks the lowest counts, which needn't be the current value.
-        let checks = original.inputs.iter().flat_map(|it| &it.checks);
-        let checks = checks
-            .filter(|(question, _)| original.settings.rival_checks(question).next().is_some())
-            .map(|(id, it)| (JudgementKey::Check(id.clone()), JudgementValue::Check(it.clone())));
-        let overrides =
-            checks.chain([origin]).map(|(key, it)| Setting::Judgement { key, value: Some(it) });
+        let origin = Setting::Judgement {
+            key: JudgementKey::Origin,
+            value: Some(JudgementValue::Origin(Box::new(origin))),
+        };
         let at_closing = later_targets(&original.settings).into_iter().map(|[before, _]| before);
         let wanted = list_settings(&original.settings)
-            .chain(overrides)
+            .chain([origin])
             .chain(at_closing)
             .map(|it| self.people.setting(it));
 
-        // The copy has inherited and carried settings by now. Those that the original lacks are cleared.
+        // The copy has inherited settings by now. Those that the original lacks are cleared.
         let snapshot = self.replica.snapshot();
         let present = &snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?.settings;
         let cleared =
@@ -261,16 +254,128 @@ impl Copier<'_> {
         self.write_dossier(assessment, &agreements.collect::<Vec<_>>())
     }
 
+    /// Gives the copy `review` the checks and agreements that counted in `original`, wherever today's rule chooses others.
+    fn match_ratings(
+        &mut self,
+        original: &Review,
+        assessment: AssessmentId,
+        review: ReviewId,
+    ) -> Result<(), WriteError> {
+        let snapshot = self.replica.snapshot();
+        let copy = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
+        let mut edits = Vec::new();
+        for node in self.replica.framework_of(review)?.questions() {
+            let question = node.id.clone();
+            let [agreed, copied] = [original, copy].map(|it| {
+                it.dossier.agreed.get(&question)?.first().map(|(agreement, ..)| agreement)
+            });
+            let has_other_agreement = agreed.map(|it| &it.value) != copied.map(|it| &it.value);
+            let check = original.check_of(&question);
+            if has_other_agreement
+                || check.map(CheckOutcome::from) != copy.check_of(&question).map(CheckOutcome::from)
+            {
+                let value =
+                    Some(check.cloned().map_or(JudgementValue::Removed, JudgementValue::Check));
+                let setting = self.people.setting(Setting::Judgement {
+                    key: JudgementKey::Check(question.clone()),
+                    value,
+                });
+                edits.push(DossierEdit::Set { review: Some(review), setting });
+            }
+            if has_other_agreement {
+                edits.push(DossierEdit::Agree {
+                    review,
+                    question,
+                    agreed: agreed.map(|it| self.people.agreement(it)),
+                });
+            }
+        }
+        self.write_dossier(assessment, &edits)
+    }
+
+    /// Makes `wanted` the latest checks of `assessment`, after the reviews that are copied so far.
+    fn copy_checks(
+        &mut self,
+        wanted: &LatestChecks,
+        assessment: AssessmentId,
+    ) -> Result<(), WriteError> {
+        let snapshot = self.replica.snapshot();
+        let last = snapshot.assessments.get(&assessment).and_then(|it| snapshot.last_review(it));
+        let review = last.map_or(BEFORE_ALL_REVIEWS, |it| it.id);
+        let present = snapshot.latest_checks(assessment);
+        let mut edits = Vec::new();
+        for question in wanted.keys().chain(present.keys()).collect::<BTreeSet<_>>() {
+            let mut check = wanted.get(question).map(|it| it.check.clone());
+            if let Some(check) = &mut check {
+                self.people.rewrite_check(check);
+            }
+            if check.as_ref() != present.get(question).map(|it| &it.check) {
+                edits.push(DossierEdit::FollowUp((
+                    FollowUpKey::Check(review, question.clone()),
+                    Some(FollowUpValue::Check(check)),
+                )));
+            }
+        }
+        self.write_dossier(assessment, &edits)
+    }
+
+    /// Copies the findings and the latest checks, if the plan of `original` holds those of its series.
+    fn copy_findings(
+        &mut self,
+        original: AssessmentId,
+        assessment: AssessmentId,
+    ) -> Result<(), WriteError> {
+        let old = self.old;
+        let newest = old.assessments.get(&original).and_then(|it| old.last_review(it));
+        let Some(list) = newest.map(|it| old.findings(it)).filter(|it| it.assessment == original)
+        else {
+            return Ok(());
+        };
+        let mut copied = old.review_series(list.newest);
+        copied.retain(|it| self.reviews.contains_key(&it.id));
+        let mut edits = Vec::new();
+        for (id, mut record) in list.records_to_copy() {
+            let changed = record
+                .change
+                .iter_mut()
+                .flat_map(|it| it.upheld.iter_mut().chain([&mut it.occasion]));
+            for occasion in
+                [&mut record.opened].into_iter().chain(changed).chain(&mut record.deleted)
+            {
+                self.people.replace(&mut occasion.by);
+                // The nearest copy stands in for a review that has none.
+                let before =
+                    copied.iter().rfind(|it| Some(it.ordinal) <= old.ordinal_of(occasion.review));
+                occasion.is_after_review =
+                    before.is_some_and(|it| occasion.is_after_review || it.id != occasion.review);
+                if let Some(copy) =
+                    before.or(copied.first()).and_then(|it| self.reviews.get(&it.id))
+                {
+                    occasion.review = *copy;
+                }
+            }
+            edits.push(DossierEdit::FollowUp(record.into_follow_up(id)));
+        }
+        self.write_dossier(assessment, &edits)?;
+        self.copy_checks(&list.checks, assessment)
+    }
+
     fn copy_plan(&mut self, plan: &ActionPlan, assessment: AssessmentId) -> Result<(), WriteError> {
         for action in plan.actions.values() {
             self.copy_action(action.clone(), assessment)?;
         }
         let mut edits = Vec::new();
         for (mut key, value) in plan.follow_ups.clone() {
-            if matches!(key, FollowUpKey::Estimate(_)) {
+            if matches!(
+                key,
+                FollowUpKey::Estimate(_)
+                    | FollowUpKey::Finding(..)
+                    | FollowUpKey::Check(..)
+                    | FollowUpKey::Verdict(..)
+            ) {
                 continue;
             }
-            if let FollowUpKey::Verdict(review, _) | FollowUpKey::Request(review) = &mut key {
+            if let FollowUpKey::Summary(review) | FollowUpKey::Request(review) = &mut key {
                 let Some(copy) = self.reviews.get(review) else { continue };
                 *review = *copy;
             }
@@ -319,7 +424,13 @@ fn list_settings(all: &ReviewSettings) -> impl Iterator<Item = Setting> {
     let mut keys = BTreeSet::from([SettingKey::Baselines]);
     keys.extend(all.targets.keys().cloned().map(SettingKey::Target));
     keys.extend(all.facts.keys().cloned().map(SettingKey::Fact));
-    keys.extend(all.judgement.keys().cloned().map(SettingKey::Judgement));
+    let judgement = all.judgement.keys().filter(|it| {
+        !matches!(
+            it,
+            JudgementKey::Finding(_) | JudgementKey::Carried(_) | JudgementKey::FindingNumbers
+        )
+    });
+    keys.extend(judgement.cloned().map(SettingKey::Judgement));
     keys.into_iter().filter_map(|it| all.current_setting(&it))
 }
 
@@ -372,28 +483,15 @@ impl NewMembers {
         if let JudgementKey::JobTitle(id) = key {
             *id = self.id(*id);
         }
-        if let Some(finding) = value.to_finding() {
-            *value = JudgementValue::Finding(finding);
-        }
         match value {
             JudgementValue::Check(check) => self.rewrite_check(check),
-            JudgementValue::Carried(carried) => {
-                let carried = std::sync::Arc::make_mut(carried);
-                self.replace_keys(&mut carried.answers);
-                match &mut carried.content {
-                    CarriedContent::Check(check) => self.rewrite_check(check),
-                    CarriedContent::Decision { dissenters, by, .. } => {
-                        self.replace(dissenters.iter_mut().chain(by));
-                    }
-                    CarriedContent::Finding { .. } | CarriedContent::List { .. } => {}
-                }
-            }
             JudgementValue::Origin(origin) => {
                 self.replace_keys(&mut origin.roles);
                 self.replace(origin.signers.iter_mut().map(|(id, _)| id));
                 self.replace(origin.decided.values_mut().filter_map(|(id, _)| id.as_mut()));
             }
             JudgementValue::Text(_)
+            | JudgementValue::Carried(_)
             | JudgementValue::Summary { .. }
             | JudgementValue::Finding(_)
             | JudgementValue::Removed

@@ -11,15 +11,14 @@ use muster_model::{
         action::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
         agreement::Agreement,
         free_text::Subject,
-        patch::Patch,
     },
     control::{FreeTextScope, ReviewState, op::Role},
-    document::{DocumentKind, Dossier, DossierEdit, InvalidEdit, SharedDocument},
+    document::{DocumentKind, Dossier, DossierEdit, SharedDocument},
     rights::{Permission, refusal::Refusal},
 };
 use muster_scoring::answer::{Answer, setting::Setting};
 
-use super::{WriteError, WriteResult, refuse_edit, unsent::EditTarget};
+use super::{WriteError, WriteResult, judgement::MAX_SETTINGS, refuse_edit, unsent::EditTarget};
 use crate::replica::{Audience, Replica};
 
 impl Replica {
@@ -96,31 +95,6 @@ impl Replica {
         let edits: Vec<DossierEdit> =
             settings.iter().map(|it| DossierEdit::Set { review, setting: it.clone() }).collect();
         self.write_dossier(assessment, &edits, now)
-    }
-
-    /// Writes changes of the summary and of findings in one edit; none if they are in the dossier already.
-    pub(super) fn write_patches(
-        &mut self,
-        review: ReviewId,
-        patches: &[Patch],
-        now: Timestamp,
-    ) -> WriteResult {
-        let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
-        let settings: Vec<Setting> = patches.iter().map(Patch::to_setting).collect();
-        self.check_settings(assessment, Some(review), &settings)?;
-        let empty = SharedDocument::new(DocumentKind::Dossier);
-        let dossier = self.state.views.dossier(assessment).unwrap_or(Dossier(&empty));
-        let payload = match dossier.prepare_patches(self.identity.device_id(), now, review, patches)
-        {
-            Err(InvalidEdit::Empty) => return Ok(Vec::new()),
-            prepared => prepared.map_err(Refusal::from)?,
-        };
-        let target = EditTarget {
-            review: None,
-            stream: StreamId::dossier(assessment),
-            key: &self.sealing_key(Audience::Members, now)?,
-        };
-        Ok(vec![self.write_document_edit(target, payload, now)?])
     }
 
     fn check_settings(
@@ -211,7 +185,11 @@ impl Replica {
         }
         self.assessment_framework(assessment)?;
         let edits: Vec<DossierEdit> = entries.into_iter().map(DossierEdit::FollowUp).collect();
-        self.write_dossier(assessment, &edits, now)
+        let mut ids = Vec::new();
+        for part in edits.chunks(MAX_SETTINGS) {
+            ids.extend(self.write_dossier(assessment, part, now)?);
+        }
+        Ok(ids)
     }
 
     /// Converts `entries` to the only plan edits that members below facilitator may write. `None` unless every entry

@@ -31,7 +31,10 @@ impl Replica {
         let new_framework = new_framework.ok_or(Refusal::OtherFramework)?;
         let settings = workspace.settings.get(&from).cloned().unwrap_or_default();
         let plan = workspace.plans.get(&from).map(AsRef::as_ref);
-        let carried = carry_over(old_framework, &new_framework, &settings, plan);
+        let mut carried = carry_over(old_framework, &new_framework, &settings, plan);
+        if let Some(last) = workspace.last_review(assessment) {
+            carried.follow_ups.extend(workspace.migrate_findings(last, &new_framework));
+        }
 
         let mut ids = self.write_assessment(pack, title, scope, now)?;
         // The last envelope is the operation that created the new assessment, and gives it its id.

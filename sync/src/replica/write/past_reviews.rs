@@ -9,7 +9,7 @@ use muster_base::{
 };
 use muster_model::{
     content::{
-        action::{ActionEntry, FollowUpKey},
+        action::{ActionEntry, FollowUpKey, FollowUpValue},
         edit::{Edit, GuestEdit, ImportedContent},
     },
     control::op::ReviewDate,
@@ -97,6 +97,13 @@ impl Replica {
             of_guests.extend(self.repeat_guest_answers(review, guest.id)?);
         }
         ids.extend(self.write_guest_edits(of_guests, now)?);
+        if let Some(summary) =
+            workspace.review_before(opened).and_then(|it| workspace.written_summary(it))
+        {
+            let entries =
+                vec![(FollowUpKey::Summary(review), Some(FollowUpValue::Summary(summary)))];
+            ids.extend(self.write_follow_ups(assessment, entries, now)?);
+        }
         if let Some((before, plan)) =
             workspace.review_before(opened).zip(workspace.plans.get(&assessment))
             && let Some(request) = plan.follow_ups.get(&FollowUpKey::Request(before.id))

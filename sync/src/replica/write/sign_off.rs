@@ -31,7 +31,7 @@ impl Replica {
         }
         let mut written = self.reveal_if_open(review, now)?;
         let revealed = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
-        // Evidence may have expired, or a test may have become a check. The user has to see that result before signing it.
+        // Evidence may have expired, or an answer may have ended an agreement. The user has to see that result before signing it.
         let [before, after] = [&seen, &revealed].map(|it| it.result.as_deref().map(outcome_digest));
         if before == after {
             written.extend(self.write_finish(review, Some(note), now)?);
@@ -60,6 +60,7 @@ impl Replica {
         }
         let replaces = folded.finishes.iter().map(|it| it.op).collect();
         if note.is_some() {
+            self.store_findings(review, now)?;
             self.store_retrospect(review, now)?;
         }
         self.store_result(review, now)?;

@@ -78,10 +78,10 @@ impl FileReferences {
             workspace.reviews.values().partition(|it| it.is_unread());
         self.has_unread_reviews = !unread.is_empty();
         self.of_drafts.clear();
+        for (member, file) in workspace.plans.values().flat_map(|it| it.checks.files()) {
+            add(file.id, FileReference::new(file, member, FileOrigin::Check));
+        }
         for review in read {
-            for (member, file) in review.files_of_checks() {
-                add(file.id, FileReference::new(file, member, FileOrigin::Check));
-            }
             for lane in review.lanes.values() {
                 if lane.drafts.is_some() {
                     let files = find_files(std::slice::from_ref(&lane.answers));

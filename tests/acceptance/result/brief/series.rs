@@ -2,63 +2,37 @@
 
 use std::fs;
 
-use muster_model::{
-    content::patch::ShownTexts,
-    findings::{HideJudgement, WriteJudgement},
-};
+use muster_model::findings::{HideJudgement, WriteJudgement};
 use muster_scoring::answer::judgement::JudgementKey;
 
-use super::{answer_all, brief, finding_titles, next_step, report, review_with};
+use super::{
+    answer_all, assert_says, brief, finding_titles, next_step, repeat_review, report, review_with,
+};
 use crate::{
     people::removals::send_bundle,
     result::reports::deliverables::export,
     support::devices::{Device, start_review},
 };
 
-#[track_caller]
-fn assert_says(text: &str, sentences: &[&str]) {
-    for sentence in sentences {
-        assert!(text.contains(sentence), "“{sentence}” is missing:\n{text}");
-    }
-}
-
-/// Finishes the review, and opens the next one, in which `guests` repeat their answers.
-fn repeat_review(ana: &Device, title: &str, guests: &[&str]) {
-    ana.ok(&["review", "finish", "--yes"]);
-    ana.ok(&["review", "open", title]);
-    for guest in guests {
-        ana.ok(&["answer", "--confirm", "--for", guest]);
-    }
-}
-
 fn decide(ana: &Device, question: &str, level: &str) {
     ana.ok(&["agree", question, level, "--kind", "facilitator", "--reason", "As discussed"]);
 }
 
 #[test]
-fn a_decision_and_its_finding_stand_until_they_are_taken_up_again() {
+fn a_decision_and_its_finding_stand_in_the_next_review() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     decide(&ana, "T5", "1");
     repeat_review(&ana, "H2", &["Ben"]);
     assert_says(
         &report(&ana, &[]),
-        &["as it was in H1", "× Backup and restore", "1. Backup and restore (still open since H1)"],
+        &["as it was in H1", "× Backup and restore", "1. Backup and restore"],
     );
     assert!(!ana.ok(&["result", "--explain"]).contains("Improved"));
     assert_says(&ana.ok(&["answer", "T5", "--for", "Ben"]), &["Decided in H1: level 1"]);
-    assert!(ana.run(&["finding", "delete", "1"]).err.contains("from an earlier review"));
 
-    let asks = || ana.finish_cautions();
-    assert!(!asks().contains("since it was decided"));
-    ana.ok(&["answer", "T5", "1", "--for", "Ben"]);
-    assert!(!asks().contains("since it was decided"), "the answer confirms the decision");
-    assert!(!report(&ana, &[]).contains("in an earlier review"));
     ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
-    ana.ok(&["agree", "T5", "--kind", "left-open"]);
-    assert_says(&asks(), &["since it was decided"]);
-    assert_says(&report(&ana, &[]), &["as it was in H1", "the answers to 1 have changed since"]);
-
     decide(&ana, "T5", "3");
+    ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
     assert_says(
         &report(&ana, &[]),
         &["The same people answered differently", ": 1 of 1\n- ✓ Backup and restore"],
@@ -69,7 +43,7 @@ fn a_decision_and_its_finding_stand_until_they_are_taken_up_again() {
     );
     repeat_review(&ana, "H3", &["Ben"]);
     decide(&ana, "T8", "1");
-    assert_eq!((finding_titles(&ana).len(), &brief(&ana)["findings"][0]["number"]), (1, &2.into()));
+    assert_eq!(ana.finding_states(), "1 fixed, 2 proposed");
 }
 
 #[test]
@@ -92,6 +66,7 @@ fn a_correction_keeps_the_numbers_of_findings_and_reuses_none() {
     // A late decision would have to be confirmed here.
     ana.ok(&["review", "correct", "--reason", "Another slip"]);
     decide(&ana, "T5", "3");
+    ana.ok(&["finding", "delete", "2"]);
     assert_eq!(numbers(), [1]);
     repeat_review(&ana, "H2", &["Ben"]);
     decide(&ana, "T5", "1");
@@ -121,9 +96,8 @@ fn a_discarded_correction_leaves_the_next_review_as_it_was() {
     run("H1", &["review", "correct", "--reason", "A slip", "--yes"]);
     run("H1", &["check", "T5", "1", "--tested", "The restore failed"]);
     run("H1", &["check", "L2", "1", "--document", "No budget"]);
-    run("H1", &["finding", "add", "No night cover"]);
     run("H1", &["review", "edit", "--target", "staffing=4"]);
-    assert_says(&next_review(), &["The restore failed", "No budget", "No night cover"]);
+    assert_says(&next_review(), &["The restore failed", "No budget"]);
     run("H1", &["review", "correct", "--discard", "--yes"]);
     assert_eq!(next_review(), before);
 }
@@ -155,25 +129,21 @@ fn a_critic_who_leaves_resolves_no_finding() {
     ana.ok(&["member", "add", "Cleo"]);
     ana.ok(&["answer", "T5", "1", "--for", "Cleo"]);
     repeat_review(&ana, "H2", &["Ben"]);
-    assert_eq!(ana.json(&["finding", "list"])["findings"][0]["state"], "still-open");
+    assert_eq!(ana.json(&["finding", "list"])["findings"][0]["state"], "open");
     assert_says(
         &report(&ana, &[]),
-        &["Fewer people answered: 1, down from 2.", "- Backup and restore: finding open"],
+        &["Fewer people answered: 1, down from 2.", "One finding is open."],
     );
-    assert_says(&ana.page(), &["Now level 4 of 5, but not confirmed as fixed."]);
+    assert_says(&ana.page(), &["level 4 of 5"]);
     let strengths = brief(&ana)["strengths"].to_string();
     assert!(strengths.contains("level 4") && !strengths.contains("Backup"), "{strengths}");
-    let accept = ["finding", "edit", "1", "--state", "risk-accepted"];
-    assert!(ana.run(&accept).err.contains("needs management's response"));
-    ana.ok(&[&accept[..], &["--response", "Too dear.", "--consequence", "A week without data."]]
+    let accept = ["finding", "edit", "1", "--state", "accepted"];
+    assert!(ana.run(&accept).err.contains("reason"));
+    ana.ok(&[&accept[..], &["--reason", "Too dear.", "--consequence", "A week without data."]]
         .concat());
     assert_says(
         &report(&ana, &[]),
-        &[
-            "(risk accepted)",
-            "**Consequence**: A week without data.",
-            "**Management's response**: Too dear.",
-        ],
+        &["(risk accepted)", "**Consequence**: A week without data.", "Too dear."],
     );
 }
 
@@ -220,6 +190,7 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
     ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
     assert_says(&ana.ok(&["check"]), &["An answer changed since the last check"]);
     ana.ok(&["check", "T5", "4", "--tested", "It took two hours."]);
+    ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
     assert_says(
         &report(&ana, &[]),
         &[
@@ -249,24 +220,13 @@ fn earlier_checks_alone_are_nothing_to_sign() {
 }
 
 #[test]
-fn a_failed_check_of_the_last_review_cannot_be_withdrawn() {
+fn a_check_of_the_last_review_yields_to_no_older_one_and_its_withdrawal_fixes_nothing() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     carry_failed_check(&ana, &["Ben"]);
-    assert_says(&ana.run(&["check", "T5", "--clear"]).err, &["failed check stands"]);
-    ana.ok(&["finding", "edit", "1", "--state", "resolved"]);
-    ana.ok(&["check", "T5", "--clear"]);
-    ana.ok(&["finding", "edit", "1", "--state", "open"]);
-    assert_says(&ana.ok(&["check", "T5"]), &["The restore failed."]);
-}
-
-#[test]
-fn a_passing_check_resolves_a_reopened_finding() {
-    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
-    carry_failed_check(&ana, &["Ben"]);
-    ana.ok(&["finding", "edit", "1", "--state", "resolved"]);
-    assert_says(&ana.ok(&["finding", "edit", "1", "--state", "open"]), &["still open"]);
-    ana.ok(&["check", "T5", "4", "--tested", "It took two hours."]);
-    assert_says(&report(&ana, &[]), &["Fixed since ", "✓ It took two hours."]);
+    let older = ana.run(&["check", "T5", "4", "--document", "Policy.", "--date", "yesterday"]);
+    assert_says(&older.err, &["more recent check"]);
+    assert_says(&ana.ok(&["check", "T5", "--clear"]), &["no check"]);
+    assert_eq!(ana.finding_states(), "1 open");
 }
 
 #[test]
@@ -281,12 +241,10 @@ fn an_action_is_linked_to_a_finding_afterwards() {
 }
 
 #[test]
-fn a_failed_test_that_the_facilitator_entered_as_an_answer_is_not_outvoted() {
+fn a_failed_test_that_the_facilitator_entered_as_an_answer_is_pointed_out() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4), ("Cleo", 4)]);
     ana.ok(&["answer", "T5", "1", "--basis", "tested", "--date", "today", "--note", "Ben's fault"]);
     assert_says(&ana.finish_cautions(), &["A test contradicts"]);
-    assert_says(&ana.ok(&["review", "end", "--yes"]), &["your test overrides the other answers"]);
-    assert_eq!(finding_titles(&ana), ["Backup and restore"]);
     assert!(!report(&ana, &[]).contains(" fault"));
 }
 
@@ -300,7 +258,7 @@ fn an_action_has_the_whole_step_is_added_once_and_stays_with_its_finding() {
     ana.ok(&["action", "add", "--finding", "1"]);
     assert!(ana.run(&["action", "add", "--finding", "1"]).err.contains("already in the plan"));
     ana.ok(&["finding", "edit", "1", "--title", "Nights are not covered"]);
-    assert_eq!(brief(&ana)["findings"][0]["planned"], serde_json::json!([step]));
+    assert_eq!(ana.findings()[0]["actions"][0]["title"], step);
 }
 
 #[test]
@@ -370,12 +328,15 @@ fn the_short_form_is_an_estimate_and_ticking_documented_is_no_evidence() {
 
 #[test]
 fn an_imported_number_gets_no_sentence_and_is_compared_by_question() {
-    let (temp_dir, ana) = review_with(&[("Ben", 3)]);
+    let (temp_dir, ana) = review_with(&[]);
     let rows = "LSPTM".chars().flat_map(|area| (1..=8).map(move |it| format!("{area}{it},2\n")));
     let table = temp_dir.path().join("old.csv");
     fs::write(&table, ["question,level\n".to_owned()].into_iter().chain(rows).collect::<String>())
         .unwrap();
     ana.ok(&["review", "import", table.to_str().unwrap(), "--date", "2025-11-20", "--accept"]);
+    assert_eq!(ana.findings()[0]["observation"], "");
+    ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);
+    answer_all(&ana, "five-dimensions", "Ben", 2);
     assert_says(
         &report(&ana, &[]),
         &["Of 40 questions also rated in 2025 H2, 40 are higher", "aren't directly comparable"],
@@ -387,7 +348,6 @@ fn an_imported_number_gets_no_sentence_and_is_compared_by_question() {
         old["coverage"][0],
         "The ratings were imported from “old.csv”, and read on a scale from 1 to 5."
     );
-    assert_eq!(old["findings"][0]["observation"], "");
 }
 
 #[test]
@@ -402,7 +362,7 @@ fn the_facilitator_picks_quotations_and_rewords_or_hides_strengths() {
         (ana.review().id, |n: usize| strengths[n]["question"].as_str().unwrap().parse().unwrap());
     ana.commit(&HideJudgement { review, strength: question(0) });
     let texts = vec![(JudgementKey::Strength(question(1)), "We are ready".to_owned())];
-    ana.commit(&WriteJudgement { review, texts, shown: ShownTexts::new() });
+    ana.commit(&WriteJudgement { review, texts });
 
     let brief = brief(&ana);
     assert_eq!(
@@ -423,57 +383,6 @@ fn featured_and_published_figures_stand_beside_the_own_answers() {
         &["30 %, after 20 % in H1", "| Staffing levels | Partial |", "59 % [2]", "[2] AlertMedia"],
     );
     assert_says(&report, &["Rating here"]);
-}
-
-#[test]
-fn a_finding_is_not_closed_against_its_rating_and_old_words_are_marked() {
-    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
-    ana.ok(&["check", "T5", "2", "--tested", "Slow."]);
-    assert!(
-        ana.run(&["finding", "edit", "1", "--state", "resolved"]).err.contains("still rated below")
-    );
-    ana.ok(&[
-        "finding",
-        "edit",
-        "1",
-        "--observed",
-        "It takes days",
-        "--state",
-        "risk-accepted",
-        "--response",
-        "Enough.",
-    ]);
-    repeat_review(&ana, "H2", &["Ben"]);
-    assert!(
-        ana.run(&["check", "T5", "4", "--document", "Policy.", "--date", "yesterday"])
-            .err
-            .contains("more recent check")
-    );
-    assert_says(&report(&ana, &[]), &["(risk accepted)"]);
-    ana.ok(&["check", "T5", "1", "--tested", "It failed"]);
-    assert_says(
-        &report(&ana, &[]),
-        &[
-            "(still open since H1)",
-            "Observed earlier: It takes days. Tested by Ana",
-            "It failed. Rating",
-        ],
-    );
-    let page = ana.page();
-    assert!(page.contains("It failed") && !page.contains("It takes days"), "{page}");
-}
-
-#[test]
-fn the_page_marks_only_words_from_before_the_work_was_done_as_earlier() {
-    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
-    ana.ok(&["check", "T5", "2", "--tested", "Slow.", "--date", "yesterday"]);
-    ana.ok(&["action", "add", "--finding", "T5", "Buy disks"]);
-    ana.ok(&["action", "edit", "Buy disks", "--status", "done"]);
-    repeat_review(&ana, "H2", &["Ben"]);
-    assert_says(&ana.page(), &["Observed earlier: Slow."]);
-    ana.ok(&["finding", "edit", "T5", "--observed", "The new disks are slow, too."]);
-    let page = ana.page();
-    assert!(page.contains("The new disks") && !page.contains("Observed earlier"), "{page}");
 }
 
 #[test]
@@ -548,14 +457,4 @@ fn a_subject_that_most_do_not_know_is_no_strength() {
     }
     let strengths = brief(&ana)["strengths"].clone();
     assert!(strengths.as_array().unwrap().iter().all(|it| it["question"] != best), "{strengths}");
-}
-
-#[test]
-fn a_slide_that_names_what_fell_counts_what_rose() {
-    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
-    repeat_review(&ana, "H2", &["Ben"]);
-    for (question, level) in [("T5", "2"), ("L1", "4"), ("L2", "4")] {
-        ana.ok(&["answer", question, level, "--for", "Ben"]);
-    }
-    assert_says(&export(&ana, "pptx", &[]), &["2 questions are rated higher, 1 lower"]);
 }

@@ -321,7 +321,6 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
             "without a check: 1 of 40.",
             "not a target that the organisation set",
             "The earlier review, 2020 H1, was imported",
-            "(as decided).",
         ],
     );
     assert_lacks(&export(&ana, "md", &[]), &["Answers two levels or more apart"]);
@@ -339,8 +338,7 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
 
 #[test]
 fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
-    let (_folder, ana) = review_with_a_critic();
-    ana.ok(&["answer", "M8", "5"]);
+    let (_folder, ana) = crate::result::brief::review_with(&[("Paul", 3)]);
     ana.ok(&["answer", "M8", "5", "--for", "Paul"]);
     assert_lacks(&ana.page(), &["*\n- ", "* Not checked."]);
     ana.ok(&["check", "L2", "2", "--tested", "No plan."]);
@@ -353,7 +351,7 @@ fn a_long_step_is_printed_once_and_further_steps_are_few() {
     ana.ok(&["action", "add", "--finding", "T3"]);
     let report =
         sections(&export(&ana, "md", &[]), &["Findings", "Gaps and next steps", "Action plan"]);
-    assert_eq!(report.matches("Introduce an alerting service").count(), 1, "{report}");
+    assert_eq!(report.matches("Introduce an alerting service that sends").count(), 1, "{report}");
     assert_has(&report, &[" · finding 3 |", "first (10 of "]);
 }
 
@@ -541,17 +539,21 @@ fn every_test_in_the_list_of_sentences_exists() {
 fn each_part_of_a_finding_has_its_own_paragraph() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["check", "L1", "1", "--tested", "Five people gave five names."]);
-    ana.ok(&["finding", "edit", "L1", "--consequence", "Decisions wait.", "--response", "Agreed."]);
+    ana.ok(&["finding", "edit", "L1", "--consequence", "Decisions wait."]);
     let findings = ana.json(&["result", "--question", "L1"])["findings"].take();
     let number = serde_json::from_value(findings[0]["number"].clone()).unwrap();
     ana.change_finding(number, crate::result::brief::next_step("Name one."));
+    ana.change_finding(
+        number,
+        muster_model::content::finding::FindingEntry::Response("Agreed.".into()),
+    );
     let text = sections(&export(&ana, "md", &[]), &["Findings"]);
     assert_has(
         &text,
         &[
-            "**Observation**: Rating: level 1",
+            "**Observation**: Five people gave five names.",
             "**What was seen**: Tested by Ana on ",
-            "five names.\n- **Consequence**: Decisions wait.\n- **Next step**: Name one.\n- **Management's response**: Agreed.",
+            "\n- **Consequence**: Decisions wait.\n- **Advice**: Name one.\n- **Management's response**: Agreed.",
         ],
     );
     assert_eq!(text.matches("five names").count(), 1);

@@ -5,6 +5,7 @@ use muster_model::content::{
     action::{ActionAssignee, ActionEntry, ActionOrigin, FollowUpValue},
     agreement::Agreement,
     edit::{Edit, GuestEdit},
+    finding::FindingEntry,
 };
 use muster_scoring::answer::{
     Answer, AnswerBasis, AnswerRoute, AnswerValue,
@@ -25,9 +26,6 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         Edit::Agree { review: _, agreed } => agreed.iter().flat_map(agreement_texts).collect(),
         Edit::Set { assessment: _, review: _, settings } => {
             settings.iter().flat_map(setting_texts).collect()
-        }
-        Edit::Patch { review: _, patches } => {
-            patches.iter().flat_map(|it| setting_texts(&it.to_setting())).collect()
         }
         Edit::Plan { assessment: _, entries } => {
             entries.iter().flat_map(|(_, it)| action_entry_texts(it)).collect()
@@ -137,6 +135,18 @@ fn decision_name(decision: Decision) -> &'static str {
 
 fn follow_up_text(value: &FollowUpValue) -> Option<String> {
     match value {
+        FollowUpValue::Finding(entry) => match entry {
+            FindingEntry::Title(text)
+            | FindingEntry::Observation(text)
+            | FindingEntry::Consequence(text)
+            | FindingEntry::Advice(text)
+            | FindingEntry::Response(text) => Some(text.clone()),
+            FindingEntry::Record(it) => Some(it.title.clone()),
+            FindingEntry::State(it) => Some(it.note.clone()),
+            FindingEntry::Questions(_) | FindingEntry::Severity(_) => None,
+        },
+        FollowUpValue::Check(check) => check.as_ref().map(|it| it.seen.clone()),
+        FollowUpValue::Summary(it) => Some(it.text.clone()),
         FollowUpValue::Verdict(it) => Some(it.response.clone()),
         FollowUpValue::Request(it) => Some(it.text.clone()),
         FollowUpValue::Estimate(_) | FollowUpValue::Interval(_) => None,
@@ -166,10 +176,8 @@ fn action_entry_texts(entry: &ActionEntry) -> Vec<String> {
         ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
             it.iter().map(ToString::to_string).collect()
         }
-        ActionEntry::Status(it) => {
-            let day = it.closed_on().map(|it| it.to_string());
-            std::iter::once(it.status_name().replace(' ', "-")).chain(day).collect()
-        }
+        // The day of a tick isn't the day of the work, so no report gives it.
+        ActionEntry::Status(it) => vec![it.status_name().replace(' ', "-")],
     }
 }
 

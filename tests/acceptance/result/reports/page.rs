@@ -17,7 +17,7 @@ use super::{
 #[test]
 fn the_rating_is_signed_and_the_plan_is_todays() {
     let (_folder, ana) = review_with_a_critic();
-    assert_has(&ana.page(), &["Draft:", "no action"]);
+    assert_has(&ana.page(), &["Draft:", "Suggested: "]);
     assert_lacks(&ana.page(), &["signed by"]);
     ana.ok(&["review", "finish", "--yes"]);
     let review = ana.review();
@@ -32,21 +32,18 @@ fn the_rating_is_signed_and_the_plan_is_todays() {
         );
         assert_lacks(&text, &["Draft:"]);
     }
-    assert_has(
-        &export(&ana, "pptx", &[]),
-        &["One action is planned for €3,000", "About the result"],
-    );
+    assert_has(&export(&ana, "pptx", &[]), &["One action is planned", "Total at least €3,000"]);
     assert!(export(&ana, "md", &[]).starts_with(&ana.page()));
 }
 
 #[test]
 fn the_facilitators_next_step_shows_until_an_action_is_planned() {
     let (_folder, ana) = review_with_a_critic();
-    assert_lacks(&ana.page(), &["Next step:"]);
+    assert_lacks(&ana.page(), &["Lock the gate"]);
     ana.change_finding(1, crate::result::brief::next_step("Lock the gate"));
-    assert_has(&ana.page(), &["Next step: Lock the gate"]);
+    assert_has(&ana.page(), &["Suggested: Lock the gate"]);
     ana.ok(&["action", "add", "--finding", "1", "Buy a lock"]);
-    assert_lacks(&ana.page(), &["Next step:"]);
+    assert_lacks(&ana.page(), &["Lock the gate"]);
 }
 
 #[test]
@@ -56,7 +53,7 @@ fn a_fixed_finding_is_named_without_its_complaint_and_a_correction_says_so() {
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "correct", "--reason", "A typo"]);
     ana.ok(&["review", "finish", "--yes"]);
-    ana.ok(&["finding", "edit", "1", "--state", "resolved"]);
+    ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
     for text in [ana.page(), export(&ana, "pptx", &[])] {
         assert_has(&text, &["Fixed since ", ": 1 of ", "Corrected on "]);
         assert_lacks(&text, &["The gate is open"]);
@@ -97,7 +94,7 @@ fn a_delay_and_an_overrun_show_in_every_deliverable() {
         let text = report_text(&sample.snapshot(FOUNDER), sample.review, &options, format);
         assert_has(
             &text,
-            &["30 November", "overdue, was May", "£91,000", "was £64,000", "1 December 2040"],
+            &["30 November", "overdue, was 31 May", "£91,000", "was £64,000", "1 December 2040"],
         );
     }
 }

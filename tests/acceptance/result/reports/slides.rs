@@ -170,7 +170,6 @@ fn slides_before_the_reveal_have_no_result() {
 fn a_slide_without_content_is_left_out() {
     let mut sample = SampleReview::new(Secrecy::Open);
     let first = sample.review;
-    sample.edit(FOUNDER, Edit::CloseReview(first));
     sample.edit(FOUNDER, Edit::RemoveReview(first));
     sample.review = sample.world.open_review(Secrecy::Open);
     let files = presentation(&mut sample, &ReportOptions::default());

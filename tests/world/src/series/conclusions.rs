@@ -5,16 +5,13 @@ use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry, ActionState},
         edit::Edit,
-        patch::ShownTexts,
+        finding::FindingEntry,
     },
-    findings::{ChangeFindings, FindingChange, WriteJudgement},
-    plan::ChangeActions,
+    findings::ChangeFinding,
+    plan::{ChangeActions, WriteSummary},
     review::Agree,
 };
-use muster_scoring::answer::{
-    Answer,
-    judgement::{Decision, JudgementKey},
-};
+use muster_scoring::answer::{Answer, judgement::Decision};
 
 use super::{FACILITATOR, Series, answers, sentence};
 use crate::{NOW, rng::SeededRng};
@@ -50,16 +47,14 @@ impl Series {
     fn write_findings(&mut self, questions: &[NodeId], rng: &mut SeededRng) {
         let review = self.review();
         for question in questions.iter().take(FINDINGS) {
-            let change = FindingChange {
-                questions: Some(vec![question.clone()]),
-                title: Some(sentence(rng, 6)),
-                observation: Some(sentence(rng, 20)),
-                ..FindingChange::default()
-            };
-            self.carry_out(&ChangeFindings { review, id: question.clone(), change: Some(change) });
+            let entries = vec![
+                FindingEntry::Questions(vec![question.clone()]),
+                FindingEntry::Title(sentence(rng, 6)),
+                FindingEntry::Observation(sentence(rng, 20)),
+            ];
+            self.carry_out(&ChangeFinding { review, id: question.clone(), entries });
         }
-        let texts = vec![(JudgementKey::Summary, sentence(rng, 40))];
-        self.carry_out(&WriteJudgement { review, texts, shown: ShownTexts::new() });
+        self.carry_out(&WriteSummary { review, text: sentence(rng, 40) });
     }
 
     /// Marks the earlier actions as done, and adds new ones.

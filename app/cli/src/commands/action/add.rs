@@ -46,9 +46,9 @@ pub(super) async fn run(
     }
     entries.extend(title.map(ActionEntry::Title));
     let case = if let Some(wanted) = &args.finding {
-        AddAction::for_finding(&context.review, &context.find_finding(wanted)?.1, entries)?
+        AddAction::for_finding(&context.plan_view(), &context.find_finding(wanted)?, entries)?
     } else {
-        AddAction::new(&context.review, entries)?
+        AddAction::new(&context.plan_view(), entries)?
     };
     let outcome = session.run(&case, UserConsent::Missing).await?;
     out.line(&outcome.headline)?;

@@ -1,9 +1,10 @@
 //! `muster action edit`.
 
+use muster_core::text::{i18n::tr, labels::join_filled};
 use muster_model::{
     content::action::{ActionEntry, ActionState},
-    plan::ChangeActions,
-    rights::Permission,
+    intent::Intent,
+    plan::SetActionState,
 };
 use muster_system::local_time;
 
@@ -17,7 +18,7 @@ use crate::{
 /// Change an action, or mark it as done
 ///
 /// The plan remembers the first date and cost, unless you correct them within a week. An action's owner can set its
-/// status, whatever their role.
+/// status, whatever their role. A facilitator who completes the last action of a finding fixes it, unless it needs a retest.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster action edit \"Test a full\" --status done")]
 pub(crate) struct Args {
@@ -51,25 +52,32 @@ pub(super) async fn run(
     });
     let mut changes = args.fields.to_entries(&context, out)?;
     changes.extend(args.title.map(ActionEntry::Title));
-    changes.extend(status.map(ActionEntry::Status));
+
     if let Some(wanted) = &args.finding {
-        let (review, finding) = context.find_finding(wanted)?;
-        context.workspace().may(Permission::WriteFindings(review))?;
-        changes.extend(finding.link_entries());
+        changes.extend(context.find_finding(wanted)?.finding.link_entries());
     }
-    if changes.is_empty() {
+    if changes.is_empty() && status.is_none() {
         return Err(Failure::usage(
             "Nothing to change",
             "Use --status, --owner, --due, --cost, --finding or --title",
         ));
     }
-    let entries = changes.into_iter().map(|it| (id, it)).collect();
-    let intent = ChangeActions {
-        assessment: context.review.assessment,
-        review: Some(context.review.id),
-        entries,
-    };
-    session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+    let mut intents: Vec<Box<dyn Intent>> =
+        vec![Box::new(context.plan_view().change_action(id, changes))];
+    if let Some(state) = status {
+        intents.push(Box::new(SetActionState { review: context.review.id, action: id, state }));
+    }
+    session.commit(context.workspace(), &intents, UserConsent::Missing).await?;
+    if status.is_some()
+        && let Some(row) = session
+            .context()?
+            .plan_view()
+            .all_findings()
+            .find(|it| it.actions.iter().any(|it| it.id == id))
+    {
+        let remark = if row.is_reported_done() { tr!("plan-reported-done") } else { "" };
+        out.line(join_filled(&[&format!("Finding {}", row.finding.heading()), remark], " · "))?;
+    }
     plan::print_saved_action(session, id, out)
 }
 

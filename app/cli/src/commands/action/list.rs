@@ -1,6 +1,6 @@
 //! `muster action list`.
 
-use muster_core::text::{i18n::tr, money::describe_total};
+use muster_core::text::i18n::tr;
 use serde_json::json;
 
 use crate::{
@@ -20,13 +20,15 @@ pub(crate) struct Args {
 
 pub(super) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let view = session.context()?.plan_view();
-    let actions: Vec<_> = view.actions().filter(|it| args.all || it.is_open()).collect();
+    let actions: Vec<_> = view.all_actions().filter(|it| args.all || it.is_open()).collect();
     if !actions.is_empty() {
         plan::print_actions(&actions, out)?;
     }
-    let (counts, cost) = (view.counts(), view.cost());
+    let counts = view.counts();
+    let cost = view.total();
     out.line(counts.describe())?;
-    if let Some(total) = describe_total(&cost) {
+    let total = cost.describe();
+    if !total.is_empty() {
         out.line(tr!("plan-total", sum = total))?;
     }
     out.json(json!({ "actions": actions, "counts": counts, "cost": cost }))

@@ -1,7 +1,10 @@
 //! `muster finding add`.
 
 use muster_base::ids::Name;
-use muster_model::findings::{ChangeFindings, FindingChange};
+use muster_model::{
+    content::finding::{FindingEntry, FindingState},
+    findings::ChangeFinding,
+};
 use muster_sync::format::randomness::new_action_id;
 
 use crate::{
@@ -32,13 +35,18 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let change = FindingChange { title: args.title, ..args.fields.into_change(&context)? };
-    // A finding in Muster's words has the id of its question, so that it is listed only once.
-    let id = match change.questions.iter().flatten().next() {
-        Some(question) if change.title.is_none() => question.clone(),
-        Some(_) | None => Name::nearest(&new_action_id()?.to_string()),
+    let is_titled = args.title.is_some();
+    let entries = args.fields.into_entries(&context, args.title)?;
+    // A finding in the framework's words is listed only once.
+    let view = context.plan_view();
+    let same = view.findings_in(FindingState::Open).find(|it| {
+        !is_titled && entries.contains(&FindingEntry::Questions(it.finding.questions.clone()))
+    });
+    let id = match same {
+        Some(row) => row.finding.id.clone(),
+        None => Name::nearest(&new_action_id()?.to_string()),
     };
-    let intent = ChangeFindings { review: context.review.id, id, change: Some(change) };
+    let intent = ChangeFinding { review: context.review.id, id, entries };
     session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
     plan::print_saved_finding(session, &intent.id, out)
 }

@@ -1,6 +1,6 @@
 //! `muster finding delete`.
 
-use muster_model::findings::ChangeFindings;
+use muster_model::findings::DeleteFinding;
 use serde_json::json;
 
 use crate::{
@@ -9,7 +9,7 @@ use crate::{
     session::CliSession,
 };
 
-/// Delete a new finding
+/// Delete a finding, or turn a proposal down
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster finding delete 5")]
 pub(crate) struct Args {
@@ -23,9 +23,12 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let (review, finding) = context.find_finding(&args.finding)?;
-    let intent = ChangeFindings { review, id: finding.id, change: None };
+    let finding = context.find_finding(&args.finding)?.finding;
+    let intent = DeleteFinding { review: context.review.id, id: finding.id };
     session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+    if session.context()?.plan_view().all_findings().any(|it| it.finding.id == intent.id) {
+        return crate::shared::plan::print_saved_finding(session, &intent.id, out);
+    }
     out.line(format!("Deleted the finding “{}”", finding.title))?;
     out.json(json!({ "deleted": intent.id }))
 }

@@ -1,24 +1,26 @@
 //! `muster finding edit`.
 
-use muster_core::plan::confirm_fix::ConfirmFix;
 use muster_model::{
-    findings::{ChangeFindings, FindingChange},
-    plan::SetFindingStatus,
+    content::finding::{FindingEntry, FindingState},
+    findings::ChangeFinding,
+    intent::Intent,
+    plan::SetFindingState,
 };
-use muster_scoring::answer::judgement::FindingStatus;
+use muster_system::local_time;
 
 use crate::{
-    arguments::UserConsent,
+    arguments::{UserConsent, find},
     output::{CliOutput, failure::Failure},
     session::CliSession,
     shared::plan,
 };
 
-/// Reword or resolve a finding, or accept its risk
+/// Reword or fix a finding, or accept its risk
 ///
-/// Resolving marks its actions as done. An empty text restores Muster's wording. After the review is finished, only the state can change.
+/// Fixing completes its actions, and accepting drops them. A finding that came from a check needs a retest. An empty text
+/// restores Muster's wording.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  muster finding edit 2 --state resolved")]
+#[command(after_help = "Example:\n  muster finding edit 2 --state fixed")]
 pub(crate) struct Args {
     /// Number in the list, or the related question
     finding: String,
@@ -30,9 +32,18 @@ pub(crate) struct Args {
     /// New state
     #[arg(long)]
     state: Option<State>,
-    /// Management's response; an accepted risk needs one
+    /// The reason for accepting the risk
+    #[arg(long, value_name = "TEXT", requires = "state")]
+    reason: Option<String>,
+    /// Management's response
     #[arg(long, value_name = "TEXT")]
     response: Option<String>,
+    /// The level that today's retest found
+    #[arg(long, value_name = "LEVEL", requires_all = ["state", "seen"])]
+    retest: Option<String>,
+    /// The retest and its outcome
+    #[arg(long, value_name = "TEXT", requires = "retest")]
+    seen: Option<String>,
 }
 
 pub(super) async fn run(
@@ -41,36 +52,49 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let (review, finding) = context.find_finding(&args.finding)?;
-    let wording = FindingChange { title: args.title, ..args.fields.into_change(&context)? };
-    let (id, response) = (finding.id.clone(), args.response);
-    let status = args.state.map(|it| match it {
-        State::Open => FindingStatus::Open,
-        State::Resolved => FindingStatus::Resolved,
-        State::RiskAccepted => FindingStatus::RiskAccepted,
-    });
-    if let Some(status) = status
-        && wording == FindingChange::default()
-    {
-        let (workspace, response) = (context.workspace(), response.unwrap_or_default());
-        if status == FindingStatus::Resolved {
-            let intent = ConfirmFix::new(workspace, review, id).with_response(response);
-            session.commit(workspace, &intent, UserConsent::Missing).await?;
-        } else {
-            let intent = SetFindingStatus { review, id, status, response };
-            session.commit(workspace, &intent, UserConsent::Missing).await?;
+    let workspace = context.workspace();
+    let review = context.review.id;
+    let row = context.find_finding(&args.finding)?;
+    let id = &row.finding.id;
+    let mut entries = args.fields.into_entries(&context, args.title)?;
+    entries.extend(args.response.map(FindingEntry::Response));
+    let mut intents: Vec<Box<dyn Intent>> =
+        vec![Box::new(ChangeFinding { review, id: id.clone(), entries })];
+    if let Some(state) = args.state {
+        let state = match state {
+            State::Open => FindingState::Open,
+            State::Fixed => FindingState::Fixed,
+            State::Accepted => FindingState::Accepted,
+        };
+        let mut retest = None;
+        if let Some((level, seen)) = args.retest.zip(args.seen) {
+            let question = row.finding.questions.first().and_then(|it| context.framework.node(it));
+            let question = question.ok_or_else(|| {
+                Failure::usage(
+                    "This finding has no question to retest",
+                    "Leave out --retest and --seen",
+                )
+            })?;
+            let level = find::level(&context.framework, question, &level)?.id.clone();
+            retest = row.retest(review, level, seen, local_time::today());
         }
-    } else {
-        let change = Some(FindingChange { status, response, shown: finding.texts(), ..wording });
-        let intent = ChangeFindings { review, id, change };
-        session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+        intents.push(Box::new(SetFindingState {
+            review,
+            id: id.clone(),
+            state,
+            reason: args.reason.unwrap_or_default(),
+            retest,
+        }));
     }
-    plan::print_saved_finding(session, &finding.id, out)
+    session.commit(workspace, &intents, UserConsent::Missing).await?;
+    plan::print_saved_finding(session, id, out)
 }
 
 #[derive(Debug, Clone, Copy, clap::ValueEnum)]
 enum State {
     Open,
-    Resolved,
-    RiskAccepted,
+
+    Fixed,
+
+    Accepted,
 }

@@ -1,6 +1,6 @@
 //! `muster finding list`.
 
-use muster_core::text::{i18n::tr, labels};
+use muster_core::text::i18n::tr;
 
 use crate::{
     output::{CliOutput, failure::Failure},
@@ -10,8 +10,8 @@ use crate::{
 
 /// List the findings
 ///
-/// Failed essentials and failed checks become findings automatically. A finding keeps its number, and returns in later
-/// reviews until it is resolved.
+/// Findings are one list across all reviews. Muster proposes one for a failed essential or check, and only a person fixes
+/// or accepts it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster finding list")]
 pub(crate) struct Args;
@@ -20,11 +20,14 @@ pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failu
     let context = session.context()?;
     let view = context.plan_view();
     view.findings.iter().try_for_each(|it| plan::print_finding(it, out))?;
-    out.line(match (view.review, view.raised) {
-        (None, _) => tr!("plan-findings-hidden").to_owned(),
-        (Some(_), 0) => tr!("plan-findings-none").to_owned(),
-        (Some(_), n) => tr!("plan-findings-open", open = view.open_findings(), n = n),
-    })?;
-    labels::judgement_conflicts(&context.review).iter().try_for_each(|it| out.line(it))?;
+    out.line(view.count_findings())?;
+    let total = view.total().describe();
+    if !total.is_empty() {
+        out.line(tr!("plan-total", sum = total))?;
+    }
+    if !view.earlier_findings.is_empty() {
+        out.line(format!("\n{}", tr!("plan-earlier")))?;
+    }
+    view.earlier_findings.iter().try_for_each(|it| out.line(it.finding.heading()))?;
     out.json(view)
 }

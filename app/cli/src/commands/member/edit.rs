@@ -3,7 +3,6 @@
 use muster_base::ids::MemberId;
 use muster_core::people::assignment;
 use muster_model::{
-    content::patch::ShownTexts,
     control::op::RenameTarget,
     findings::WriteJudgement,
     intent::Intent,
@@ -63,7 +62,7 @@ pub(super) async fn run(
     if let Some(title) = args.title {
         let (review, texts) =
             (session.context()?.review.id, vec![(JudgementKey::JobTitle(member), title)]);
-        changes.push(Box::new(WriteJudgement { review, texts, shown: ShownTexts::new() }));
+        changes.push(Box::new(WriteJudgement { review, texts }));
     }
     // The role comes last: a user who steps down may lose the right to the other changes.
     if let Some(role) = args.role {

@@ -2,20 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use muster_core::{collect::status::ReviewSummary, result::brief::Brief, text::labels};
+use muster_core::{collect::status::ReviewSummary, text::labels};
 use muster_model::{
-    content::patch::TextField,
     control::op::RenameTarget,
-    findings::WriteJudgement,
     intent::Changeset,
-    plan::RequestDecision,
+    plan::{RequestDecision, WriteSummary},
     review::{Rename, SetDue},
     series::ChangeSettings,
 };
-use muster_scoring::{
-    answer::{judgement::JudgementKey, setting::Setting},
-    framework::Framework,
-};
+use muster_scoring::{answer::setting::Setting, framework::Framework};
 use muster_system::local_time;
 
 use crate::{
@@ -106,10 +101,7 @@ fn prepare_edits(
         changesets.push(prepare(workspace, &SetDue { review, due })?);
     }
     if let Some(text) = args.summary {
-        let brief = Brief::current(workspace, &context.review);
-        let shown = brief.map(|it| (TextField::Summary, it.summary)).into_iter().collect();
-        let texts = vec![(JudgementKey::Summary, text)];
-        changesets.push(prepare(workspace, &WriteJudgement { review, texts, shown })?);
+        changesets.push(prepare(workspace, &WriteSummary { review, text })?);
     }
     if let Some(text) = args.decision {
         changesets.push(prepare(workspace, &RequestDecision { review, text })?);

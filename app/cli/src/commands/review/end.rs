@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::{
     output::{CliOutput, failure::Failure},
-    session::{CliSession, ReviewContext},
+    session::CliSession,
     shared::answer::replies::note_unclear_lines,
 };
 
@@ -40,7 +40,7 @@ pub(super) async fn run(
     } else {
         out.line(format!("Collecting has ended in {title}: everyone sees all levels from now on"))?;
     }
-    note_new_checks(session, &context, out)?;
+
     out.json(json!({ "review": review.id }))
 }
 
@@ -50,21 +50,4 @@ fn warn_of_finality(mut failure: Failure) -> Failure {
         advice.remedy.push_str(". This can't be undone");
     }
     failure
-}
-
-/// Names the user's tests that have become checks since `before`.
-fn note_new_checks(
-    session: &CliSession,
-    before: &ReviewContext,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let synced = session.synced_workspace()?;
-    let Some(review) = synced.workspace.reviews.get(&before.review.id) else { return Ok(()) };
-    for id in review.settings.checks().into_keys() {
-        if review.carried_check(id).is_none() && before.review.check_of(id) != review.check_of(id) {
-            let subject = labels::question_label(&before.framework, id);
-            out.line(format!("{subject}: your test overrides the other answers, as a check in your name. See `muster check`"))?;
-        }
-    }
-    Ok(())
 }

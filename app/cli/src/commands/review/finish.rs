@@ -1,6 +1,7 @@
 //! `muster review finish`.
 
 use muster_core::{
+    plan::PlanFinding,
     result::brief::describe_headline,
     text::{i18n::tr, labels},
 };
@@ -76,6 +77,12 @@ pub(super) async fn run(
     }
     let title = labels::review_title(workspace, review);
     out.line(format!("{title} is signed and finished. Fingerprint: {}", review.fingerprint))?;
+    for PlanFinding { finding, .. } in finished.plan_view().recovered() {
+        out.line(format!(
+            "“{}” is rated well enough now. If it is fixed: `muster finding edit {} --state fixed`",
+            finding.title, finding.number
+        ))?;
+    }
     out.json(json!({ "review": review.id, "fingerprint": review.fingerprint }))
 }
 

@@ -1,6 +1,6 @@
 //! The extent of a review: the questions that were rated, and those that a facilitator checked.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{ids::NodeId, time::Date};
 use muster_model::snapshot::{Review, Workspace, checks::CheckReason};
@@ -8,7 +8,7 @@ use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::{
         AnswerValue,
-        judgement::{CarriedContent, Check, CheckMethod, JudgementKey, JudgementValue},
+        judgement::{Check, CheckMethod, JudgementKey, JudgementValue},
     },
     framework::{Framework, Node},
 };
@@ -85,6 +85,20 @@ impl BriefCheck {
     }
 }
 
+/// Returns the checks to list with `review`: those that count in it, and for the latest review all of today's.
+pub fn listed_checks(workspace: &Workspace, review: &Review) -> BTreeMap<NodeId, Check> {
+    if workspace.review_after(review).is_some() {
+        return review.inputs.as_ref().map(|it| it.checks.clone()).unwrap_or_default();
+    }
+    let latest = workspace.latest_checks(workspace.planned_in(review));
+    let mut checks: BTreeMap<_, _> =
+        latest.into_iter().map(|(question, it)| (question, it.check)).collect();
+    if review.can_be_amended() {
+        checks.extend(review.inputs.iter().flat_map(|it| it.checks.clone()));
+    }
+    checks
+}
+
 /// Returns the label for a way of checking.
 pub fn method_label(method: CheckMethod) -> &'static str {
     match method {
@@ -111,14 +125,21 @@ pub fn describe_standing_judgement(
     question: &Node,
 ) -> Option<String> {
     let level = |value| labels::describe_statement(framework, question, value);
-    if let Some(check) = review.check_of(&question.id) {
-        let (since, value) =
-            (&review.carried_check(&question.id)?.since, AnswerValue::Option(check.level.clone()));
-        return Some(tr!("brief-checked-earlier", review = since, level = level(&value)));
+    if review.check_of(&question.id).is_some() {
+        let check = review.earlier_check(&question.id)?;
+        let value = AnswerValue::Option(check.level.clone());
+        return Some(tr!(
+            "brief-checked-earlier",
+            day = labels::format_day(check.date),
+            level = level(&value)
+        ));
     }
-    let carried = review.carried_decision(&question.id)?;
-    let CarriedContent::Decision { value, .. } = &carried.content else { return None };
-    Some(tr!("brief-decided-earlier", review = &carried.since, level = level(value)))
+    let earlier = review.earlier_agreement(&question.id)?;
+    Some(tr!(
+        "brief-decided-earlier",
+        review = &earlier.since,
+        level = level(earlier.agreement.value.as_ref()?)
+    ))
 }
 
 /// Returns the checks of rated questions.
@@ -135,7 +156,7 @@ pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
     let ScoredReview { review, outcome, .. } = source.now;
     let (earlier, checks): (Vec<_>, Vec<_>) = describe_checks(source)
         .into_iter()
-        .partition(|it| review.carried_check(&it.question).is_some());
+        .partition(|it| review.earlier_check(&it.question).is_some());
     let [tested, documents] = [CheckMethod::Tested, CheckMethod::Document]
         .map(|method| checks.iter().filter(|it| it.method == method).count());
     let checkers: BTreeSet<String> = checks.into_iter().map(|it| it.by).collect();

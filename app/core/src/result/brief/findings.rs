@@ -1,21 +1,17 @@
-//! Findings, gaps and strengths as statements: the subject of a question, and the level that it has reached.
+//! Gaps and strengths as statements: the subject of a question, and the level that it has reached.
 
 use std::fmt;
 
 use muster_base::{
-    ids::{Name, NodeId, OptionId},
+    ids::{NodeId, OptionId},
     time::Date,
 };
 use muster_model::{
     content::{
-        action::{Action, ActionEntry, ActionOrigin, ActionState, AddressedFinding, MAX_TITLE},
-        patch::{ShownTexts, TextField},
+        action::{Action, ActionState},
+        finding::FindingState,
     },
-    plan::sort_actions,
-    snapshot::{
-        Review, Workspace,
-        findings::{FindingState, ReviewFinding},
-    },
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{
     advice::{self, QuestionStanding, find_standing},
@@ -24,152 +20,18 @@ use muster_scoring::{
         judgement::{JudgementKey, JudgementValue, Severity},
     },
     framework::{Framework, Node, ScaleOption},
-    score::explanation::{ValueNote, ValueSource},
+    score::explanation::ValueNote,
 };
 use serde::Serialize;
 
-use super::{BriefCheck, BriefSource, ScoredReview, is_short_title};
+use super::{BriefSource, ScoredReview, is_short_title};
 use crate::{
-    result::source_numbers,
-    text::{
-        i18n::tr,
-        labels::{self, with_full_stop},
-    },
+    result::{brief::BriefFinding, source_numbers},
+    text::{i18n::tr, labels},
 };
 
 /// Maximum number of strengths.
 const MAX_STRENGTHS: usize = 3;
-
-/// A finding in words. Texts are empty where there is nothing to say.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct BriefFinding {
-    /// Key under which a change of it is stored.
-    pub id: Name,
-    pub number: usize,
-    pub state: FindingState,
-    /// Title of the earlier review in which it was raised.
-    pub since: Option<String>,
-    pub title: String,
-    /// The title without the rating that Muster puts before a requirement.
-    #[serde(skip)]
-    pub(crate) subject: String,
-    pub observation: String,
-    /// Whether a facilitator wrote the observation in an earlier review.
-    pub is_observed_earlier: bool,
-    /// Whether the observation is the sentence of a level that respondents chose.
-    pub is_reported: bool,
-    /// The level of its first question and the level that is missing, after a check that is newer than the observation.
-    pub rating: String,
-    pub consequence: String,
-    pub severity: Severity,
-    pub next_step: String,
-    /// Management's response.
-    pub response: String,
-    /// Ids of the questions behind it.
-    pub questions: Vec<NodeId>,
-    /// Their references and short titles.
-    pub subjects: Vec<String>,
-    /// Titles of the open actions that result from it.
-    pub planned: Vec<String>,
-    /// Titles of those that are done.
-    pub done: Vec<String>,
-    /// The words of the check behind its rating; `None` if it is unchecked, or was resolved without passing one.
-    pub seen: Option<String>,
-    /// Whether its first question is at a sufficient level, so that it can only fall short of a target.
-    #[serde(skip)]
-    pub(crate) is_sufficient: bool,
-    /// The next step if a facilitator wrote it; empty if it is the framework's advice.
-    #[serde(skip)]
-    pub(crate) own_next_step: String,
-    /// The level of its question, if that fell short in an earlier review and no longer does.
-    #[serde(skip)]
-    pub recovered_to: Option<String>,
-    /// The level that an action for it aims at.
-    #[serde(skip)]
-    aim: Option<OptionId>,
-    /// Origin of the rating of its first question.
-    #[serde(skip)]
-    rated_by: Option<ValueSource>,
-}
-
-impl BriefFinding {
-    /// Returns the texts with which an edit of the finding begins.
-    pub fn texts(&self) -> ShownTexts {
-        let texts =
-            [&self.title, &self.observation, &self.next_step, &self.consequence, &self.response];
-        TextField::OF_FINDING.into_iter().zip(texts.map(String::clone)).collect()
-    }
-
-    /// Returns the fields of an action that addresses the finding.
-    pub fn action_entries(&self) -> Vec<ActionEntry> {
-        let mut entries = step_entries(&self.subject, &self.next_step);
-        entries.extend(self.link_entries());
-        entries
-    }
-
-    /// Returns the fields that tie an action to the finding.
-    pub fn link_entries(&self) -> [ActionEntry; 3] {
-        [
-            ActionEntry::Origin(Some(ActionOrigin::Finding(self.title.clone()))),
-            ActionEntry::Finding(Some(AddressedFinding {
-                id: self.id.clone(),
-                aim: self.aim.clone(),
-            })),
-            ActionEntry::Node(self.questions.first().cloned()),
-        ]
-    }
-
-    /// Returns number and title, and the state unless the finding is new.
-    pub fn heading(&self) -> String {
-        let heading = format!("{}. {}", self.number, self.title);
-        if self.state.is_open() && self.since.is_none() {
-            heading
-        } else {
-            format!("{heading} ({})", self.describe_state())
-        }
-    }
-
-    /// Names its state, as part of a sentence.
-    pub fn describe_state(&self) -> String {
-        match (self.state, &self.since) {
-            (FindingState::Resolved, _) => tr!("brief-state-resolved").to_owned(),
-            (FindingState::RiskAccepted, _) => tr!("brief-state-accepted").to_owned(),
-            (FindingState::New | FindingState::StillOpen, Some(it)) => {
-                tr!("brief-state-open", review = it)
-            }
-            (FindingState::New | FindingState::StillOpen, None) => {
-                tr!("brief-state-new").to_owned()
-            }
-        }
-    }
-
-    /// Returns the observation and the rating as one paragraph.
-    pub fn statement(&self) -> String {
-        let observation = if self.is_reported && self.rated_by == Some(ValueSource::Agreed) {
-            tr!("brief-as-decided", text = self.observation.trim_end_matches('.'))
-        } else if self.is_reported {
-            tr!("brief-reported", text = self.observation.trim_end_matches('.'))
-        } else {
-            with_full_stop(&self.observation)
-        };
-        let text = format!("{observation} {}", self.rating).trim().to_owned();
-        if self.is_observed_earlier { tr!("brief-observed-earlier", text = text) } else { text }
-    }
-
-    /// Returns a line each for consequence, finished actions, next step and response, as far as it has them.
-    pub fn details(&self) -> Vec<String> {
-        let lines = [
-            (!self.consequence.is_empty())
-                .then(|| tr!("brief-consequence-is", text = &self.consequence)),
-            (!self.done.is_empty())
-                .then(|| tr!("brief-reported-done", names = self.done.join("; "))),
-            (!self.next_step.is_empty() && self.state.is_open())
-                .then(|| tr!("brief-next-step-is", text = &self.next_step)),
-            (!self.response.is_empty()).then(|| tr!("brief-response-is", text = &self.response)),
-        ];
-        lines.into_iter().flatten().collect()
-    }
-}
 
 /// A subject that works. It is displayed with its level.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -198,33 +60,6 @@ impl fmt::Display for Strength {
     }
 }
 
-/// Returns title and description of an action that takes `next_step` for `subject`.
-fn step_entries(subject: &str, next_step: &str) -> Vec<ActionEntry> {
-    let title = match first_sentence(next_step) {
-        "" => tr!("brief-close-gap", subject = subject),
-        step => step.to_owned(),
-    };
-    vec![
-        ActionEntry::Title(title.chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()),
-        ActionEntry::Description(next_step.to_owned()),
-    ]
-}
-
-/// Returns the first sentence of `text`, without its full stop. Abbreviations such as “Dr.” or “e.g.” don't end it.
-fn first_sentence(text: &str) -> &str {
-    let line = text.lines().next().unwrap_or_default();
-    let is_end = |(before, after): &(&str, &str)| {
-        let word = before.rsplit([' ', '.']).next().unwrap_or_default();
-        let is_title = word.len() <= 4
-            && word.starts_with(char::is_uppercase)
-            && word.ends_with(char::is_lowercase);
-        let starts_sentence = after.trim_start_matches(['.', ' ']).starts_with(char::is_uppercase);
-        word.len() > 1 && word.contains(char::is_alphabetic) && !is_title && starts_sentence
-    };
-    let mut splits = line.match_indices(". ").filter_map(|it| line.split_at_checked(it.0));
-    splits.find(is_end).map_or(line.trim_end_matches('.'), |it| it.0)
-}
-
 /// A gap with the advice for its next step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct GapAdvice {
@@ -250,14 +85,6 @@ pub struct GapAdvice {
 }
 
 impl GapAdvice {
-    /// Returns the fields of an action that leads to the next level.
-    pub fn action_entries(&self) -> Vec<ActionEntry> {
-        let mut entries = step_entries(&self.subject, &self.advice);
-        entries.push(ActionEntry::Origin(Some(ActionOrigin::Gap(self.question.clone()))));
-        entries.push(ActionEntry::Node(Some(self.question.clone())));
-        entries
-    }
-
     /// Returns a line for the actions that were done, and one for those that are planned, as far as there are any.
     pub fn describe_actions(&self) -> Vec<String> {
         let done = (!self.done.is_empty()).then(|| tr!("brief-done", names = self.done.join("; ")));
@@ -267,156 +94,35 @@ impl GapAdvice {
     }
 }
 
-pub(super) fn describe_finding(
-    source: &BriefSource<'_>,
-    ranked: &[QuestionStanding<'_>],
-    it: &ReviewFinding,
-) -> BriefFinding {
-    let (framework, finding) = (source.now.framework, &it.content);
-    let nodes: Vec<_> = finding.questions.iter().filter_map(|it| framework.node(it)).collect();
-    let standing = finding.questions.first().and_then(|it| find_standing(ranked, it));
-    // For a question that has reached its goal, Muster's wording would describe a strength.
-    let short = standing.filter(|it| it.falls_short());
-    let check = standing.and_then(|it| {
-        let check = source.now.review.check_of(&it.question.id)?;
-        Some(BriefCheck::new(source.workspace, framework, it.question, check).describe())
-    });
-    let mut rating =
-        if nodes.is_empty() { String::new() } else { describe_rating(source.now, standing) };
-    let review = source.now.review;
-    let is_observed_earlier = review.has_earlier_observation(it);
-    if let Some(check) = check.as_ref().filter(|_| is_observed_earlier)
-        && finding.questions.first().is_some_and(|it| review.carried_check(it).is_none())
-    {
-        rating = format!("{} {rating}", with_full_stop(check));
-    }
-    let reported = short.and_then(|it| chosen_sentence(source.now, it));
-    let outcome = finding.questions.first().and_then(|it| source.now.outcome.questions.get(it));
-    BriefFinding {
-        rated_by: outcome.map(|it| it.how.source),
-        is_observed_earlier,
-        is_reported: finding.observation.is_empty() && check.is_none() && reported.is_some(),
-        id: it.id.clone(),
-        number: it.number,
-        state: it.state,
-        since: it.since.clone(),
-        title: own_or(
-            &finding.title,
-            nodes.first().map(|it| suggest_title(source.now, it, standing)),
-        ),
-        subject: own_or(
-            &finding.title,
-            nodes.first().map(|it| framework.short_title(it).to_owned()),
-        ),
-        observation: own_or(&finding.observation, check.or(reported)),
-        rating,
-        consequence: finding.consequence.clone(),
-        severity: it.severity,
-        next_step: own_or(&finding.next_step, short.map(|it| next_step(framework, it))),
-        own_next_step: finding.next_step.clone(),
-        recovered_to: standing
-            .filter(|_| it.since.is_some() && is_past_shortfall(ranked, it))
-            .map(|it| describe_level(source.now, it)),
-        response: finding.response.clone(),
-        questions: finding.questions.clone(),
-        subjects: nodes.iter().map(|it| labels::question_subject(framework, it)).collect(),
-        planned: action_titles(source, |action| !action.is_closed() && it.is_addressed_by(action)),
-        done: action_titles(source, |action| {
-            action.finding.is_some() && it.is_addressed_by(action) && is_done_since(action, None)
-        }),
-        seen: review.checked_words(ranked, it),
-        is_sufficient: standing.is_some_and(|it| !it.is_low()),
-        aim: standing.and_then(QuestionStanding::next_level).map(|it| it.id.clone()),
-    }
-}
-
-/// Names a finding after its question. A requirement alone would read as a statement of fact, so its rating comes first.
-fn suggest_title(
-    now: ScoredReview<'_>,
-    question: &Node,
-    standing: Option<&QuestionStanding<'_>>,
-) -> String {
-    let text = now.framework.short_title(question);
-    let has_one_text = [&question.title, &question.text]
-        .into_iter()
-        .any(|it| now.framework.localized(it).is_empty());
-    let Some(it) = standing.filter(|_| has_one_text || !is_short_title(text)) else {
-        return text.to_owned();
-    };
-    let level = if it.falls_short() && level_numbers(now.framework, it, it.level()).is_some() {
-        tr!("brief-falls-short").to_owned()
-    } else {
-        reached_label(now, it)
-    };
-    tr!("brief-requirement-at", level = level, text = text)
-}
-
-/// Returns the facilitator's `text`, or else Muster's suggestion.
-fn own_or(text: &str, suggested: Option<String>) -> String {
-    if text.is_empty() { suggested.unwrap_or_default() } else { text.to_owned() }
-}
-
-/// Returns whether `finding` only says that a question falls short, which it no longer does.
-fn is_past_shortfall(ranked: &[QuestionStanding<'_>], finding: &ReviewFinding) -> bool {
-    let standing = finding.content.questions.first().and_then(|it| find_standing(ranked, it));
-    finding.content.is_mere_shortfall() && standing.is_some_and(|it| !it.falls_short())
-}
-
-/// States the rating of a finding's first question.
-fn describe_rating(now: ScoredReview<'_>, standing: Option<&QuestionStanding<'_>>) -> String {
-    let Some(it) = standing else { return tr!("brief-not-rated").to_owned() };
-    let level = describe_level(now, it);
-    if it.falls_short() {
-        let (review, id) = (now.review, &it.question.id);
-        if it.distance() > 0
-            && let Some(goal) = source_numbers::describe_target(review, id)
-        {
-            return tr!("brief-rated-short", level = level, goal = goal);
-        }
-        let goal = match level_numbers(now.framework, it, it.goal()) {
-            // A bare number would be read on the file's scale.
-            Some((n, of)) if source_numbers::describe_score(review, id).is_some() => {
-                tr!("brief-level-of", n = n, of = of)
-            }
-            Some((n, _)) => n.to_string(),
-            None => level_label(now.framework, it, it.goal()),
-        };
-        tr!("brief-rated-short", level = level, goal = goal)
-    } else {
-        tr!("brief-rated", level = level)
-    }
-}
-
 /// Returns the description of `level` that is particular to the question. One that other questions share, such as “We do
 /// part of this”, says no more than the level's label.
-fn own_anchor<'a>(
+pub(super) fn own_anchor<'a>(
     framework: &'a Framework,
-    it: &QuestionStanding<'a>,
-    level: &ScaleOption,
+    question: &'a Node,
+    level: &OptionId,
 ) -> Option<&'a str> {
-    let anchor = it.question.anchors.get(&level.id)?;
-    let mut others = framework.questions().into_iter().filter(|other| other.id != it.question.id);
-    let is_shared = others.any(|other| other.anchors == it.question.anchors);
+    let anchor = question.anchors.get(level)?;
+    let mut others = framework.questions().into_iter().filter(|other| other.id != question.id);
+    let is_shared = others.any(|other| other.anchors == question.anchors);
     Some(framework.localized(anchor)).filter(|it| !is_shared && !it.is_empty())
 }
 
-/// Returns the sentence of the level reached, if people chose that very level.
-///
-/// A decision alone doesn't count: it sets a level for a reason of its own, which the sentence may not fit.
-fn chosen_sentence(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> Option<String> {
-    let level = it.level().filter(|_| !now.review.is_imported())?;
-    now.review.chosen_levels(&it.question.id).values().flatten().find(|it| **it == level.id)?;
-    own_anchor(now.framework, it, level).map(str::to_owned)
+/// Returns the framework's advice for the level reached.
+pub(super) fn next_step(framework: &Framework, it: &QuestionStanding<'_>) -> String {
+    it.level().and_then(|level| advice_at(framework, it.question, &level.id)).unwrap_or_default()
 }
 
-/// Returns the framework's recommendation for the level reached, or else the description of the next level.
-pub(super) fn next_step(framework: &Framework, it: &QuestionStanding<'_>) -> String {
-    let recommendation = it.level().and_then(|level| it.question.recommendation.get(&level.id));
-    if let Some(text) = recommendation {
-        return framework.localized(text).to_owned();
+/// Returns the framework's recommendation for `level`, or else the description of the next level.
+pub(super) fn advice_at(
+    framework: &Framework,
+    question: &Node,
+    level: &OptionId,
+) -> Option<String> {
+    if let Some(text) = question.recommendation.get(level) {
+        return Some(framework.localized(text).to_owned());
     }
-    let anchor = it.next_level().and_then(|level| own_anchor(framework, it, level));
-    anchor.map(|it| tr!("brief-next-level-means", text = it)).unwrap_or_default()
+    let next = framework.scale_of(question)?.levels().skip_while(|it| it.id != *level).nth(1)?;
+    Some(tr!("brief-next-level-means", text = own_anchor(framework, question, &next.id)?))
 }
 
 /// Returns the label of `level`, or its number if it has none; empty for `None`.
@@ -470,7 +176,7 @@ pub(super) fn describe_gaps(
 }
 
 /// Returns the number of `level` and of the highest one, on a scale of maturity. Its labels mean little alone.
-fn level_numbers(
+pub(super) fn level_numbers(
     framework: &Framework,
     it: &QuestionStanding<'_>,
     level: Option<&ScaleOption>,
@@ -495,12 +201,11 @@ pub(super) fn describe_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -
 pub(super) fn find_strengths(
     now: ScoredReview<'_>,
     ranked: &[QuestionStanding<'_>],
-    findings: &[ReviewFinding],
+    findings: &[BriefFinding],
 ) -> Vec<Strength> {
-    let unresolved = findings.iter().filter(|it| it.state != FindingState::Resolved);
-    let weak = unresolved.clone().filter(|it| !is_past_shortfall(ranked, it));
-    let subjects =
-        weak.flat_map(|it| &it.content.questions).filter_map(|it| find_standing(ranked, it));
+    let unresolved = findings.iter().filter(|it| it.state != FindingState::Fixed);
+    let weak = unresolved.clone().filter(|it| !it.has_recovered);
+    let subjects = weak.flat_map(|it| &it.questions).filter_map(|it| find_standing(ranked, it));
     let floor = subjects.map(QuestionStanding::height).max().flatten();
     let has_checks = ranked.iter().any(|it| now.review.check_of(&it.question.id).is_some());
     let describe = |it: &QuestionStanding<'_>| {
@@ -510,7 +215,7 @@ pub(super) fn find_strengths(
             return None;
         }
         let is_unproven = outcome.how.notes.contains(&ValueNote::Unproven);
-        let has_finding = unresolved.clone().any(|finding| finding.content.questions.contains(id));
+        let has_finding = unresolved.clone().any(|finding| finding.questions.contains(id));
         if it.height() <= floor || has_finding || is_unproven || now.review.is_disputed(it) {
             return None;
         }
@@ -534,9 +239,8 @@ pub(super) fn find_strengths(
 }
 
 fn action_titles(source: &BriefSource<'_>, is_listed: impl Fn(&Action) -> bool) -> Vec<String> {
-    let mut actions: Vec<&Action> =
-        source.plan.plan.actions.values().filter(|it| is_listed(it)).collect();
-    sort_actions(&mut actions, &[]);
+    let mut actions = source.plan.actions_as_added();
+    actions.retain(|it| is_listed(it));
     actions.into_iter().map(|it| it.title.clone()).collect()
 }
 

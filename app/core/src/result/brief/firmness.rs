@@ -76,15 +76,12 @@ fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
 fn count_carried(now: ScoredReview<'_>) -> (usize, usize) {
     let (review, mut n, mut changed) = (now.review, 0, 0);
     for (id, it) in now.outcome.questions.iter().filter(|it| it.1.option.is_some()) {
-        let carried = match review.check_of(id) {
-            Some(_) => review.carried_check(id),
-            // The rating no longer rests on the decision.
-            None if review.confirms_standing_level(id) => None,
-            None => review.carried_decision(id).filter(|_| it.how.is_agreed()),
-        };
-        let Some(carried) = carried else { continue };
-        n += 1;
-        changed += usize::from(!review.changed_since(id, &carried.answers).is_empty());
+        if review.check_of(id).is_some() {
+            n += usize::from(review.earlier_check(id).is_some());
+            changed += usize::from(review.contradicts_earlier_check(id));
+        } else if it.how.is_agreed() && review.earlier_agreement(id).is_some() {
+            n += 1;
+        }
     }
     (n, changed)
 }

@@ -2,7 +2,7 @@
 
 use muster_base::{money::CostTotal, time::Date};
 use muster_core::{
-    plan::{PlanAction, PlanView},
+    plan::{PlanAction, PlanTotal, PlanView},
     result::page::OpenItem,
     text::{day::format_near_day, i18n::tr, money::format_sums},
 };
@@ -50,16 +50,15 @@ pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
         let it = row(action);
         join_filled(&[&action.title, &it.owner, &it.due, &it.cost], " · ")
     };
-    let total = cost(&open);
-    let remark =
-        (total.without_cost > 0).then(|| tr!("slides-without-cost", n = total.without_cost));
+    let done = PlanTotal::new(plan.actions().filter(|it| !it.is_open())).describe_now();
+    let remark = (!done.is_empty()).then(|| tr!("slides-cost-done", sum = done));
     Some(Slide {
         topic: tr!("slides-plan"),
         title,
         content: SlideContent::Plan(PlanSlide {
             periods: last.map(|_| axis.labels()).unwrap_or_default(),
             rows,
-            total: format_sums(&total),
+            total: plan.total().describe(),
             remark: remark.unwrap_or_default(),
         }),
         footnote: plan.counts().describe(),
@@ -67,16 +66,10 @@ pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
     })
 }
 
-/// Counts the `open` actions with their cost. It names the last date if all have one and none is overdue.
+/// Counts the `open`  actions. It names the last date if all have one and none is overdue.
 fn describe_outlook(open: &[&PlanAction], today: Date) -> Option<String> {
     let last = open.iter().map(|it| it.due).max()?;
-    let cost = CostTotal::new(open.iter().map(|it| it.cost.as_ref()));
-    let (planned, sum) = (tr!("slides-planned", n = open.len()), format_sums(&cost));
-    let text = match cost.without_cost {
-        _ if sum.is_empty() => planned,
-        0 => tr!("slides-planned-cost", planned = planned, sum = sum),
-        _ => tr!("slides-planned-at-least", planned = planned, sum = sum),
-    };
+    let text = tr!("slides-planned", n = open.len());
     Some(match last {
         Some(day) if open.iter().all(|it| it.due >= Some(today)) => {
             tr!("slides-planned-by", planned = text, day = format_near_day(day, today))

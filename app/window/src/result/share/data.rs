@@ -15,6 +15,9 @@ use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
 
+/// Number of days after a review from which its files are updates, whose names don't replace the first ones.
+const UPDATE_DAYS: i64 = 14;
+
 /// Options chosen by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReportForm {
@@ -94,8 +97,15 @@ impl ReportForm {
         } else {
             tr!("report-file-version", n = self.version.unwrap_or(review.version()))
         };
-        let when =
-            if self.kind == ReportKind::Page { today.to_string() } else { review.title.clone() };
+        let when = if self.kind == ReportKind::Page {
+            today.to_string()
+        } else if !review.can_be_amended()
+            && today.days_since_epoch() - review.as_of.days_since_epoch() > UPDATE_DAYS
+        {
+            format!("{} {today}", review.title)
+        } else {
+            review.title.clone()
+        };
         client_file_name(&[&workspace.name, &site, kind, &when, &version], self.format.extension())
     }
 }

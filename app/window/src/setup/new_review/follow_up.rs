@@ -3,7 +3,7 @@
 use egui::Ui;
 use muster_core::{
     navigation::screen::Screen,
-    plan::{ActionCounts, follow_plan},
+    plan::{ActionCounts, PlanView},
     text::{i18n::tr, labels},
 };
 use muster_model::snapshot::Review;
@@ -21,9 +21,9 @@ use crate::{
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, last: &Review) {
     let Some(synced) = cx.synced_workspace() else { return };
     let today = local_time::local_day(cx.now);
-    let compute = || follow_plan(&synced.workspace, last, today);
+    let compute = || PlanView::new(&synced.workspace, last, today);
     let plan = cx.drafts.new_review.follow_up.get_or_compute(synced, (last.id, today), compute);
-    // The findings of an imported review aren't carried over.
+    // The proposals from an imported review give way to those of the next one.
     if plan.findings.is_empty() || last.is_imported() {
         return;
     }
@@ -32,12 +32,13 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, last: &Review) {
             ui.spacing_mut().item_spacing.y = theme::XS;
             for it in &plan.findings {
                 text::strong(ui, &format!("{}. {}", it.finding.number, it.finding.title));
-                let mut line =
-                    format!("{} · {}", labels::severity(it.finding.severity), it.describe_fate());
+                let mut line = format!(
+                    "{} · {}",
+                    labels::severity(it.finding.severity),
+                    labels::finding_state(it.finding.state)
+                );
                 if !it.actions.is_empty() {
                     line = format!("{line} · {}", ActionCounts::new(&it.actions).describe());
-                } else if it.finding.state.is_open() && it.routines.is_empty() {
-                    line = format!("{line}, {}", tr!("board-no-action"));
                 }
                 text::muted(ui, &line);
                 layout::rule(ui);

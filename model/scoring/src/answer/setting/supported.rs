@@ -8,11 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{Name, NodeId, OptionId, ReviewId};
 
 use super::{Setting, TargetLevel};
-use crate::{
-    answer::judgement::JudgementValue,
-    framework::{
-        Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption,
-    },
+use crate::framework::{
+    Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption,
 };
 
 /// Maximum number of characters of a fact.
@@ -226,13 +223,7 @@ impl Framework {
                 }
                 if review.is_some() { Ok(()) } else { Err(SettingError::NoReview(id.clone())) }
             }
-            Setting::Judgement { value, .. } => {
-                let Some(finding) = value.as_ref().and_then(JudgementValue::to_finding) else {
-                    return Ok(());
-                };
-                let unknown = finding.questions.iter().find(|it| self.node(it).is_none());
-                unknown.map_or(Ok(()), |it| Err(SettingError::NoNode(it.clone())))
-            }
+            Setting::Judgement { .. } => Ok(()),
         }
     }
 

@@ -33,6 +33,7 @@ fn equal_inputs_always_have_the_same_fingerprint() {
         targets_at_closing: None,
     };
     let inputs = FingerprintInputs {
+        earlier: &crate::snapshot::rating::EarlierJudgement::default(),
         framework: FrameworkHash::from_bytes([1; 32]),
         lanes: [(member, vec![EditId::from_bytes([3; 32])])].into(),
         dossier: &DossierView { agreed, ..DossierView::default() },

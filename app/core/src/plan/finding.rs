@@ -1,0 +1,97 @@
+//! A row of the plan: a finding with its fix.
+
+use muster_base::{
+    ids::{OptionId, ReviewId},
+    time::Date,
+};
+use muster_model::{
+    content::action::{Action, ActionEntry},
+    findings::RecordCheck,
+    snapshot::{
+        Workspace,
+        findings::{FindingList, ListedFinding},
+    },
+};
+use serde::Serialize;
+
+use super::PlanAction;
+use crate::result::brief::BriefFinding;
+
+/// A finding with its actions.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PlanFinding {
+    #[serde(flatten)]
+    pub finding: BriefFinding,
+    #[serde(skip)]
+    pub listed: ListedFinding,
+    /// In the order in which they were added, so that no edit moves a row.
+    pub actions: Vec<PlanAction>,
+    /// The fix that Muster suggests, while an open finding has no action. It isn't stored until it is edited.
+    pub suggestion: Option<PlanAction>,
+    /// Whether fixing it takes a new check.
+    pub needs_retest: bool,
+}
+
+impl PlanFinding {
+    pub(super) fn new(
+        workspace: &Workspace,
+        list: &FindingList<'_>,
+        listed: &ListedFinding,
+        finding: BriefFinding,
+        today: Date,
+    ) -> Self {
+        let describe = |action: &Action| PlanAction::new(workspace, list.newest, action, today);
+        let current = list.actions_of(listed).into_iter().filter(|it| listed.has_in_row(it));
+        let actions: Vec<_> = current.map(describe).collect();
+        let lacks_action = finding.state.is_open() && actions.iter().all(PlanAction::is_dropped);
+        let suggestion = lacks_action.then(|| {
+            describe(&Action::new(list.suggested_action_id(&listed.id), finding.fix.clone()))
+        });
+        Self {
+            finding,
+            listed: listed.clone(),
+            actions,
+            suggestion,
+            needs_retest: list.needs_retest(listed),
+        }
+    }
+
+    /// Returns the actions that weren't dropped, or else the suggestion.
+    pub fn work(&self) -> impl Iterator<Item = &PlanAction> + Clone {
+        self.actions.iter().filter(|it| !it.is_dropped()).chain(&self.suggestion)
+    }
+
+    /// Returns whether all its work is done, but no facilitator has ticked it yet.
+    pub fn is_reported_done(&self) -> bool {
+        self.finding.state.is_open() && !self.work().any(PlanAction::is_open)
+    }
+
+    /// Returns whether it says no more than that a question falls short.
+    pub fn is_unworded(&self) -> bool {
+        [&self.listed.title, &self.listed.observation, &self.listed.consequence]
+            .iter()
+            .all(|it| it.is_empty())
+    }
+
+    /// Returns the intent that checks its first question again, in the same way; `None` if it has no question.
+    pub fn retest(
+        &self,
+        review: ReviewId,
+        level: OptionId,
+        seen: String,
+        date: Date,
+    ) -> Option<RecordCheck> {
+        let question = self.finding.questions.first()?.clone();
+        let method = self.listed.check.as_ref().map(|it| it.method).unwrap_or_default();
+        Some(RecordCheck { review, question, level, method, seen, date, evidence: Vec::new() })
+    }
+
+    /// Returns the `given` fields of a new action for this finding, with its link, and the suggested title unless it has one.
+    pub fn complete_entries(&self, mut given: Vec<ActionEntry>) -> Vec<ActionEntry> {
+        let mut suggested = self.finding.link_entries();
+        suggested.push(ActionEntry::Title(self.finding.fix.clone()));
+        suggested.retain(|it| given.iter().all(|own| own.field() != it.field()));
+        given.extend(suggested);
+        given
+    }
+}

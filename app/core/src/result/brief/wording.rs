@@ -1,0 +1,366 @@
+//! Findings in words: the facilitator's where there are any, and else those of a check or of the framework.
+
+use muster_base::{
+    ids::{Name, NodeId},
+    time::Date,
+};
+use muster_model::{
+    content::{
+        action::{ActionEntry, AddressedFinding},
+        check::CheckOutcome,
+        finding::FindingState,
+    },
+    snapshot::{
+        Review, Workspace,
+        findings::{FindingList, ListedFinding},
+    },
+};
+use muster_scoring::{
+    advice::{QuestionStanding, find_standing},
+    answer::judgement::Severity,
+    framework::{Framework, Node},
+};
+use serde::Serialize;
+
+use super::{
+    ScoredReview,
+    findings::{advice_at, describe_level, level_label, level_numbers, own_anchor, reached_label},
+    fix_title, is_short_title,
+};
+use crate::{
+    result::{brief::BriefCheck, source_numbers},
+    text::{
+        day::format_near_day,
+        i18n::tr,
+        labels::{self, join_filled, with_full_stop},
+    },
+};
+
+/// A finding in words. Texts are empty where there is nothing to say.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BriefFinding {
+    /// Key under which a change of it is stored.
+    pub id: Name,
+    pub number: usize,
+    pub state: FindingState,
+    pub is_proposed: bool,
+    /// Whether it was fixed before the review that precedes the one shown.
+    #[serde(skip)]
+    pub is_past: bool,
+    pub severity: Severity,
+    pub title: String,
+    /// The fault: in the words of the facilitator, of its check, or of the level that people chose.
+    pub observation: String,
+    pub observed_by: ObservationSource,
+    /// The rating of its first question, and the level that is expected. It is left out once a later check is known.
+    pub rating: String,
+    pub consequence: String,
+    /// The advice in full.
+    pub next_step: String,
+    /// The advice as the title of an action.
+    #[serde(skip)]
+    pub fix: String,
+    /// Management's response.
+    pub response: String,
+    /// The reason for accepting the risk, or the words of the retest that fixed it.
+    pub note: String,
+    pub accepted_on: Option<Date>,
+    /// Ids of the questions behind it.
+    pub questions: Vec<NodeId>,
+    /// Their references and short titles.
+    pub subjects: Vec<String>,
+    /// The latest check of its first question.
+    pub check: Option<BriefCheck>,
+    /// Whether its first question fell short, and no longer does.
+    pub has_recovered: bool,
+}
+
+/// The origin of a finding's observation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ObservationSource {
+    Framework,
+    Facilitator,
+    Check,
+    /// A check that found less than most answers claimed.
+    ContradictingCheck,
+}
+
+impl BriefFinding {
+    /// Returns number and title, and the state unless the finding is open.
+    pub fn heading(&self) -> String {
+        let heading = format!("{}. {}", self.number, self.title);
+        match self.state {
+            FindingState::Open => heading,
+            FindingState::Accepted => format!("{heading} ({})", tr!("brief-state-accepted")),
+            FindingState::Fixed => format!("{heading} ({})", tr!("brief-state-resolved")),
+        }
+    }
+
+    /// Returns the observation, and says if it contradicts the answers.
+    pub fn describe_fault(&self) -> String {
+        let remark = if self.observed_by == ObservationSource::ContradictingCheck {
+            tr!("board-contradicted")
+        } else {
+            ""
+        };
+        join_filled(&[&with_full_stop(&self.observation), remark], " ")
+    }
+
+    /// Returns the observation and the rating as one paragraph.
+    pub fn statement(&self) -> String {
+        join_filled(&[&self.describe_fault(), &self.rating], " ")
+    }
+
+    /// Says when and why its risk was accepted; empty if it wasn't.
+    pub fn describe_acceptance(&self, today: Date) -> String {
+        let Some(day) = self.accepted_on else { return String::new() };
+        tr!("plan-accepted-on", day = format_near_day(day, today), reason = &self.note)
+    }
+
+    /// Returns a line each for the consequence and management's response, as far as it has them.
+    pub fn details(&self) -> Vec<String> {
+        let consequence = (!self.consequence.is_empty())
+            .then(|| tr!("brief-consequence-is", text = &self.consequence));
+        let response =
+            (!self.response.is_empty()).then(|| tr!("brief-response-is", text = &self.response));
+        consequence.into_iter().chain(response).collect()
+    }
+
+    /// Returns the fields that tie an action to the finding.
+    pub fn link_entries(&self) -> Vec<ActionEntry> {
+        let link = AddressedFinding { id: self.id.clone(), aim: None };
+        vec![ActionEntry::Finding(Some(link)), ActionEntry::Node(self.questions.first().cloned())]
+    }
+}
+
+/// Words the findings of `list`, in its order. `before` is the review that precedes the one shown.
+pub(crate) fn describe_findings(
+    workspace: &Workspace,
+    list: &FindingList<'_>,
+    before: Option<&Review>,
+) -> Vec<BriefFinding> {
+    let Some(framework) = workspace.framework_of(list.newest) else { return Vec::new() };
+    let rated = list.rated.and_then(|it| ScoredReview::new(workspace, it));
+    let ranked = rated.map(|it| it.review.standings_for_findings(it.framework)).unwrap_or_default();
+    let describe = |finding: &ListedFinding| {
+        let question = finding.questions.first().and_then(|it| framework.node(it));
+        let standing = question.and_then(|it| find_standing(&ranked, &it.id));
+        let rating = rated.zip(standing).filter(|(rated, standing)| {
+            let id = &standing.question.id;
+            finding.check.is_none()
+                || finding.check.as_ref()
+                    == rated.review.check_of(id).or(rated.review.earlier_check(id))
+        });
+        let is_past = finding.change.as_ref().zip(before).is_some_and(|(change, before)| {
+            let fixed =
+                (workspace.ordinal_of(change.occasion.review), change.occasion.is_after_review);
+            change.state == FindingState::Fixed && fixed <= (Some(before.ordinal), false)
+        });
+        BriefFinding {
+            is_past,
+            ..Wording { workspace, framework, list, finding, question, rating }.describe()
+        }
+    };
+    list.findings.iter().map(describe).collect()
+}
+
+/// Everything that the words of one finding come from.
+struct Wording<'a> {
+    workspace: &'a Workspace,
+    framework: &'a Framework,
+    list: &'a FindingList<'a>,
+    finding: &'a ListedFinding,
+    question: Option<&'a Node>,
+    /// The rating of `question`, unless it was checked since.
+    rating: Option<(ScoredReview<'a>, &'a QuestionStanding<'a>)>,
+}
+
+impl Wording<'_> {
+    fn describe(&self) -> BriefFinding {
+        let Self { workspace, framework, finding, question, .. } = *self;
+        let (observation, observed_by) = self.observation();
+        let level = question
+            .zip(finding.shortfall.as_ref().or(finding.level.as_ref()))
+            .filter(|_| finding.advice.is_empty());
+        let next_step = level
+            .and_then(|(question, level)| advice_at(framework, question, level))
+            .unwrap_or_else(|| finding.advice.clone());
+        let fix = level
+            .and_then(|(question, level)| fix_title::short_title(framework, &question.id, level));
+        let accepted = finding.change.as_ref().filter(|it| it.state == FindingState::Accepted);
+        let subjects = finding.questions.iter().filter_map(|it| framework.node(it));
+        BriefFinding {
+            id: finding.id.clone(),
+            number: finding.number,
+            state: finding.state(),
+            is_proposed: finding.is_proposed,
+            is_past: false,
+            severity: finding.severity,
+            title: self.title(),
+            observation,
+            observed_by,
+            rating: self
+                .rating
+                .map(|(rated, standing)| describe_rating(rated, standing))
+                .unwrap_or_default(),
+            consequence: finding.consequence.clone(),
+            fix: if self.has_recovered() && finding.title.is_empty() {
+                tr!("plan-confirm-fixed").to_owned()
+            } else {
+                fix.unwrap_or_else(|| fix_title::title_from(&next_step))
+            },
+            next_step,
+            response: finding.response.clone(),
+            note: self.note(),
+            accepted_on: accepted.map(|it| it.occasion.day),
+            questions: finding.questions.clone(),
+            subjects: subjects.map(|it| labels::question_subject(framework, it)).collect(),
+            check: question
+                .zip(finding.check.as_ref())
+                .map(|(question, check)| BriefCheck::new(workspace, framework, question, check)),
+            has_recovered: self.has_recovered(),
+        }
+    }
+
+    fn has_recovered(&self) -> bool {
+        let finding = self.finding;
+        let is_known = self.rating.is_some() || finding.check.is_some();
+        is_known
+            && finding.level.is_some()
+            && finding.shortfall.is_none()
+            && !finding.has_failed_check
+    }
+
+    /// Names a finding after its question. A requirement alone would read as a statement of fact, so its rating comes first.
+    fn title(&self) -> String {
+        let Some(question) = self.question.filter(|_| self.finding.title.is_empty()) else {
+            return self.finding.title.clone();
+        };
+        let text = self.framework.short_title(question);
+        let has_one_text = [&question.title, &question.text]
+            .into_iter()
+            .any(|it| self.framework.localized(it).is_empty());
+        if !has_one_text && is_short_title(text) {
+            return text.to_owned();
+        }
+        let level = match self.rating {
+            _ if self.has_recovered() || self.finding.state() == FindingState::Fixed => {
+                return tr!("labels-quoted", text = text);
+            }
+            Some((rated, it)) if level_numbers(rated.framework, it, it.level()).is_none() => {
+                reached_label(rated, it)
+            }
+            Some(_) | None => tr!("brief-falls-short").to_owned(),
+        };
+        tr!("brief-requirement-at", level = level, text = text)
+    }
+
+    fn observation(&self) -> (String, ObservationSource) {
+        let finding = self.finding;
+        // A failed retest is newer than the facilitator's words.
+        let retest = finding.change.as_ref().filter(|it| {
+            it.state.is_open()
+                && !it.note.is_empty()
+                && it.occasion.check == finding.check.as_ref().map(CheckOutcome::from)
+        });
+        let own = join_filled(&[&finding.observation, retest.map_or("", |it| &it.note)], " ");
+        if !finding.is_from_check() {
+            return if own.is_empty() {
+                (self.level_sentence().unwrap_or_default(), ObservationSource::Framework)
+            } else {
+                (own, ObservationSource::Facilitator)
+            };
+        }
+        let latest = finding.check.as_ref().filter(|_| finding.has_failed_check).map(|it| &it.seen);
+        let seen = latest.or(finding.opened.check.as_ref().map(|it| &it.seen));
+        let text = if own.is_empty() { seen.cloned().unwrap_or_default() } else { own };
+        (
+            text,
+            if self.contradicts_answers() {
+                ObservationSource::ContradictingCheck
+            } else {
+                ObservationSource::Check
+            },
+        )
+    }
+
+    /// Returns the positions of the levels that people chose for the question.
+    fn chosen_positions(&self) -> Vec<usize> {
+        let Some((rated, standing)) = self.rating else { return Vec::new() };
+        let chosen = rated.review.chosen_levels(&standing.question.id);
+        chosen.values().flatten().filter_map(|it| standing.position_of(it)).collect()
+    }
+
+    fn contradicts_answers(&self) -> bool {
+        let Some(((rated, standing), check)) = self.rating.zip(self.finding.check.as_ref()) else {
+            return false;
+        };
+        let chosen = self.chosen_positions();
+        let higher = chosen.iter().filter(|it| Some(**it) > standing.position_of(&check.level));
+        self.finding.has_failed_check
+            && rated.review.has_new_check(&standing.question.id)
+            && 2 * higher.count() > chosen.len()
+    }
+
+    /// Returns the framework's sentence for the level that falls short. It may not fit an imported score or a decision outside
+    /// the answers, and would read as praise at a sufficient level.
+    fn level_sentence(&self) -> Option<String> {
+        let level = self.finding.shortfall.as_ref().or(self.finding.level.as_ref())?;
+        let question = self.question.filter(|_| !self.has_recovered())?;
+        let scale = self.framework.scale_of(question)?;
+        let position = scale.levels().position(|it| it.id == *level)?;
+        let chosen = self.chosen_positions();
+        let range = chosen.iter().min().zip(chosen.iter().max());
+        if position >= scale.sufficient_position()
+            || range.is_some_and(|(low, high)| !(*low..=*high).contains(&position))
+            || self.list.rated.is_some_and(Review::is_imported)
+        {
+            return None;
+        }
+        own_anchor(self.framework, question, level).map(str::to_owned)
+    }
+
+    fn note(&self) -> String {
+        let Some(change) = self.finding.change.as_ref().filter(|it| !it.state.is_open()) else {
+            return String::new();
+        };
+        let related = self
+            .list
+            .findings
+            .iter()
+            .filter(|it| it.questions.first() == self.finding.questions.first());
+        match self.list.passed_retest(self.finding) {
+            // The retest may have been corrected or repeated since.
+            Some(check) if change.state == FindingState::Fixed && related.count() == 1 => {
+                check.seen.clone()
+            }
+            Some(_) | None => change.note.clone(),
+        }
+    }
+}
+
+/// States the rating of a finding's first question.
+fn describe_rating(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
+    let level = describe_level(now, it);
+    if it.falls_short() {
+        let review = now.review;
+        let id = &it.question.id;
+        if it.distance() > 0
+            && let Some(goal) = source_numbers::describe_target(review, id)
+        {
+            return tr!("brief-rated-short", level = level, goal = goal);
+        }
+        let goal = match level_numbers(now.framework, it, it.goal()) {
+            // A bare number would be read on the file's scale.
+            Some((n, of)) if source_numbers::describe_score(review, id).is_some() => {
+                tr!("brief-level-of", n = n, of = of)
+            }
+            Some((n, _)) => n.to_string(),
+            None => level_label(now.framework, it, it.goal()),
+        };
+        tr!("brief-rated-short", level = level, goal = goal)
+    } else {
+        tr!("brief-rated", level = level)
+    }
+}

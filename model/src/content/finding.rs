@@ -1,0 +1,225 @@
+//! The stored form of a finding: a record, and an entry for each field that was changed since.
+//!
+//! Every edit writes the record again. So two people who take the same proposal store one finding, and an edit survives a
+//! concurrent deletion.
+
+use muster_base::{
+    ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
+    time::Date,
+};
+use muster_scoring::answer::judgement::{FindingStatus, Severity};
+use serde::{Deserialize, Serialize};
+
+use crate::content::{
+    action::{ActionState, FollowUpEntry, FollowUpKey, FollowUpValue},
+    check::CheckOutcome,
+};
+
+/// State of a finding, in the order of the list.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FindingState {
+    #[default]
+    Open,
+    /// Management accepts the risk.
+    Accepted,
+    Fixed,
+}
+
+impl FindingState {
+    /// Returns whether the finding still calls for action.
+    pub fn is_open(self) -> bool {
+        self == Self::Open
+    }
+
+    /// Returns the state that its actions get when a finding gets this one on `day`.
+    pub fn of_actions(self, day: Date) -> ActionState {
+        match self {
+            Self::Open => ActionState::Open,
+            Self::Accepted => ActionState::Dropped(day),
+            Self::Fixed => ActionState::Done(day),
+        }
+    }
+}
+
+impl From<FindingStatus> for FindingState {
+    fn from(status: FindingStatus) -> Self {
+        match status {
+            FindingStatus::Open => Self::Open,
+            FindingStatus::RiskAccepted => Self::Accepted,
+            FindingStatus::Resolved => Self::Fixed,
+        }
+    }
+}
+
+/// The circumstances in which a finding was opened, deleted, or given another state.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Occasion {
+    pub day: Date,
+    /// `None` if unknown.
+    pub by: Option<MemberId>,
+    /// The latest review of the series on that day.
+    pub review: ReviewId,
+    /// Whether that review was finished already.
+    pub is_after_review: bool,
+    /// The latest check of the finding's first question.
+    pub check: Option<CheckOutcome>,
+}
+
+/// A state that a facilitator gave a finding.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StateChange {
+    pub state: FindingState,
+    pub occasion: Occasion,
+    /// The reason for accepting the risk, or the words of the retest; may be empty.
+    pub note: String,
+    /// The actions that were closed along with the finding.
+    pub actions: Vec<ActionId>,
+    /// The actions of earlier fixes, after which the finding was reopened.
+    pub earlier_actions: Vec<ActionId>,
+    /// The last time that a proposal to reopen the finding was turned down.
+    pub upheld: Option<Occasion>,
+}
+
+impl StateChange {
+    /// Returns a change without a note or actions.
+    pub fn new(state: FindingState, occasion: Occasion) -> Self {
+        Self {
+            state,
+            occasion,
+            note: String::new(),
+            actions: Vec::new(),
+            earlier_actions: Vec::new(),
+            upheld: None,
+        }
+    }
+}
+
+/// A finding. Where a text is empty, the framework's wording for the first question applies.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FindingRecord {
+    pub number: usize,
+    pub opened: Occasion,
+    /// The questions behind it; may be empty.
+    pub questions: Vec<NodeId>,
+    /// The level of the first question when the finding was opened, if that fell short.
+    pub level: Option<OptionId>,
+    pub severity: Severity,
+    /// Whether a person chose the severity. Otherwise it rises when the rating falls.
+    pub has_own_severity: bool,
+    pub title: String,
+    pub observation: String,
+    /// The harm that may follow.
+    pub consequence: String,
+    /// The way to fix it.
+    pub advice: String,
+    /// Management's response.
+    pub response: String,
+    /// `None` if it has always been open.
+    pub change: Option<StateChange>,
+    pub deleted: Option<Occasion>,
+    /// Actions that format 3 tied to it by their question or origin.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unlinked_actions: Vec<ActionId>,
+}
+
+/// Key of a [`FindingEntry`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FindingField {
+    Record,
+    Questions,
+    Severity,
+    Title,
+    Observation,
+    Consequence,
+    Advice,
+    Response,
+    State,
+}
+
+/// The record of a finding, or a later value of one of its fields.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FindingEntry {
+    Record(Box<FindingRecord>),
+    Questions(Vec<NodeId>),
+    Severity(Severity),
+    Title(String),
+    Observation(String),
+    Consequence(String),
+    Advice(String),
+    Response(String),
+    State(Box<StateChange>),
+}
+
+impl FindingEntry {
+    /// Returns the field that it sets.
+    pub fn field(&self) -> FindingField {
+        match self {
+            Self::Record(_) => FindingField::Record,
+            Self::Questions(_) => FindingField::Questions,
+            Self::Severity(_) => FindingField::Severity,
+            Self::Title(_) => FindingField::Title,
+            Self::Observation(_) => FindingField::Observation,
+            Self::Consequence(_) => FindingField::Consequence,
+            Self::Advice(_) => FindingField::Advice,
+            Self::Response(_) => FindingField::Response,
+            Self::State(_) => FindingField::State,
+        }
+    }
+
+    /// Returns the follow-up that stores it for the finding `id`.
+    pub fn into_follow_up(self, id: &Name) -> FollowUpEntry {
+        (FollowUpKey::Finding(id.clone(), self.field()), Some(FollowUpValue::Finding(self)))
+    }
+}
+
+impl FindingRecord {
+    /// Returns an open finding in the framework's words.
+    pub fn new(number: usize, opened: Occasion, questions: Vec<NodeId>) -> Self {
+        Self {
+            number,
+            opened,
+            questions,
+            level: None,
+            severity: Severity::Medium,
+            has_own_severity: false,
+            title: String::new(),
+            observation: String::new(),
+            consequence: String::new(),
+            advice: String::new(),
+            response: String::new(),
+            change: None,
+            deleted: None,
+            unlinked_actions: Vec::new(),
+        }
+    }
+
+    pub fn state(&self) -> FindingState {
+        self.change.as_ref().map(|it| it.state).unwrap_or_default()
+    }
+
+    /// Sets the field of `entry`.
+    pub fn apply_entry(&mut self, entry: FindingEntry) {
+        match entry {
+            FindingEntry::Record(_) => {}
+            FindingEntry::Questions(it) => self.questions = it,
+            FindingEntry::Severity(it) => {
+                self.severity = it;
+                self.has_own_severity = true;
+            }
+            FindingEntry::Title(it) => self.title = it,
+            FindingEntry::Observation(it) => self.observation = it,
+            FindingEntry::Consequence(it) => self.consequence = it,
+            FindingEntry::Advice(it) => self.advice = it,
+            FindingEntry::Response(it) => self.response = it,
+            FindingEntry::State(it) => self.change = Some(*it),
+        }
+    }
+
+    /// Returns the follow-up that stores it as the record of the finding `id`.
+    pub fn into_follow_up(self, id: &Name) -> FollowUpEntry {
+        FindingEntry::Record(Box::new(self)).into_follow_up(id)
+    }
+}

@@ -1,0 +1,197 @@
+//! The tick: the one way in which a finding changes its state, together with its actions.
+
+use muster_base::ids::{ActionId, Name, ReviewId};
+
+use super::ChangeActions;
+use crate::{
+    content::{
+        action::{ActionEntry, ActionState, FollowUpKey, PlanError},
+        check::CheckOutcome,
+        edit::Edit,
+        finding::{FindingEntry, FindingField, FindingState, StateChange},
+    },
+    findings::{MAX_JUDGEMENT_TEXT, RecordCheck},
+    intent::{Changeset, Intent, IntentContext},
+    rights::{
+        Permission,
+        refusal::{LimitedText, Refusal},
+    },
+    snapshot::findings::{FindingList, ListedFinding},
+};
+
+/// Fixes a finding and completes its actions, or accepts its risk and drops them. Reopening it reopens those actions.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::ChangePlan`] and of [`RecordCheck`]
+/// - [`Refusal::Plan`] for an unknown finding
+/// - [`Refusal::AcceptedWithoutResponse`] or [`Refusal::TooLong`] for the reason
+/// - [`Refusal::NeedsRetest`] if a finding that came from a check would be fixed without another one, and
+///   [`Refusal::RetestNoBetter`] if that found no more
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SetFindingState {
+    /// Any review of the series.
+    pub review: ReviewId,
+    pub id: Name,
+    pub state: FindingState,
+    /// The reason for accepting the risk.
+    pub reason: String,
+    /// A new check of the finding's first question. If the finding stays open, so does the work that was reported as done.
+    pub retest: Option<RecordCheck>,
+}
+
+impl SetFindingState {
+    /// Returns the intent without a reason or a retest.
+    pub fn new(review: ReviewId, id: Name, state: FindingState) -> Self {
+        Self { review, id, state, reason: String::new(), retest: None }
+    }
+
+    fn note(&self, list: &FindingList<'_>, finding: &ListedFinding) -> Result<String, Refusal> {
+        let note = match (self.state, &self.retest) {
+            (FindingState::Accepted, _) if self.reason.trim().is_empty() => {
+                return Err(Refusal::AcceptedWithoutResponse);
+            }
+            (FindingState::Accepted, _) => &self.reason,
+            (_, Some(retest)) => &retest.seen,
+            (FindingState::Open, None) => "",
+            (FindingState::Fixed, None) if list.needs_retest(finding) => {
+                return Err(Refusal::NeedsRetest);
+            }
+            (FindingState::Fixed, None) => list.passed_retest(finding).map_or("", |it| &it.seen),
+        };
+        LimitedText::Finding.check_length(note.trim(), MAX_JUDGEMENT_TEXT)?;
+        Ok(note.trim().to_owned())
+    }
+
+    /// Returns the actions whose state follows that of the finding.
+    fn affected_actions(&self, list: &FindingList<'_>, finding: &ListedFinding) -> Vec<ActionId> {
+        let mut actions = list.actions_of(finding);
+        actions.retain(|it| !finding.is_of_earlier_fix(it));
+        let reopens_all = self.state.is_open()
+            && self.retest.is_some()
+            && actions.iter().all(|it| it.is_closed());
+        actions.retain(|action| {
+            if !action.is_closed() {
+                return !self.state.is_open();
+            }
+            let was_closed_with_it =
+                finding.change.as_ref().is_some_and(|it| it.actions.contains(&action.id));
+            // Work that was done stays done when the remaining risk is accepted.
+            (was_closed_with_it && self.state != FindingState::Accepted)
+                || (reopens_all && matches!(action.status, ActionState::Done(_)))
+        });
+        actions.into_iter().map(|it| it.id).collect()
+    }
+
+    /// Prepares the change of the finding, and of the `affected` actions.
+    fn prepare_change(
+        &self,
+        context: &IntentContext<'_>,
+        list: &FindingList<'_>,
+        affected: Vec<ActionId>,
+    ) -> Result<Changeset, Refusal> {
+        let finding = list.get(&self.id).ok_or(PlanError::NoFinding)?;
+        let assessment = list.assessment;
+        let now = list.occasion(context.workspace.me, context.today);
+        let status = ActionEntry::Status(self.state.of_actions(now.day));
+        let statuses: Vec<_> = affected.iter().map(|it| (*it, status.clone())).collect();
+        let mut change = StateChange {
+            note: self.note(list, finding)?,
+            actions: if self.state.is_open() { Vec::new() } else { affected },
+            earlier_actions: finding
+                .change
+                .iter()
+                .flat_map(|it| it.earlier_actions.clone())
+                .collect(),
+            ..StateChange::new(self.state, finding.occasion(&now))
+        };
+        let mut changeset = Changeset::default();
+        if let Some(retest) = &self.retest {
+            changeset = retest.prepare(context)?;
+            let framework = context.workspace.planning_framework(assessment)?;
+            if self.state == FindingState::Fixed
+                && !list.may_be_fixed_at(framework, finding, &retest.level)
+            {
+                return Err(Refusal::RetestNoBetter);
+            }
+            change.occasion.check = Some(CheckOutcome {
+                level: retest.level.clone(),
+                date: retest.date,
+                seen: retest.seen.trim().to_owned(),
+            });
+        }
+        let mut entries = finding.entries_to_keep(&now);
+        entries.extend([FindingEntry::State(Box::new(change)).into_follow_up(&self.id)]);
+        let mut edits = vec![Edit::FollowUp { assessment, entries: Vec::from_iter(entries) }];
+        if !statuses.is_empty() {
+            edits.push(Edit::Plan { assessment, entries: statuses });
+        }
+        Ok(Changeset::new(context, edits).then(changeset))
+    }
+}
+
+impl Intent for SetFindingState {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::ChangePlan)?;
+        let list = workspace.findings(workspace.review(self.review)?);
+        let finding = list.get(&self.id).ok_or(PlanError::NoFinding)?;
+        let has_conflict = list
+            .plan
+            .conflicts
+            .contains_key(&FollowUpKey::Finding(self.id.clone(), FindingField::State));
+        let is_unchanged =
+            finding.state() == self.state && self.retest.is_none() && self.reason.is_empty();
+        if is_unchanged && !finding.is_proposed && !has_conflict {
+            return Ok(Changeset::default());
+        }
+        self.prepare_change(context, &list, self.affected_actions(&list, finding))
+    }
+}
+
+/// Sets the state of an action.
+///
+/// A facilitator who completes the last action of a finding also fixes it, unless it needs a retest. One who reopens an
+/// action also reopens its finding. The owner of an action only reports its state.
+///
+/// # Errors
+///
+/// The refusals of [`ChangeActions`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SetActionState {
+    /// Any review of the series.
+    pub review: ReviewId,
+    pub action: ActionId,
+    pub state: ActionState,
+}
+
+impl Intent for SetActionState {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let workspace = context.workspace;
+        let list = workspace.findings(workspace.review(self.review)?);
+        let entries = vec![(self.action, ActionEntry::Status(self.state))];
+        let report = ChangeActions { assessment: list.assessment, review: None, entries }
+            .prepare(context)?;
+        let Some(finding) = list.finding_of(workspace.action(list.assessment, self.action)?) else {
+            return Ok(report);
+        };
+        let set = |state| SetFindingState::new(self.review, finding.id.clone(), state);
+        if self.state.closed_on().is_none() && !finding.state().is_open() {
+            workspace.may(Permission::ChangePlan)?;
+            return Ok(report.then(set(FindingState::Open).prepare_change(
+                context,
+                &list,
+                Vec::new(),
+            )?));
+        }
+        let is_last =
+            list.actions_of(finding).iter().all(|it| it.id == self.action || it.is_closed());
+        let may_fix = workspace.may(Permission::ChangePlan).is_ok()
+            && finding.state().is_open()
+            && !list.needs_retest(finding);
+        if matches!(self.state, ActionState::Done(_)) && is_last && may_fix {
+            return set(FindingState::Fixed).prepare_change(context, &list, vec![self.action]);
+        }
+        Ok(report)
+    }
+}

@@ -1,0 +1,256 @@
+//! The rule for a rating. It needs only this review, the latest check, and the previous review's last ratings.
+//!
+//! 1. The framework combines the answers, unless the team agrees on a level. That lasts until an answer changes. A first
+//!    answer is a change; silence and “don't know” aren't.
+//! 2. A check outranks both, until it is repeated or they fall below it. The rating then follows them, up to the check.
+//!
+//! **Invariant:** hidden answers end no agreement and no check, because that would disclose them.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use muster_base::{
+    exact::Exact,
+    ids::{MemberId, NodeId, OptionId, ReviewId},
+};
+use muster_scoring::{
+    answer::{
+        Answer, AnswerValue,
+        judgement::{Check, ChosenLevels, JudgementKey, JudgementValue},
+    },
+    framework::{Framework, Scale},
+    score::{Rating, ScoringInputs, rate_questions},
+};
+
+use super::Review;
+use crate::{
+    content::{
+        check::{LatestChecks, lowest_check},
+        last_ratings::{BelowCheck, LastRating, LastRatings, LastingAgreement},
+    },
+    document::DossierView,
+};
+
+/// All that the ratings of a review take from the time before it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct EarlierJudgement {
+    pub checks: LatestChecks,
+    /// The review that `ratings` come from.
+    pub builds_on: Option<ReviewId>,
+    pub ratings: LastRatings,
+    /// Whether the review was finished without a signed copy, so that the rules of format 3 apply.
+    pub is_format_3: bool,
+}
+
+impl Review {
+    /// Adds the agreements that last and the checks that count to `inputs`, which has this review's answers and agreements.
+    pub fn apply_judgement(&mut self, framework: &Framework, inputs: &mut ScoringInputs) {
+        let earlier = Arc::clone(&self.earlier);
+        for (question, last) in &earlier.ratings {
+            if let Some(LastingAgreement { agreement, by, at, .. }) = last.agreed.clone()
+                && let Some(value) = agreement.value.clone()
+                && (!self.dossier.decided.contains(question) || self.dossier.is_left_open(question))
+                && (earlier.is_format_3 || !self.has_changed_answers(inputs, question))
+            {
+                inputs.agreed.insert(question.clone(), value);
+                self.dossier.decided.remove(question);
+                self.dossier.agreed.insert(question.clone(), vec![(agreement, by, at)]);
+            }
+        }
+        if earlier.is_format_3 {
+            inputs.checks = self.checks_of_format_3(framework, inputs);
+            return;
+        }
+        for (key, setting) in &self.settings.judgement {
+            let JudgementKey::Check(question) = key else { continue };
+            let rivals = setting.values().into_iter().filter_map(|value| {
+                if let JudgementValue::Check(check) = value? { Some(check) } else { None }
+            });
+            inputs.checks.extend(
+                lowest_check(framework, question, rivals).map(|it| (question.clone(), it.clone())),
+            );
+        }
+        if !earlier.checks.is_empty() {
+            self.apply_earlier_checks(framework, inputs);
+        }
+    }
+
+    fn apply_earlier_checks(&self, framework: &Framework, inputs: &mut ScoringInputs) {
+        let claims = Claims::new(framework, &self.earlier, inputs);
+        for question in self.earlier.checks.keys() {
+            let Some(check) = self.earlier_check(question) else { continue };
+            let Some(scale) = framework.node(question).and_then(|it| framework.scale_of(it)) else {
+                continue;
+            };
+            let [before, answered, said] = [&claims.before, &claims.answered, &claims.said]
+                .map(|it| height(scale, it.get(question)?));
+            let below_check = self
+                .earlier
+                .ratings
+                .get(question)
+                .and_then(|it| it.below_check.as_ref())
+                .filter(|it| it.check == check.into());
+            let has_changed = self.has_changed_answers(inputs, question);
+            let is_agreed_now =
+                self.dossier.decided.contains(question) && inputs.agreed.contains_key(question);
+            if let Some(last) = below_check
+                && (said.is_none() || !(has_changed || is_agreed_now))
+            {
+                if said != height(scale, &last.rating) || self.hides_answers() {
+                    inputs.kept_ratings.insert(question.clone(), last.rating.clone());
+                }
+                continue;
+            }
+            let has_fallen = has_changed && (before.is_none() || answered < before);
+            let is_in_doubt = has_fallen || is_agreed_now || below_check.is_some();
+            let is_lower =
+                said.is_some_and(|(level, _)| Some(level) < scale.level_number(&check.level));
+            if !(is_in_doubt && is_lower) {
+                inputs.checks.insert(question.clone(), check.clone());
+            }
+        }
+    }
+
+    /// Returns whether a person answers `question` for the first time, or otherwise than they last did.
+    pub fn has_changed_answers(&self, inputs: &ScoringInputs, question: &NodeId) -> bool {
+        let last = self.earlier.ratings.get(question);
+        let differs = |(member, value): (MemberId, &AnswerValue)| {
+            if matches!(value, AnswerValue::Text(_) | AnswerValue::Number(_)) {
+                return true;
+            }
+            last.and_then(|it| it.levels.get(&member)).map(Option::as_ref) != Some(value.option())
+        };
+        !self.hides_answers() && given_answers(inputs, question).any(differs)
+    }
+
+    /// Returns the last ratings at the end of this review. Levels that were never revealed are left out.
+    pub fn last_ratings(&self, framework: &Framework) -> LastRatings {
+        let mut ratings = self.earlier.ratings.clone();
+        let Some(inputs) = self.inputs.as_deref().filter(|_| !self.hides_answers()) else {
+            return ratings;
+        };
+        let mut overtaken = BTreeMap::new();
+        if !self.earlier.checks.is_empty() {
+            overtaken = Claims::new(framework, &self.earlier, inputs).said;
+            overtaken.extend(inputs.kept_ratings.clone());
+            overtaken.retain(|question, _| !inputs.checks.contains_key(question));
+        }
+        for question in framework.questions().into_iter().map(|it| &it.id) {
+            let last = ratings.entry(question.clone()).or_default();
+            if !self.is_secret() {
+                last.levels.extend(
+                    given_answers(inputs, question)
+                        .map(|(member, value)| (member, value.option().cloned())),
+                );
+            }
+            last.agreed =
+                self.earlier_agreement(question).cloned().or_else(|| self.own_agreement(question));
+            last.below_check = self
+                .earlier_check(question)
+                .zip(overtaken.remove(question))
+                .map(|(check, rating)| BelowCheck { check: check.into(), rating });
+        }
+        ratings.retain(|_, it| *it != LastRating::default());
+        ratings
+    }
+
+    fn own_agreement(&self, question: &NodeId) -> Option<LastingAgreement> {
+        let (mut agreement, by, at) = self.dossier.agreed.get(question)?.first()?.clone();
+        agreement.value.as_ref()?;
+        agreement.based_on.clear();
+        for (_, words) in &mut agreement.dissent {
+            words.clear();
+        }
+        Some(LastingAgreement { agreement, by, at, since: self.title.clone() })
+    }
+
+    /// Returns the agreement on `question` that was made in an earlier review, if it still lasts.
+    pub fn earlier_agreement(&self, question: &NodeId) -> Option<&LastingAgreement> {
+        if self.dossier.decided.contains(question) || !self.dossier.agreed.contains_key(question) {
+            return None;
+        }
+        self.earlier.ratings.get(question)?.agreed.as_ref()
+    }
+
+    /// Returns the latest check of `question`, if that was made before this review. The answers may have fallen below it.
+    pub fn earlier_check(&self, question: &NodeId) -> Option<&Check> {
+        if self.settings.judgement.contains_key(&JudgementKey::Check(question.clone())) {
+            return None;
+        }
+        self.earlier.checks.get(question).map(|it| &it.check)
+    }
+
+    /// Returns the level that an earlier check or agreement gave `question`, if that still counts.
+    pub fn standing_level(&self, question: &NodeId) -> Option<&OptionId> {
+        if self.check_of(question).is_some() {
+            return self.earlier_check(question).map(|it| &it.level);
+        }
+        self.earlier_agreement(question)?.agreement.value.as_ref()?.option()
+    }
+
+    /// Returns whether an answer has changed since the earlier check of `question`, and not all of them confirm it.
+    pub fn contradicts_earlier_check(&self, question: &NodeId) -> bool {
+        let Some((check, inputs)) = self.earlier_check(question).zip(self.inputs.as_ref()) else {
+            return false;
+        };
+        self.has_changed_answers(inputs, question)
+            && given_answers(inputs, question).any(|(_, it)| it.option() != Some(&check.level))
+    }
+
+    /// Returns the levels of the answers to `question` that count.
+    pub fn chosen_levels(&self, question: &NodeId) -> ChosenLevels {
+        let answers = self.inputs.iter().filter_map(|it| it.answers_to(question)).flatten();
+        answers.map(|(member, it)| (*member, it.value.option().cloned())).collect()
+    }
+}
+
+impl DossierView {
+    pub(crate) fn is_left_open(&self, question: &NodeId) -> bool {
+        self.agreed.get(question).is_some_and(|all| all.iter().all(|it| it.0.value.is_none()))
+    }
+}
+
+/// The ratings that the questions with an earlier check would have without it.
+struct Claims {
+    /// By the levels that people chose last.
+    before: BTreeMap<NodeId, Rating>,
+    /// By this review's answers.
+    answered: BTreeMap<NodeId, Rating>,
+    /// By the agreement, or else by this review's answers.
+    said: BTreeMap<NodeId, Rating>,
+}
+
+impl Claims {
+    fn new(framework: &Framework, earlier: &EarlierJudgement, inputs: &ScoringInputs) -> Self {
+        let rate = |it: &ScoringInputs| rate_questions(framework, it, earlier.checks.keys());
+        let mut trial =
+            ScoringInputs { roles: inputs.roles.clone(), ..ScoringInputs::new(inputs.as_of) };
+        for question in earlier.checks.keys() {
+            let levels = earlier.ratings.get(question).into_iter().flat_map(|it| &it.levels);
+            trial.answers_mut(question.clone()).extend(levels.filter_map(|(member, level)| {
+                Some((*member, Arc::new(Answer::new(AnswerValue::Option(level.clone()?)))))
+            }));
+        }
+        let before = rate(&trial);
+        trial.answers.clone_from(&inputs.answers);
+        let answered = rate(&trial);
+        trial.agreed.clone_from(&inputs.agreed);
+        Self { before, answered, said: rate(&trial) }
+    }
+}
+
+/// Returns the key that orders ratings: the number of the level, and the exact value, which may be above it.
+fn height<'a>(scale: &Scale, rating: &'a Rating) -> Option<(usize, Option<&'a Exact>)> {
+    let Rating::Level { id, value, .. } = rating else { return None };
+    Some((scale.level_number(id)?, value.as_ref()))
+}
+
+/// Returns the answers to `question` other than “don't know”.
+fn given_answers<'a>(
+    inputs: &'a ScoringInputs,
+    question: &NodeId,
+) -> impl Iterator<Item = (MemberId, &'a AnswerValue)> {
+    let answers = inputs.answers_to(question).into_iter().flatten();
+    answers
+        .map(|(member, it)| (*member, &it.value))
+        .filter(|(_, value)| **value != AnswerValue::DontKnow)
+}

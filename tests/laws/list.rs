@@ -1,0 +1,171 @@
+//! The laws of the list of findings and of the plan, and the rules for Muster's proposals.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_base::ids::NodeId;
+use muster_core::{plan::PlanView, result::overview::SiteSummary};
+use muster_model::{
+    content::finding::FindingState,
+    snapshot::{Workspace, findings::FindingList},
+};
+use muster_scoring::answer::judgement::Severity;
+
+use crate::ledger::{Covered, Ledger, Round};
+
+pub(crate) fn no_finding_changes_without_a_click(list: &FindingList<'_>, ledger: &Ledger) {
+    let shown = list
+        .findings
+        .iter()
+        .map(|it| (it.id.clone(), (it.state(), it.number, it.severity, it.questions.clone())));
+    let noted = ledger
+        .listed()
+        .into_iter()
+        .map(|(id, it)| (id, (it.state, it.number, it.severity, it.questions)));
+    assert_eq!(shown.collect::<BTreeMap<_, _>>(), noted.collect(), "law 10");
+    for (id, proposal) in &ledger.proposals {
+        let stored = ledger.findings.get(id);
+        assert!(
+            stored.is_none_or(|it| it.state == FindingState::Fixed && it.number == proposal.number),
+            "law 10: {stored:?} is proposed"
+        );
+    }
+    let numbers: BTreeSet<usize> = list.findings.iter().map(|it| it.number).collect();
+    assert_eq!(numbers.len(), list.findings.len(), "law 4: a number is given twice");
+}
+
+pub(crate) fn a_check_is_listed_at_once(list: &FindingList<'_>, ledger: &Ledger) {
+    let shown: Vec<_> = list.checks.values().map(|it| &it.check).collect();
+    assert_eq!(
+        shown,
+        ledger.latest_checks.values().map(|it| &it.value).collect::<Vec<_>>(),
+        "law 3"
+    );
+}
+
+/// Compares the workspace before and after work on findings that recorded no check.
+pub(crate) fn no_finding_changes_a_rating(before: &Workspace, after: &Workspace) {
+    for (old, new) in before.reviews.values().zip(after.reviews.values()) {
+        assert!(
+            old.result == new.result && old.fingerprint == new.fingerprint,
+            "law 10: {}",
+            new.title
+        );
+    }
+}
+
+/// Checks that each failed essential or check has a finding, and that nothing else is proposed after the first signature.
+pub(crate) fn proposals_are_the_failures(today: &Ledger, rated: &Round) {
+    let then = &rated.ledger;
+    let is_later = |id: &NodeId| today.latest_checks.get(id) != then.latest_checks.get(id);
+    let is_failure = |id: &NodeId| {
+        if is_later(id) {
+            return today.has_failed_check(id);
+        }
+        let is_urgent = then.framework.node(id).unwrap().essential
+            && rated.level(id) < Some(then.sufficient(id));
+        rated.falls_short(id) && (is_urgent || then.checks.contains_key(id))
+    };
+    let listed = today.listed();
+    let count_unfixed = |id: &NodeId| {
+        listed
+            .values()
+            .filter(|it| it.state != FindingState::Fixed && it.questions.contains(id))
+            .count()
+    };
+    for id in today.answers.keys().filter(|it| is_failure(it) && count_unfixed(it) == 0) {
+        let was_closed = today.closings.get(id).is_some_and(|closing| {
+            if is_later(id) || then.checks.contains_key(id) {
+                closing.day >= today.latest_checks[id].value.date
+            } else {
+                closing.round >= then.round
+            }
+        });
+        assert!(was_closed, "law 3: {id} failed unnoticed");
+    }
+    let fills_up = !today.has_signature && !then.is_imported;
+    for proposal in today.proposals.values() {
+        let has_reason = |id: &NodeId| {
+            let was_turned_down = today.closings.get(id).is_some_and(|it| {
+                it.round >= then.round
+                    && it.check.as_ref() == today.latest_checks.get(id).map(|it| &it.value)
+            });
+            let fails_again = today.findings.values().any(|it| it.number == proposal.number);
+            let has_room = fills_up && listed.len() <= 5 && proposal.severity <= Severity::Medium;
+            !was_turned_down
+                && count_unfixed(id) == 1
+                && (is_failure(id) || (rated.falls_short(id) && (fails_again || has_room)))
+        };
+        assert!(
+            proposal.questions.iter().any(has_reason),
+            "proposed without a reason: {proposal:?}"
+        );
+    }
+    if fills_up && today.findings.is_empty() && today.closings.is_empty() && !today.has_deletion {
+        let short = rated.ratings.keys().filter(|it| rated.falls_short(it)).count();
+        assert!(listed.len() >= short.min(5), "the first review fills its list");
+    }
+}
+
+pub(crate) fn the_plan_remembers(view: &PlanView, covered: &Covered<'_>) {
+    let today = covered.today;
+    assert_eq!(view.all_findings().count(), today.listed().len(), "law 9");
+    assert_eq!(view.all_actions().count(), today.tasks.len(), "law 9");
+    for task in &today.tasks {
+        let action = view.all_actions().find(|it| it.id == task.id).unwrap();
+        let first = today.estimate(task);
+        assert_eq!(
+            (action.status, action.due, &action.cost),
+            (task.state, Some(task.due), &task.cost),
+            "law 4: {task:?}"
+        );
+        assert_eq!(action.first_due, first.due.filter(|it| *it != task.due), "law 9");
+        assert_eq!(
+            action.first_cost,
+            first.cost.filter(|it| Some(it) != task.cost.as_ref()),
+            "law 9"
+        );
+    }
+    let findings: BTreeSet<_> = view.findings.iter().map(|it| &it.finding.id).collect();
+    assert_eq!(findings, covered.findings.keys().collect(), "law 9: the findings that it covers");
+    let actions: BTreeSet<_> = view.actions().map(|it| it.id).collect();
+    assert_eq!(
+        actions,
+        covered.tasks.iter().map(|it| it.id).collect(),
+        "law 9: the actions that it covers"
+    );
+    assert_eq!(view.total().describe(), covered.total(), "law 9");
+}
+
+pub(crate) fn the_plan_has_the_same_figures(view: &PlanView, covered: &Covered<'_>) {
+    let counts = view.counts();
+    assert_eq!(
+        [counts.done, counts.dropped, counts.overdue, counts.not_yet_due],
+        covered.count_tasks(),
+        "law 4"
+    );
+    for row in &view.findings {
+        let state = covered.findings[&row.finding.id].state;
+        let work = covered.work_on(&row.finding.id);
+        assert_eq!(row.finding.state, state, "law 4");
+        assert!(
+            state.is_open() || row.work().all(|it| !it.is_open()),
+            "law 4: closed and open: {row:?}"
+        );
+        assert_eq!(row.suggestion.is_some(), state.is_open() && work.is_empty(), "{row:?}");
+        assert!(row.work().all(|it| !it.title.is_empty()), "it has no fix: {row:?}");
+        let is_done = !work.is_empty() && work.iter().all(|it| !it.is_open());
+        assert_eq!(row.is_reported_done(), state.is_open() && is_done, "law 4: {row:?}");
+    }
+}
+
+pub(crate) fn home_has_the_same_figures(workspace: &Workspace, covered: &Covered<'_>) {
+    let home = SiteSummary::all(workspace, covered.today.day).remove(0);
+    if covered.findings.is_empty() {
+        assert!(!home.findings.contains(char::is_numeric), "law 4: {home:?}");
+    } else {
+        let open = covered.count(FindingState::Open);
+        assert_eq!(home.findings, format!("{open} of {}", covered.findings.len()), "law 4");
+    }
+    let critical = home.critical.split_whitespace().next().map_or(0, |it| it.parse().unwrap());
+    assert_eq!(critical, covered.count_critical(), "law 4");
+}
