@@ -44,7 +44,7 @@ use crate::{
     list, page, paper, statements,
 };
 
-/// What happens from the end of one review to the end of the next.
+/// The time from the end of one review to the end of the next.
 #[derive(Clone, Copy, PartialEq)]
 enum Period {
     /// Nothing changes that could move a rating.

@@ -272,7 +272,8 @@ impl Review {
     ) -> ReviewFinding {
         let standing = content.questions.first().and_then(|it| find_standing(ranked, it));
         let mut suggested = standing.map(|it| self.suggested_severity(it));
-        let (mut number, mut status) = (0, content.status);
+        let mut number = 0;
+        let mut status = content.status;
         // A shortfall isn't resolved while it is there.
         let is_evident = content.questions.iter().any(|id| {
             (content.is_mere_shortfall() || self.has_new_check(id))

@@ -103,7 +103,8 @@ impl Review {
         let CarriedContent::Check(check) = &carried.content else { return None };
         let scale = framework.scale_of(framework.node(question)?)?;
         let number = |level: Option<&OptionId>| scale.level_number(level?);
-        let (checked, may_rise) = (number(Some(&check.level))?, self.cap(question).is_none());
+        let checked = number(Some(&check.level))?;
+        let may_rise = self.cap(question).is_none();
         let challenge = |(member, answer): (&MemberId, &Arc<Answer>)| {
             let before = carried.answers.get(member).and_then(|it| number(it.as_ref()));
             let now = if matches!(answer.value, AnswerValue::NotApplicable { .. }) {
