@@ -3,9 +3,11 @@
 mod asking;
 mod hostile_replies;
 mod mapped_tables;
+mod merging;
 mod open_file;
 pub(crate) mod replies;
 mod reply_senders;
+mod second_review;
 mod sheets;
 pub(crate) mod status_requests;
 mod tables;

@@ -5,6 +5,7 @@ pub mod delivery;
 pub mod duration;
 pub mod file_status;
 pub mod interview;
+pub mod last_time;
 pub mod late;
 pub mod participation;
 pub mod promise;

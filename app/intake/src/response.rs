@@ -18,6 +18,7 @@ use muster_base::{
     ids::{MemberId, NodeId, ReviewId},
     time::{Date, Timestamp},
 };
+use muster_core::import::merge::OlderValues;
 use muster_scoring::answer::AnswerRoute;
 use serde::Serialize;
 
@@ -25,9 +26,7 @@ pub use self::reader::{
     FileProblem, FileProblemReason, IntakeContext, ReceivedFiles, is_reply, read_files, read_pasted,
 };
 use crate::mail::{AttachedFile, notice};
-pub use received::{
-    AnswerChoice, AnswerDoubt, ReceivedAnswer, RepeatedRest, UnreadLine, UnreadReason,
-};
+pub use received::{AnswerChoice, AnswerDoubt, ReceivedAnswer, UnreadLine, UnreadReason};
 use sender::SenderDoubt;
 
 /// Answers that one person sent back, as read from a file. Nothing is recorded yet.
@@ -56,7 +55,7 @@ pub struct ReceivedResponse {
     pub on: Date,
     /// Time of sending, which orders several responses of one person. If the file states none, its modification time.
     pub at: Timestamp,
-    /// Whether the file names the time of sending.
+    /// Whether the file names the time of sending or saving.
     pub is_dated: bool,
     /// Whether the file answers a request that isn't known here, such as one of another workspace.
     pub is_foreign: bool,
@@ -72,8 +71,12 @@ pub struct ReceivedResponse {
 pub struct ResponseContext {
     /// Members who may be the respondent, by the code and by the sender's address.
     pub candidates: Vec<MemberId>,
-    /// A line that repeats the previous review's answers to all other questions.
-    pub repeats_rest: Option<RepeatedRest>,
+    /// Whether it is from before its review opened, or is a sheet that its recipient never saved.
+    pub predates_review: bool,
+    /// Whether the user keeps last time's answers to the questions that it leaves out.
+    pub keeps_rest: bool,
+    /// The user's decision on its answers that may be outdated.
+    pub older: OlderValues,
     /// States that a mail without answers suggests.
     pub notices: Vec<notice::Notice>,
     /// Parts that weren't read.
@@ -99,9 +102,40 @@ impl ReceivedResponse {
         self.route == AnswerRoute::Sheet && matches!(self.doubt, Some(SenderDoubt::NoCode { .. }))
     }
 
-    /// Returns whether the response contains words about any question. “Same as last time” counts.
+    /// Returns whether the response contains words about any question. Answers that are kept from last time count.
     pub fn has_answers(&self) -> bool {
-        !self.answers.is_empty() || self.context.repeats_rest.is_some()
+        !self.answers.is_empty() || self.context.keeps_rest
+    }
+
+    /// Keeps last time's answers to the questions that the response leaves out.
+    pub fn keep_rest(&mut self) {
+        self.context.keeps_rest = true;
+        self.context.notices.clear();
+    }
+
+    /// Returns whether the response is a person's own reply to this review, so that its silence on a question can mean
+    /// “no change”.
+    fn can_keep_rest(&self) -> bool {
+        let context = &self.context;
+        let is_unread = |it: &UnreadLine| {
+            matches!(
+                it.reason,
+                UnreadReason::AutomaticReply
+                    | UnreadReason::ReadReceipt
+                    | UnreadReason::NotDelivered
+                    | UnreadReason::Encrypted
+                    | UnreadReason::Packed
+            )
+        };
+        self.original.is_some()
+            && self.is_current()
+            && !context.unread.iter().any(is_unread)
+            && !context.notices.iter().any(|it| it.is_ticked)
+    }
+
+    /// Returns whether the response counts for its review, by its date or by the user's decision.
+    pub fn is_current(&self) -> bool {
+        !self.context.predates_review || self.context.older == OlderValues::Take
     }
 
     /// Adds an answer, in place of the former one to its question.
@@ -112,7 +146,7 @@ impl ReceivedResponse {
         }
     }
 
-    /// Proposes a comment on a cell as part of the note on `question`. It may change the meaning of the answer.
+    /// Adds a comment on a cell to the note on `question`.
     fn add_comment(&mut self, question: NodeId, text: &str) {
         let index = self.answers.iter().position(|it| it.question == question);
         let mut answer =
@@ -120,7 +154,7 @@ impl ReceivedResponse {
         for joined in [&mut answer.words, answer.entry.note.get_or_insert_default()] {
             joined.extend([if joined.is_empty() { "" } else { " … " }, text]);
         }
-        answer.doubt.get_or_insert(AnswerDoubt::Commented);
+
         self.answers.push(answer);
     }
 

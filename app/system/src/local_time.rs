@@ -39,6 +39,13 @@ pub fn moment_on(day: Date, time: [i8; 3]) -> Option<Timestamp> {
     u64::try_from(moment.as_millisecond()).ok().map(Timestamp)
 }
 
+/// Parses a time in ISO 8601. One without an offset is local.
+pub fn parse_moment(text: &str) -> Option<Timestamp> {
+    let local = || TimeZone::system().to_timestamp(text.parse().ok()?).ok();
+    let moment = text.parse::<jiff::Timestamp>().ok().or_else(local)?;
+    u64::try_from(moment.as_millisecond()).ok().map(Timestamp)
+}
+
 /// Returns the day of the last answer that counts, if that is after [`judged_on`]. A review that was given its date,
 /// such as an imported one, has none.
 pub fn late_answer_day(review: &Review) -> Option<Date> {

@@ -23,10 +23,8 @@ ask-else =
 ask-sheet =
     Die Fragen stehen in der angehängten Excel-Tabelle. Wählen Sie für jede einen Reifegrad, speichern Sie die Tabelle und
     hängen Sie sie an Ihre Antwort an.
-ask-repeat =
-    „Letztes Mal“ ist Ihre Antwort aus dem letzten Durchgang. Gilt sie noch, schreiben Sie hinter den Doppelpunkt: wie letztes
-    Mal. Gelten alle noch, antworten Sie einfach: Alles wie letztes Mal.
-ask-repeat-sheet = Hat sich seit dem letzten Durchgang nichts geändert, antworten Sie einfach: Alles wie letztes Mal.
+ask-repeat = Gilt Ihre letzte Antwort noch, lassen Sie die Zeile leer. Bitte antworten Sie auch, wenn sich nichts geändert hat.
+ask-repeat-sheet = Ihre letzten Antworten sind schon eingetragen. Ändern Sie nur, was nicht mehr gilt.
 ask-expects-percent = Erwartet: ein Prozentwert von 0 bis 100
 ask-expects-number = Erwartet: eine Zahl
 ask-in-percent = in %
@@ -217,3 +215,4 @@ ask-state-decline = Als abgesagt markieren
 ask-file-damaged = { $name } ist beschädigt. Speichern Sie die E-Mail erneut, oder fügen Sie ihren Text ein
 ask-result-attached = PS: Die angehängte Datei öffnet das ganze Ergebnis in Muster.
 ask-promise-drafts = Bis Sie Ihre Antworten senden, sehen andere nur deren Anzahl.
+ask-last-level = zuletzt { $level }

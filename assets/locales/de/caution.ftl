@@ -36,11 +36,6 @@ caution-conflicts-guest = Für { $name } wurden verschiedene Antworten erfasst a
 caution-conflicts-means = Wählen Sie vor dem Senden, welche zählt.
 caution-sheet-respondent = Das sind die Antworten von „{ $named }“, nicht von { $name }
 caution-sheet-review = Diese Antworten wurden in „{ $named }“ gegeben, nicht in „{ $review }“
-caution-replaces-newer = { $n ->
-    [one] Damit wird { $n } Antwort ersetzt, die neuer sein kann als die Tabelle
-   *[other] Damit werden { $n } Antworten ersetzt, die neuer sein können als die Tabelle
-}
-caution-replaces-newer-means = Um eine Antwort zu behalten, löschen Sie ihre Tabellenzeile.
 
 ## Members, devices and invitations
 

@@ -9,10 +9,8 @@ reply-no-reason = „entfällt“ ohne Grund
 reply-applies = Diese Frage trifft immer zu
 reply-no-answer = Kommentar ohne Antwort
 reply-twice = Zwei verschiedene Antworten
-reply-no-last = Keine Antwort vom letzten Mal
-reply-quoted = Im zitierten Text: bestätigen oder ändern
-reply-commented = Eine Zelle hat diesen Kommentar
-reply-by-order = Nach dem Platz in einer Liste zugeordnet: bestätigen oder ändern
+reply-quoted = In zitiertem Text
+reply-by-order = Aus einer unvollständigen Liste ohne Namen der Fragen
 reply-unread-unnamed = Ein Anhang ohne Namen wurde nicht gelesen
 reply-unread-attachment = Anhang nicht gelesen: { $name }
 reply-unread-encrypted = Die E-Mail ist verschlüsselt. Öffnen Sie sie im E-Mail-Programm und fügen Sie den Text hier ein oder speichern Sie ihn als Textdatei
@@ -23,7 +21,6 @@ reply-unread-column = Spalte nicht gelesen: { $name }
 reply-unread-sheet = Blatt nicht gelesen: { $name }
 reply-unread-row = Nicht gelesen: { $problem }
 reply-unread-hidden = Nicht gelesen, weil E-Mail-Programme es nicht anzeigen: „{ $text }“
-reply-unread-no-last = Es gibt keine Antworten vom letzten Mal: „{ $text }“
 reply-title = { $n ->
     [one] 1 Rückmeldung
    *[other] { $n } Rückmeldungen
@@ -31,10 +28,6 @@ reply-title = { $n ->
 reply-pasted = Eingefügter Text
 reply-give = Stammt von { $name }
 reply-answer-of = Antwort: { $question }
-reply-confirm-all = { $n ->
-    [one] Vorschlag bestätigen
-   *[other] Alle { $n } Vorschläge bestätigen
-}
 reply-show-all = Unbeantwortete Fragen zeigen
 reply-also = Außerdem in der Antwort, wird nicht erfasst
 reply-whole = Ganze E-Mail zeigen
@@ -66,3 +59,12 @@ reply-more = Mehr zu dieser Rückmeldung
 reply-answers = Antworten
 reply-take = Übernehmen
 reply-leave-out = Auslassen
+reply-as-last-time = Wie letztes Mal
+reply-keep-rest = Rest wie letztes Mal übernehmen
+reply-rest = { $n ->
+    [one] Zu 1 unbeantworteten Frage gibt es eine Antwort vom letzten Mal.
+   *[other] Zu { $n } unbeantworteten Fragen gibt es eine Antwort vom letzten Mal.
+}
+reply-n-before-review = { $n } älter als dieser Durchgang
+reply-take-older = Diese Antworten übernehmen
+reply-unread-changed = Nicht gelesen, weil sich die Frage geändert hat: { $question }

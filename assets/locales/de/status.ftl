@@ -26,6 +26,5 @@ status-sent-some = { $n ->
 }
 status-table-ambiguous = { $title }: nicht aktualisiert, weil mehrere Zeilen oder Maßnahmen so heißen
 status-table-routine = { $title }: nicht aktualisiert, weil es eine Routine ist
-status-table-unread = { $title }: „{ $words }“ ist nicht eindeutig und wird ausgelassen
 status-table-resolution = Lösung
 status-reply-unread = { $name }: Muster liest keine Rückmeldungen zum Stand. Lesen Sie sie selbst und aktualisieren Sie dann den Plan

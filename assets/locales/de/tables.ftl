@@ -117,8 +117,6 @@ tables-doubt-people = Prüfen Sie die Zuordnung: { $names }.
 tables-doubt-new = Wer hier noch unbekannt ist, wird als Gast hinzugefügt: { $names }.
 tables-doubt-members = Ausgelassen, weil Personen mit Muster auf dem eigenen Gerät antworten: { $names }.
 tables-doubt-removed = Bereits entfernt: { $names }. Der Import fügt Namen und Antworten erneut hinzu.
-tables-doubt-old = Vor Beginn dieses Durchgangs gesendet: die Antworten von { $names }.
-tables-leave-out-old = Diese auslassen
 tables-doubt-twice = Mehrfach geantwortet: { $names }. Eine spätere Antwort ersetzt die frühere.
 tables-doubt-replace = { $n ->
     [one] 1 erfasste Antwort von { $names } würde
@@ -171,3 +169,4 @@ tables-recorded = { $summary } erfasst
 tables-actions-done = Maßnahmen importiert: { $summary }
 tables-late = Das Sammeln ist beendet; sie zählen erst, wenn die Moderation sie annimmt
 tables-import-alone = { $name } ist eine Tabelle aus einem anderen Programm. Importieren Sie sie einzeln, um ihre Spalten zu prüfen
+tables-before-review = vor diesem Durchgang gesendet

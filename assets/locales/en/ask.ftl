@@ -20,10 +20,8 @@ ask-else = If you don’t know, write “don’t know”. If a question doesn’
 ask-sheet =
     The questions are in the attached Excel sheet. Choose a level for each, save the sheet, and reply with the sheet
     attached.
-ask-repeat =
-    “Last time” is your answer from the last review. If it still holds, write “as last time” after the colon. If all of them
-    do, just reply: Everything as last time.
-ask-repeat-sheet = If nothing has changed since the last review, just reply: Everything as last time.
+ask-repeat = Where last time’s answer still holds, leave the line empty. Please reply even if nothing has changed.
+ask-repeat-sheet = The sheet already has your previous answers. Change only those that no longer hold.
 ask-expects-percent = Expected: a percentage from 0 to 100
 ask-expects-number = Expected: a number
 ask-in-percent = in %
@@ -211,3 +209,4 @@ ask-state-decline = Mark as declined
 ask-file-damaged = { $name } is damaged. Save the email again, or paste its text
 ask-result-attached = P.S. The attached file opens the full result in Muster.
 ask-promise-drafts = Until you send your answers, others see only how many you have given.
+ask-last-level = last time { $level }

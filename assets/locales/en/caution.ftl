@@ -37,11 +37,6 @@ caution-conflicts-guest = { $name } has conflicting answers to: { $questions }
 caution-conflicts-means = Choose which one counts before you send your answers.
 caution-sheet-respondent = These answers are from “{ $named }”, not { $name }
 caution-sheet-review = These answers were given in “{ $named }”, not in “{ $review }”
-caution-replaces-newer = { $n ->
-    [one] This replaces { $n } answer that may be newer than the sheet
-   *[other] This replaces { $n } answers that may be newer than the sheet
-}
-caution-replaces-newer-means = To keep an answer, delete its row from the sheet.
 
 ## Members, devices and invitations
 

@@ -9,10 +9,8 @@ reply-no-reason = “n/a” without a reason
 reply-applies = This question always applies
 reply-no-answer = A comment without an answer
 reply-twice = Two different answers
-reply-no-last = No answer from last time
-reply-quoted = In quoted text: confirm or change
-reply-commented = A cell has this comment
-reply-by-order = Matched by list position: confirm or change
+reply-quoted = In quoted text
+reply-by-order = From an incomplete list without question names
 reply-unread-unnamed = An attachment without a name wasn’t read
 reply-unread-attachment = Attachment not read: { $name }
 reply-unread-encrypted = The email is encrypted. Open it in your email app, and paste its text on Collect or save it as a text file
@@ -23,7 +21,6 @@ reply-unread-column = Column not read: { $name }
 reply-unread-sheet = Sheet not read: { $name }
 reply-unread-row = Not read: { $problem }
 reply-unread-hidden = Not read, because email apps don’t show it: “{ $text }”
-reply-unread-no-last = There are no answers from last time to repeat: “{ $text }”
 reply-title = { $n ->
     [one] 1 reply
    *[other] { $n } replies
@@ -31,10 +28,6 @@ reply-title = { $n ->
 reply-pasted = Pasted text
 reply-give = It’s from { $name }
 reply-answer-of = Answer: { $question }
-reply-confirm-all = { $n ->
-    [one] Confirm the proposal
-   *[other] Confirm all { $n } proposals
-}
 reply-show-all = Show unanswered questions
 reply-also = Also in the reply, not recorded
 reply-whole = Show the whole email
@@ -66,3 +59,12 @@ reply-more = More for this reply
 reply-answers = Answers
 reply-take = Accept
 reply-leave-out = Leave out
+reply-as-last-time = As last time
+reply-keep-rest = Keep the rest as last time
+reply-rest = { $n ->
+    [one] 1 unanswered question has an answer from last time.
+   *[other] { $n } unanswered questions have an answer from last time.
+}
+reply-n-before-review = { $n } from before this review
+reply-take-older = Use this reply’s answers
+reply-unread-changed = Not read, because the question has changed: { $question }

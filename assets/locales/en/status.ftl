@@ -26,6 +26,5 @@ status-sent-some = { $n ->
 }
 status-table-ambiguous = { $title }: not updated, because several rows or actions have this title
 status-table-routine = { $title }: not updated, because it is a routine
-status-table-unread = { $title }: “{ $words }” isn’t clear, and is left out
 status-table-resolution = Resolution
 status-reply-unread = { $name }: Muster doesn't read status replies. Read it yourself, then update the plan

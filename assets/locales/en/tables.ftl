@@ -117,8 +117,6 @@ tables-doubt-people = Check who is who: { $names }.
 tables-doubt-new = People who aren’t known here are added as guests: { $names }.
 tables-doubt-members = Left out, because people with Muster answer on their own devices: { $names }.
 tables-doubt-removed = Removed earlier: { $names }. The import adds them and their answers again.
-tables-doubt-old = Sent before this review began: the answers of { $names }.
-tables-leave-out-old = Leave these out
 tables-doubt-twice = { $names } answered more than once. A later answer replaces the earlier one.
 tables-doubt-replace = { $n ->
     [one] 1 recorded answer
@@ -171,3 +169,4 @@ tables-recorded = Recorded { $summary }
 tables-actions-done = Actions imported: { $summary }
 tables-late = Collecting has ended, so they count only when a facilitator accepts them
 tables-import-alone = { $name } is a table from another tool. Import it on its own, so that you can check its columns
+tables-before-review = sent before this review

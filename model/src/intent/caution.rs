@@ -71,8 +71,6 @@ pub enum Caution {
         /// Title of the review that gets the answers.
         review: String,
     },
-    /// An import replaces this number of answers that may be newer than the sheet.
-    ReplacesNewerAnswers(usize),
     /// The free text of an answer is erased for good.
     WithdrawsFreeText,
     // Members, devices and invitations.

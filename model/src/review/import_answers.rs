@@ -131,8 +131,6 @@ pub struct ImportSheet {
     pub changes: RecordAnswers,
     /// Respondent and review that the sheet names.
     pub origin: SheetOrigin,
-    /// Number of replaced answers that may be newer than the sheet.
-    pub newer: usize,
 }
 
 impl Intent for ImportSheet {
@@ -141,8 +139,7 @@ impl Intent for ImportSheet {
         let changeset = changes.prepare(context)?;
         let review = workspace.review(changes.review)?;
         let foreign = self.origin.cautions(workspace, review, changes.guest());
-        let newer = (self.newer > 0).then_some(Caution::ReplacesNewerAnswers(self.newer));
-        Ok(changeset.with_cautions(foreign).with_cautions(newer))
+        Ok(changeset.with_cautions(foreign))
     }
 }
 

@@ -62,7 +62,7 @@ fn an_own_sheet_names_unread_text_and_its_unclear_rows_can_be_settled() {
     assert!(import("S1,2,Ana Sommer\n", &[]).err.contains("not read: “S3 is unfair”"));
     let refused = import("S2,mostly 3,Ana Sommer\n", &[]);
     assert_eq!(refused.code, 1, "{refused:?}");
-    let settled = import("S2,mostly 3,Ana Sommer\n", &["--accept"]);
+    let settled = import("S2,mostly 3,Ana Sommer\nS3,2,Ana Sommer\n", &["--skip-open"]);
     assert!(settled.code == 0 && settled.out.contains("1 answer imported"), "{settled:?}");
 }
 

@@ -6,7 +6,7 @@ use muster_scoring::framework::shipped_framework;
 
 use crate::support::devices::{Device, FRAMEWORK, start_review};
 
-fn write(device: &Device, name: &str, content: impl AsRef<[u8]>) -> String {
+pub(super) fn write(device: &Device, name: &str, content: impl AsRef<[u8]>) -> String {
     let path = device.dir.with_file_name(name);
     fs::write(&path, content).unwrap();
     path.display().to_string()
@@ -256,4 +256,27 @@ fn a_partial_table_takes_no_question_from_a_review_with_answers() {
     ana.ok(&["answer", "GV.OC-02", "2"]);
     ana.ok(&as_review(&write_csf_table(&ana, 6), &["--accept", "--map", "Assess only these"]));
     assert_eq!(count_left_out(&ana), [88, 0]);
+}
+
+#[test]
+fn whole_numbers_on_a_short_scale_are_whole_levels() {
+    let (_folder, ana) = start_review("nist-csf-2.0");
+    let levels = fs::read_to_string(write_csf_table(&ana, 1)).unwrap();
+    for (number, scale, score) in [("2", "0-4", "2.0"), ("4", "1-5", "3.0"), ("5", "0-10", "2.5")] {
+        let table = write(&ana, "numbers.csv", levels.replace("Repeatable", number));
+        let read = ana.json(&as_review(&table, &["--scale", scale, "--dry-run"]));
+        assert!(read["headline"].as_str().unwrap().contains(score), "{scale}: {read}");
+    }
+}
+
+#[test]
+fn an_imported_action_joins_the_finding_about_any_of_its_questions() {
+    let (_folder, ana) = start_review("nist-csf-2.0");
+    let levels = fs::read_to_string(write_csf_table(&ana, 1)).unwrap().to_uppercase();
+    let table = write(&ana, "old.csv", levels.replace("DS-11,REPEATABLE", "DS-11,Partial"));
+    ana.ok(&as_review(&table, &["--accept"]));
+    let plan = "Function,References,Action\nProtect,\"PR.DS-01, PR.DS-11\",Test the backups\nDetect,DE.CM-01,Watch the network\n";
+    ana.import_actions(&ana.read_actions(plan));
+    assert!(ana.action("backups").finding.is_some() && ana.action("network").finding.is_none());
+    assert_eq!(ana.read_actions(plan).plan_changes.unwrap().same, 2);
 }

@@ -328,7 +328,7 @@ fn the_original_of_a_reply_is_attached_on_request_and_only_once() {
 }
 
 #[test]
-fn a_reply_replaces_only_older_answers_with_their_notes() {
+fn a_reply_replaces_only_older_answers() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     ana.ok(&["answer", "S1", "4", "--for", "Ben", "--note", "by phone"]);
@@ -347,7 +347,11 @@ fn a_reply_replaces_only_older_answers_with_their_notes() {
         |question| ana.json(&["answer", question, "--for", "Ben"])["values"][0]["answer"].clone();
     assert_eq!(answer("S1")["value"]["option"], "level4");
     assert_eq!(answer("S2")["value"]["option"], "level2");
-    assert_eq!(answer("S2")["note"], "");
+    assert_eq!(answer("S2")["note"], "by phone");
+    assert!(
+        !ana.ok(&["export", "-", "--for", "Ben"]).contains("by phone"),
+        "it is still an interview note"
+    );
 }
 
 #[test]
@@ -424,41 +428,6 @@ fn a_reply_is_recorded_only_for_its_sender() {
     assert!(ana.ok(&["answer", "S1"]).contains("have not answered"));
     ana.ok(&["import", &with_unknown_code, "--for", "Jana", "--yes"]);
     assert!(!ana.ok(&["answer", "S1", "--for", "Jana"]).contains("no answer"));
-}
-
-/// Ends the review of [`review_with_guests`], in which Jana and Ben answered, and opens the next one.
-fn open_next_review(ana: &Device) {
-    for (question, level) in [("S1", "3"), ("S2", "2")] {
-        ana.ok(&["answer", question, level, "--for", "Jana", "--note", "between us"]);
-    }
-    ana.ok(&["answer", "S1", "1", "--for", "Ben"]);
-    ana.ok(&["review", "end", "--yes"]);
-    ana.ok(&["review", "finish", "--yes"]);
-    ana.ok(&["review", "open", "2027 H1", "--blind"]);
-}
-
-#[test]
-fn a_guest_can_repeat_all_last_answers_with_one_sentence() {
-    let temp_dir = tempfile::tempdir().unwrap();
-    let ana = review_with_guests(temp_dir.path());
-    open_next_review(&ana);
-    let draft = write_drafts(&ana, "Jana Novak.eml");
-    let request = decode_draft(&draft);
-    assert!(request.contains("\nLast time: 3 = Defined\n\n"), "{request}");
-    assert_eq!(request.matches("\nLast time: ").count(), 2, "{request}");
-    assert!(!request.contains("between us"), "{request}");
-
-    let code = request_code(&draft);
-    let mail = temp_dir.path().join("reply.eml");
-    let text = mail_of_today(code, 1, "Everything as last time.\r\n\r\nThanks\r\nJana");
-    fs::write(&mail, text.replace("ben@", "jana@")).unwrap();
-    let import = || ana.ok(&["import", mail.to_str().unwrap()]);
-    let output = import();
-    assert!(output.contains("2 answers from Jana Novak, 2 as last time"), "{output}");
-    assert!(import().contains("nothing to change"));
-    let answer = ana.ok(&["answer", "S1", "--for", "Jana"]);
-    assert!(answer.contains("mail, recorded by Ana Sommer"), "{answer}");
-    assert!(!answer.lines().any(|it| it.contains("mail") && it.contains("between us")), "{answer}");
 }
 
 #[test]

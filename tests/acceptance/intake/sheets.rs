@@ -103,11 +103,11 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
         let import = [&["import", &edited], respondent].concat();
         let preview = ana.ok(&[&import[..], &["--dry-run"]].concat());
         let asked = ana.run(&import);
-        assert!(asked.code == 3 && asked.err.contains("1 answer that may be newer"), "{asked:?}");
+        assert!(asked.code == 0 && asked.err.contains("use --yes"), "{asked:?}");
         for output in [&preview, &asked.out] {
-            let line = output.lines().find(|it| it.contains("→")).unwrap_or_default();
+            let line = output.lines().find(|it| it.contains("is kept")).unwrap_or_default();
             assert!(line.contains("S1 ") && line.contains("“audit”"), "{output}");
-            assert!(line.contains("→ level 3"), "{output}");
+            assert!(line.contains(": level 3"), "{output}");
         }
         assert_eq!(levels()[0], newer[0]);
         ana.ok(&[&import[..], &["--yes"]].concat());

@@ -153,13 +153,14 @@ fn tables_from_jira_and_planner_update_only_what_they_state_clearly() {
     assert_eq!(states(&ana), expected);
     let alarm = ana.action("Alarm");
     assert_eq!(alarm.status.closed_on(), "2020-04-03".parse().ok());
-    assert_eq!(alarm.owner, Some(ActionAssignee::Member(ana.member("Ben"))));
+    assert_eq!(alarm.owner, Some(ActionAssignee::Named("b.adler".to_owned())));
+    assert!(ana.action("Badge").owner.is_some(), "an empty cell removes nothing");
 
-    let output = import(
+    import(
         "Task ID,Task Name,Bucket Name,Progress,Assigned To,Due Date,Late,Completed Date\n\
          a,Alarm,Site,In progress,Ben,,false,\nb,Door,Site,Completed,Ben,03/04/2020,false,04/20/2020\n",
     );
-    assert!(output.contains("“03/04/2020” isn’t clear"), "{output}");
+    assert!(ana.action("Door").description.contains("03/04/2020"));
     import("Zusammenfassung;Vorgangsschlüssel\nCamera;SEC-3\n");
     expected[3] = "Door done 2020-03-31";
     assert_eq!(states(&ana), expected);

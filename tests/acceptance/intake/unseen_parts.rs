@@ -79,7 +79,7 @@ fn copied_tabs_comments_and_added_tabs_are_all_shown() {
     let file = folder.path().join("reply.eml");
     fs::write(&file, mail).unwrap();
     let preview = ana.ok(&["import", file.to_str().unwrap(), "--for", "Jana", "--dry-run"]);
-    for part in ["[x] S1", "[?] S2", "on paper only", "[?] S3", "2 … 5", "My remarks"] {
+    for part in ["[x] S1", "[x] S2", "note “on paper only", "[?] S3", "2 … 5", "My remarks"] {
         assert!(preview.contains(part), "{part}: {preview}");
     }
 }

@@ -25,11 +25,12 @@ use crate::{
 /// Import answers, replies, actions, or any file that Muster wrote
 ///
 /// Your own sheet (CSV or XLSX) needs the columns question and level. It may have na (with the reason), `dont_know`,
-/// note, basis, date, evidence and text. It is imported completely or not at all. An empty cell clears a note, basis or
+/// note, basis, date, evidence and text. With a mistake, none of it is imported. An empty cell clears a note, basis or
 /// evidence, but never an answer. Other tables, such as a form's export or a plan, are shown with a proposed mapping.
 ///
 /// A guest's email or sheet counts if it has the code of their request; otherwise name them with --for. Clear answers are
-/// recorded. Unclear lines wait, and `muster status` lists them.
+/// recorded. Unclear lines wait, and `muster status` lists them. Answers go to the unfinished review. Those that are
+/// older than the review, or than the recorded ones, are only listed.
 ///
 /// A sync file is merged, an invitation is accepted, a request to join is answered, and a backup is restored, also from inside an email. Importing a
 /// file twice changes nothing.
@@ -47,7 +48,10 @@ pub(crate) struct Args {
     /// Take only this person's answers from a table of several
     #[arg(long, value_name = "NAME")]
     respondent: Option<String>,
-    /// Replace answers that may be newer, and take those of another review or person
+    /// Keep last time's answers to the questions that a guest's reply leaves out
+    #[arg(long)]
+    keep_rest: bool,
+    /// Also take answers that may be outdated, and those of another review or person
     #[arg(long)]
     yes: bool,
     #[command(flatten)]
@@ -146,14 +150,20 @@ async fn record_answers(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let Args { files, dry_run, respondent, yes, rows, guest, table } = args;
+    let Args { files, dry_run, respondent, keep_rest, yes, rows, guest, table } = args;
     // Each reply names its own review, so this is only the default.
     let context = session.default_context()?;
     let is_for_me = guest.is_me(context.workspace());
     let with_guest = |it: ReviewContext| {
         if is_for_me { Ok(it) } else { it.for_guest(&guest, AnswerRoute::Sheet) }
     };
-    let options = ReplyImport { rows, mode: dry_run.into(), consent: yes.into(), is_for_me };
+    let options = ReplyImport {
+        rows,
+        mode: dry_run.into(),
+        consent: yes.into(),
+        is_for_me,
+        keeps_rest: keep_rest,
+    };
     match files.as_slice() {
         [file] if respondent.is_some() || !is_reply(file) => {
             let source = AnswerSource { file, respondent: respondent.as_deref(), table: &table };

@@ -11,6 +11,7 @@ mod sentences;
 
 use std::{
     collections::BTreeSet,
+    ops::RangeInclusive,
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -32,21 +33,20 @@ use muster_model::{
     plan::ChangeActions,
     review::{ImportReview, ReviewedAssessment},
     rights::Permission,
-    snapshot::{Review, Workspace},
+    snapshot::{GuestHistory, Review, Workspace},
 };
 use muster_scoring::{
     answer::{AnswerRoute, short_code},
     framework::{Framework, shipped_frameworks},
 };
 use muster_sync::format::request_book::RequestBook;
+use muster_system::local_time;
 
 pub use self::{choice::TableChoice, plan_changes::PlanChanges};
-use self::{
-    plan_changes::{OlderValues, TargetPlan},
-    recording::PersonChanges,
-};
+use self::{plan_changes::TargetPlan, recording::PersonChanges};
 use super::mapping_memory::MappingMemory;
 use crate::{
+    import::merge::{self, OlderValues},
     setup::{
         defaults::{self, QuestionSet},
         library,
@@ -75,6 +75,8 @@ pub struct TableContext {
     pub assessment: Option<AssessmentId>,
     /// It has the addresses by which people are matched.
     pub requests: Option<Arc<RequestBook>>,
+    /// Earlier versions of the answers of guests.
+    pub history: Arc<GuestHistory>,
     /// The review that the table may have answers to.
     pub review: Option<ReviewId>,
     /// Folder in which the levels of words are remembered.
@@ -114,6 +116,8 @@ pub struct TableImport {
     pub plan_changes: Result<Arc<PlanChanges>, String>,
     /// The user's decision on recorded answers that differ from the table.
     replaces: Option<bool>,
+    /// Whether guests keep last time's answers to the questions that they left out.
+    keeps_rest: bool,
     /// Whether the user leaves out the questions that the table lacks.
     is_narrowed: bool,
     /// The way and the day of answering, if the user has named them.
@@ -207,11 +211,15 @@ impl TableImport {
             older: OlderValues::List,
             plan_changes: Ok(Arc::default()),
             replaces: None,
+            keeps_rest: false,
             is_narrowed: false,
             given: None,
             changes: Arc::default(),
         };
         import.recognise(frameworks, purpose);
+        if import.mapping.period != import.period() {
+            import.read();
+        }
         import.compare_all();
         Ok(import)
     }
@@ -220,8 +228,16 @@ impl TableImport {
         TableReader::new(&self.file, &self.framework, &self.known, tr!("tables-response"))
     }
 
+    /// Returns the days whose submissions are for the running review; `None` if all are.
+    fn period(&self) -> Option<RangeInclusive<Date>> {
+        self.running_review()?;
+        let first = merge::first_day(self.context.workspace.as_ref()?, self.fitting_review()?)?;
+        Some(first..=local_time::today())
+    }
+
     /// Reads the table with the current mapping.
     fn read(&mut self) {
+        self.mapping.period = self.period();
         let has_own = self.kind() == TableKind::OwnQuestions;
         self.own = has_own.then(|| self.file.read_questions(&self.mapping).map(Arc::new));
         let own = self.own.clone().and_then(Result::ok);

@@ -110,9 +110,6 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::SheetOfOtherReview { named, review } => {
             Advice::new(tr!("caution-sheet-review", named = named, review = review), "")
         }
-        Caution::ReplacesNewerAnswers(n) => {
-            Advice::new(tr!("caution-replaces-newer", n = *n), tr!("caution-replaces-newer-means"))
-        }
 
         // Members, devices and invitations.
         Caution::ReadsInterviews(member) => Advice::new(

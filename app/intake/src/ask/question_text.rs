@@ -23,10 +23,23 @@ const LANGUAGES: [Locale; 2] = [Locale::English, Locale::German];
 
 /// Maximum length of the title in an answer line, in characters. Mail programs would wrap a longer line.
 const MAX_PROMPT_TITLE: usize = 48;
+/// The same for a title that is followed by last time's level.
+const MAX_TITLE_BEFORE_LEVEL: usize = 38;
 
 /// Returns the title of a question in its answer line. One without levels says what to write instead.
-pub(crate) fn prompt_title(framework: &Framework, question: &Node) -> String {
-    let title = shortened_title(framework, question);
+/// The `last` level stands before the colon, so that a reply which only quotes the line doesn't answer it.
+pub(crate) fn prompt_title(
+    framework: &Framework,
+    question: &Node,
+    last: Option<&AnswerValue>,
+) -> String {
+    if let Some(AnswerValue::Option(level)) = last
+        && let Some(number) = framework.scale_of(question).and_then(|it| it.level_number(level))
+    {
+        let title = shortened_title(framework, question, MAX_TITLE_BEFORE_LEVEL);
+        return format!("{title} ({})", tr!("ask-last-level", level = number));
+    }
+    let title = shortened_title(framework, question, MAX_PROMPT_TITLE);
     let has_levels = |it: &Node| framework.scale_of(it).is_some();
     if has_levels(question) {
         return title;
@@ -44,9 +57,9 @@ pub(crate) fn prompt_title(framework: &Framework, question: &Node) -> String {
 }
 
 /// Returns the short title of a question, or the first words of a long one.
-fn shortened_title(framework: &Framework, question: &Node) -> String {
+fn shortened_title(framework: &Framework, question: &Node, length: usize) -> String {
     let title = framework.short_title(question).split_whitespace().collect::<Vec<_>>().join(" ");
-    let beginning: String = title.chars().take(MAX_PROMPT_TITLE).collect();
+    let beginning: String = title.chars().take(length).collect();
     if beginning == title {
         return title.trim_end_matches(['.', ':']).to_owned();
     }
@@ -240,8 +253,13 @@ pub(crate) fn prepare_questions_with(
 /// Returns each title that a request may give `question`, once.
 fn titles_of(question: &Node, translated: &[Arc<Framework>]) -> Vec<String> {
     let titles = LANGUAGES.iter().zip(translated).flat_map(|(locale, it)| {
-        let prompt = with_locale(*locale, || prompt_title(it, question));
-        [it.short_title(question).to_owned(), it.localized(&question.text).to_owned(), prompt]
+        let mut titles =
+            vec![it.short_title(question).to_owned(), it.localized(&question.text).to_owned()];
+        let levels = it.scale_of(question).into_iter().flat_map(|scale| &scale.options);
+        for last in levels.map(|level| Some(AnswerValue::Option(level.id.clone()))).chain([None]) {
+            titles.push(with_locale(*locale, || prompt_title(it, question, last.as_ref())));
+        }
+        titles
     });
     titles.collect::<BTreeSet<_>>().into_iter().collect()
 }

@@ -11,13 +11,12 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    collect::{duration, promise},
+    collect::{duration, last_time::last_answers, promise},
     text::{i18n::tr, labels},
 };
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
     control::{Member, ReviewState},
-    editions::QuestionChange,
     snapshot::{
         LaneAccess, Review, Workspace,
         progress::{Progress, required_questions},
@@ -122,29 +121,6 @@ pub fn questions_for<'a>(
     }
 }
 
-/// Returns a member’s answers of the previous review to questions that haven't changed since. Returns none
-/// while the previous review is open or secret.
-pub fn last_answers(
-    workspace: &Workspace,
-    review: &Review,
-    member: MemberId,
-) -> BTreeMap<NodeId, AnswerValue> {
-    let has_ended = workspace.review_before(review).is_some_and(|it| it.state != ReviewState::Open);
-    let Some(framework) = workspace.framework_of(review).filter(|_| has_ended) else {
-        return BTreeMap::new();
-    };
-    let answer = |question: &Node| {
-        let last = workspace.previous_answer(review, member, &question.id)?;
-        let is_same = last.change == QuestionChange::Same;
-        let mut answer = last.answer;
-        let is_interview = answer.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
-        // An interviewer's words go into no mail.
-        let is_missing = answer.value.text_mut().is_some_and(|it| is_interview || it.is_empty());
-        (is_same && !is_missing).then(|| (question.id.clone(), answer.value))
-    };
-    review.questions(framework).into_iter().filter_map(answer).collect()
-}
-
 /// Subject and text of a request to one member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RequestText {
@@ -220,13 +196,14 @@ impl RequestContext<'_> {
         let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         let is_short = !self.attaches_sheet(respondent);
         if is_short {
-            let lines = answer_lines(self.framework, &respondent.questions);
-            paragraphs.extend([tr!("ask-how").to_owned(), lines, tr!("ask-else").to_owned()]);
+            let lines = answer_lines(self.framework, &respondent.questions, &last);
+            paragraphs.push(tr!("ask-how").to_owned());
+            paragraphs.extend(has_last.then(|| tr!("ask-repeat").to_owned()));
+            paragraphs.extend([lines, tr!("ask-else").to_owned()]);
         } else {
             paragraphs.push(tr!("ask-sheet").to_owned());
+            paragraphs.extend(has_last.then(|| tr!("ask-repeat-sheet").to_owned()));
         }
-        let repeat = if is_short { tr!("ask-repeat") } else { tr!("ask-repeat-sheet") };
-        paragraphs.extend(has_last.then(|| repeat.to_owned()));
         paragraphs.push(closing);
         if is_short {
             paragraphs.extend(write_questions(
@@ -287,6 +264,7 @@ impl RequestContext<'_> {
             other_choices: [tr!("ask-sheet-unknown"), tr!("ask-sheet-applies")],
             expected_numbers: expected_numbers.collect(),
             last_time: last_time.collect(),
+            answers: last,
         };
         write_questionnaire(self.framework, &respondent.questions, &texts).map_err(io::Error::other)
     }
@@ -329,11 +307,15 @@ pub fn default_opening(workspace: &Workspace, review: &Review) -> String {
 
 /// Returns an empty line for each answer, `S1 Budget:`, below the names of the levels if all questions share them. The
 /// lines end without a space, after which mail programs would join them.
-pub(crate) fn answer_lines(framework: &Framework, questions: &[&Node]) -> String {
+pub(crate) fn answer_lines(
+    framework: &Framework,
+    questions: &[&Node],
+    last: &BTreeMap<NodeId, AnswerValue>,
+) -> String {
     let names = question_text::question_names(framework);
     let lines = questions.iter().filter_map(|question| {
-        let (name, title) =
-            (names.get(&question.id)?, question_text::prompt_title(framework, question));
+        let name = names.get(&question.id)?;
+        let title = question_text::prompt_title(framework, question, last.get(&question.id));
         Some(if title.is_empty() || title == *name {
             format!("{name}:")
         } else {

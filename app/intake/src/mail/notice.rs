@@ -64,7 +64,7 @@ pub(crate) fn add_notices(
     mail: &ReceivedMail,
     response: &mut ReceivedResponse,
 ) {
-    if response.is_foreign || response.has_answers() {
+    if response.is_foreign || response.has_answers() || response.context.predates_review {
         return;
     }
     let (book, review) = (context.requests, response.review);

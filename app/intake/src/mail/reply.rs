@@ -1,12 +1,11 @@
 //! Parser for replies to a mail with questions.
 //!
 //! A guest fills in the answer lines of the quoted mail (`S1: 3, two vacancies`), or types such lines above it. The
-//! parser finds the words for each question. It takes them as an answer if they are clear, and otherwise gives a
-//! reason for doubt and perhaps a proposal. The user decides those in the preview.
+//! parser finds the words for each question. A line is either read, or open with a reason. The user settles the open
+//! ones in the preview.
 //!
 //! **Invariant:** the quoted mail itself contains no answers, however a mail program wrapped or quoted it.
 
-mod as_last_time;
 mod line_text;
 mod merge;
 mod named_line;
@@ -16,7 +15,7 @@ mod reply_line;
 mod request_words;
 mod statement;
 
-use crate::response::{AnswerDoubt, RepeatedRest};
+use crate::response::AnswerDoubt;
 use line_text::{LineText, OwnedLineText, words_of};
 pub(crate) use reply_line::EMPHASIS;
 use request_words::RequestWords;
@@ -73,7 +72,7 @@ pub(crate) struct AskedQuestions {
 pub(crate) struct ReplyAnswer {
     /// Index of the question in [`AskedQuestions`].
     pub question: usize,
-    /// The answer, or a proposal if there is a doubt.
+    /// The answer. With a doubt, it is only offered to the user.
     pub statement: Option<Statement>,
     /// Comment after the answer; may be empty.
     pub comment: String,
@@ -87,8 +86,6 @@ pub(crate) struct ReplyAnswer {
 pub(crate) struct ParsedReply {
     /// At most one for each question, in the order of the questions.
     pub answers: Vec<ReplyAnswer>,
-    /// A line such as “everything else as last time”, if the reply has one.
-    pub repeats_rest: Option<RepeatedRest>,
     /// All other lines that the sender wrote.
     pub remarks: Vec<String>,
     /// Number of remarks above the first answer.
@@ -109,13 +106,16 @@ impl ParsedReply {
                 self.hidden.push(asked.describe(&answer));
             }
         }
-        if let (None, Some(rest)) = (&self.repeats_rest, other.repeats_rest) {
-            self.hidden.push(rest.words);
-        }
     }
 }
 
 impl ReplyAnswer {
+    fn add_note(&mut self, text: &str) {
+        for joined in [&mut self.comment, &mut self.words] {
+            joined.extend([if joined.is_empty() { "" } else { " " }, text]);
+        }
+    }
+
     fn states_same_as(&self, other: &Self) -> bool {
         let both = self.statement.as_ref().zip(other.statement.as_ref());
         both.is_some_and(|it| it.0.is_same_answer(it.1))

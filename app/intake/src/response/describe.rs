@@ -28,8 +28,7 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
     parts.extend((open > 0).then(|| tr!("reply-open-lines", n = open)));
     parts.extend((differing > 0).then(|| tr!("ask-differ", n = differing)));
     parts.extend((preview.same > 0).then(|| tr!("ask-same", n = preview.same)));
-    let outdated = preview.outdated.len();
-    parts.extend((outdated > 0).then(|| tr!("ask-outdated", n = outdated)));
+    parts.extend(outdated(preview));
     parts.extend(preview.is_complete.then(|| tr!("ask-complete").to_owned()));
     let open_reviews = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
     let is_review_obvious = response.is_review_named && open_reviews.count() < 2;
@@ -38,6 +37,15 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
         workspace.reviews.get(&response.review).filter(|_| !is_review_obvious && !is_unclear);
     parts.extend(review.map(|it| tr!("ask-for-review", review = &it.title)));
     parts.join(", ")
+}
+
+/// Counts the answers that are listed instead of taken, with the reason; `None` if there are none.
+pub fn outdated(preview: &PreviewedResponse) -> Option<String> {
+    match preview.outdated.len() {
+        0 => None,
+        n if preview.response.context.predates_review => Some(tr!("reply-n-before-review", n = n)),
+        n => Some(tr!("ask-outdated", n = n)),
+    }
 }
 
 /// Names the person whom a response is from or about. Until that is known, its address or file stands for them.
@@ -157,6 +165,9 @@ pub fn row_state(framework: &Framework, row: &PreviewRow) -> Option<String> {
     });
     let replaces = before.as_ref().map(|it| tr!("reply-replaces", answer = it));
     let doubt = match &row.state {
+        RowState::Taken if row.answer.repeats_last && row.answer.choice.is_none() => {
+            return Some(tr!("reply-as-last-time").to_owned());
+        }
         RowState::Taken => return replaces,
         RowState::Recorded => return Some(tr!("reply-recorded").to_owned()),
         RowState::Outdated => {
@@ -175,9 +186,9 @@ pub fn row_state(framework: &Framework, row: &PreviewRow) -> Option<String> {
         AnswerDoubt::AlwaysApplies => tr!("reply-applies"),
         AnswerDoubt::NoAnswer => tr!("reply-no-answer"),
         AnswerDoubt::Twice => tr!("reply-twice"),
-        AnswerDoubt::NoLastAnswer => tr!("reply-no-last"),
+
         AnswerDoubt::Quoted => tr!("reply-quoted"),
-        AnswerDoubt::Commented => tr!("reply-commented"),
+
         AnswerDoubt::ByOrder => tr!("reply-by-order"),
     };
     Some(replaces.map_or_else(|| reason.to_owned(), |it| format!("{reason}. {it}")))
@@ -198,8 +209,8 @@ pub fn unread(line: &UnreadLine) -> String {
         UnreadReason::UnknownColumn => tr!("reply-unread-column", name = text),
         UnreadReason::OtherSheet => tr!("reply-unread-sheet", name = text),
         UnreadReason::SheetRow => tr!("reply-unread-row", problem = text),
+        UnreadReason::ChangedQuestion => tr!("reply-unread-changed", question = text),
         UnreadReason::Hidden => tr!("reply-unread-hidden", text = text),
-        UnreadReason::NoLastAnswers => tr!("reply-unread-no-last", text = text),
     }
 }
 

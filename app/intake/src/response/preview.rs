@@ -8,22 +8,24 @@ use muster_base::{
     ids::{MemberId, NodeId, ReviewId},
     time::Date,
 };
-use muster_core::text::explain::describe_answer_error;
-use muster_formats::answers::sheet::{AnswerEntry, SheetProblem};
+use muster_core::{
+    collect::last_time::{last_answers, unanswered_rest},
+    import::merge::{AnswerImport, MergeOutcome, MergedAnswer, OlderValues},
+    text::explain::describe_answer_error,
+};
+use muster_formats::answers::sheet::AnswerEntry;
 use muster_model::{
     content::free_text::{LineTopic, UnclearLine},
     control::ReviewState,
     intent::check_answer,
     review::{GuestSource, ImportReplies, RecordAnswers},
-    snapshot::{GuestHistory, Workspace, progress::Progress, visible::lacks_free_text},
+    snapshot::{GuestHistory, Workspace, progress::Progress},
 };
-use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
+use muster_scoring::answer::{Answer, AnswerVersion, Recording};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use serde::Serialize;
 
-use super::{
-    AnswerChoice, AnswerDoubt, ReceivedAnswer, ReceivedResponse, UnreadLine, UnreadReason,
-};
+use super::{AnswerChoice, AnswerDoubt, ReceivedAnswer, ReceivedResponse, UnreadLine};
 use crate::ask::request;
 
 /// Changes that received responses would make.
@@ -41,9 +43,9 @@ pub struct PreviewedResponse {
     pub obstacle: Option<IntakeObstacle>,
     /// Answers that are new or differ.
     pub changes: Vec<AnswerChange>,
-    /// Number of answers that an earlier import or interview already recorded, even if they were corrected since.
+    /// Number of answers that an earlier import or interview already recorded.
     pub same: usize,
-    /// Received answers that may be older than the recorded ones, or not the guest's own. They are imported only with
+    /// Received answers that may be older than the recorded ones, or than the review. They are imported only with
     /// the user's consent.
     pub outdated: Vec<AnswerChange>,
     /// Whether the answers are the user's own. They aren't submitted by the import.
@@ -52,6 +54,8 @@ pub struct PreviewedResponse {
     pub is_complete: bool,
     /// Number of answers that repeat those of the previous review.
     pub repeated: usize,
+    /// Number of answers that [`ReceivedResponse::keep_rest`] would add.
+    pub rest: usize,
     /// Parts that weren't read.
     pub unread: Vec<UnreadLine>,
     /// A row for each question that the response speaks about.
@@ -77,9 +81,9 @@ pub struct PreviewRow {
 pub enum RowState {
     /// The answer will be recorded.
     Taken,
-    /// The answer is recorded already, or was recorded and then corrected.
+    /// The answer is recorded already.
     Recorded,
-    /// The recorded answer may be newer, so it stays unless the user takes this one.
+    /// The answer may be older than the recorded one or than the review. The user can take it.
     Outdated,
     /// The user has to decide.
     Open(AnswerDoubt),
@@ -92,11 +96,6 @@ impl PreviewRow {
     /// Returns whether the row still has to be settled.
     pub fn is_open(&self) -> bool {
         matches!(self.state, RowState::Open(_) | RowState::Invalid(_))
-    }
-
-    /// Returns whether the row is open, and has an answer that the user only has to confirm.
-    pub fn is_proposal(&self) -> bool {
-        matches!(self.state, RowState::Open(_)) && self.answer.entry.value.is_some()
     }
 
     /// Returns the answer with the user's decision.
@@ -135,7 +134,7 @@ pub enum IntakeObstacle {
     Removed,
     /// The respondent is an observer.
     Observer,
-    /// The review is revealed or closed.
+    /// The assessment has no unfinished review.
     NotOpen,
 }
 
@@ -148,18 +147,16 @@ impl IntakePreview {
         today: Date,
     ) -> Self {
         responses.sort_by(|a, b| (a.at, &a.source).cmp(&(b.at, &b.source)));
-        let mut recorded = RecordedAnswers { workspace, history, today, changed: BTreeMap::new() };
-        Self { responses: responses.into_iter().map(|it| recorded.preview(it)).collect() }
-    }
-
-    /// Turns the outdated answers into changes, so that the import also overwrites newer recorded answers.
-    pub fn replace_newer(&mut self) {
-        for response in &mut self.responses {
-            response.changes.append(&mut response.outdated);
-            for row in response.rows.iter_mut().filter(|it| it.state == RowState::Outdated) {
-                row.state = RowState::Taken;
-            }
+        let mut mentioned = BTreeSet::new();
+        for response in responses.iter().filter(|it| it.is_current()) {
+            let key = |it: &ReceivedAnswer| {
+                Some((response.respondent?, response.review, it.question.clone()))
+            };
+            mentioned.extend(response.answers.iter().filter_map(key));
         }
+        let mut recorded =
+            RecordedAnswers { workspace, history, today, mentioned, changed: BTreeMap::new() };
+        Self { responses: responses.into_iter().map(|it| recorded.preview(it)).collect() }
     }
 
     /// Returns the number of answers that aren't imported, because a newer one is recorded.
@@ -253,13 +250,9 @@ impl PreviewedResponse {
         self.rows.iter().filter(|it| it.is_open()).count()
     }
 
-    /// Returns the response with all its proposals confirmed.
-    pub fn with_proposals_taken(&self) -> ReceivedResponse {
-        let mut response = self.response.clone();
-        for row in self.rows.iter().filter(|it| it.is_proposal()) {
-            response.set_answer(row.decided(AnswerChoice::Take));
-        }
-        response
+    /// Returns whether any answer was read from the response. Without one, it may be a refusal or an absence notice.
+    pub fn reports_changes(&self) -> bool {
+        self.changes.len() + self.same > 0
     }
 
     /// Returns the number of answers that differ from earlier ones.
@@ -274,16 +267,8 @@ struct RecordedAnswers<'a> {
     history: &'a GuestHistory,
     today: Date,
     changed: BTreeMap<(MemberId, ReviewId, NodeId), Answer>,
-}
-
-/// Relation of a received answer to the recorded one.
-enum AnswerAge {
-    /// The received answer is already recorded, or was recorded and then corrected.
-    Recorded,
-    /// The received answer may be older than the recorded one, or not the guest's own.
-    Outdated,
-    /// The received answer is the first one, or newer than the recorded one.
-    New,
+    /// The questions that any current reply of the import speaks about.
+    mentioned: BTreeSet<(MemberId, ReviewId, NodeId)>,
 }
 
 impl RecordedAnswers<'_> {
@@ -317,21 +302,18 @@ impl RecordedAnswers<'_> {
             is_own: self.is_own(&response),
             is_complete: false,
             repeated: 0,
+            rest: 0,
             unread: response.context.unread.clone(),
             rows: Vec::new(),
             blank_rows: Vec::new(),
             response,
         };
         let response = &preview.response;
-        let (answers, blank) = self.complete_answers(response);
-        if let Some(rest) = &response.context.repeats_rest
-            && response.respondent.is_some()
-            && !answers.iter().any(|it| it.repeats_last)
-        {
-            preview
-                .unread
-                .push(UnreadLine { text: rest.words.clone(), reason: UnreadReason::NoLastAnswers });
+        let mut rest = if preview.obstacle.is_none() { self.rest(response) } else { Vec::new() };
+        if !response.context.keeps_rest {
+            preview.rest = std::mem::take(&mut rest).len();
         }
+        let (answers, blank) = self.complete_answers(response, rest);
         let blank_row = |answer| PreviewRow { answer, before: None, state: RowState::LeftOut };
         preview.blank_rows = blank.into_iter().map(blank_row).collect();
         for answer in answers {
@@ -396,90 +378,96 @@ impl RecordedAnswers<'_> {
         if let Some(doubt) = doubt.filter(|_| choice.is_none() || entry.value.is_none()) {
             // A row stays settled when its reply is imported again, or after a later reply.
             let sent = before.and_then(|it| it.recording?.sent).filter(|_| response.is_dated);
-            let is_settled = sent.is_some_and(|it| it == response.at)
-                || before.is_some_and(|it| {
-                    Some(&it.value) == entry.value.as_ref()
-                        && (answer.note().is_empty() || it.note == answer.note())
-                })
-                || (entry.value.is_some() && self.was_recorded(response, question, entry));
-            return Some((
-                if is_settled { RowState::Recorded } else { RowState::Open(doubt) },
-                None,
-            ));
+            let state = if sent >= Some(response.at) {
+                RowState::Recorded
+            } else if !response.is_current() {
+                RowState::LeftOut
+            } else {
+                RowState::Open(doubt)
+            };
+            return Some((state, None));
         }
-        let Ok(after) = apply_entry(entry, before) else {
+
+        let review = self.workspace.reviews.get(&response.review)?;
+        let mut import = AnswerImport {
+            workspace: self.workspace,
+            history: self.history,
+            review,
+            member: response.respondent,
+            route: response.route,
+            day: response.on,
+            sent: response.is_dated.then_some(response.at),
+            predates_review: response.context.predates_review,
+            older: response.context.older,
+        };
+        let mut entry = entry.clone();
+        if choice.is_some() {
+            import.older = OlderValues::Take;
+            entry.exported = None;
+        }
+        let Ok(merged) = import.merge_row(question, &entry, before) else {
             return Some((RowState::Open(AnswerDoubt::NoAnswer), None));
         };
-        let after = after?;
+        let MergedAnswer { outcome, after } = merged?;
         // A refused edit would end the import of all other replies.
-        let framework =
-            self.workspace.framework_of(self.workspace.reviews.get(&response.review)?)?;
-        if let Err(err) = check_answer(framework, question, &after, self.today) {
-            return Some((RowState::Invalid(describe_answer_error(&err)), None));
-        }
-        let change = self.change(response, answer, before, after);
-        let state = match self.age(response, entry, &change) {
-            _ if choice.is_some() && before != Some(&change.after) => RowState::Taken,
-            AnswerAge::New => RowState::Taken,
-            AnswerAge::Recorded => RowState::Recorded,
-            AnswerAge::Outdated => RowState::Outdated,
+        let framework = self.workspace.framework_of(review)?;
+        let state = match (outcome, check_answer(framework, question, &after, self.today)) {
+            (MergeOutcome::Same, _) => RowState::Recorded,
+            (_, Err(err)) => RowState::Invalid(describe_answer_error(&err)),
+            (MergeOutcome::Taken, _) => RowState::Taken,
+            (MergeOutcome::Listed, _) => RowState::Outdated,
         };
-        Some((state, Some(change.after)))
+        Some((state, Some(after)))
     }
 
-    /// Returns the answers of a response with the values that it repeats from the previous review, and blank answers
-    /// for the respondent's other unanswered questions. Notes and evidence aren't repeated.
+    /// Returns last time's answers to the questions that are still unanswered after `response`, without their notes.
+    fn rest(&self, response: &ReceivedResponse) -> Vec<ReceivedAnswer> {
+        let review = self.workspace.reviews.get(&response.review);
+        let Some((review, member)) = review.zip(response.respondent) else { return Vec::new() };
+        if !response.can_keep_rest() || self.is_own(response) {
+            return Vec::new();
+        }
+        let mut rest = unanswered_rest(self.workspace, review, member);
+        rest.retain(|id, _| {
+            !self.mentioned.contains(&(member, review.id, id.clone()))
+                && self.answer(response, id).is_none()
+        });
+        let repeat = |(question, value)| ReceivedAnswer {
+            repeats_last: true,
+            ..ReceivedAnswer::new(question, AnswerEntry::new(value, None))
+        };
+        rest.into_iter().map(repeat).collect()
+    }
+
+    /// Returns the answers of a response together with `rest`, and blank answers for the respondent's other unanswered
+    /// questions.
     fn complete_answers(
         &self,
         response: &ReceivedResponse,
+        rest: Vec<ReceivedAnswer>,
     ) -> (Vec<ReceivedAnswer>, Vec<ReceivedAnswer>) {
-        let (mut answers, mut blank) = (response.answers.clone(), Vec::new());
+        let mut answers = response.answers.clone();
         let review = self.workspace.reviews.get(&response.review);
         let framework = review.and_then(|it| self.workspace.framework_of(it));
         let (Some(member), Some(review), Some(framework)) =
             (response.respondent, review, framework)
         else {
-            for answer in answers.iter_mut().filter(|it| it.repeats_last) {
-                answer.doubt.get_or_insert(AnswerDoubt::Unclear);
-            }
-            return (answers, blank);
+            return (answers, Vec::new());
         };
-        let rest = response.context.repeats_rest.as_ref();
-        let repeats = rest.is_some() || answers.iter().any(|it| it.repeats_last);
-        let last = if repeats {
-            request::last_answers(self.workspace, review, member)
-        } else {
-            BTreeMap::new()
-        };
-        for answer in answers.iter_mut().filter(|it| it.repeats_last && it.entry.value.is_none()) {
-            answer.entry.value = last.get(&answer.question).cloned();
-            if answer.entry.value.is_none() {
-                answer.doubt = Some(AnswerDoubt::NoLastAnswer);
+        let last = last_answers(self.workspace, review, member);
+        for answer in answers.iter_mut().filter(|it| it.choice.is_none()) {
+            if let Some((value, question)) =
+                last.get(&answer.question).zip(framework.node(&answer.question))
+            {
+                answer.relate_to_last(value, framework.scale_of(question));
             }
         }
-        let given: BTreeSet<&NodeId> = response.answers.iter().map(|it| &it.question).collect();
-        for question in request::questions_for(review, framework, member) {
-            if given.contains(&question.id) {
-                continue;
-            }
-            let (before, mut answer) =
-                (self.answer(response, &question.id), ReceivedAnswer::blank(question.id.clone()));
-            // Answers that were already given in this review stay.
-            let value = last
-                .get(&question.id)
-                .filter(|it| before.as_ref().is_none_or(|before| before.value == **it));
-            if let Some((rest, value)) = rest.zip(value) {
-                answer.entry.value = Some(value.clone());
-                answers.push(ReceivedAnswer {
-                    words: rest.words.clone(),
-                    repeats_last: true,
-                    doubt: rest.doubt,
-                    ..answer
-                });
-            } else if before.is_none() {
-                blank.push(answer);
-            }
-        }
+        answers.extend(rest);
+
+        let given: BTreeSet<&NodeId> = answers.iter().map(|it| &it.question).collect();
+        let mut unanswered = request::questions_for(review, framework, member);
+        unanswered.retain(|it| !given.contains(&it.id) && self.answer(response, &it.id).is_none());
+        let blank = unanswered.iter().map(|it| ReceivedAnswer::blank(it.id.clone())).collect();
         let order: BTreeMap<&NodeId, usize> =
             framework.questions().into_iter().map(|it| &it.id).zip(0..).collect();
         answers.sort_by_key(|it| order.get(&it.question).copied());
@@ -506,78 +494,6 @@ impl RecordedAnswers<'_> {
         }
         Progress::count(framework, &questions, |it| self.answer(response, it).is_some())
             .is_complete()
-    }
-
-    /// Decides whether a received answer replaces the recorded one. An older answer never does.
-    fn age(
-        &self,
-        response: &ReceivedResponse,
-        entry: &AnswerEntry,
-        change: &AnswerChange,
-    ) -> AnswerAge {
-        let AnswerChange { question, before, after, .. } = change;
-        let Some(before) = before else { return AnswerAge::New };
-        let recording = before.recording;
-        let sent = recording.and_then(|it| it.sent).filter(|_| response.is_dated);
-        if before == after {
-            return AnswerAge::Recorded;
-        }
-        let recorded_at = self.version(response, question).map(|it| it.at);
-        let was_sent_later =
-            response.is_dated && sent.or(recorded_at).is_some_and(|it| response.at > it);
-        if !was_sent_later && self.was_recorded(response, question, entry) {
-            return AnswerAge::Recorded;
-        }
-        // A row of an exported sheet remembers the answer that it was exported with. The row counts as new if the guest
-        // edited it and the exported answer is still the recorded one.
-        if entry.exported.is_some() {
-            let is_new = !entry.is_unedited() && entry.is_based_on(Some(before));
-            return if is_new { AnswerAge::New } else { AnswerAge::Outdated };
-        }
-        // The recorded answer wins if it was sent later, or given in an interview later on the same day (interviews
-        // are usually recorded as they take place). It also wins over an undated file that came by another route,
-        // because such a file can be of any age.
-        let is_recorded_later = recording.is_some_and(|it| {
-            let is_interview = it.route == AnswerRoute::Interview && it.date == response.on;
-            it.date > response.on
-                || sent.is_some_and(|it| it > response.at)
-                || (is_interview && recorded_at > Some(response.at))
-                || (!response.is_dated && it.route != response.route)
-        });
-        if is_recorded_later || self.is_own(response) {
-            AnswerAge::Outdated
-        } else {
-            AnswerAge::New
-        }
-    }
-
-    /// Returns whether the history has the same answer, received by the same route on the same day. For an undated
-    /// file the day is ignored, because copying a file changes its modification time.
-    fn was_recorded(
-        &self,
-        response: &ReceivedResponse,
-        question: &NodeId,
-        entry: &AnswerEntry,
-    ) -> bool {
-        let Some(member) = response.respondent else { return false };
-        let history = self.history.get(&(response.review, member, question.clone()));
-        let answers = history.into_iter().flatten().filter_map(|it| it.value.answer.as_deref());
-        let mut recorded = answers.filter(|it| {
-            it.recording.is_some_and(|it| {
-                it.route == response.route && (!response.is_dated || it.date == response.on)
-            })
-        });
-        // The same reply must not bring back words that were erased since.
-        let differs_by_erasure = |recorded: &Answer, after: &Answer| {
-            recorded.recording.is_some_and(|it| it.sent == Some(response.at))
-                && recorded.note.is_empty()
-                && (recorded.value == after.value || lacks_free_text(&recorded.value))
-                && self.workspace.erasure_count() > 0
-        };
-        recorded.any(|it| {
-            let after = apply_entry(entry, Some(it)).ok().flatten();
-            after.is_some_and(|after| after == *it || differs_by_erasure(it, &after))
-        })
     }
 
     /// Returns the reason why a response can't be imported, if there is one.
@@ -618,17 +534,4 @@ impl ReceivedResponse {
             changed_by: change.changed_by,
         }
     }
-}
-
-/// Returns the answer after `entry` is applied to `before`; `None` if there is none. If the value changes and the
-/// entry has no note, the old note is dropped.
-fn apply_entry(
-    entry: &AnswerEntry,
-    before: Option<&Answer>,
-) -> Result<Option<Answer>, SheetProblem> {
-    let Some(mut after) = entry.applied_to(before)? else { return Ok(None) };
-    if entry.note.is_none() && before.is_some_and(|it| it.value != after.value) {
-        after.note.clear();
-    }
-    Ok(Some(after))
 }

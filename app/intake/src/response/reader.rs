@@ -14,9 +14,15 @@ use muster_base::{
     names::{is_same_name, printable_lines},
     time::{Date, Timestamp},
 };
-use muster_core::text::explain::row_problem;
+use muster_core::{
+    import::merge,
+    text::{explain::row_problem, labels},
+};
 use muster_formats::answers::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
-use muster_model::snapshot::{Review, Workspace};
+use muster_model::{
+    editions::{self, QuestionChange},
+    snapshot::{Review, Workspace},
+};
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
     framework::{Framework, Node, OpenAnswerKind},
@@ -426,8 +432,8 @@ impl ResponseReader<'_> {
         first: usize,
         mut text: ReceivedResponse,
     ) -> Option<ReceivedResponse> {
-        let is_answer = |it: &ReceivedAnswer| it.entry.value.is_some() || it.repeats_last;
-        if text.answers.iter().any(is_answer) || text.context.repeats_rest.is_some() {
+        let is_answer = |it: &ReceivedAnswer| it.entry.value.is_some();
+        if text.answers.iter().any(is_answer) {
             return Some(text);
         }
         if self.received.responses.len() <= first {
@@ -514,13 +520,13 @@ impl ResponseReader<'_> {
         let hidden =
             reply.hidden.into_iter().map(|text| UnreadLine { text, reason: UnreadReason::Hidden });
         response.context = ResponseContext {
-            repeats_rest: reply.repeats_rest,
             unread: hidden.collect(),
             remarks: reply.remarks,
             remarks_above: reply.remarks_above,
             text: shown_text(texts),
             ..response.context
         };
+        self.list_changed_questions(&mut response, &questions.framework);
         Some(response)
     }
 
@@ -537,7 +543,7 @@ impl ResponseReader<'_> {
         };
         match sheet::read_valid_rows(bytes, &questions.framework) {
             Ok((read, mut problems)) => {
-                let mut response = self.empty_response(origin, request, AnswerRoute::Sheet);
+                let mut response = self.empty_sheet_response(origin, request, bytes);
                 if request.is_none() {
                     response.is_foreign = titles.iter().any(|it| contains_code(it));
                     self.add_named_origin(&mut response, &read, &questions.framework);
@@ -546,7 +552,7 @@ impl ResponseReader<'_> {
                     read.entries.into_iter().map(|it| ReceivedAnswer::new(it.0, it.1)).collect();
                 for (question, words, entry) in read.unclear {
                     problems.retain(|it| it.line != entry.line);
-                    response.answers.extend(questions.propose(&question, &words, entry.note));
+                    response.answers.extend(questions.read_cell(&question, &words, entry.note));
                 }
                 let line = |text, reason| UnreadLine { text, reason };
                 let columns =
@@ -569,6 +575,7 @@ impl ResponseReader<'_> {
                         None => response.context.remarks.push(format!("{cell}: {text}")),
                     }
                 }
+                self.list_changed_questions(&mut response, &questions.framework);
                 self.add_response(response);
             }
             Err(_)
@@ -581,6 +588,60 @@ impl ResponseReader<'_> {
         }
     }
 
+    /// Returns the unfinished review of the same assessment, if that of `request` is finished.
+    fn later_review(&self, request: &SentRequest) -> Option<ReviewId> {
+        let workspace = self.context.workspace;
+        let asked = workspace.reviews.get(&request.review).filter(|it| !it.can_be_amended())?;
+        let last = workspace.last_review(workspace.assessments.get(&asked.assessment)?);
+        let mut series = std::iter::successors(last, |it| workspace.review_before(it));
+        series.find(|it| it.can_be_amended()).map(|it| it.id)
+    }
+
+    fn first_day(&self, review: ReviewId) -> Option<Date> {
+        let workspace = self.context.workspace;
+        merge::first_day(workspace, workspace.reviews.get(&review)?)
+    }
+
+    /// Lists the answers as unread whose questions have changed since the edition in which they were `asked`.
+    fn list_changed_questions(&self, response: &mut ReceivedResponse, asked: &Framework) {
+        let workspace = self.context.workspace;
+        let current =
+            workspace.reviews.get(&response.review).and_then(|it| workspace.framework_of(it));
+        let Some(current) = current.filter(|it| it.hash() != asked.hash()) else { return };
+        let has_changed = |answer: &mut ReceivedAnswer| {
+            let found = editions::find_match(asked, current, &answer.question);
+            current.node(&answer.question).is_none()
+                || found.change != QuestionChange::Same
+                || !found.before.contains(&answer.question)
+        };
+        for answer in response.answers.extract_if(.., has_changed) {
+            let text = labels::node_title(asked, &answer.question);
+            response
+                .context
+                .unread
+                .push(UnreadLine { text, reason: UnreadReason::ChangedQuestion });
+        }
+    }
+
+    /// Like [`Self::empty_response`]. Outside a mail, a workbook is dated by the time of its last saving.
+    fn empty_sheet_response(
+        &self,
+        origin: &ResponseOrigin<'_>,
+        request: Option<&SentRequest>,
+        bytes: &[u8],
+    ) -> ReceivedResponse {
+        let stated = sheet::read_saving_time(bytes).unwrap_or_default();
+        let is_unsaved = stated == sheet::NEVER_SAVED;
+        let saved =
+            local_time::parse_moment(&stated).filter(|it| !is_unsaved && *it <= self.context.now);
+        let dated = ResponseOrigin { sent: origin.sent.or(saved), ..*origin };
+        let mut response = self.empty_response(&dated, request, AnswerRoute::Sheet);
+        // It has only the answers that Muster filled in.
+        response.context.predates_review |=
+            is_unsaved && request.is_some() && self.first_day(response.review).is_some();
+        response
+    }
+
     /// Creates a response without answers from its sender, time and request.
     fn empty_response(
         &self,
@@ -590,7 +651,10 @@ impl ResponseReader<'_> {
     ) -> ReceivedResponse {
         let IntakeContext { requests, now, .. } = self.context;
         let at = origin.sent.or(origin.modified).unwrap_or(now).min(now);
-        let respondent = identify_respondent(requests, request, origin.delivery);
+        let on = local_time::local_day(at).min(self.context.today);
+        let review =
+            request.map_or(self.context.review, |it| self.later_review(it).unwrap_or(it.review));
+        let respondent = identify_respondent(requests, request, review, origin.delivery);
         ReceivedResponse {
             source: origin.source.to_owned(),
             original: None,
@@ -598,16 +662,17 @@ impl ResponseReader<'_> {
             doubt: respondent.err(),
             sender: origin.sender.to_owned(),
             address: origin.address.to_owned(),
-            review: request.map_or(self.context.review, |it| it.review),
+            review,
             is_review_named: request.is_some() || self.context.is_review_chosen,
             route,
-            on: local_time::local_day(at).min(self.context.today),
+            on,
             at,
             is_dated: origin.sent.is_some(),
             is_foreign: false,
             answers: Vec::new(),
             context: ResponseContext {
                 candidates: list_candidates(requests, request, origin.address),
+                predates_review: self.first_day(review).is_some_and(|it| on < it),
                 ..ResponseContext::default()
             },
         }
@@ -661,8 +726,8 @@ impl ResponseReader<'_> {
 }
 
 impl ReviewQuestions {
-    /// Reads `words`, which a sheet has in place of a level, as a proposal.
-    fn propose(
+    /// Reads `words`, which a sheet has in place of a level, like a line of a mail.
+    fn read_cell(
         &self,
         question: &NodeId,
         words: &str,
@@ -670,8 +735,9 @@ impl ReviewQuestions {
     ) -> Option<ReceivedAnswer> {
         let index = self.framework.questions().iter().position(|it| it.id == *question)?;
         let mut answer = to_answer(&self.framework, self.asked.parse_answer(index, words)?)?;
-        answer.doubt.get_or_insert(AnswerDoubt::Unclear);
-        answer.entry.note = note.filter(|it| !it.is_empty()).or(answer.entry.note);
+        if let Some(note) = note {
+            answer.entry.note = Some(labels::join_filled(&[answer.note(), &note], "\n"));
+        }
         Some(answer)
     }
 }
@@ -746,10 +812,10 @@ fn to_answer(framework: &Framework, parsed: ReplyAnswer) -> Option<ReceivedAnswe
     let questions = framework.questions();
     let question: &Node = questions.get(parsed.question)?;
     let mut answer = ReceivedAnswer::blank(question.id.clone());
-    answer.repeats_last = parsed.statement == Some(Statement::AsLastTime);
+
     answer.entry.value = parsed.statement.and_then(|it| to_value(framework, question, it));
     answer.entry.note = Some(parsed.comment).filter(|it| !it.is_empty());
-    let lacks_value = answer.entry.value.is_none() && !answer.repeats_last;
+    let lacks_value = answer.entry.value.is_none();
     let doubt = parsed.doubt.or(lacks_value.then_some(AnswerDoubt::Unclear));
     Some(ReceivedAnswer { words: parsed.words, doubt, ..answer })
 }
@@ -762,7 +828,7 @@ fn to_value(framework: &Framework, question: &Node, statement: Statement) -> Opt
         }
         Statement::NotApplicable(reason) => AnswerValue::NotApplicable { reason },
         Statement::DontKnow => AnswerValue::DontKnow,
-        Statement::AsLastTime => return None,
+
         Statement::Words(words) => match &question.answer {
             Some(kind @ (OpenAnswerKind::Percent | OpenAnswerKind::Number)) => {
                 AnswerValue::Number(parse_number_answer(kind, &words)?)

@@ -11,10 +11,10 @@ pub struct ReceivedAnswer {
     pub question: NodeId,
     /// The words that the person typed; empty if they chose from a list.
     pub words: String,
-    /// The answer, or a proposal if there is a doubt. It has no value if nothing can be proposed.
+    /// The answer. With a doubt, its value is only offered to the user.
     #[serde(skip)]
     pub entry: AnswerEntry,
-    /// Whether a missing value is that of the previous review.
+    /// Whether it is kept from the previous review.
     pub repeats_last: bool,
     pub doubt: Option<AnswerDoubt>,
     /// The user's decision, which overrides the doubt.
@@ -46,21 +46,11 @@ pub enum AnswerDoubt {
     NoAnswer,
     /// The reply answers the question twice, and differently.
     Twice,
-    /// The previous review has no answer to repeat.
-    NoLastAnswer,
     /// The words are in a quoted mail, which may have another author.
     Quoted,
-    /// A cell in its row has a comment.
-    Commented,
+
     /// Only its place in a list ties it to the question.
     ByOrder,
-}
-
-/// A line such as “everything else as last time”.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RepeatedRest {
-    pub words: String,
-    pub doubt: Option<AnswerDoubt>,
 }
 
 /// A part of a response that wasn't read.
@@ -94,8 +84,8 @@ pub enum UnreadReason {
     SheetRow,
     /// The line is in the mail, but mail programs don't show it.
     Hidden,
-    /// The line repeats the previous review, which has no answers of this person.
-    NoLastAnswers,
+    /// The text names a question of an earlier request that the review no longer asks in this form.
+    ChangedQuestion,
 }
 
 impl ReceivedAnswer {
@@ -134,9 +124,28 @@ impl ReceivedAnswer {
         }
     }
 
-    /// Returns the values that unclear words may mean: the proposal, or else the levels whose numbers they have.
+    /// Returns the values that unclear words may mean: the one that is offered, or else the levels whose numbers they have.
     pub fn candidates(&self, scale: Option<&Scale>) -> Vec<AnswerValue> {
         self.entry.value.clone().map_or_else(|| self.named_levels(scale), |it| vec![it])
+    }
+
+    /// Takes last time's answer into account. An open line without a level offers it. A line that begins with it and ends
+    /// with another level, as in “3, now 4”, is open.
+    pub(super) fn relate_to_last(&mut self, last: &AnswerValue, scale: Option<&Scale>) {
+        let named = self.named_levels(scale);
+        let ending = self.note().trim_end_matches(['.', ')', '!']).rsplit(' ').next();
+        let ends_with_level =
+            ending.and_then(|it| scale?.level_by_number(it.parse().ok()?)).is_some();
+        match &self.entry.value {
+            None if self.doubt.is_some() && named.is_empty() => {
+                self.entry.value = Some(last.clone());
+            }
+            Some(value) if value == last && named.len() > 1 && ends_with_level => {
+                self.entry.value = None;
+                self.doubt = Some(AnswerDoubt::Unclear);
+            }
+            Some(_) | None => {}
+        }
     }
 
     fn named_levels(&self, scale: Option<&Scale>) -> Vec<AnswerValue> {
@@ -149,10 +158,8 @@ impl ReceivedAnswer {
     /// Returns whether the user replaced a clear value, or took 5 for “2 or 3”. Any other choice only
     /// interprets the reply.
     pub(crate) fn is_overruled(&self, scale: Option<&Scale>) -> bool {
-        let was_clear = self.read_value.is_some()
-            && self
-                .doubt
-                .is_none_or(|it| matches!(it, AnswerDoubt::Quoted | AnswerDoubt::Commented));
+        let was_clear =
+            self.read_value.is_some() && self.doubt.is_none_or(|it| it == AnswerDoubt::Quoted);
         let contradicts = was_clear || {
             let named = self.named_levels(scale);
             self.words.starts_with(char::is_numeric)

@@ -35,6 +35,24 @@ impl RecordReplies {
             .filter(|it| it.obstacle.is_some() && it.response.has_answers());
         answers.map(|it| &it.response).cloned().collect()
     }
+
+    /// Returns the replies without any answer that may mean “no changes”. Only the user can tell, so they stay in the
+    /// preview when other replies are recorded.
+    pub fn undecided(&self) -> Vec<ReceivedResponse> {
+        if self.answers.count_changes() == 0 {
+            return Vec::new();
+        }
+        let silent =
+            self.answers.responses.iter().filter(|it| it.rest > 0 && !it.reports_changes());
+        silent.map(|it| it.response.clone()).collect()
+    }
+
+    /// Returns the replies that report some changes, and leave out questions that were answered last time.
+    pub fn partial(&self) -> impl Iterator<Item = &ReceivedResponse> {
+        let partial =
+            self.answers.responses.iter().filter(|it| it.rest > 0 && it.reports_changes());
+        partial.map(|it| &it.response)
+    }
 }
 
 impl EditCase for RecordReplies {

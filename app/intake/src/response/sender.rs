@@ -4,7 +4,7 @@
 //! asked. Names prove nothing, whether in the header, in the content or in the name of the file. In every other case
 //! the user has to say whose answers these are.
 
-use muster_base::ids::MemberId;
+use muster_base::ids::{MemberId, ReviewId};
 use muster_sync::format::request_book::{RequestBook, SentRequest};
 
 use crate::mail::ReceivedMail;
@@ -74,6 +74,7 @@ impl<'a> ReplyDelivery<'a> {
 pub(crate) fn identify_respondent(
     book: &RequestBook,
     request: Option<&SentRequest>,
+    review: ReviewId,
     delivery: ReplyDelivery<'_>,
 ) -> Result<MemberId, SenderDoubt> {
     let Some((request, asked)) = request.and_then(|it| Some((it, it.member?))) else {
@@ -82,7 +83,7 @@ pub(crate) fn identify_respondent(
     let reason = if book.is_shared(request) {
         Some(DoubtReason::SharedCode)
     } else {
-        find_mail_doubt(delivery, book.address(request.review, asked))
+        find_mail_doubt(delivery, book.address(review, asked))
     };
     reason.map_or(Ok(asked), |reason| Err(SenderDoubt::Unconfirmed { asked, reason }))
 }

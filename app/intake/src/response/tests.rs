@@ -32,22 +32,22 @@ fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) ->
     let mut questions: Vec<&Node> = framework.questions();
     questions.retain(|it| names.is_empty() || names.contains(&it.reference.as_str()));
     with_locale(language, || {
-        let lines = request::answer_lines(&framework, &questions);
-        let fixed = [
-            tr!("ask-purpose"),
-            &promise::describe(Secrecy::Blind),
-            tr!("ask-how"),
-            &lines,
-            tr!("ask-else"),
-            tr!("ask-repeat"),
-            tr!("ask-thanks"),
-        ];
-        let mut paragraphs: Vec<String> = fixed.map(str::to_owned).into();
         let second_level = |it: &&Node| {
             let level = framework.scale_of(it)?.options.get(1)?;
             Some((it.id.clone(), AnswerValue::Option(level.id.clone())))
         };
         let last = questions.iter().filter_map(second_level).collect();
+        let lines = request::answer_lines(&framework, &questions, &last);
+        let fixed = [
+            tr!("ask-purpose"),
+            &promise::describe(Secrecy::Blind),
+            tr!("ask-how"),
+            tr!("ask-repeat"),
+            &lines,
+            tr!("ask-else"),
+            tr!("ask-thanks"),
+        ];
+        let mut paragraphs: Vec<String> = fixed.map(str::to_owned).into();
         let decided = |it: &Node| {
             question_text::standing_line(&framework, it, &framework.scale_of(it)?.options[0].id)
         };
@@ -78,7 +78,8 @@ fn wrap_lines(text: &str, mark: &str, width: usize) -> String {
     out
 }
 
-/// Describes the parsed reply: `S1=3 (comment)` is clear, `S1~3` a proposal, `S1? words` open, and `! line` hidden.
+/// Describes the parsed reply: `S1=3 (comment)` is read, `S1? words` open, `S1~3` open with a button for 3,
+/// and `! line` hidden.
 pub(crate) fn summary(asked: &AskedQuestions, read: &ParsedReply) -> String {
     let sign = |doubt: Option<AnswerDoubt>| if doubt.is_some() { '~' } else { '=' };
     let mut parts = Vec::new();
@@ -93,13 +94,11 @@ pub(crate) fn summary(asked: &AskedQuestions, read: &ParsedReply) -> String {
             Some(Statement::NotApplicable(reason)) => format!("n/a {reason}"),
             Some(Statement::DontKnow) => "unknown".to_owned(),
             Some(Statement::Words(words)) => words.clone(),
-            Some(Statement::AsLastTime) => "same".to_owned(),
         };
         let comment =
             if it.comment.is_empty() { String::new() } else { format!(" ({})", it.comment) };
         parts.push(format!("{name}{}{value}{comment}", sign(it.doubt)));
     }
-    parts.extend(read.repeats_rest.iter().map(|it| format!("rest{}same", sign(it.doubt))));
     parts.extend(read.hidden.iter().map(|it| format!("! {it}")));
     parts.join("; ")
 }
@@ -132,6 +131,22 @@ fn a_quoted_request_contains_no_answers_and_no_remarks() {
 }
 
 #[test]
+fn a_quoted_request_has_no_answer_wherever_it_is_wrapped_or_cut_off() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    for language in [Locale::English, Locale::German] {
+        let request = request_text(&framework, language, &["S1", "S9"]);
+        let start = request.find("\nS1 ").unwrap();
+        let ends = (start..start + 1200).filter_map(|end| request.get(start..end));
+        let cut = ends.map(|it| wrap_lines(it, "> ", 1000));
+        for quoted in cut.chain((15..80).map(|width| wrap_lines(&request, "> ", width))) {
+            let read = asked.parse_reply(&format!("Back on 3 May.\n\n{quoted}"));
+            assert!(read.answers.iter().all(|it| it.doubt.is_some()), "{quoted}\n{read:?}");
+        }
+    }
+}
+
+#[test]
 fn every_titled_answer_line_is_read_when_it_is_filled_in() {
     let list = "id,question\nA1,Is the shed locked: every night and also on each public holiday?\nA2,Is A1 checked?\n";
     let file = muster_formats::SourceFile { path: "shed.csv", bytes: list.as_bytes() };
@@ -144,7 +159,10 @@ fn every_titled_answer_line_is_read_when_it_is_filled_in() {
         let german = framework.in_language("de");
         let mut questions = german.questions();
         questions.retain(|it| german.scale_of(it).is_some());
-        let lines = request::answer_lines(&german, &questions) + "\n";
+        let last = questions.iter().step_by(2).map(|it| {
+            (it.id.clone(), AnswerValue::Option(german.scale_of(it).unwrap().options[0].id.clone()))
+        });
+        let lines = request::answer_lines(&german, &questions, &last.collect()) + "\n";
         let filled = format!("{}\n\n{}", tr!("ask-how"), lines.replace(":\n", ": 1\n"));
         let read = asked.parse_reply(&wrap_lines(&filled, "> ", 76));
         let clear = read.answers.iter().filter(|it| it.doubt.is_none() && it.words == "1");
@@ -183,26 +201,24 @@ fn sample_replies_give_the_expected_answers() {
 }
 
 #[test]
-fn a_number_that_may_count_something_or_is_contradicted_is_unclear() {
+fn a_second_level_or_a_word_in_a_sentence_leaves_a_line_open() {
     let framework = framework::shipped_framework("five-dimensions").unwrap();
     let asked = question_text::prepare_questions(&framework);
     for line in [
-        "S5: 4 people were trained last year",
-        "S5: 4 external people",
-        "S5: 3 defined roles",
         "S7: 2 of our 5 sites have one",
         "S7: 2 von 5 Standorten",
-        "S5: 3 times a year",
-        "S5: 3 mal im Jahr",
-        "S8: 2 weeks delay usually",
         "S9: 1 last year, now 3",
-        "S9: 1, last year, now 3",
         "Answer S4: 4 no wait, 2",
         "Answer S4: 4 (or 2)",
         "Answer S6: 3 = Partial",
         "S6 3 (Teilweise)",
-        "S6 3 but rather partial",
         "S10: 1,5 days",
+        "S5: There is no defined owner",
+        "S5: Managed by the provider",
+        "S5: 3 -> 4",
+        "S5: 2, or even 3",
+        "S5: 5% of staff",
+        "S5: Problem: 2 posts are empty",
     ] {
         let read = asked.parse_reply(line);
         assert!(matches!(read.answers.as_slice(), [it] if it.doubt.is_some()), "{line}: {read:?}");
@@ -223,9 +239,21 @@ fn one_number_a_separator_and_words_are_a_level_and_a_note() {
         ("S1 3 we have a rota", "S1=3 (we have a rota)"),
         ("S1 5, that is our target", "S1=5 (that is our target)"),
         ("S1 2, one day we hope to get there", "S1=2 (one day we hope to get there)"),
-        ("S1: more or less 4", "S1~4 (more or less 4)"),
-        ("S1: roughly 4\nS2: 4/5\nS3: ?\nS10: some 15%", "S1~4; S2~4; S3~unknown; S10~15"),
-        ("S1 3, only 2 posts are filled", "S1? 3, only 2 posts are filled"),
+        ("S1: more or less 4", "S1? more or less 4"),
+        (
+            "S1: roughly 4\nS2: 4/5\nS3: ?\nS10: some 15%",
+            "S1? roughly 4; S2? 4/5; S3~unknown; S10~15",
+        ),
+        ("S1 3, only 2 posts are filled", "S1=3 (only 2 posts are filled)"),
+        ("S1 4 (was 3)", "S1=4 ((was 3))"),
+        ("S1: [JN] 2\nS2: Antwort: 4\nS3: 2/5", "S1=2; S2=4; S3=2"),
+        ("S1 3 two vacancies", "S1=3 (two vacancies)"),
+        ("The only change is S2: 4", "S2=4"),
+        (
+            "S1 3\nTwo left.\n\nOne came.\nProcesses\nP1 2\n\nBen",
+            "S1=3 (Two left. One came.); P1=2",
+        ),
+        ("S1 3\n\nBen\nPS S2: 2", "S1=3; S2=2"),
         ("S1 3\nKeep this to yourself: Mia is leaving.", "S1=3"),
     ] {
         assert_eq!(summary(&asked, &asked.parse_reply(line)), expected);
@@ -315,7 +343,8 @@ fn states_level(line: &str, name: &str, level: usize, labels: &[&str]) -> bool {
     let signs: &[char] = &[' ', ':', '=', '-', ',', '.', '(', ')', ';', '>'];
     let after = after.trim_start_matches(signs);
     let after = after.strip_prefix("level").unwrap_or(after).trim_start_matches(signs);
-    after.starts_with(&level.to_string())
+    let mut tagged = after.split(':').map(|it| it.trim_start_matches(signs));
+    tagged.any(|it| it.starts_with(&level.to_string()))
         || labels.iter().any(|it| after.starts_with(&it.to_lowercase()))
 }
 
@@ -368,7 +397,6 @@ proptest! {
         QUESTIONS.with(|asked| {
             let read = asked.parse_reply(&text.join("\n"));
             let mut found = read.remarks.clone();
-            found.extend(read.repeats_rest.iter().map(|it| it.words.clone()));
             found.extend(read.answers.iter().map(|it| it.words.clone()));
             for line in &text {
                 // A row shows the words after the name of its question.
@@ -409,7 +437,7 @@ fn the_answer_line_for_a_percentage_asks_for_one() {
     let asked = question_text::prepare_questions(&framework);
     let mut questions = framework.questions();
     questions.retain(|it| it.reference == "S10");
-    let line = request::answer_lines(&framework, &questions);
+    let line = request::answer_lines(&framework, &questions, &[].into());
     assert_eq!(line, "S10 Time spent preparing (in %, optional):");
     assert_eq!(summary(&asked, &asked.parse_reply(&format!("{line} 40"))), "S10=40");
 }

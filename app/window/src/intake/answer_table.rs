@@ -28,7 +28,7 @@ use muster_system::local_time;
 
 use super::Drafts;
 use crate::{
-    bridge::requests::ReadRequestBook,
+    bridge::requests::{ReadGuestHistory, ReadRequestBook},
     command::Effect,
     files,
     page::{
@@ -90,6 +90,7 @@ fn table_reader(
         .as_ref()
         .map(|it| TableImport::frameworks(it, assessment, cx.state.library_folders()));
     let requests = workspace.as_ref().map(|it| cx.call(ReadRequestBook { workspace: it.id }));
+    let history = workspace.as_ref().map(|it| cx.call(ReadGuestHistory { workspace: it.id }));
     let data_dir = cx.state.data_dir.clone();
     move |path| {
         let bytes = files::read_small_file(path)?.bytes;
@@ -100,7 +101,9 @@ fn table_reader(
         let requests = requests.map(Task::wait).transpose().map_err(|it| it.headline)?;
         let mut frameworks = known.map_or_else(shipped_frameworks, Iterator::collect);
         frameworks.sort_by_key(|it| Some(it.hash()) != chosen);
-        let context = TableContext { workspace, assessment, requests, review, data_dir };
+        let history =
+            history.map(Task::wait).transpose().map_err(|it| it.headline)?.unwrap_or_default();
+        let context = TableContext { workspace, assessment, requests, history, review, data_dir };
         let table = TableImport::open(&source, frameworks, context, purpose)
             .map_err(|it| format!("{}. {}", it.headline, it.remedy))?;
         let is_foreign = table.is_foreign(&bytes);

@@ -121,7 +121,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(_)) => {
             let Some((workspace, recorded)) = draft.preview.take() else { return };
-            draft.responses = recorded.left_over();
+            draft.responses = [recorded.left_over(), recorded.undecided()].concat();
             if draft.attaches_originals {
                 let originals = recorded.answers.originals().into_iter();
                 cx.effects.extend(originals.map(|it| Effect::Attach(workspace.id, it)));
@@ -267,10 +267,19 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordRe
         if waiting > 0 {
             text::muted(ui, &tr!("reply-can-wait", n = waiting));
         }
-        if Button::primary(&label).ignores_enter().why_not(why_not).ui(ui).clicked()
+        let has_rest = preview.partial().next().is_some();
+        let record = if has_rest { Button::secondary(&label) } else { Button::primary(&label) };
+        if record.ignores_enter().why_not(why_not).ui(ui).clicked()
             && !cx.drafts.replies.recording.is_running()
         {
             cx.drafts.replies.recording = cx.run(preview.clone());
+        }
+        if has_rest && Button::primary(tr!("reply-keep-rest")).ignores_enter().ui(ui).clicked() {
+            for response in preview.partial() {
+                let mut edited = response.clone();
+                edited.keep_rest();
+                cx.drafts.replies.replace(response, Some(edited));
+            }
         }
     });
 }

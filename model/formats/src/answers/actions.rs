@@ -81,6 +81,8 @@ pub struct ActionRow {
     pub id: Option<ActionId>,
     /// Its values except the status, each field once. The owner is only a name.
     pub entries: Vec<ActionEntry>,
+    /// All questions or groups that it names. `entries` has the first.
+    pub subjects: Vec<NodeId>,
     /// One of [`all_statuses`], if the row names one.
     pub status: Option<ActionState>,
     /// Day on which it was done or dropped.
@@ -268,22 +270,29 @@ impl TableReader<'_> {
             // `M1` or `5.1` may be the number of the action.
             let is_clear = |cell: &str| has_word(heading, SUBJECT) || cell.len() > 4;
             heading == "node"
-                || most(table.cells(*column), |it| is_clear(it) && self.find_subject(it).is_some())
+                || most(table.cells(*column), |it| {
+                    is_clear(it) && !self.find_subjects(it).is_empty()
+                })
         };
         let subjects = (0..table.headings.len())
             .filter(|it| !columns.contains_key(it))
             .filter(names_questions);
-        let finest =
-            subjects.rev().max_by_key(|it| table.cells(*it).collect::<BTreeSet<_>>().len());
+        let finest = subjects.rev().max_by_key(|column| {
+            let named: BTreeSet<_> =
+                table.cells(*column).flat_map(|it| self.find_subjects(it)).collect();
+            let nodes = named.iter().filter_map(|it| self.framework.node(it));
+            (nodes.filter(|it| it.is_question()).count(), named.len())
+        });
         columns.extend(finest.map(|it| (it, ColumnMeaning::Question)));
         columns
     }
 
-    /// Returns the one question or group that a cell names. An id of an earlier edition names none.
-    fn find_subject(&self, cell: &str) -> Option<NodeId> {
-        let (node, way) = self.questions.find(cell).or_else(|| self.groups.find(cell))?;
-        (way != IdMatch::Earlier && self.questions.find_list(cell).is_none())
-            .then(|| node.id.clone())
+    /// Returns the questions or the group that a cell names. An id of an earlier edition names none.
+    fn find_subjects(&self, cell: &str) -> Vec<NodeId> {
+        let names = self.questions.find_list(cell).unwrap_or_else(|| vec![cell.to_owned()]);
+        let found =
+            names.iter().filter_map(|it| self.questions.find(it).or_else(|| self.groups.find(it)));
+        found.filter(|(_, way)| *way != IdMatch::Earlier).map(|(node, _)| node.id.clone()).collect()
     }
 }
 
@@ -338,7 +347,10 @@ impl EntryReader<'_> {
                 ));
             }
             match rated.get(&position) {
-                Some(node) => action.entries.push(ActionEntry::Node(Some((*node).clone()))),
+                Some(&node) => {
+                    action.subjects.push(node.clone());
+                    action.entries.push(ActionEntry::Node(Some(node.clone())));
+                }
                 None => self.read_subject(row, &mut action, reading),
             }
             reading.actions.push(ActionRow { position, ..action });
@@ -448,8 +460,10 @@ impl EntryReader<'_> {
 
     fn read_subject(&self, row: &TableRow, action: &mut ActionRow, reading: &mut TableReading) {
         let cell = self.mapping.column_of(&ColumnMeaning::Question).map(|it| row.cell(it).trim());
+        action.subjects = self.reader.find_subjects(cell.unwrap_or_default());
+        let first = action.subjects.first().cloned();
         action.read(cell, ActionEntry::Node, |text| {
-            self.reader.find_subject(text).or_else(|| {
+            first.or_else(|| {
                 let chosen = self.mapping.questions.get(text).cloned().flatten();
                 reading.inexact.insert(text.to_owned(), chosen.clone());
                 chosen

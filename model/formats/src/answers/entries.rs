@@ -11,7 +11,7 @@ use super::{
     TableKind, TableReading, columns, expected::ExpectedAnswer, form, has_word, ids::IdMatch,
     is_one_of, levels, most, people, rows::EntryReader, single_line,
 };
-use crate::table::{TableRow, cell_values::shorten_cell};
+use crate::table::{TableRow, cell_values::shorten_cell, day::possible_days};
 
 /// Most different cells for which a similar wording is looked for.
 const MAX_INEXACT: usize = 500;
@@ -91,6 +91,12 @@ impl<'a> EntryReader<'a> {
             entry.scale = entry.node().and_then(|it| self.main.of(it));
             entry.suffix = entry.scale.map(|it| self.main.suffix(it)).unwrap_or_default();
             entry.expected = entry.node().and_then(|it| expected.get(&it.id)).cloned();
+            if let Some((words, remark)) =
+                entry.scale.and_then(|it| levels::split_remark(it, &entry.words))
+            {
+                entry.note = levels::join_notes(remark, &entry.note);
+                entry.words = words.to_owned();
+            }
         }
         entries
     }
@@ -138,6 +144,15 @@ impl<'a> EntryReader<'a> {
         Contact { name, address }
     }
 
+    /// Returns whether a submission is left out for its `time`. `3/4/2027` counts if either of its days is in the period.
+    fn predates_review(&self, time: &str) -> bool {
+        let Some(period) = &self.mapping.period else { return false };
+        let days = possible_days(time.split([' ', 'T']).next().unwrap_or_default());
+        !self.mapping.taken.contains(&SkipReason::BeforeReview)
+            && days.iter().any(|it| it < period.start())
+            && !days.iter().any(|it| period.contains(it))
+    }
+
     /// Reads a table with a row for each person.
     fn entries_of_people(&self) -> Vec<Entry<'a>> {
         let columns = self.mapping.columns.iter().filter_map(|(column, meaning)| {
@@ -164,6 +179,8 @@ impl<'a> EntryReader<'a> {
             }
             let skipped = if is_total(row) {
                 Some(SkipReason::Total)
+            } else if time.is_some_and(|it| self.predates_review(it)) {
+                Some(SkipReason::BeforeReview)
             } else {
                 (needs_time && time.is_none()).then_some(SkipReason::Unfinished)
             };

@@ -96,6 +96,11 @@ impl SourceScale {
         (lowest <= 1 && highest > 1).then_some(Self { worst, best })
     }
 
+    /// Returns the number of steps between its ends.
+    pub(super) fn steps(self) -> usize {
+        self.worst.abs_diff(self.best)
+    }
+
     /// Returns the place of `number` from 0 (worst) to 1 (best); `None` if it is outside.
     pub fn share(self, number: &Exact) -> Option<Exact> {
         let (worst, best) = (Exact::count(self.worst), Exact::count(self.best));
@@ -220,6 +225,21 @@ pub(super) fn named_level(scale: &Scale, text: &str) -> Option<usize> {
     let is_label = level.label.values().any(|it| it == text);
     (is_label || Exact::count(own) == number || level.value.as_ref() == Some(&number))
         .then_some(own)
+}
+
+/// Splits a cell such as “Defined – since May” into its answer and a note. “Yes – partly” has two answers instead.
+pub(super) fn split_remark<'a>(scale: &Scale, text: &'a str) -> Option<(&'a str, &'a str)> {
+    let (answer, remark) = [" — ", " – ", " - "].iter().find_map(|it| text.split_once(it))?;
+    let is_answer = named_level(scale, answer).is_some()
+        || without_level(answer).is_some()
+        || yes_or_no(answer).is_some();
+    let is_remark = named_level(scale, text).is_none() && !looks_like_level(scale, remark);
+    (is_answer && is_remark).then_some((answer, remark))
+}
+
+/// Puts the `remark` of a cell above the `note` of its row, which may be empty.
+pub(super) fn join_notes(remark: &str, note: &str) -> String {
+    format!("{remark}\n{note}").trim_end().to_owned()
 }
 
 /// Returns whether a level could be proposed for `text` alone.

@@ -1,8 +1,11 @@
 //! Everything that decides how a table is read. None of it is remembered for other files, except the levels of words.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::RangeInclusive,
+};
 
-use muster_base::ids::NodeId;
+use muster_base::{ids::NodeId, time::Date};
 use muster_model::content::action::ActionState;
 use muster_scoring::answer::AnswerValue;
 use serde::Serialize;
@@ -33,6 +36,8 @@ pub struct TableMapping {
     pub taken: BTreeSet<SkipReason>,
     /// Whether a person's first answer counts if they submitted a form again.
     pub keeps_first_submission: bool,
+    /// The days from the opening of the review until today, if earlier submissions are left out.
+    pub period: Option<RangeInclusive<Date>>,
     /// The user's changes to single answers.
     pub edits: BTreeMap<CellPosition, CellEdit>,
 }

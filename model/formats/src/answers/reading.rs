@@ -37,6 +37,8 @@ pub enum SkipReason {
     Resubmitted,
     /// The form wasn't submitted.
     Unfinished,
+    /// It was submitted before the review opened, in a form that is used again.
+    BeforeReview,
     /// It is from a member for whom the user can't record.
     NotRecordable,
     /// It sums up other rows.
@@ -51,7 +53,8 @@ pub enum SkipReason {
 
 impl SkipReason {
     /// The reasons that the user can overrule.
-    pub const DOUBTFUL: [Self; 3] = [Self::EarlierId, Self::OtherTitle, Self::Unfinished];
+    pub const DOUBTFUL: [Self; 4] =
+        [Self::EarlierId, Self::OtherTitle, Self::Unfinished, Self::BeforeReview];
 }
 
 /// A row of the file.

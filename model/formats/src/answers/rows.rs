@@ -248,9 +248,10 @@ impl EntryReader<'_> {
         };
         let is_overridden =
             reading.values.iter().any(is_by_hand) || rates_groups && counting.iter().any(is_set);
-        let linear = reading
-            .scale
-            .filter(|it| it.worst < it.best && rule != NumberRule::Values && !is_overridden);
+        let are_levels = !rates_groups && has_whole_levels(reading);
+        let linear = reading.scale.filter(|it| {
+            it.worst < it.best && rule != NumberRule::Values && !is_overridden && !are_levels
+        });
         reading.content.scale = reading.scale.map(|it| (it.worst.to_string(), it.best.to_string()));
         if linear.is_none() {
             let lost = counting.iter().filter(|it| it.loses_gap(reading.scale) == Some(true));
@@ -345,6 +346,9 @@ impl EntryReader<'_> {
             // A person who wrote only a comment has still said something.
             _ if words.is_empty() && is_form => Err(SkipReason::UnmappedValue),
             _ if words.is_empty() => Err(SkipReason::Unanswered),
+            (None, _) if super::levels::without_level(words) == Some(LevelChoice::DontKnow) => {
+                Ok(AnswerValue::DontKnow)
+            }
             (None, _) => match &question.answer {
                 None | Some(OpenAnswerKind::Text) => Ok(AnswerValue::Text(words.to_owned())),
                 Some(kind) => sheet::parse_number_answer(kind, words)
@@ -425,6 +429,19 @@ impl ReadEntry<'_> {
         };
         Some(is_gap && self.level()? >= level_of(self.target?)?)
     }
+}
+
+/// Returns whether the table has whole numbers on a short scale of another length. They stand for levels, and stretching
+/// them would give scores between the levels.
+fn has_whole_levels(reading: &TableReading) -> bool {
+    /// Most steps of a short scale, as in 0 to 6.
+    const MAX_STEPS: usize = 6;
+
+    let Some((scale, own)) = reading.scale.zip(reading.own_scale) else { return false };
+    let mut numbers = reading.values.iter().filter_map(|it| it.number.as_ref());
+    scale.steps() <= MAX_STEPS
+        && scale.steps() != own.steps()
+        && numbers.all(|it| it.to_string().parse::<usize>().is_ok())
 }
 
 fn level_of(value: &MappedValue) -> Option<usize> {

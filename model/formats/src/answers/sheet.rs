@@ -35,6 +35,10 @@ pub use self::{
     questionnaire::{QuestionnaireTexts, write_questionnaire},
 };
 pub use super::language::SheetLanguage;
+pub use crate::table::workbook::saved::read_saving_time;
+
+/// The [saving time](read_saving_time) of a workbook as Muster wrote it.
+pub const NEVER_SAVED: &str = "2000-01-01T00:00:00Z";
 use super::language::english_word;
 use crate::{
     file::{ImportError, SourceFile},

@@ -30,6 +30,17 @@ pub fn parse_day(text: &str) -> Option<Date> {
     Date::new(year, month, day)
 }
 
+/// Returns the day that `text` names, or both days that `3/4/2027` can mean.
+pub(crate) fn possible_days(text: &str) -> Vec<Date> {
+    match (parse_day(text), text.split('/').collect::<Vec<_>>().as_slice()) {
+        (None, [one, other, year]) => {
+            let readings = [format!("{one}.{other}.{year}"), format!("{other}.{one}.{year}")];
+            readings.iter().filter_map(|it| parse_day(it)).collect()
+        }
+        (day, _) => Vec::from_iter(day),
+    }
+}
+
 /// Parses a number, also as in `15th`.
 fn parse_number(part: &str) -> Option<u8> {
     let plain = ["st", "nd", "rd", "th"].iter().find_map(|it| part.strip_suffix(it));

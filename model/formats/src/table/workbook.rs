@@ -7,6 +7,7 @@ mod comments;
 mod inspect;
 mod number;
 mod ods;
+pub(crate) mod saved;
 mod xls;
 
 use std::io::Cursor;

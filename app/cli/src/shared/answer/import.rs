@@ -2,12 +2,13 @@
 //! whole, unless the user settles their rows. These and other sheets go to the rows of `replies`. Tables of other tools
 //! are mapped.
 
-use std::{collections::BTreeMap, path::Path, sync::Arc};
+use std::{path::Path, sync::Arc};
 
 use muster_base::ids::NodeId;
 use muster_core::{
     import::{
         import_table::RecordTable,
+        merge::{AnswerImport, MergeOutcome, MergedAnswer},
         table_import::{TableChoice, TableImport, TableUse},
     },
     text::{i18n::tr, labels},
@@ -18,12 +19,13 @@ use muster_formats::{
 };
 use muster_intake::response::{describe, preview::AnswerChange};
 use muster_model::review::{ImportSheet, SheetDoubt, SheetOrigin};
-use muster_scoring::answer::evidence::Evidence;
+use muster_scoring::answer::{AnswerRoute, evidence::Evidence};
+use muster_system::local_time;
 
 use super::{
     former_basis, own_answers,
     replies::{self, ReplyImport},
-    sheet::{current_answers, respondent_name},
+    sheet::respondent_name,
     table::{self, TableArguments},
 };
 use crate::{
@@ -106,13 +108,25 @@ async fn import_sheet(
 ) -> Result<(), Failure> {
     let (workspace, mode) = (context.workspace(), options.mode);
     let origin = origin_of(sheet);
-    let comparison = match SheetComparison::new(context, sheet, &origin) {
+    let history = session.node().guest_history(workspace.id).await?;
+    let source = context.guest.as_ref().map(|it| it.source);
+    let merge = AnswerImport {
+        workspace,
+        history: &history,
+        review: &context.review,
+        member: context.respondent(),
+        route: source.map_or(AnswerRoute::Sheet, |it| it.route),
+        day: source.map_or_else(local_time::today, |it| it.date),
+        sent: None,
+        predates_review: false,
+        older: options.older_values(),
+    };
+    let comparison = match SheetChanges::new(context, sheet, &merge) {
         Ok(comparison) => comparison,
         Err(problems) => return Err(refuse_sheet(&problems, out)?),
     };
     let answers = comparison.changes.iter().map(|it| (it.question.clone(), Some(it.after.clone())));
-    let import =
-        ImportSheet { changes: context.record(answers.collect()), origin, newer: comparison.newer };
+    let import = ImportSheet { changes: context.record(answers.collect()), origin };
     let changeset = session::prepare(workspace, &import)?;
     for note in sheet.notes.iter().chain(&comparison.notes) {
         out.note(format!("Note: {note}"))?;
@@ -131,6 +145,9 @@ async fn import_sheet(
     context.left_out_note(&questions).iter().try_for_each(|it| out.line(it))?;
     if let Some(note) = context.unassigned_note(&questions) {
         out.line(note)?;
+    }
+    if !comparison.outdated.is_empty() && options.consent == UserConsent::Missing {
+        out.note(replies::OLDER_ANSWERS)?;
     }
     out.json(&comparison)
 }
@@ -197,6 +214,12 @@ async fn record_table(
     options: &ReplyImport,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    if options.consent == UserConsent::Given {
+        import.choose(TableChoice::TakeOlder);
+    }
+    if options.keeps_rest {
+        import.choose(TableChoice::KeepRest);
+    }
     table::show(&import, &[TableUse::Answers, TableUse::Actions], out)?;
     if options.mode == SheetImportMode::Preview {
         return table::end_dry_run(&import, out);
@@ -279,13 +302,11 @@ fn was_answered(context: &ReviewContext, question: &NodeId) -> bool {
 
 /// Changes that a sheet would make to the answers of a respondent.
 #[derive(Default, serde::Serialize)]
-struct SheetComparison {
+struct SheetChanges {
     /// Answers that are new or differ.
     changes: Vec<AnswerChange>,
-    /// Rows that weren't edited since the export, although the answer changed. The answer is kept.
+    /// Rows that may be older than the recorded answer, which is kept.
     outdated: Vec<AnswerChange>,
-    /// Number of answers that would be replaced and may be newer than the sheet.
-    newer: usize,
     /// Number of rows that are equal to the current answer.
     same: usize,
     /// Number of rows without an answer.
@@ -294,58 +315,42 @@ struct SheetComparison {
     notes: Vec<String>,
 }
 
-impl SheetComparison {
-    /// Compares a sheet with the current answers. If its `origin` is another review or respondent, all its rows count
-    /// as edited.
+impl SheetChanges {
+    /// Merges a sheet with the current answers. If it is from another review or respondent, all its rows count as edited.
     fn new(
         context: &ReviewContext,
         sheet: &AnswerSheet,
-        origin: &SheetOrigin,
+        import: &AnswerImport<'_>,
     ) -> Result<Self, Vec<SheetProblem>> {
-        let mut current = current_answers(context);
-        let answers = sheet.applied_to(&current)?;
         let attached = std::cell::LazyCell::new(|| attached_files(context));
-        let entries: BTreeMap<&NodeId, &AnswerEntry> =
-            sheet.entries.iter().map(|(question, entry)| (question, entry)).collect();
-        let without_answer = entries.len().saturating_sub(answers.len());
-        let is_foreign =
-            !origin.cautions(context.workspace(), &context.review, context.guest_id()).is_empty();
-        let mut comparison =
-            Self { blank: sheet.blank.saturating_add(without_answer), ..Self::default() };
-        for (question, mut after) in answers {
-            let Some(entry) = entries.get(&question) else { continue };
-            if !after.evidence.is_empty() {
-                Evidence::restore_keys(&mut after.evidence, &attached);
+        let cautions =
+            origin_of(sheet).cautions(context.workspace(), &context.review, context.guest_id());
+        let mut all = Self { blank: sheet.blank, ..Self::default() };
+        let mut problems = Vec::new();
+        for (question, mut entry) in sheet.entries.iter().cloned() {
+            entry.exported.take_if(|_| !cautions.is_empty());
+            if let Some(evidence) = entry.evidence.as_mut().filter(|it| !it.is_empty()) {
+                Evidence::restore_keys(evidence, &attached);
             }
-            let has_answered = was_answered(context, &question);
-            let before = current.remove(&question);
-            if before.as_ref() == Some(&after) {
-                comparison.same += 1;
-                continue;
-            }
-            let is_newer = has_answered && (is_foreign || !entry.is_based_on(before.as_ref()));
-            let stored =
-                context.respondent().and_then(|it| context.review.answer_of(it, &question));
-            if let Some((stored, exported)) = stored.zip(before.as_ref()) {
-                // The sheet lacks the words of an interview. They stay unless their cell was edited.
-                if after.note == exported.note {
-                    after.note.clone_from(&stored.note);
+            let before = import.member.and_then(|it| context.review.answer_of(it, &question));
+            match import.merge_row(&question, &entry, before) {
+                Err(problem) => problems.push(problem),
+                Ok(None) => all.blank += 1,
+                Ok(Some(MergedAnswer { outcome, after })) => {
+                    let change =
+                        AnswerChange { question, before: before.cloned(), after, changed_by: None };
+                    match outcome {
+                        MergeOutcome::Same => all.same += 1,
+                        MergeOutcome::Listed => all.outdated.push(change),
+                        MergeOutcome::Taken => {
+                            all.notes.extend(import_notes(&change, &entry));
+                            all.changes.push(change);
+                        }
+                    }
                 }
-                if after.evidence == exported.evidence {
-                    after.evidence.clone_from(&stored.evidence);
-                }
-            }
-            let before = stored.cloned();
-            let change = AnswerChange { question, before, after, changed_by: None };
-            if has_answered && !is_foreign && entry.is_unedited() {
-                comparison.outdated.push(change);
-            } else {
-                comparison.newer += usize::from(is_newer);
-                comparison.notes.extend(import_notes(&change, entry));
-                comparison.changes.push(change);
             }
         }
-        Ok(comparison)
+        if problems.is_empty() { Ok(all) } else { Err(problems) }
     }
 
     /// Lists the answers that would be replaced, and those that are kept although the sheet differs.

@@ -3,7 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use muster_base::names::is_same_name;
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    import::merge::OlderValues,
+    text::{i18n::tr, labels},
+};
 use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
     preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
@@ -38,7 +41,19 @@ pub(crate) struct ReplyImport {
     pub(crate) consent: UserConsent,
     /// Whether sheets without a code are the user's own.
     pub(crate) is_for_me: bool,
+    /// Whether guests keep last time's answers to the questions that they left out.
+    pub(crate) keeps_rest: bool,
 }
+
+impl ReplyImport {
+    pub(super) fn older_values(&self) -> OlderValues {
+        if self.consent == UserConsent::Given { OlderValues::Take } else { OlderValues::List }
+    }
+}
+
+/// Says how to take the answers that were only listed.
+pub(super) const OLDER_ANSWERS: &str =
+    "Answers that may be outdated were left out. To take them too, use --yes.";
 
 /// Imports replies, or only prints them.
 pub(crate) async fn import(
@@ -70,14 +85,18 @@ async fn record(
         return Err(Failure::failed(problems.join("\n"), remedy));
     }
     assign(context, &options, &mut responses)?;
-    let ReplyImport { rows, mode, consent, .. } = options;
+    for response in &mut responses {
+        response.context.older = options.older_values();
+    }
+    let ReplyImport { rows, mode, consent, keeps_rest, .. } = options;
     let workspace = context.workspace();
     let history = session.node().guest_history(workspace.id).await?;
     let compare = |it| IntakePreview::with_history(workspace, &history, it, local_time::today());
-    let mut preview = compare(rows.apply(&compare(responses)));
-    if consent == UserConsent::Given {
-        preview.replace_newer();
+    let mut first = compare(responses);
+    for previewed in first.responses.iter_mut().filter(|it| keeps_rest && it.rest > 0) {
+        previewed.response.keep_rest();
     }
+    let preview = compare(rows.apply(&first));
     for it in &preview.responses {
         reply_rows::print(workspace, it, out)?;
     }
@@ -99,7 +118,10 @@ async fn record(
         ))?;
     }
     if preview.count_outdated() > 0 {
-        out.note("Recorded answers that may be newer stay. To replace them too, use --yes.")?;
+        out.note(OLDER_ANSWERS)?;
+    }
+    if preview.responses.iter().any(|it| it.rest > 0) {
+        out.note("To keep the rest as last time, import again with --keep-rest.")?;
     }
     out.json(serde_json::json!({ "responses": preview.responses, "problems": problems, "changed": changed }))?;
     undecided.map_or(Ok(()), Err)
@@ -121,10 +143,11 @@ fn assign(
     }
     for response in responses {
         response.assign_to(guest.id);
-        // A sheet says neither when nor how the guest answered, so `--on` and `--via` count.
-        if response.route == AnswerRoute::Sheet && !response.is_dated {
+        // The facilitator may have filled in the sheet, so `--on` and `--via` count.
+        if response.route == AnswerRoute::Sheet && response.address.is_empty() {
             response.route = guest.source.route;
             response.on = guest.on.unwrap_or(response.on);
+            response.is_dated &= guest.on.is_none();
         }
     }
     Ok(())

@@ -13,7 +13,7 @@ use crate::output::{CliOutput, failure::Failure};
 /// Options that settle the rows of replies and tables.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct RowOptions {
-    /// Accept what Muster proposes: the answers of a reply, or the sheet, columns and levels of a table
+    /// Accept the sheet, columns and levels that Muster proposes for a table
     #[arg(long)]
     pub(crate) accept: bool,
     /// Leave out the rows that are still open
@@ -23,22 +23,15 @@ pub(crate) struct RowOptions {
 
 impl RowOptions {
     pub(super) fn is_empty(&self) -> bool {
-        !self.accept && !self.skip_open
+        !self.skip_open
     }
 
     /// Returns the responses of `preview` with the decisions of the options.
     pub(super) fn apply(&self, preview: &IntakePreview) -> Vec<ReceivedResponse> {
         let mut responses = Vec::new();
         for previewed in &preview.responses {
-            let mut response = if self.accept {
-                previewed.with_proposals_taken()
-            } else {
-                previewed.response.clone()
-            };
-            let is_skipped = |it: &&PreviewRow| {
-                self.skip_open && it.is_open() && !(self.accept && it.is_proposal())
-            };
-            for row in previewed.rows.iter().filter(is_skipped) {
+            let mut response = previewed.response.clone();
+            for row in previewed.rows.iter().filter(|it| self.skip_open && it.is_open()) {
                 response.set_answer(row.decided(AnswerChoice::LeaveOut));
             }
             responses.push(response);
@@ -68,6 +61,7 @@ fn describe_row(framework: &Framework, question: &Node, row: &PreviewRow) -> Str
             .entry
             .value
             .iter()
+            .filter(|_| !row.is_open())
             .map(|it| format!(" → {}", labels::describe_statement(framework, question, it))),
     );
     parts.extend((!answer.note().is_empty()).then(|| format!(", note “{}”", answer.note())));
@@ -107,8 +101,7 @@ pub(super) fn print(
     for row in &previewed.rows {
         print_row(framework, row, if previewed.obstacle.is_none() { 'x' } else { ' ' }, out)?;
     }
-    let rest = context.repeats_rest.iter().filter(|_| previewed.response.respondent.is_none());
-    let remarks: Vec<&String> = rest.map(|it| &it.words).chain(&context.remarks).collect();
+    let remarks = &context.remarks;
     if !remarks.is_empty() {
         out.line(format!("  {}:", tr!("reply-also")))?;
     }

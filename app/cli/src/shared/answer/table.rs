@@ -178,6 +178,7 @@ pub(crate) async fn context(
         workspace: Some(Arc::new(workspace.clone())),
         assessment,
         requests,
+        history: session.node().guest_history(workspace.id).await?,
         review,
         data_dir: Some(session.data_dir().to_owned()),
     })

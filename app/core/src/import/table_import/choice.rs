@@ -10,8 +10,11 @@ use muster_formats::answers::{
 use muster_model::content::action::ActionState;
 use muster_scoring::answer::AnswerRoute;
 
-use super::{TableImport, TableUse, plan_changes::OlderValues};
-use crate::{import::mapping::MappingView, text::i18n::tr};
+use super::{TableImport, TableUse};
+use crate::{
+    import::{mapping::MappingView, merge::OlderValues},
+    text::i18n::tr,
+};
 
 /// One decision about a table.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,6 +52,10 @@ pub enum TableChoice {
     KeepFirstSubmission(bool),
     /// Whether recorded answers that differ are replaced.
     Replace(bool),
+    /// Replaces recorded answers that may be newer, unless the user has decided against it.
+    TakeOlder,
+    /// Keeps last time's answers to the questions that guests left out.
+    KeepRest,
     /// Whether an earlier review leaves out the questions that the table lacks.
     Narrow(bool),
     /// The way and the day on which the answers were given.
@@ -118,7 +125,7 @@ impl TableImport {
             TableChoice::Scale(scale) => mapping.scale = scale,
             TableChoice::Levels(levels) => mapping.levels.extend(levels),
             TableChoice::Status(text, status) => mapping.statuses.extend([(text, status)]),
-            TableChoice::RestoreOlder => self.older = OlderValues::Restore,
+            TableChoice::RestoreOlder => self.older = OlderValues::Take,
             TableChoice::Person(label, name) => mapping.people.extend([(label, name)]),
             TableChoice::LeaveOutPeople(labels) => {
                 mapping.people.extend(labels.into_iter().map(|it| (it, None)));
@@ -130,6 +137,8 @@ impl TableImport {
                 self.settled.insert(TableDoubt::Resubmitted);
             }
             TableChoice::Replace(is_on) => self.replaces = Some(is_on),
+            TableChoice::TakeOlder => self.replaces = self.replaces.or(Some(true)),
+            TableChoice::KeepRest => self.keeps_rest = true,
             TableChoice::Narrow(is_on) => self.is_narrowed = is_on,
             TableChoice::Given(route, day) => self.given = Some((route, day)),
             TableChoice::Cell(cell, edit) => mapping.edits.extend([(cell, edit)]),

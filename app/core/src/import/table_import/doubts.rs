@@ -11,7 +11,6 @@ use muster_formats::{
     },
 };
 use muster_scoring::answer::AnswerValue;
-use muster_system::local_time;
 
 use super::{
     TableChoice, TableImport, TableUse, selectors::scale_name, sentences::describe_problem,
@@ -140,7 +139,7 @@ impl TableImport {
             );
         }
         let mut all = self.replacement_doubts();
-        all.extend(self.old_submissions_doubt());
+        all.extend(self.rest_offer());
         all.extend(self.removed_people_doubt());
 
         all.extend(
@@ -255,6 +254,8 @@ impl TableImport {
                     .filter(|_| matches!(reason, SkipReason::UnknownId | SkipReason::OtherTitle));
                 let kind = if matches!(reason, SkipReason::UnknownId | SkipReason::Untitled) {
                     DoubtKind::Loss
+                } else if reason == SkipReason::BeforeReview {
+                    DoubtKind::Note
                 } else {
                     DoubtKind::Guess
                 };
@@ -343,26 +344,11 @@ impl TableImport {
             .then(|| doubt(DoubtKind::Guess, tr!("tables-doubt-twice", names = &names), offers))
     }
 
-    /// Asks about submissions from before the review. A form that is used again still has those of the last review.
-    fn old_submissions_doubt(&self) -> Option<MappingDoubt> {
-        let review = self.fitting_review()?;
-        self.context.workspace.as_ref()?.review_before(review)?;
-        let start = local_time::local_day(review.opened);
-        let has_changes = |name: &str| {
-            self.changes.iter().any(|it| it.contact.name == name && !it.answers.is_empty())
-        };
-        let people = self.reading.people.iter().filter(|it| {
-            it.found != PersonMatch::LeftOut
-                && it.day.is_some_and(|day| day < start)
-                && has_changes(&it.name)
-        });
-        let labels: Vec<String> = people.map(|it| it.label.clone()).collect();
-        if labels.is_empty() {
-            return None;
-        }
-        let text = tr!("tables-doubt-old", names = list_few(labels.iter().cloned()));
-        let offer = Offer::new(tr!("tables-leave-out-old"), TableChoice::LeaveOutPeople(labels));
-        Some(doubt(DoubtKind::Loss, text, [offer]))
+    /// Offers last time's answers for the questions that the table's people left out.
+    fn rest_offer(&self) -> Option<MappingDoubt> {
+        let n: usize = self.changes.iter().map(|it| it.rest.len()).sum();
+        let offer = Offer::new(tr!("reply-keep-rest"), TableChoice::KeepRest);
+        (n > 0).then(|| doubt(DoubtKind::Note, tr!("reply-rest", n = n), [offer]))
     }
 
     /// Asks about new people with the name of a removed member. Every later export of a form still has their answers.
@@ -402,7 +388,7 @@ impl TableImport {
                 names = list_few(replaced.iter().cloned())
             );
             all.push(doubt(
-                DoubtKind::Loss,
+                DoubtKind::Note,
                 text,
                 [Offer::new(tr!("tables-keep"), TableChoice::Replace(false))],
             ));

@@ -7,27 +7,16 @@ use muster_base::{
     time::Date,
 };
 use muster_formats::answers::ActionRow;
-use muster_model::{
-    content::action::{
-        Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
-    },
-    snapshot::Workspace,
-};
+use muster_model::{content::action::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding}, snapshot::{Workspace, findings::FindingList}};
 use muster_scoring::framework::Framework;
 use muster_sync::format::randomness::new_action_id;
 use muster_system::local_time;
 
 use crate::{
+    import::merge::{MergeOutcome, OlderValues, merge_field},
     plan::{PlanView, owners},
     text::{advice::headlines::plan_headline, i18n::tr, labels},
 };
-
-/// Treatment of actions and values in a sheet that were removed or replaced since. The sheet may be outdated.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum OlderValues {
-    List,
-    Restore,
-}
 
 /// The plan into which actions are imported.
 #[derive(Debug, Clone, Copy)]
@@ -82,22 +71,37 @@ impl TargetPlan<'_> {
         let mut changes = PlanChanges::default();
         let rows =
             &self.with_action_titles(rows.iter().map(|it| self.complete(it.clone())).collect());
+        let latest = self
+            .assessment
+            .and_then(|it| self.workspace.last_review(self.workspace.assessments.get(&it)?));
+        let findings = latest.map(|it| self.workspace.findings(it));
         // The export of another plan has only unknown ids, and none of them was removed here.
         let is_from_here = rows
             .iter()
             .any(|row| plan.zip(row.id).is_some_and(|(it, id)| it.actions.contains_key(&id)));
         for (position, row) in rows.iter().enumerate() {
-            let action = row.id.and_then(|it| plan?.actions.get(&it));
+            let action = match self.find_action(row, rows) {
+                Ok(action) => action,
+                Err(reason) => {
+                    changes.lines.push(reason);
+                    changes.same += 1;
+                    continue;
+                }
+            };
             let title = row.entries.iter().find(|it| it.field() == ActionField::Title);
             let title = title.map(|it| self.describe(it)).unwrap_or_default();
-            let mut entries = changed_entries(&with_unread_words(row, action), action);
+            let mut completed = with_unread_words(row, action);
+            if let Some(list) = &findings
+                && action.is_none_or(|it| it.node.is_none() && list.finding_of(it).is_none())
+            {
+                link_to_finding(&mut completed, list);
+            }
+            let mut entries = changed_entries(&completed, action);
             if let Some(action) = action {
                 entries.retain(|it| self.add_change(action, it, older, &mut changes));
                 *(if entries.is_empty() { &mut changes.same } else { &mut changes.changed }) += 1;
             } else if is_from_here && row.id.is_some() && older == OlderValues::List {
                 changes.older.push(tr!("plan-import-removed", title = title));
-                continue;
-            } else if self.update_by_title(row, rows, older, &mut changes) {
                 continue;
             } else {
                 changes.lines.push(tr!("plan-import-new", title = &title));
@@ -112,7 +116,11 @@ impl TargetPlan<'_> {
                 ));
             }
             let new_id = || new_action_id().map(|it| Action::id_for_row(it, position));
-            let id = row.id.map_or_else(new_id, Ok).map_err(|err| err.to_string())?;
+            let id = action
+                .map(|it| it.id)
+                .or(row.id)
+                .map_or_else(new_id, Ok)
+                .map_err(|err| err.to_string())?;
             if action.is_none() && row.closed.is_none() {
                 changes.undated.insert(id);
             }
@@ -123,6 +131,10 @@ impl TargetPlan<'_> {
 
     /// Returns `row` with its owner among the members, and with its status as an entry.
     fn complete(&self, mut row: ActionRow) -> ActionRow {
+        if row.id.is_none() {
+            // Only Muster's export has shown the value that an empty cell would remove.
+            row.entries = Action::changed_entries(None, row.entries);
+        }
         for entry in &mut row.entries {
             if let ActionEntry::Owner(Some(ActionAssignee::Named(name))) = entry {
                 *entry = ActionEntry::Owner(Some(owners::find_owner(self.workspace, None, name)));
@@ -162,40 +174,23 @@ impl TargetPlan<'_> {
         rows
     }
 
-    /// Takes state, due date and question from a row of another tool, if the plan has an action with its title. Returns whether it has.
-    fn update_by_title(
-        &self,
-        row: &ActionRow,
-        rows: &[ActionRow],
-        older: OlderValues,
-        changes: &mut PlanChanges,
-    ) -> bool {
-        let plan = self.assessment.and_then(|it| self.workspace.plans.get(&it));
-        let mut found =
-            plan.into_iter().flat_map(|it| it.actions.values()).filter(|it| is_duplicate(row, it));
-        let Some(action) = found.next() else { return false };
-        let (title, mut entries) = (&action.title, changed_entries(row, Some(action)));
-        // An empty cell removes nothing here.
-        entries.retain(|it| {
-            matches!(it, ActionEntry::Due(Some(_)) | ActionEntry::Node(Some(_)))
-                || it.field() == ActionField::Status
-        });
+    /// Returns the action with the id of `row`, or else with its title. The error says why the row changes nothing.
+    fn find_action(&self, row: &ActionRow, rows: &[ActionRow]) -> Result<Option<&Action>, String> {
+        let Some(plan) = self.assessment.and_then(|it| self.workspace.plans.get(&it)) else {
+            return Ok(None);
+        };
+        if let Some(id) = row.id {
+            return Ok(plan.actions.get(&id));
+        }
+        let mut found = plan.actions.values().filter(|it| is_duplicate(row, it));
+        let Some(action) = found.next() else { return Ok(None) };
         if found.next().is_some() || rows.iter().filter(|it| is_duplicate(it, action)).count() > 1 {
-            changes.lines.push(tr!("status-table-ambiguous", title = title));
-            entries.clear();
-        } else if action.routine.is_some() && !entries.is_empty() {
-            changes.lines.push(tr!("status-table-routine", title = title));
-            entries.clear();
+            Err(tr!("status-table-ambiguous", title = &action.title))
+        } else if action.routine.is_some() && !changed_entries(row, Some(action)).is_empty() {
+            Err(tr!("status-table-routine", title = &action.title))
+        } else {
+            Ok(Some(action))
         }
-        let unread =
-            row.unread.iter().filter(|it| matches!(it.0, ActionField::Status | ActionField::Due));
-        for words in unread.map(|it| &it.1) {
-            changes.lines.push(tr!("status-table-unread", title = title, words = words));
-        }
-        entries.retain(|it| self.add_change(action, it, older, changes));
-        *(if entries.is_empty() { &mut changes.same } else { &mut changes.changed }) += 1;
-        changes.entries.extend(entries.into_iter().map(|it| (action.id, it)));
-        true
     }
 
     fn describe(&self, entry: &ActionEntry) -> String {
@@ -217,9 +212,7 @@ impl TargetPlan<'_> {
         if entry.field() == ActionField::Owner && before == after {
             return false;
         }
-        let overrules = action.is_closed()
-            && matches!(entry, ActionEntry::Status(it) if it.status_name() != action.status.status_name());
-        if older == OlderValues::List && (overrules || action.had_entry(entry)) {
+        if merge_field(action, entry, older) == MergeOutcome::Listed {
             changes.older.push(tr!(
                 "plan-import-stays",
                 title = title,
@@ -242,7 +235,24 @@ fn changed_entries(row: &ActionRow, action: Option<&Action>) -> Vec<ActionEntry>
     {
         entries.retain(|it| it.field() != ActionField::Status);
     }
+    if action.and_then(|it| it.node.as_ref()).is_some_and(|it| row.subjects.contains(it)) {
+        entries.retain(|it| it.field() != ActionField::Node);
+    }
     Action::changed_entries(action, entries)
+}
+
+/// Ties a row of another tool to the first open finding about one of the questions that it names.
+fn link_to_finding(row: &mut ActionRow, list: &FindingList<'_>) {
+    let mut open = list.findings.iter().filter(|it| it.state().is_open());
+    let found = open.find_map(|finding| {
+        Some((finding, finding.questions.iter().find(|it| row.subjects.contains(it))?))
+    });
+    if let (Some((finding, question)), None) = (found, row.id) {
+        let link = AddressedFinding { id: finding.id.clone(), aim: None };
+        row.entries.retain(|it| it.field() != ActionField::Node);
+        row.entries
+            .extend([ActionEntry::Node(Some(question.clone())), ActionEntry::Finding(Some(link))]);
+    }
 }
 
 /// Returns `row` with its unread words at the end of its description, or else of the description of `action`.
@@ -271,7 +281,9 @@ fn with_unread_words(row: &ActionRow, action: Option<&Action>) -> ActionRow {
 fn is_duplicate(row: &ActionRow, action: &Action) -> bool {
     let matches_entry = |entry: &ActionEntry| match entry {
         ActionEntry::Title(title) => action.title.trim().eq_ignore_ascii_case(title.trim()),
-        ActionEntry::Node(node) => action.node.is_none() || action.node == *node,
+        ActionEntry::Node(node) => {
+            action.node == *node || action.node.as_ref().is_none_or(|it| row.subjects.contains(it))
+        }
         ActionEntry::Origin(Some(ActionOrigin::Finding(text))) => {
             action.origin.as_ref().and_then(ActionOrigin::finding_text) == Some(text.as_str())
         }

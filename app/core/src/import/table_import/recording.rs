@@ -8,17 +8,25 @@ use muster_base::{
     names::is_same_name,
     time::{Date, Timestamp},
 };
+use muster_formats::answers::{
+    ColumnMeaning, TableAnswer,
+    sheet::{AnswerEntry, BasisEntry},
+};
 use muster_model::{
     content::edit::Contact,
     control::ReviewState,
     people::ImportGuest,
     review::{Assign, GuestSource, ImportReplies, RecordAnswers, SheetOrigin},
-    snapshot::{Review, progress::Progress},
+    snapshot::{Review, Workspace, progress::Progress},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, Recording};
 use muster_system::local_time;
 
 use super::TableImport;
+use crate::{
+    collect::last_time::unanswered_rest,
+    import::merge::{AnswerImport, MergeOutcome, MergedAnswer, OlderValues},
+};
 
 /// The answers of one person that differ from the recorded ones.
 #[derive(Debug, Clone, Default)]
@@ -34,6 +42,8 @@ pub(super) struct PersonChanges {
     pub(super) kept: usize,
     /// Number of answers that are recorded already.
     pub(super) same: usize,
+    /// Last time's answers to the questions that are still unanswered.
+    pub(super) rest: Vec<AnswerChange>,
 }
 
 #[derive(Debug, Clone)]
@@ -78,10 +88,11 @@ impl TableImport {
     pub(super) fn compare(&mut self) {
         let mut changes = Vec::new();
         if self.running_review().is_some()
+            && let Some(workspace) = &self.context.workspace
             && let Some(review) = self.fitting_review()
         {
             let names = self.reading.content.answers.keys();
-            changes.extend(names.map(|it| self.compare_person(review, it.as_deref())));
+            changes.extend(names.map(|it| self.compare_person(workspace, review, it.as_deref())));
         }
         self.changes = Arc::new(changes);
     }
@@ -110,54 +121,79 @@ impl TableImport {
         }
     }
 
-    fn compare_person(&self, review: &Review, name: Option<&str>) -> PersonChanges {
+    fn compare_person(
+        &self,
+        workspace: &Workspace,
+        review: &Review,
+        name: Option<&str>,
+    ) -> PersonChanges {
         let mut person = self.identify(name);
         let name = name.map(str::to_owned);
         for (question, given) in self.reading.content.answers.get(&name).into_iter().flatten() {
             let before = person.member.and_then(|it| review.answer_of(it, question));
-            let is_overruled = self
-                .reading
-                .cells
-                .get(&(name.clone(), question.clone()))
-                .is_some_and(|it| it.is_overruled);
-            // An answer that came another way or later, or that was corrected, stays unless the user says otherwise.
-            let is_newer = |it: Recording| {
-                it.route != self.route()
-                    || it.changed_by.is_some()
-                    || person.day.is_some_and(|day| it.date > day)
-                    || person.sent.is_some_and(|sent| it.sent > Some(sent))
-            };
-            let after = match before {
-                Some(it)
-                    if it.value == given.value
-                        && (given.note.is_empty() || it.note == given.note) =>
-                {
-                    person.same += 1;
-                    continue;
-                }
-                Some(it)
-                    if !self
-                        .replaces
-                        .unwrap_or(is_overruled || !it.recording.is_some_and(is_newer)) =>
-                {
-                    person.kept += 1;
-                    continue;
-                }
-                Some(it) => Answer {
-                    basis: it.basis_for(&given.value),
-                    evidence: it.evidence.clone(),
-                    ..given.clone()
+            let cell = self.reading.cells.get(&(name.clone(), question.clone()));
+            let is_overruled = cell.is_some_and(|it| it.is_overruled);
+            let import = AnswerImport {
+                workspace,
+                history: &self.context.history,
+                review,
+                member: person.member,
+                route: self.route(),
+                day: person.day.unwrap_or_else(local_time::today),
+                sent: person.sent,
+                // The reading has such rows only if the user took them.
+                predates_review: false,
+                older: if self.replaces.unwrap_or(is_overruled) {
+                    OlderValues::Take
+                } else {
+                    OlderValues::List
                 },
-                None => given.clone(),
             };
-            person.answers.push(AnswerChange {
-                question: question.clone(),
-                before: before.cloned(),
-                after,
-                is_overruled,
-            });
+            let merged = import.merge_row(question, &self.to_entry(given, cell), before);
+            let Ok(Some(MergedAnswer { outcome, after })) = merged else { continue };
+            match outcome {
+                MergeOutcome::Same => person.same += 1,
+                MergeOutcome::Taken if before.is_none() || self.replaces != Some(false) => {
+                    person.answers.push(AnswerChange {
+                        question: question.clone(),
+                        before: before.cloned(),
+                        after,
+                        is_overruled,
+                    });
+                }
+                MergeOutcome::Taken | MergeOutcome::Listed => person.kept += 1,
+            }
+        }
+
+        if let Some(guest) = person.member.filter(|it| Some(*it) != workspace.me) {
+            let mut rest = unanswered_rest(workspace, review, guest);
+            rest.retain(|id, _| !self.reading.cells.contains_key(&(name.clone(), id.clone())));
+            let list = if self.keeps_rest { &mut person.answers } else { &mut person.rest };
+            list.extend(rest.into_iter().map(|(question, value)| AnswerChange {
+                question,
+                before: None,
+                after: Answer::new(value),
+                is_overruled: false,
+            }));
         }
         person
+    }
+
+    /// Returns the parts of `given` for which the table has columns.
+    fn to_entry(&self, given: &Answer, cell: Option<&TableAnswer>) -> AnswerEntry {
+        let column = cell.map(|it| it.cell).and_then(|(_, column)| self.meaning_of(column));
+        let notes = match column {
+            Some(ColumnMeaning::AnswerTo(id)) => ColumnMeaning::NoteOn(id.clone()),
+            Some(ColumnMeaning::Level(person)) => ColumnMeaning::Note(person.clone()),
+            Some(_) | None => ColumnMeaning::Note(None),
+        };
+        let has_note = !given.note.is_empty() || self.mapping.column_of(&notes).is_some();
+        let mut entry = AnswerEntry::new(given.value.clone(), has_note.then(|| given.note.clone()));
+        if self.reading.is_export {
+            entry.basis = Some(BasisEntry::Given(given.basis));
+            entry.evidence = (!given.evidence.is_empty()).then(|| given.evidence.clone());
+        }
+        entry
     }
 
     /// Returns the intents that record the answers of members, and that add the other people with theirs.

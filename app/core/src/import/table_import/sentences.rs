@@ -227,6 +227,7 @@ fn reason_name(reason: SkipReason) -> &'static str {
         SkipReason::Repeated => tr!("tables-repeated"),
         SkipReason::Unanswered => tr!("tables-unanswered"),
         SkipReason::Resubmitted => tr!("tables-resubmitted"),
+        SkipReason::BeforeReview => tr!("tables-before-review"),
         SkipReason::Unfinished => tr!("tables-unfinished"),
         SkipReason::NotRecordable => tr!("tables-uses-muster"),
         SkipReason::Total => tr!("tables-total"),

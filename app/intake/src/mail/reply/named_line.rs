@@ -32,6 +32,8 @@ impl NamedPart<'_> {
 pub(super) struct NamedLine<'a> {
     /// Whether a sentence precedes the first name.
     pub(super) has_preamble: bool,
+    /// Whether nothing but a bullet precedes it.
+    pub(super) begins_with_name: bool,
     pub(super) parts: Vec<NamedPart<'a>>,
 }
 
@@ -57,6 +59,7 @@ impl AskedQuestions {
             let item = line.after(line.normalized().len() - item.len());
             self.find_name(item.without_leading(BULLETS))
         });
+        named.begins_with_name = current.is_some();
         if let Some(first) = current
             && let Some(last) = self.find_range_end(first)
             && let Some(left) = searches.checked_sub(last.question - first.question)

@@ -1,6 +1,6 @@
-//! Answers in a list that names no questions. They are always proposals, because only their order is known.
+//! Answers in a list that names no questions. Only their order is known, so an incomplete list stays open.
 
-use super::{AskedQuestions, ReplyAnswer};
+use super::{AnswerForm, AskedQuestions, ReplyAnswer};
 use crate::response::AnswerDoubt;
 
 /// Returns the number that begins an item such as `2.` or `2)`, and the text after it.
@@ -16,8 +16,14 @@ impl AskedQuestions {
     pub(crate) fn take_list(&self, lines: &mut Vec<String>, order: &[usize]) -> Vec<ReplyAnswer> {
         let numbered = self.take_numbered(lines, order);
         let mut answers = numbered.or_else(|| self.read_levels(lines, order)).unwrap_or_default();
-        for answer in &mut answers {
-            answer.doubt.get_or_insert(AnswerDoubt::ByOrder);
+        let is_missing = |index: &usize| {
+            self.get(*index).is_some_and(|it| matches!(it.form, AnswerForm::Levels(_)))
+                && answers.iter().all(|it| it.question != *index)
+        };
+        if order.iter().any(is_missing) {
+            for answer in &mut answers {
+                answer.doubt.get_or_insert(AnswerDoubt::ByOrder);
+            }
         }
         answers
     }

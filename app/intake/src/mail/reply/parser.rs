@@ -4,13 +4,13 @@
 //! *section* with the text and the levels of each. Words belong to a question if they follow its name, or stand below
 //! its prompt or in its section.
 //!
-//! Only two places are certainly the sender's: their own text, and the prompts of the request to which they reply.
-//! Words in any other place are proposals. The sender's other lines are returned as *remarks*.
+//! Only two places are certainly the sender's: their own text, and the request to which they reply. Words in any other
+//! place stay open. Text between two answers is the first one's note. The sender's other lines are returned as *remarks*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
-    AnswerForm, AskedQuestions, ParsedReply, ReplyAnswer, Statement, as_last_time,
+    AnswerForm, AskedQuestions, ParsedReply, ReplyAnswer, Statement,
     line_text::words_of,
     merge::{self, FoundAnswer},
     named_line::{NamedLine, NamedPart},
@@ -76,6 +76,7 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str) -> ParsedReply {
         last_section: lines.iter().rposition(|it| matches!(it.role, LineRole::Section(_))),
         place: None,
         wrapped: None,
+        note: None,
         found: Vec::new(),
         empty_prompts: BTreeSet::new(),
         levels: BTreeMap::new(),
@@ -106,10 +107,7 @@ fn classify<'a>(asked: &AskedQuestions, lines: &'a [ReplyLine]) -> Vec<Classifie
         let text = source.line.text();
         let words = words_of(text.normalized());
         let is_own = source.depth == 0 && request_depth != Some(0);
-        let is_certain = request.certainly_contains(&words)
-            && !(is_own
-                && as_last_time::parse_general(text).is_some()
-                && !request.continues(&above, &words));
+        let is_certain = request.certainly_contains(&words);
         let may_be_request = !is_own || !above.is_empty();
         // Narrow wrapping leaves only the first words of a level or a heading on its line.
         let is_telling = text.normalized().contains(" =") || words.split_whitespace().count() > 1;
@@ -161,6 +159,8 @@ struct ReplyParser<'a> {
     place: Option<Place>,
     /// Number of `>` of the previous line, if it has an answer and may have been wrapped.
     wrapped: Option<usize>,
+    /// The text since the last answer.
+    note: Option<PendingNote>,
     found: Vec<FoundAnswer>,
     /// Depths and questions of the prompts without an answer behind them.
     empty_prompts: BTreeSet<(usize, usize)>,
@@ -174,6 +174,15 @@ struct LinePosition {
     index: usize,
     /// Whether a prompt follows before any line of the request.
     precedes_prompt: bool,
+}
+
+/// Remarks that become the note of the answer above them if another question follows.
+#[derive(Debug, Clone, Copy)]
+struct PendingNote {
+    /// Index of the first of these remarks.
+    start: usize,
+    /// Depth of the line that names the question.
+    depth: usize,
 }
 
 /// A prompt or a section.
@@ -201,7 +210,22 @@ impl Place {
 struct LevelLine {
     level: usize,
     text: String,
+    /// Whether it is highlighted or ticked.
     is_marked: bool,
+    /// Whether it differs from the request in another way, which a mail program may have caused.
+    is_edited: bool,
+}
+
+impl LevelLine {
+    fn new(level: usize, line: &ReplyLine) -> Self {
+        let text = line.line.text().typed();
+        let words = words_of(text);
+        let is_marked = line.is_emphasised
+            || TICKS.iter().any(|it| text.contains(it))
+            || words.starts_with(" x ")
+            || words.ends_with(" x ");
+        Self { level, text: text.to_owned(), is_marked, is_edited: false }
+    }
 }
 
 impl ReplyParser<'_> {
@@ -210,6 +234,8 @@ impl ReplyParser<'_> {
         if self.found.is_empty() {
             self.reply.remarks_above = self.reply.remarks.len();
         }
+        self.end_note(line);
+        let count = self.found.len();
         match &line.role {
             LineRole::Empty => {
                 if let Some(place) = &mut self.place {
@@ -218,31 +244,55 @@ impl ReplyParser<'_> {
             }
             LineRole::Heading => self.place = None,
             LineRole::Section(question) => self.place = Some(Place::new(*question, line.source)),
-            LineRole::Request => self.take_request_line(line),
+            LineRole::Request => self.take_request_line(line, position),
             LineRole::Named(named) => self.take_named(named, line),
             LineRole::Other if wrapped == Some(line.source.marks) => self.continue_answer(line),
             LineRole::Other => self.take_other(line, position),
         }
+        if self.found.len() > count {
+            let depth = self.place.map_or(line.source.depth, |it| it.depth);
+            self.note = Some(PendingNote { start: self.reply.remarks.len(), depth });
+        }
+    }
+
+    /// Gives the last answer the text below it, if `line` continues the same list. A signature is followed by none.
+    fn end_note(&mut self, line: &ClassifiedLine<'_>) {
+        let continues_list = match &line.role {
+            LineRole::Empty | LineRole::Other => return,
+            LineRole::Heading => false,
+            LineRole::Named(named) => named.begins_with_name,
+            LineRole::Section(_) => true,
+            LineRole::Request => !line.is_own && self.place.is_some_and(|it| it.is_adjacent),
+        };
+        if let Some(note) = self.note.take()
+            && continues_list
+            && note.depth == line.source.depth
+            && let Some(found) = self.found.last_mut()
+        {
+            // The title of a dimension may stand between two answers.
+            let is_note =
+                |text: &mut String| !self.asked.request_words.contains_line(&words_of(text), "");
+            for text in self.reply.remarks.extract_if(note.start.., is_note) {
+                found.answer.add_note(&text);
+            }
+        }
     }
 
     /// Notes the lines of levels, which the sender may have marked, deleted or copied below a prompt.
-    fn take_request_line(&mut self, line: &ClassifiedLine<'_>) {
+    fn take_request_line(&mut self, line: &ClassifiedLine<'_>, position: LinePosition) {
         let Some(place) = self.place else { return };
         if place.is_prompt {
             let is_copied = self.level_of(place, line.source).is_some()
                 && !place.is_answered
                 && (place.is_adjacent || line.source.marks < place.marks);
             if is_copied {
-                self.take_below(place, line);
+                self.take_below(place, line, position);
             } else {
                 self.place = None;
             }
         } else if let Some(level) = self.level_of(place, line.source) {
-            let text = line.source.line.text().typed();
-            let is_marked = line.source.is_emphasised
-                || line.source.marks < place.marks
-                || TICKS.iter().any(|it| text.contains(it));
-            self.note_level(place, LevelLine { level, text: text.to_owned(), is_marked });
+            let is_edited = line.source.marks < place.marks;
+            self.note_level(place, LevelLine { is_edited, ..LevelLine::new(level, line.source) });
         }
     }
 
@@ -264,7 +314,8 @@ impl ReplyParser<'_> {
         let (source, first) = (line.source, self.found.len());
         let whole = source.line.text().typed();
         let is_alone = named.is_alone();
-        let mut is_mixed = named.has_preamble;
+        let mut is_mixed =
+            named.has_preamble && !(line.is_own && named.parts.iter().all(|it| it.is_prompt));
         for part in &named.parts {
             let is_empty = part.is_bare()
                 || (!line.is_own
@@ -292,6 +343,9 @@ impl ReplyParser<'_> {
             let fills_prompt = part.is_prompt && !line.is_own;
             self.found.push(FoundAnswer { answer, depth: source.depth, fills_prompt });
         }
+        if line.is_own && (named.has_preamble || (is_mixed && whole.len() > MAX_SHARED_LINE)) {
+            self.reply.remarks.push(whole.to_owned());
+        }
         if is_mixed {
             // Each part may change the meaning of the others.
             for found in self.found.iter_mut().skip(first) {
@@ -299,12 +353,6 @@ impl ReplyParser<'_> {
                 if whole.len() <= MAX_SHARED_LINE {
                     whole.clone_into(&mut found.answer.words);
                 }
-            }
-            if line.is_own
-                && !self.take_repetition(line)
-                && (named.has_preamble || whole.len() > MAX_SHARED_LINE)
-            {
-                self.reply.remarks.push(whole.to_owned());
             }
         } else if is_alone && self.found.len() > first && WRAPPED.contains(&whole.chars().count()) {
             self.wrapped = Some(source.marks);
@@ -374,17 +422,15 @@ impl ReplyParser<'_> {
         if let Some(place) = place.filter(|it| !it.is_prompt)
             && let Some(level) = self.level_of(place, source)
         {
-            let text = source.line.text().typed().to_owned();
-            return self.note_level(place, LevelLine { level, text, is_marked: true });
+            return self
+                .note_level(place, LevelLine { is_edited: true, ..LevelLine::new(level, source) });
         }
         if let Some(place) = place.filter(|it| !it.is_answered)
-            && self.take_below(place, line)
+            && self.take_below(place, line, position)
         {
             return;
         }
-        if line.is_own && self.take_repetition(line) {
-            return;
-        }
+
         // Other text in the request is the facilitator's.
         let is_above_request = source.depth < self.request_depths.first().copied().unwrap_or(2);
         let text = source.line.text();
@@ -396,7 +442,12 @@ impl ReplyParser<'_> {
     }
 
     /// Takes a line below a prompt or in a section as words about its question. Returns whether it did.
-    fn take_below(&mut self, place: Place, line: &ClassifiedLine<'_>) -> bool {
+    fn take_below(
+        &mut self,
+        place: Place,
+        line: &ClassifiedLine<'_>,
+        position: LinePosition,
+    ) -> bool {
         let source = line.source;
         let Some(mut answer) = self.asked.read_answer(place.question, source.line.text()) else {
             return false;
@@ -406,8 +457,10 @@ impl ReplyParser<'_> {
         }
         let question = self.asked.get(place.question);
         let is_text = question.is_some_and(|it| matches!(it.form, AnswerForm::Words));
+        // A quotation may be cut off in the middle of a line.
+        let is_inside = self.last_request_line > Some(position.index);
         // Any line, such as a signature, reads like the answer to a question without levels.
-        if is_text || !(line.is_own || place.is_prompt) {
+        if is_text || !(line.is_own || place.is_prompt || is_inside) {
             answer.doubt.get_or_insert(AnswerDoubt::Unclear);
         }
         if !line.is_own && !self.is_replied_to(source.depth) {
@@ -418,36 +471,47 @@ impl ReplyParser<'_> {
         true
     }
 
-    /// Takes a line that may repeat all other answers of the previous review. Returns whether it does.
-    fn take_repetition(&mut self, line: &ClassifiedLine<'_>) -> bool {
-        if self.reply.repeats_rest.is_some() {
-            return false;
-        }
-        self.reply.repeats_rest = as_last_time::parse_general(line.source.line.text());
-        self.reply.repeats_rest.is_some()
-    }
-
-    /// Proposes the levels that the sender marked, or left while deleting the others.
-    fn propose_marked_levels(&mut self) {
+    /// Reads the levels that the sender marked. One that is only edited, or the only one left, stays open.
+    fn read_marked_levels(&mut self) {
         for ((depth, question), lines) in std::mem::take(&mut self.levels) {
-            let marked: Vec<&LevelLine> = lines.iter().filter(|it| it.is_marked).collect();
+            let marked: Vec<&LevelLine> =
+                lines.iter().filter(|it| it.is_marked || it.is_edited).collect();
             let chosen = match lines.as_slice() {
                 [only] => vec![only],
                 _ if marked.len() < lines.len() => marked,
                 _ => Vec::new(),
             };
-            let doubt = Some(if depth > 1 { AnswerDoubt::Quoted } else { AnswerDoubt::Unclear });
-            for line in chosen {
-                let (statement, words) = (Some(Statement::Level(line.level)), line.text.clone());
-                let answer =
-                    ReplyAnswer { question, statement, comment: String::new(), words, doubt };
+            // Two are enough to leave the question open.
+            for line in chosen.into_iter().take(2) {
+                let doubt = if depth > 1 {
+                    Some(AnswerDoubt::Quoted)
+                } else {
+                    (!line.is_marked).then_some(AnswerDoubt::Unclear)
+                };
+                let statement = Some(Statement::Level(line.level));
+                let mut answer = ReplyAnswer {
+                    question,
+                    statement,
+                    comment: String::new(),
+                    words: line.text.clone(),
+                    doubt,
+                };
+                let is_reason = |it: &mut FoundAnswer| {
+                    it.answer.question == question
+                        && it.answer.statement.is_none()
+                        && it.answer.doubt == Some(AnswerDoubt::Unclear)
+                        && !it.answer.words.contains(char::is_numeric)
+                };
+                for reason in self.found.extract_if(.., is_reason) {
+                    answer.add_note(&reason.answer.words);
+                }
                 self.found.push(FoundAnswer { answer, depth, fills_prompt: false });
             }
         }
     }
 
-    /// Proposes the items of a list without names as answers to the empty prompts, in their order.
-    fn propose_list(&mut self) {
+    /// Reads the items of a list without names as answers to the empty prompts, in their order.
+    fn read_list(&mut self) {
         let newest = self.empty_prompts.first().map(|it| it.0);
         let prompts = self.empty_prompts.iter().filter(|it| Some(it.0) == newest);
         let order: Vec<usize> = prompts.map(|it| it.1).collect();
@@ -458,9 +522,9 @@ impl ReplyParser<'_> {
 
     /// Returns the reply, after the decisions that need all of its lines.
     fn finish(mut self) -> ParsedReply {
-        self.propose_marked_levels();
+        self.read_marked_levels();
         if self.found.is_empty() {
-            self.propose_list();
+            self.read_list();
         }
         for found in &mut self.found {
             // If the real prompt is still empty, the facilitator may have added this line.

@@ -1,10 +1,10 @@
 //! Parser for the text after the name of a question: `3, two vacancies`, `n/a no offices`, `don’t know`.
 //!
-//! One number, a separator and words are a level and a note. They are unclear with the number of a second level, or if
-//! the words make the number part of a date, a range or another scale.
+//! A leading number is a level, and the words after it are a note. The line stays open if the number is part of a word,
+//! a date, a range or another scale. A word inside a sentence is never a level.
 
 use super::{
-    AnswerForm, AskedLevel, AskedQuestion, as_last_time,
+    AnswerForm, AskedLevel, AskedQuestion,
     line_text::{LineText, words_of},
 };
 use crate::response::AnswerDoubt;
@@ -19,8 +19,6 @@ pub(crate) enum Statement {
     DontKnow,
     /// A text or a number, for a question without levels.
     Words(String),
-    /// The same as in the previous review.
-    AsLastTime,
 }
 
 impl Statement {
@@ -48,6 +46,8 @@ pub(super) const SEPARATORS: &[char] =
     &[' ', ':', '=', '-', ',', ';', '.', ')', '>', '→', '*', '_'];
 /// Maximum number of words that only hedge an answer, as in “I'd say 3”. More are kept as its note.
 const MAX_HEDGE_WORDS: usize = 3;
+/// Maximum number of words in a tag before an answer.
+const MAX_TAG_WORDS: usize = 2;
 /// Maximum number of digits in a level or percentage. Years are longer.
 const MAX_DIGITS: usize = 3;
 
@@ -91,20 +91,15 @@ const HEDGES: &[&str] = &[
     "je",
 ];
 const NOT_APPLICABLE: &[&str] = &["n/a", "not applicable", "entfällt", "trifft nicht zu"];
-/// Words that a number can't count, so that a space is enough before them: “1 the alarm failed”, but not “4 people”.
-const UNCOUNTABLE: &[&str] = &[
-    "the", "we", "our", "there", "no", "not", "only", "because", "they", "this is", "never",
-    "nobody", "nothing", "usually", "mostly", "nie", "niemand", "nichts", "meistens", "die", "das",
-    "wir", "es", "kein", "keine", "nicht", "nur", "weil",
-];
 
 /// Reads the answer to `question` in `text`.
 pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<'a> {
     let is_text = matches!(question.form, AnswerForm::Words);
+    let text = if is_text { text } else { without_tag(text, question) };
     let is_answer = |rest: &LineText<'_>| !is_text || rest.without_leading(SEPARATORS).is_empty();
     let without_level = |statement, rest: LineText<'a>| match &question.form {
         AnswerForm::Levels(levels) if levels.iter().any(|it| has_number_of(rest, it)) => {
-            propose(None, text)
+            leave_open(None, text)
         }
         AnswerForm::Levels(_) | AnswerForm::Number | AnswerForm::Words => {
             with_note(statement, rest)
@@ -113,14 +108,11 @@ pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<
     if let Some(rest) = text.strip_any(DONT_KNOW).filter(is_answer) {
         return without_level(Statement::DontKnow, rest);
     }
-    if let Some(rest) = as_last_time::strip_phrase(text).filter(is_answer) {
-        return without_level(Statement::AsLastTime, rest);
-    }
     if let Some(rest) = text.strip_any(NOT_APPLICABLE) {
         return read_not_applicable(rest.without_leading(SEPARATORS), question);
     }
     match &question.form {
-        _ if text.normalized().trim() == "?" => propose(Some(Statement::DontKnow), text),
+        _ if text.normalized().trim() == "?" => leave_open(Some(Statement::DontKnow), text),
         AnswerForm::Levels(levels) => read_level(text, levels),
         AnswerForm::Number => read_number(text),
         AnswerForm::Words => {
@@ -128,6 +120,24 @@ pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<
             Reading { statement, comment: "", doubt: None }
         }
     }
+}
+
+/// Returns the text after a tag such as `[BA]` or `Answer:`, if a number follows it.
+fn without_tag<'a>(text: LineText<'a>, question: &AskedQuestion) -> LineText<'a> {
+    let Some((tag, _)) = text.normalized().split_once([']', ':']) else { return text };
+    let rest = text.after(tag.len() + 1).without_leading(SEPARATORS);
+    let is_answer = tag.contains(char::is_numeric)
+        || text.strip_any(DONT_KNOW).or(text.strip_any(NOT_APPLICABLE)).is_some()
+        || matches!(&question.form, AnswerForm::Levels(levels) if strip_label(text, levels).is_some());
+    let is_tag = !is_answer && tag.split_whitespace().count() <= MAX_TAG_WORDS;
+    let has_number = split_number(rest).is_some_and(|(_, after)| is_set_off(after));
+    if is_tag && has_number { rest } else { text }
+}
+
+/// Returns whether `rest`, the text after an answer, is empty or begins with punctuation.
+fn is_set_off(rest: LineText<'_>) -> bool {
+    rest.without_leading(SEPARATORS).is_empty()
+        || rest.normalized().trim_start().starts_with([',', ';', '.', ':', '-', '(', '!'])
 }
 
 /// Returns `statement` with the comment in `rest`, the text after it.
@@ -138,16 +148,16 @@ fn with_note(statement: Statement, rest: LineText<'_>) -> Reading<'_> {
     let after = |sign: char| rest.normalized().strip_prefix(sign).unwrap_or_default();
     let is_compound =
         after('-').starts_with(char::is_alphanumeric) || after(':').starts_with(char::is_numeric);
-    let is_set_off =
-        !is_compound && rest.normalized().trim_start().starts_with([',', ';', '.', ':', '-', '(']);
-    let is_clear = clause.is_empty() || is_set_off || note.strip_any(UNCOUNTABLE).is_some();
     let comment = if clause.is_empty() { "" } else { note.typed().trim_end_matches([',', ';']) };
-    let doubt = (!is_clear).then_some(AnswerDoubt::Unclear);
-    Reading { statement: Some(statement), comment, doubt }
+    Reading {
+        statement: Some(statement),
+        comment,
+        doubt: is_compound.then_some(AnswerDoubt::Unclear),
+    }
 }
 
-/// Returns a proposal for a text that doesn't begin with an answer.
-fn propose(statement: Option<Statement>, text: LineText<'_>) -> Reading<'_> {
+/// Returns an open line, for which `statement` is offered.
+fn leave_open(statement: Option<Statement>, text: LineText<'_>) -> Reading<'_> {
     let is_hedge = text.normalized().split_whitespace().count() <= MAX_HEDGE_WORDS;
     let comment = if is_hedge { "" } else { text.typed() };
     Reading { statement, comment, doubt: Some(AnswerDoubt::Unclear) }
@@ -172,25 +182,52 @@ fn read_not_applicable<'a>(reason: LineText<'a>, question: &AskedQuestion) -> Re
 fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
     let start = text.strip_any(LEVEL).unwrap_or(text).without_leading(SEPARATORS);
     let index_of = |number: &str| levels.iter().position(|it| it.number == number);
-    let first = match split_number(start) {
+    let first = match split_number(start).or_else(|| split_share(start, levels)) {
         Some((number, rest)) if rest.is_empty() && index_of(number).is_none() => {
-            return Reading { doubt: Some(AnswerDoubt::NoSuchLevel), ..propose(None, text) };
+            return Reading { doubt: Some(AnswerDoubt::NoSuchLevel), ..leave_open(None, text) };
         }
         Some((number, rest)) => index_of(number).map(|it| (it, rest)),
-        None => strip_label(start, levels).or_else(|| {
+        None => strip_label(start, levels).filter(|(_, rest)| is_set_off(*rest)).or_else(|| {
             let (number, rest) = split_numeral(start)?;
             Some((index_of(&number.to_string())?, rest))
         }),
     };
-    let Some((level, rest)) = first else { return propose(only_level(text, levels), text) };
+    let Some((level, rest)) = first else { return leave_open(None, text) };
+    // A wrapped answer line may begin with the end of “(last time 3):”.
+    let is_no_level =
+        rest.normalized().starts_with("):") || rest.normalized().trim_start().starts_with('%');
     let rest = without_level_text(rest, levels.get(level));
-    let label = strip_label(rest.without_leading(SEPARATORS).without_leading(&['(']), levels);
-    let has_other = levels.iter().enumerate().any(|it| it.0 != level && has_number_of(rest, it.1))
-        || label.is_some_and(|it| it.0 != level && it.1.without_leading(SEPARATORS).is_empty());
-    if has_other || continues_number(rest) {
-        return propose(None, text);
+    if is_no_level || names_rival(rest, level, levels) || continues_number(rest) {
+        return leave_open(None, text);
     }
     with_note(Statement::Level(level), rest)
+}
+
+/// Returns whether the text after `level` offers a second one: “2 or 3”, “2, maybe 3”, “3 = Partial”. Other numbers in a
+/// note that is set off, as in “4, up from 3”, belong to the note.
+fn names_rival(rest: LineText<'_>, level: usize, levels: &[AskedLevel]) -> bool {
+    let plain = words_of(rest.normalized());
+    let words: Vec<&str> = plain.split_whitespace().collect();
+    let is_link = |word: &str| RANGE.contains(&word) || HEDGES.contains(&word);
+    let is_rival = |other: &AskedLevel| {
+        let position = words.iter().position(|it| *it == other.number);
+        let before = words.get(..position.unwrap_or(0)).unwrap_or_default();
+        let is_linked = before.is_empty() || before.iter().rev().take(2).any(|it| is_link(it));
+        has_number_of(rest, other) && (is_linked || !is_set_off(rest))
+    };
+    let label = strip_label(rest.without_leading(SEPARATORS).without_leading(&['(']), levels);
+    levels.iter().enumerate().any(|(index, other)| index != level && is_rival(other))
+        || label.is_some_and(|(index, after)| {
+            index != level && after.without_leading(SEPARATORS).is_empty()
+        })
+}
+
+/// Like [`split_number`] for `3/5`, where 5 is the highest level. `4/5` may be a range.
+fn split_share<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Option<(&'a str, LineText<'a>)> {
+    let [.., second, highest] = levels else { return None };
+    let (number, _) = text.normalized().split_once('/')?;
+    let (top, rest) = split_number(text.after(number.len() + 1))?;
+    (top == highest.number && number != second.number && is_set_off(rest)).then_some((number, rest))
 }
 
 /// Returns whether the first clause of `rest` is about the number before it, and so is no reason: “1. March”,
@@ -225,27 +262,6 @@ fn has_number_of(note: LineText<'_>, level: &AskedLevel) -> bool {
     };
     words.contains(&level.number.as_str())
         || matches!(words[..], [last] | [_, last] if is_numeral(last))
-}
-
-/// Returns the level that a text mentions by number or label, if it mentions exactly one. `3/5` mentions level 3. In a
-/// sentence, a number before a word probably counts something, as in “we did it 2 years ago”, and gives no level.
-fn only_level(text: LineText<'_>, levels: &[AskedLevel]) -> Option<Statement> {
-    let plain = text.normalized().trim_end();
-    let plain = plain.strip_suffix(&format!("/{}", levels.last()?.number)).unwrap_or(plain);
-    let words = words_of(plain);
-    let is_mentioned = |level: &AskedLevel| {
-        let mut labels = level.labels.iter().map(|it| words_of(it));
-        // The digit of a name such as “P4” is no level.
-        plain.split(|it: char| !it.is_alphanumeric()).any(|it| it == level.number)
-            || labels.any(|it| !it.trim().is_empty() && words.contains(&it))
-    };
-    let mut mentioned = levels.iter().enumerate().filter(|it| is_mentioned(it.1));
-    let (index, level) = mentioned.next()?;
-    let parts: Vec<&str> = plain.split_whitespace().collect();
-    let is_count = parts.len() > MAX_HEDGE_WORDS && parts.windows(2).any(|pair| {
-        matches!(pair, [number, word] if *number == level.number && word.starts_with(char::is_alphabetic))
-    });
-    (mentioned.next().is_none() && !is_count).then_some(Statement::Level(index))
 }
 
 /// Returns the level whose label begins the text, and the rest of the text. The longest label is preferred.
@@ -293,16 +309,18 @@ fn split_numeral(text: LineText<'_>) -> Option<(usize, LineText<'_>)> {
 
 fn read_number(text: LineText<'_>) -> Reading<'_> {
     let Some(start) = text.normalized().find(|it: char| it.is_ascii_digit()) else {
-        return propose(None, text);
+        return leave_open(None, text);
     };
-    let Some((number, rest)) = split_number(text.after(start)) else { return propose(None, text) };
+    let Some((number, rest)) = split_number(text.after(start)) else {
+        return leave_open(None, text);
+    };
     let statement = Statement::Words(number.to_owned());
     let rest = rest.without_leading(&[' ']).strip_word("%").unwrap_or(rest);
     // Any second number could be the other end of a range.
     if numbers(rest.normalized()).any(|it| it.len() <= MAX_DIGITS) {
-        propose(None, text)
-    } else if start > 0 {
-        propose(Some(statement), text)
+        leave_open(None, text)
+    } else if start > 0 || !is_set_off(rest) {
+        leave_open(Some(statement), text)
     } else {
         with_note(statement, rest)
     }

@@ -124,7 +124,7 @@ fn question_names_with_punctuation_and_level_labels_are_parsed() {
     assert_read(&[
         ("GV.OC–01: yes", "GV.OC-01=2"),
         ("gv.oc-01 Nein.", "GV.OC-01=1"),
-        ("GV.OC-01 no longer", "GV.OC-01~1 (longer)"),
+        ("GV.OC-01 no longer", "GV.OC-01? no longer"),
         ("GV.OC-011 yes", ""),
         ("S1 Team size: 2", "S1=2"),
         ("S2 n/a not here", "S2? n/a not here"),
@@ -132,7 +132,7 @@ fn question_names_with_punctuation_and_level_labels_are_parsed() {
 }
 
 #[test]
-fn a_filled_prompt_is_clear_in_a_direct_reply_and_a_proposal_at_any_other_depth() {
+fn a_filled_prompt_is_clear_in_a_direct_reply_and_open_at_any_other_depth() {
     let filled = MAIL.replace("S1:", "S1: 2");
     let apple = |text: &str| quote(&format!("On 5 Apr 2027, at 09:02, Ana wrote:\n\n{text}"));
     assert_read(&[
@@ -147,35 +147,35 @@ fn a_filled_prompt_is_clear_in_a_direct_reply_and_a_proposal_at_any_other_depth(
 }
 
 #[test]
-fn a_level_that_is_chosen_in_the_quoted_question_is_proposed() {
+fn a_level_that_is_chosen_in_the_quoted_question_is_read() {
     let others = "1 = Ad hoc: Few do, and there is no address for it.\n2 = Partial: There is an address that some of them know.\n";
     assert_read(&[
-        (&edited("2 = Partial", "-> 2 = Partial"), "S1~2"),
-        (&edited("at least", "at least X"), "S1~2"),
-        (&edited("at least", "at least\u{2063}"), "S1~2"),
+        (&edited("2 = Partial", "-> 2 = Partial"), "S1=2"),
+        (&edited("at least", "at least X"), "S1=2"),
+        (&edited("at least", "at least\u{2063}"), "S1=2"),
         (&edited(others, ""), "S2~3"),
+        (&edited("at least", "at le"), "S1~2"),
+        (&edited("at least", "at least\u{2063}\nTwo left."), "S1=2 (Two left.)"),
         (&edited("its tasks?", "its tasks? 3"), "S1~3"),
-        (&edited("its tasks?", "its tasks?\n3"), "S1~3"),
-        (&format!("3, 1\n\n{HEADER}{MAIL}"), "S1~3; S2~1"),
+        (&edited("its tasks?", "its tasks?\n3"), "S1=3"),
+        (&format!("3, 1\n\n{HEADER}{MAIL}"), "S1=3; S2=1"),
     ]);
 }
 
 #[test]
-fn a_number_that_counts_something_is_not_proposed_as_a_level() {
+fn a_number_inside_a_sentence_is_no_level() {
     assert_read(&[
         ("S1: we hired 2 people in spring", "S1? we hired 2 people in spring"),
         ("S1: zuletzt vor 3 Jahren", "S1? zuletzt vor 3 Jahren"),
         ("S1: same as P4", "S1? same as P4"),
         ("S1: we use 2FA", "S1? we use 2FA"),
-        ("S1: perhaps 2, hard to say", "S1~2 (perhaps 2, hard to say)"),
+        ("S1: perhaps 2, hard to say", "S1? perhaps 2, hard to say"),
     ]);
 }
 
 #[test]
-fn a_number_that_begins_a_sentence_or_a_word_is_never_ticked() {
+fn a_number_that_is_part_of_a_word_stays_open() {
     assert_read(&[
-        ("S1: 2 years ago we hired", "S1~2 (years ago we hired)"),
-        ("S1: 2 years ago, we hired", "S1~2 (years ago, we hired)"),
         ("S1: 2-factor login everywhere", "S1~2 (factor login everywhere)"),
         ("S1: 2 - two vacancies", "S1=2 (two vacancies)"),
         ("S1: 2-Partial", "S1=2"),
@@ -209,7 +209,7 @@ fn a_line_that_begins_with_a_name_is_an_answer_or_unclear() {
         ("S1 2FA", "S1? 2FA"),
         ("S1 3PL does that", "S1? 3PL does that"),
         ("S1-unsure", "S1? S1-unsure"),
-        ("s1-s3 all 3", "S1~3; S2~3; S3~all 3"),
+        ("s1-s3 all 3", "S1? s1-s3 all 3; S2? s1-s3 all 3; S3~all 3"),
         ("S1 bis S2: 2", "S1~2; S2~2"),
         ("S1: drei\nS2 dunno", "S1=3; S2=unknown"),
         ("S1: one site does", "S1? one site does"),

@@ -29,7 +29,7 @@ fn only_the_text_that_a_mail_program_shows_has_answers() {
     let html = |body: &str| format!("Content-Type: text/html\n\n{body}");
     for (body, expected) in [
         (html("<p>No time.</p><div style='display:none'>S2 5</div>"), "! S2 5"),
-        (html("<p>S2 1</p><p hidden>Everything as last time"), "S2=1; ! Everything as last time"),
+        (html("<p>S2 1</p><p hidden>S3 5"), "S2=1; ! S3 5"),
         (html("<p style='text-decoration:line-through'>S1 2</p><p>S2 2</p>"), "S2=2"),
         (multipart("alternative", &["\nS2 5\nS3 5", &html("S2 1")]), "S2=1; ! S2 5; ! S3 5"),
         (multipart("alternative", &[&html("<img src=a.png>"), "\nS2 5"]), "! S2 5"),

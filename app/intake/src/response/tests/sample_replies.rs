@@ -158,8 +158,7 @@ pub(super) fn sample_replies(framework: &Arc<Framework>) -> Vec<SampleReply> {
     all.extend(from_outlook(&en, &de));
     all.extend(answered_between_lines(&en, &de));
     all.extend(with_unread_lines(&en));
-    all.extend(as_last_time(&en, &de));
-    all.extend(with_exceptions());
+
     all
 }
 
@@ -367,7 +366,11 @@ fn answered_between_lines(en: &QuotedRequest, de: &QuotedRequest) -> Vec<SampleR
             mail(wrap_lines(&de.fill(ANSWERS), "> ", 76)),
             EXPECTED,
         ),
-        sample("paragraphs", mail(en.answer_below("> ", &paragraphs)), "S1=3"),
+        sample(
+            "paragraphs",
+            mail(en.answer_below("> ", &paragraphs)),
+            "S1=3 (Two vacancies. Since May.)",
+        ),
     ]
 }
 
@@ -381,7 +384,12 @@ fn with_unread_lines(en: &QuotedRequest) -> Vec<SampleReply> {
             "S1? 2-3; S2? 2 or 3; S3? 2, 3",
         ),
         sample("not a level", plain_mail("S1 7\nS2 2.5\nS3 ten\n"), "S1? 7; S2? 2.5; S3? ten"),
-        sample("a doubt", plain_mail("S1 3?\nS2 not 3\nS3 3rd floor"), "S1~3; S2~3; S3? 3rd floor"),
+        sample(
+            "a doubt",
+            plain_mail("S1 3?\nS2 not 3\nS3 3rd floor"),
+            "S1? 3?; S2? not 3; S3? 3rd floor",
+        ),
+        sample("another question", plain_mail("S1 3, S2 same"), "S1~3; S2? S1 3, S2 same"),
         sample("no reason", plain_mail("S1 n/a\n"), "S1? n/a"),
         sample("several questions", plain_mail("S1-S3 3\nS1, S2: 3"), "S1~3; S2~3; S3~3"),
         sample("a correction", plain_mail("S1 3\nS2 1\nS1 2\n"), "S1? 3 … 2; S2=1"),
@@ -393,67 +401,5 @@ fn with_unread_lines(en: &QuotedRequest) -> Vec<SampleReply> {
             "S1~2",
         ),
         sample("nothing", plain_mail(&format!("{INTRO}{}", wrap_lines(&en.0, "> ", 76))), ""),
-    ]
-}
-
-/// Replies that repeat answers of the previous review.
-fn as_last_time(en: &QuotedRequest, de: &QuotedRequest) -> Vec<SampleReply> {
-    let mail = |quoted: String| plain_mail(&format!("{INTRO}{quoted}"));
-    let request = wrap_lines(&en.0, "> ", 76);
-    let filled = [("S1", "unchanged"), ("S2", "as last time, the rota helps")];
-    let filled_de = [("S1", "wie letztes Mal"), ("S2", "unverändert")];
-    vec![
-        sample("one by one", plain_mail("S1 same as last time\nS2 3"), "S1=same; S2=3"),
-        sample(
-            "behind the prompts",
-            mail(wrap_lines(&en.fill(&filled), "> ", 76)),
-            "S1=same; S2=same (the rota helps)",
-        ),
-        sample("below the prompts", mail(en.answer_below("> ", &filled_de)), "S1=same; S2=same"),
-        sample(
-            "behind the prompts, German",
-            windows_mail(&format!("{INTRO_GERMAN}{}", wrap_lines(&de.fill(&filled_de), "> ", 72))),
-            "S1=same; S2=same",
-        ),
-        sample(
-            "everything",
-            plain_mail(&format!("Hi Ana, same as last time. Thanks, Ben\n\n{INTRO}{request}")),
-            "rest=same",
-        ),
-        sample(
-            "everything, as asked",
-            plain_mail(&format!("Everything as last time.\n\n{OUTLOOK_HEADER}{}", en.0)),
-            "rest=same",
-        ),
-        sample(
-            "everything, at the end",
-            mail(format!("{request}\nSame as last time\n")),
-            "rest=same",
-        ),
-        sample(
-            "everything, German",
-            plain_mail("Alles wie letztes Mal, viele Grüße\nBen"),
-            "rest=same",
-        ),
-        sample("the rest", plain_mail("S3 2\nThe rest as last time"), "S3=2; rest=same"),
-    ]
-}
-
-/// Replies that repeat answers with exceptions or notes.
-fn with_exceptions() -> Vec<SampleReply> {
-    vec![
-        sample(
-            "an exception",
-            plain_mail("Everything as last time except S2: 3"),
-            "S2~3; rest~same",
-        ),
-        sample("a question", plain_mail("Same as last time?"), "rest~same"),
-        sample("a note", plain_mail("S1 same as last time, but worse"), "S1=same (but worse)"),
-        sample(
-            "a postscript",
-            plain_mail("Same as last time\n\nThanks\nBen\n\nPS: S3 is 2 now"),
-            "S3~2; rest=same",
-        ),
-        sample("another question", plain_mail("S1 3, S2 same"), "S1~3; S2? S1 3, S2 same"),
     ]
 }

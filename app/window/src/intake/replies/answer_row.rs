@@ -71,7 +71,7 @@ impl AnswerRow<'_> {
             let button = Button::icon_only(icon::ELLIPSIS, &self.menu_name()).ui(ui);
             popup::show(&button, |ui| self.draw_menu(ui, &mut answer));
         };
-        let kind = if is_unclear { RowKind::Unclear } else { RowKind::Plain };
+        let kind = if row.is_open() { RowKind::Unclear } else { RowKind::Plain };
         split_row::draw(ui, kind, words, |ui| split_row::with_controls(ui, lines, controls));
         answer
     }
@@ -81,6 +81,7 @@ impl AnswerRow<'_> {
         let answer = &self.row.answer;
         let read = if answer.choice.is_some() { &answer.read_value } else { &answer.entry.value };
         match read {
+            _ if answer.repeats_last => String::new(),
             Some(value) if answer.words.is_empty() => {
                 let value = labels::describe_statement(self.framework, self.question, value);
                 format!("{value}\n{}", answer.note()).trim_end().to_owned()

@@ -1,9 +1,12 @@
 //! One reply: its text beside its answers, the question about its sender, and the parts that weren't read.
 
 use egui::{CornerRadius, Frame, Shape, Stroke, Ui};
-use muster_core::text::{
-    i18n::{self, tr},
-    labels,
+use muster_core::{
+    import::merge::OlderValues,
+    text::{
+        i18n::{self, tr},
+        labels,
+    },
 };
 use muster_intake::response::{
     ReceivedResponse, describe,
@@ -41,6 +44,11 @@ impl<'a> ShownReply<'a> {
     /// Counts its clear answers, or names the state that it reports.
     pub(super) fn summary(self) -> String {
         let n = self.previewed.changes.len() + self.previewed.same;
+        if n == 0
+            && let Some(outdated) = describe::outdated(self.previewed)
+        {
+            return outdated;
+        }
         let notice = self.response().context.notices.iter().find(|it| it.is_ticked);
         notice.map_or_else(|| tr!("bundles-n-answers", n = n), |it| it.state.label().to_owned())
     }
@@ -50,7 +58,7 @@ impl<'a> ShownReply<'a> {
         if self.previewed.obstacle.is_some() && self.response().has_answers() {
             return Some(tr!("reply-on-hold").to_owned());
         }
-        let n = self.previewed.count_open() + self.previewed.outdated.len();
+        let n = self.previewed.count_open();
         (n > 0).then(|| tr!("reply-open-lines", n = n))
     }
 
@@ -66,6 +74,7 @@ impl<'a> ShownReply<'a> {
                 ui.spacing_mut().item_spacing.y = 0.0;
                 let background = ui.painter().add(Shape::Noop);
                 self.draw_head(ui, draft, workspace, &mut edited);
+                self.draw_offer(ui, &mut edited);
                 self.draw_body(ui, draft, workspace, &mut edited);
                 let (left, _) = ui.min_rect().split_left_right_at_fraction(split_row::WORDS_SHARE);
                 let corners = CornerRadius { ne: 0, se: 0, ..theme::CORNER_CARD.into() };
@@ -105,6 +114,35 @@ impl<'a> ShownReply<'a> {
                 }
             });
         });
+    }
+
+    /// Draws the button that takes older answers, or last time's for a reply without any.
+    fn draw_offer(self, ui: &mut Ui, edited: &mut ReceivedResponse) {
+        let previewed = self.previewed;
+        let mut offer = |reason: &str, label: &str| {
+            let mut is_pressed = false;
+            let button = |ui: &mut Ui| is_pressed = Button::secondary(label).ui(ui).clicked();
+            let line = |ui: &mut Ui| text::optional(ui, text::small, reason);
+            split_row::draw(
+                ui,
+                RowKind::Plain,
+                |_| {},
+                |ui| split_row::with_controls(ui, line, button),
+            );
+            is_pressed
+        };
+        if let Some(reason) = describe::outdated(previewed)
+            && edited.context.older == OlderValues::List
+        {
+            if offer(&reason, tr!("reply-take-older")) {
+                edited.context.older = OlderValues::Take;
+            }
+        } else if previewed.rest > 0
+            && !previewed.reports_changes()
+            && offer("", tr!("reply-keep-rest"))
+        {
+            edited.keep_rest();
+        }
     }
 
     fn draw_head(
@@ -151,11 +189,6 @@ impl<'a> ShownReply<'a> {
         }
         if picker::list_entry(ui, false, tr!("reply-discard")).clicked() {
             draft.replace(self.response(), None);
-        }
-        let previewed = self.previewed;
-        let n = previewed.rows.iter().filter(|it| it.is_proposal()).count();
-        if n > 1 && picker::list_entry(ui, false, &tr!("reply-confirm-all", n = n)).clicked() {
-            *edited = previewed.with_proposals_taken();
         }
         toggle(ui, tr!("reply-show-all"), &mut draft.shows_all_questions);
         if is_new {

@@ -6,14 +6,17 @@
 use std::collections::BTreeMap;
 
 use muster_base::ids::NodeId;
-use muster_scoring::framework::{Framework, Node};
+use muster_scoring::{
+    answer::AnswerValue,
+    framework::{Framework, Node},
+};
 use rust_xlsxwriter::{
     DocProperties, ExcelDateTime, Format, FormatAlign, FormatBorder, Workbook, Worksheet, XlsxError,
 };
 
 use super::{
     answer_workbook::{LevelLists, describe_levels},
-    question_names,
+    level_text, question_names,
 };
 use crate::table::cell;
 
@@ -32,6 +35,8 @@ pub struct QuestionnaireTexts<'a> {
     pub expected_numbers: BTreeMap<NodeId, String>,
     /// Sentences with the answers of the previous review, shown below the questions.
     pub last_time: BTreeMap<NodeId, String>,
+    /// The answers with which the sheet is filled in.
+    pub answers: BTreeMap<NodeId, AnswerValue>,
 }
 
 /// Position of the column with the answer. The note follows it.
@@ -75,12 +80,45 @@ pub fn write_questionnaire(
         }
         let heights = given.iter().zip(WIDTHS).map(|(text, width)| row_height(text, width));
         sheet.set_row_height(line, heights.fold(3.0 * LINE_HEIGHT, f64::max))?;
-        sheet.write_blank(line, ANSWER_COLUMN, &input)?;
-        sheet.write_blank(line, ANSWER_COLUMN + 1, &plain)?;
+        let [answer, note] = filled_cells(framework, question, texts).unwrap_or_default();
+        sheet.write_string_with_format(
+            line,
+            ANSWER_COLUMN,
+            cell::workbook_text(&answer),
+            &input,
+        )?;
+        sheet.write_string_with_format(
+            line,
+            ANSWER_COLUMN + 1,
+            cell::workbook_text(&note),
+            &plain,
+        )?;
         level_lists.add_list(sheet, line, ANSWER_COLUMN, question)?;
     }
     level_lists.write_sheet(&mut workbook)?;
     workbook.save_to_buffer()
+}
+
+/// Returns the cells of answer and note, if the question is filled in.
+fn filled_cells(
+    framework: &Framework,
+    question: &Node,
+    texts: &QuestionnaireTexts<'_>,
+) -> Option<[String; 2]> {
+    let [dont_know, not_applicable] = texts.other_choices;
+    let answer = match texts.answers.get(&question.id)? {
+        AnswerValue::Option(id) => {
+            let scale = framework.scale_of(question)?;
+            let level = scale.option(id)?;
+            level_text(scale, level, framework.localized(&level.label))
+        }
+        AnswerValue::NotApplicable { reason } => {
+            return Some([not_applicable.to_owned(), reason.clone()]);
+        }
+        AnswerValue::DontKnow => dont_know.to_owned(),
+        AnswerValue::Text(text) | AnswerValue::Number(text) => text.clone(),
+    };
+    Some([answer, String::new()])
 }
 
 /// Estimates the height of a text that is wrapped in a column of `width` characters. Only Excel fits rows by itself.

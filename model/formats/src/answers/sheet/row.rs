@@ -18,18 +18,16 @@ use super::{
     levels_in_words, number_in_words, parse_number_answer, value_cells,
 };
 use crate::{
-    answers::is_total,
+    answers::{
+        is_total,
+        levels::{self, LevelChoice},
+    },
     table::{
         NO_HEADING, SourceTable, TableRow, cell,
         cell_values::{self, shorten_cell as shorten},
         note_unread_columns, note_unread_sheet, plain_header,
     },
 };
-
-/// Texts for “don’t know” in the level column, where the list of a questionnaire offers it.
-const DONT_KNOW: [&str; 2] = ["don t know", "weiß nicht"];
-/// Texts for “not applicable” in the level column. The note holds the reason.
-const NOT_APPLICABLE: [&str; 4] = ["not applicable", "n a", "trifft nicht zu", "entfällt"];
 
 /// Returns the cells of [`COLUMNS`] for one question.
 pub(super) fn cells_of(
@@ -249,7 +247,7 @@ impl<'a> AnswerSheetReader<'a> {
             }
             return;
         }
-        let mut note = self.header.optional_cell(row, "note").map(str::to_owned);
+        let (_, mut note) = self.level_and_note(row, question);
         // A questionnaire has no column for the reason, so its note has become the reason.
         if matches!(value, Some(AnswerValue::NotApplicable { .. })) && !self.header.has_column("na")
         {
@@ -296,16 +294,30 @@ impl<'a> AnswerSheetReader<'a> {
         None
     }
 
+    /// Returns the answer in the column of levels, and the note with any remark that follows this answer.
+    fn level_and_note<'r>(&self, row: &'r TableRow, question: &Node) -> (&'r str, Option<String>) {
+        let cell = self.header.cell(row, "level").trim();
+        let note = self.header.optional_cell(row, "note");
+        match self.framework.scale_of(question).and_then(|it| levels::split_remark(it, cell)) {
+            Some((level, remark)) => {
+                (level, Some(levels::join_notes(remark, note.unwrap_or_default())))
+            }
+            None => (cell, note.map(str::to_owned)),
+        }
+    }
+
     fn read_answer(&mut self, row: &TableRow, question: &Node, line: u64) -> Option<AnswerValue> {
-        let level = self.header.cell(row, "level").trim();
-        if DONT_KNOW.contains(&plain_header(level).as_str()) {
+        let (level, note) = self.level_and_note(row, question);
+        let is_level =
+            self.framework.scale_of(question).and_then(|it| find_option(it, level)).is_some();
+        let choice = if is_level { None } else { levels::without_level(level) };
+        if choice == Some(LevelChoice::DontKnow) {
             return Some(AnswerValue::DontKnow);
         }
         let na = self.header.cell(row, "na").trim();
-        let is_level =
-            self.framework.scale_of(question).and_then(|it| find_option(it, level)).is_some();
-        if !is_level && NOT_APPLICABLE.contains(&plain_header(level).as_str()) {
-            let reason = if na.is_empty() { self.header.cell(row, "note").trim() } else { na };
+        if choice == Some(LevelChoice::NotApplicable) {
+            let reason =
+                if na.is_empty() { note.as_deref().unwrap_or_default().trim() } else { na };
             if reason.is_empty() {
                 let text = format!("“{}” is “{level}” without a reason", self.question_name);
                 self.add_problem(line, "level", text, "give the reason in the note");
@@ -351,7 +363,8 @@ impl<'a> AnswerSheetReader<'a> {
             self.add_problem(line, "level", text, "answer it in the column text");
             return None;
         };
-        if let Some(choice) = find_option(scale, level) {
+        let named = || scale.level_by_number(levels::named_level(scale, level)?);
+        if let Some(choice) = find_option(scale, level).or_else(named) {
             return Some(AnswerValue::Option(choice.id.clone()));
         }
         let text = format!("“{}” has no level “{}”", self.question_name, shorten(level));
