@@ -43,6 +43,35 @@ fn dissent_on_backups(mara: &User, replies: &TempDir, level: usize) {
     fs::write(path, reply.replace(&usual, &other)).unwrap();
 }
 
+/// Rewrites the replies of the second review. Each quotes its request and names only the levels that have changed. Uma
+/// sees no change.
+fn report_only_changes(mara: &User, replies: &TempDir) {
+    let workspace = mara.workspace();
+    let drafts = workspace_folder(&mara.data_dir(), workspace.id).join("requests");
+    for name in BY_MAIL {
+        let file = format!("{name}.eml");
+        let draft = fs::read_to_string(drafts.join(&file)).unwrap().replace("=\r\n", "");
+        let prompts: Vec<&str> = draft.lines().filter(|it| it.contains(" (last time ")).collect();
+        assert!(!prompts.is_empty(), "{draft}");
+        let is_change = |line: &&str| {
+            let (question, level) = line.split_once(' ').unwrap();
+            !prompts.iter().any(|it| {
+                it.starts_with(&format!("{question} ")) && it.ends_with(&format!(" {level}):"))
+            })
+        };
+        let reply = fs::read_to_string(replies.path().join(&file)).unwrap();
+        let (head, lines) = reply.split_once("\n\n").unwrap();
+        // The last question of each person is as it was.
+        let changes: Vec<&str> = lines.lines().rev().skip(1).filter(is_change).collect();
+        let text = if name == "Uma" { "Nothing new here.".to_owned() } else { changes.join("\n") };
+        fs::write(
+            replies.path().join(file),
+            format!("{head}\n\n{text}\n\n> {}\n", prompts.join("\n> ")),
+        )
+        .unwrap();
+    }
+}
+
 /// Sends the mails to the five, and collects the answers of all six. Returns Mara's window and her clicks so far.
 fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     for name in BY_MAIL {
@@ -52,6 +81,10 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.sees("The drafts are ready");
     let replies = write_replies(&mara, level);
     dissent_on_backups(&mara, &replies, level);
+    let is_second = mara.workspace().reviews.len() > 1;
+    if is_second {
+        report_only_changes(&mara, &replies);
+    }
     mara.click("Close");
     // Dropping the replies is a step too.
     let clicks = mara.take_clicks() + BY_MAIL.len() + 1;
@@ -67,6 +100,10 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
     mara.drop_file(replies.path());
+    if is_second {
+        mara.follow_blue(&["Keep the rest as last time"]);
+        mara.click_each(&["Reply from Uma", "Keep all as last time"]);
+    }
     mara.click("Record 92 answers");
     mara.click("End collecting");
     mara.sees("Done: 6 of 6.");

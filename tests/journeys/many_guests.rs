@@ -1,6 +1,6 @@
 //! 25 people who install nothing: from a list of names to their answers in the company's form, and they hear back.
 
-use std::{fs, ops::Range, path::Path};
+use std::{collections::BTreeMap, fs, ops::Range, path::Path};
 
 use muster_system::local_time;
 
@@ -100,14 +100,53 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_eq!(mara.take_clicks(), 5);
     assert_no_warnings();
 
-    // The same form is used again, and still has the old responses.
-    let mut mara = mara.return_after(190);
-    mara.click_each(&["Start the review: Next security review", "Start review"]);
-    mara.sees("Ask 25 people");
-    mara.drop_file(&file);
-    mara.sees("Sent before this review began");
-    mara.click("Leave these out");
-    mara.sees("Record 0 answers");
+    review_again(mara.return_after(190), &file);
+    assert_no_warnings();
+}
+
+/// Returns a person's `row` of the export as they submit it today, with only their first answer, which is now level 3.
+fn report_one_change(row: &str) -> String {
+    let (_, quoted) = row.split_once('"').unwrap();
+    let mut cells: Vec<&str> = quoted.trim_end_matches('"').split("\",\"").collect();
+    let answers = &mut cells[3..];
+    let first = answers.iter().position(|it| !it.is_empty()).unwrap();
+    answers.fill("");
+    answers[first] = "3 = Defined";
+    format!("\n99,{} 00:00:00,\"{}\"", local_time::today(), cells.join("\",\""))
+}
+
+/// The same form is used again, and still has the old responses. One person never answers, the others report a change.
+fn review_again(mut mara: User, file: &Path) {
+    let count_answers = |mara: &User| {
+        let workspace = mara.workspace();
+        let lanes = workspace.current_review().unwrap().lanes.values();
+        let of_guests =
+            lanes.filter(|it| Some(it.member) != workspace.me && !it.answers.is_empty());
+        of_guests
+            .map(|it| (workspace.members[&it.member].name.clone(), it.answers.len()))
+            .collect::<BTreeMap<_, _>>()
+    };
+    mara.sees("Next security review");
+    let mut expected = count_answers(&mara);
+    expected.remove("Uma Roth");
+    mara.click_each(&["Start the review: Next security review", "Start review", "Ask 25 people"]);
+    mara.type_into("Link to the form", LINK);
+    send(&mut mara, 25);
+
+    let mut mara = mara.return_after(7);
+    let old = fs::read_to_string(file).unwrap();
+    let new: String = old.lines().skip(1).take(24).map(report_one_change).collect();
+    fs::write(file, old + &new).unwrap();
+    mara.sees("Asked · 7 days ago");
+    mara.drop_file(file);
+    mara.sees("sent before this review");
+    mara.sees("Record 24 answers");
+    mara.click("Keep the rest as last time");
+    mara.follow_blue(&[&format!("Record {} answers", expected.values().sum::<usize>())]);
+    mara.click_each(&["End collecting", "End now", "Result", "Finish review", "Sign and finish"]);
+    mara.sees("Start the next review");
+    assert_eq!(count_answers(&mara), expected);
+    assert_eq!(mara.take_clicks() + 1, 15);
 }
 
 #[test]

@@ -68,3 +68,4 @@ reply-rest = { $n ->
 reply-n-before-review = { $n } älter als dieser Durchgang
 reply-take-older = Diese Antworten übernehmen
 reply-unread-changed = Nicht gelesen, weil sich die Frage geändert hat: { $question }
+reply-keep-all = Alles wie letztes Mal übernehmen

@@ -68,3 +68,4 @@ reply-rest = { $n ->
 reply-n-before-review = { $n } from before this review
 reply-take-older = Use this reply’s answers
 reply-unread-changed = Not read, because the question has changed: { $question }
+reply-keep-all = Keep all as last time

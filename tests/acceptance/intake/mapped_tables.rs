@@ -97,10 +97,11 @@ fn actions_are_tied_to_their_questions_also_after_a_first_import_without_them() 
         "No,Control,Action,Team\nM1,l-01,Name a deputy,IT\nM2,on-call cover,Write a rota,IT\nM3,X9,Oil the gate,IT\n",
     );
     assert!(ana.ok(&["import", &table, "--map", "B=skip"]).contains("3 new"));
-    assert!(ana.ok(&["import", &table]).contains("0 new, 2 changed"));
+    assert!(ana.ok(&["import", &table]).contains("0 new, 3 changed"));
     assert_eq!(ana.action("Name a deputy").node.unwrap().as_str(), "leadership.ownership");
     assert!(ana.action("Write a rota").node.unwrap().as_str().starts_with("staffing."));
     assert_eq!(ana.action("Oil the gate").node, None);
+    assert!(ana.action("Oil the gate").description.contains("X9"));
 }
 
 #[test]
@@ -279,4 +280,17 @@ fn an_imported_action_joins_the_finding_about_any_of_its_questions() {
     ana.import_actions(&ana.read_actions(plan));
     assert!(ana.action("backups").finding.is_some() && ana.action("network").finding.is_none());
     assert_eq!(ana.read_actions(plan).plan_changes.unwrap().same, 2);
+}
+
+#[test]
+fn an_action_beside_a_failed_essential_joins_the_finding_that_the_import_brings() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let table = write(
+        &ana,
+        "old.csv",
+        "ID,Level,Action\ntechnology.backup,Ad hoc,Test the backups\nS2,Defined,\n",
+    );
+    ana.ok(&as_review(&table, &["--accept"]));
+    let workspace = &ana.snapshot().workspace;
+    assert!(workspace.findings(&ana.review()).finding_of(&ana.action("backups")).is_some());
 }

@@ -5,13 +5,13 @@ use std::{
     io::{Cursor, Read as _, Write as _},
 };
 
-use muster_scoring::answer::AnswerValue;
 use muster_core::import::table_import::TableChoice;
+use muster_scoring::answer::AnswerValue;
 use muster_system::local_time;
 use rust_xlsxwriter::Workbook;
 
-use crate::support::devices::{Device, start_review, FRAMEWORK};
 use super::mapped_tables::write;
+use crate::support::devices::{Device, FRAMEWORK, start_review};
 
 /// A question, the answer before the import, the imported one, and the answer afterwards. An answer is a level and
 /// perhaps a note.
@@ -53,10 +53,10 @@ impl Route {
                 let mut headings = "Timestamp,Name".to_owned();
                 let mut cells = format!("{},{name}", local_time::today());
                 for &(question, level, note) in rows {
-                    headings.extend([",[", question, "] Level"]);
+                    headings.extend([",", question]);
                     cells.extend([",", level]);
                     if width > 2 {
-                        headings.extend([",[", question, " note] Comment"]);
+                        headings.extend([",", question, " comment"]);
                         cells.extend([",", note]);
                     }
                 }

@@ -5,12 +5,12 @@ use std::fs;
 use muster_system::local_time;
 use tempfile::TempDir;
 
-use crate::support::devices::Device;
 use super::{
     mapped_tables::write,
     merging::{answers, saved_at},
     replies::{code_of, review_with_guests},
 };
+use crate::support::devices::Device;
 
 const LAST: [&str; 4] = ["3", "2", "?", "n/a no staff"];
 

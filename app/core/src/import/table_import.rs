@@ -279,6 +279,7 @@ impl TableImport {
                     workspace,
                     assessment: self.assessment(),
                     framework: &self.framework,
+                    gets_ratings: self.takes_ratings(),
                 };
                 plan.compare(&self.reading.actions, self.older).map(Arc::new)
             }

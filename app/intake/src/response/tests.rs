@@ -159,10 +159,12 @@ fn every_titled_answer_line_is_read_when_it_is_filled_in() {
         let german = framework.in_language("de");
         let mut questions = german.questions();
         questions.retain(|it| german.scale_of(it).is_some());
-        let last = questions.iter().step_by(2).map(|it| {
+        let earlier = questions.iter().step_by(2).map(|it| {
             (it.id.clone(), AnswerValue::Option(german.scale_of(it).unwrap().options[0].id.clone()))
         });
-        let lines = request::answer_lines(&german, &questions, &last.collect()) + "\n";
+        let lines = with_locale(Locale::German, || {
+            request::answer_lines(&german, &questions, &earlier.collect())
+        }) + "\n";
         let filled = format!("{}\n\n{}", tr!("ask-how"), lines.replace(":\n", ": 1\n"));
         let read = asked.parse_reply(&wrap_lines(&filled, "> ", 76));
         let clear = read.answers.iter().filter(|it| it.doubt.is_none() && it.words == "1");

@@ -268,7 +268,13 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordRe
             text::muted(ui, &tr!("reply-can-wait", n = waiting));
         }
         let has_rest = preview.partial().next().is_some();
-        let record = if has_rest { Button::secondary(&label) } else { Button::primary(&label) };
+        // Closing the page is no default while a reply may mean “no changes”.
+        let is_undecided = n == 0 && preview.answers.responses.iter().any(|it| it.rest > 0);
+        let record = if has_rest || is_undecided {
+            Button::secondary(&label)
+        } else {
+            Button::primary(&label)
+        };
         if record.ignores_enter().why_not(why_not).ui(ui).clicked()
             && !cx.drafts.replies.recording.is_running()
         {

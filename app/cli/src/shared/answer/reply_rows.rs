@@ -54,6 +54,7 @@ fn framework_of<'a>(
 /// Describes a row: `S1 Budget  “mostly 3” → level 3, Defined`.
 fn describe_row(framework: &Framework, question: &Node, row: &PreviewRow) -> String {
     let answer = &row.answer;
+    let link = if row.is_open() { ", perhaps" } else { " →" };
     let mut parts = vec![labels::question_subject(framework, question)];
     parts.extend((!answer.words.is_empty()).then(|| format!("  “{}”", answer.words)));
     parts.extend(
@@ -61,8 +62,7 @@ fn describe_row(framework: &Framework, question: &Node, row: &PreviewRow) -> Str
             .entry
             .value
             .iter()
-            .filter(|_| !row.is_open())
-            .map(|it| format!(" → {}", labels::describe_statement(framework, question, it))),
+            .map(|it| format!("{link} {}", labels::describe_statement(framework, question, it))),
     );
     parts.extend((!answer.note().is_empty()).then(|| format!(", note “{}”", answer.note())));
     parts.concat()

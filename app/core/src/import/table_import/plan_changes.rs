@@ -3,11 +3,17 @@
 use std::collections::BTreeSet;
 
 use muster_base::{
-    ids::{ActionId, AssessmentId},
+    ids::{ActionId, AssessmentId, NodeId},
     time::Date,
 };
 use muster_formats::answers::ActionRow;
-use muster_model::{content::action::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding}, snapshot::{Workspace, findings::FindingList}};
+use muster_model::{
+    content::action::{
+        Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
+        AddressedFinding,
+    },
+    snapshot::{Workspace, findings::FindingList},
+};
 use muster_scoring::framework::Framework;
 use muster_sync::format::randomness::new_action_id;
 use muster_system::local_time;
@@ -25,6 +31,8 @@ pub(super) struct TargetPlan<'a> {
     /// `None` if the import creates it.
     pub assessment: Option<AssessmentId>,
     pub framework: &'a Framework,
+    /// Whether the same import brings ratings.
+    pub gets_ratings: bool,
 }
 
 /// Changes that a sheet makes to the plan.
@@ -91,10 +99,15 @@ impl TargetPlan<'_> {
             let title = row.entries.iter().find(|it| it.field() == ActionField::Title);
             let title = title.map(|it| self.describe(it)).unwrap_or_default();
             let mut completed = with_unread_words(row, action);
-            if let Some(list) = &findings
-                && action.is_none_or(|it| it.node.is_none() && list.finding_of(it).is_none())
+            if row.id.is_none()
+                && let Some((id, question)) = self.find_finding(row, action, findings.as_ref())
             {
-                link_to_finding(&mut completed, list);
+                let link = AddressedFinding { id: id.clone(), aim: None };
+                completed.entries.retain(|it| it.field() != ActionField::Node);
+                completed.entries.extend([
+                    ActionEntry::Node(Some(question.clone())),
+                    ActionEntry::Finding(Some(link)),
+                ]);
             }
             let mut entries = changed_entries(&completed, action);
             if let Some(action) = action {
@@ -193,6 +206,29 @@ impl TargetPlan<'_> {
         }
     }
 
+    /// Returns the id of the first open finding about a question that `row` names, and that question.
+    fn find_finding<'r>(
+        &self,
+        row: &'r ActionRow,
+        action: Option<&Action>,
+        list: Option<&'r FindingList<'_>>,
+    ) -> Option<(&'r NodeId, &'r NodeId)> {
+        if action.zip(list).is_some_and(|(action, list)| was_linked(action, list)) {
+            return None;
+        }
+        let mut open = list.iter().flat_map(|it| &it.findings).filter(|it| it.state().is_open());
+        let found = open.find_map(|finding| {
+            Some((&finding.id, finding.questions.iter().find(|it| row.subjects.contains(it))?))
+        });
+        if found.is_some() || action.is_some() || !self.gets_ratings {
+            return found;
+        }
+        // The finding about a failed essential appears only after the import, under the id of its question.
+        let question = row.subjects.first()?;
+        let is_free = list.is_none_or(|it| it.get(question).is_none());
+        (is_free && self.framework.node(question)?.essential).then_some((question, question))
+    }
+
     fn describe(&self, entry: &ActionEntry) -> String {
         labels::describe_entry(self.workspace, self.framework, entry)
     }
@@ -241,18 +277,10 @@ fn changed_entries(row: &ActionRow, action: Option<&Action>) -> Vec<ActionEntry>
     Action::changed_entries(action, entries)
 }
 
-/// Ties a row of another tool to the first open finding about one of the questions that it names.
-fn link_to_finding(row: &mut ActionRow, list: &FindingList<'_>) {
-    let mut open = list.findings.iter().filter(|it| it.state().is_open());
-    let found = open.find_map(|finding| {
-        Some((finding, finding.questions.iter().find(|it| row.subjects.contains(it))?))
-    });
-    if let (Some((finding, question)), None) = (found, row.id) {
-        let link = AddressedFinding { id: finding.id.clone(), aim: None };
-        row.entries.retain(|it| it.field() != ActionField::Node);
-        row.entries
-            .extend([ActionEntry::Node(Some(question.clone())), ActionEntry::Finding(Some(link))]);
-    }
+/// Returns whether `action` belongs to a finding, or the user took it out of one.
+fn was_linked(action: &Action, list: &FindingList<'_>) -> bool {
+    list.finding_of(action).is_some()
+        || action.history.iter().any(|it| it.written.entry.field() == ActionField::Finding)
 }
 
 /// Returns `row` with its unread words at the end of its description, or else of the description of `action`.

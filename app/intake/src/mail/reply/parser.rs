@@ -515,7 +515,10 @@ impl ReplyParser<'_> {
         let newest = self.empty_prompts.first().map(|it| it.0);
         let prompts = self.empty_prompts.iter().filter(|it| Some(it.0) == newest);
         let order: Vec<usize> = prompts.map(|it| it.1).collect();
-        for answer in self.asked.take_list(&mut self.reply.remarks, &order) {
+        for mut answer in self.asked.take_list(&mut self.reply.remarks, &order) {
+            if self.request_depths.is_empty() {
+                answer.doubt.get_or_insert(AnswerDoubt::ByOrder);
+            }
             self.found.push(FoundAnswer { answer, depth: 0, fills_prompt: false });
         }
     }

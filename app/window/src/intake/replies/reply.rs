@@ -74,7 +74,7 @@ impl<'a> ShownReply<'a> {
                 ui.spacing_mut().item_spacing.y = 0.0;
                 let background = ui.painter().add(Shape::Noop);
                 self.draw_head(ui, draft, workspace, &mut edited);
-                self.draw_offer(ui, &mut edited);
+                layout::keyed(ui, "offer", |ui| self.draw_offer(ui, &mut edited));
                 self.draw_body(ui, draft, workspace, &mut edited);
                 let (left, _) = ui.min_rect().split_left_right_at_fraction(split_row::WORDS_SHARE);
                 let corners = CornerRadius { ne: 0, se: 0, ..theme::CORNER_CARD.into() };
@@ -139,7 +139,7 @@ impl<'a> ShownReply<'a> {
             }
         } else if previewed.rest > 0
             && !previewed.reports_changes()
-            && offer("", tr!("reply-keep-rest"))
+            && offer("", tr!("reply-keep-all"))
         {
             edited.keep_rest();
         }
