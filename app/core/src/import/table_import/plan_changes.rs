@@ -98,17 +98,8 @@ impl TargetPlan<'_> {
             };
             let title = row.entries.iter().find(|it| it.field() == ActionField::Title);
             let title = title.map(|it| self.describe(it)).unwrap_or_default();
-            let mut completed = with_unread_words(row, action);
-            if row.id.is_none()
-                && let Some((id, question)) = self.find_finding(row, action, findings.as_ref())
-            {
-                let link = AddressedFinding { id: id.clone(), aim: None };
-                completed.entries.retain(|it| it.field() != ActionField::Node);
-                completed.entries.extend([
-                    ActionEntry::Node(Some(question.clone())),
-                    ActionEntry::Finding(Some(link)),
-                ]);
-            }
+            let completed =
+                self.with_finding(with_unread_words(row, action), action, findings.as_ref());
             let mut entries = changed_entries(&completed, action);
             if let Some(action) = action {
                 entries.retain(|it| self.add_change(action, it, older, &mut changes));
@@ -204,6 +195,25 @@ impl TargetPlan<'_> {
         } else {
             Ok(Some(action))
         }
+    }
+
+    /// Ties a row of another tool to its finding, if there is one.
+    fn with_finding(
+        &self,
+        mut row: ActionRow,
+        action: Option<&Action>,
+        list: Option<&FindingList<'_>>,
+    ) -> ActionRow {
+        if row.id.is_none()
+            && let Some((id, question)) = self.find_finding(&row, action, list)
+        {
+            let link = AddressedFinding { id: id.clone(), aim: None };
+            let entries =
+                [ActionEntry::Node(Some(question.clone())), ActionEntry::Finding(Some(link))];
+            row.entries.retain(|it| it.field() != ActionField::Node);
+            row.entries.extend(entries);
+        }
+        row
     }
 
     /// Returns the id of the first open finding about a question that `row` names, and that question.
