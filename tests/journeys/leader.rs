@@ -207,7 +207,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 46);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 49);
     finish_with_fixes(&mut mara);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");

@@ -130,6 +130,7 @@ fn review_again(mut mara: User, file: &Path) {
     let mut expected = count_answers(&mara);
     expected.remove("Uma Roth");
     mara.click_each(&["Start the review: Next security review", "Start review", "Ask 25 people"]);
+    mara.save("Save the questions…");
     mara.type_into("Link to the form", LINK);
     send(&mut mara, 25);
 
@@ -146,7 +147,7 @@ fn review_again(mut mara: User, file: &Path) {
     mara.click_each(&["End collecting", "End now", "Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     assert_eq!(count_answers(&mara), expected);
-    assert_eq!(mara.take_clicks() + 1, 15);
+    assert_eq!(mara.take_clicks() + 1, 17);
 }
 
 #[test]
