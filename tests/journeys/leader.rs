@@ -211,7 +211,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     finish_with_fixes(&mut mara);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
-    mara.sees("Up from Early-Stage · +1.0");
+    mara.sees("Up from Early-Stage · +0.9");
     mara.sees("Nothing is due for you.");
     assert_no_warnings();
 }

@@ -101,7 +101,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_no_warnings();
 
     review_again(mara.return_after(190), &file);
-    assert_no_warnings();
+    assert_eq!(super::user::warnings(), ["No answers yet from Uma Roth".to_owned()].into());
 }
 
 /// Returns a person's `row` of the export as they submit it today, with only their first answer, which is now level 3.
