@@ -23,8 +23,8 @@ const LANGUAGES: [Locale; 2] = [Locale::English, Locale::German];
 
 /// Maximum length of the title in an answer line, in characters. Mail programs would wrap a longer line.
 const MAX_PROMPT_TITLE: usize = 48;
-/// The same for a title that is followed by last time's level.
-const MAX_TITLE_BEFORE_LEVEL: usize = 38;
+/// The same for name and title together, if last time's level follows them.
+const MAX_BEFORE_LEVEL: usize = 50;
 
 /// Returns the title of a question in its answer line. One without levels says what to write instead.
 /// The `last` level stands before the colon, so that a reply which only quotes the line doesn't answer it.
@@ -36,7 +36,10 @@ pub(crate) fn prompt_title(
     if let Some(AnswerValue::Option(level)) = last
         && let Some(number) = framework.scale_of(question).and_then(|it| it.level_number(level))
     {
-        let title = shortened_title(framework, question, MAX_TITLE_BEFORE_LEVEL);
+        let name =
+            if question.reference.is_empty() { question.id.as_str() } else { &question.reference };
+        let title =
+            shortened_title(framework, question, MAX_BEFORE_LEVEL.saturating_sub(name.len()));
         return format!("{title} ({})", tr!("ask-last-level", level = number));
     }
     let title = shortened_title(framework, question, MAX_PROMPT_TITLE);
