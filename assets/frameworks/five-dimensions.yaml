@@ -1,7 +1,7 @@
 # The default framework. All texts are our own wording.
 muster_pack: 1
 id: five-dimensions
-version: "1.1"
+version: "1.2"
 title: {en: "Five dimensions, three tiers", de: "Fünf Dimensionen, drei Stufen"}
 purpose:
   en: "Shows how ready the whole organisation is to protect its people, sites and operations under pressure, and what to do next. It covers physical security, cyber security, continuity and crisis response together, and is written for department heads as well as specialists. Each level describes an observable fact and builds on the level below; choose the highest one that fully applies. Five dimensions lead to one of three tiers: Early-Stage, Strategic or Optimized. Each question takes about a minute; the short form of 16 questions takes about a quarter of an hour."
@@ -314,7 +314,7 @@ benchmarks:
     unit: percent
     source: "Verizon, Data Breach Investigations Report"
     date: "2026-05"
-  - node: processes.caught-out
+  - node: processes.lessons
     text:
       en: "Organisations that suffered at least one direct consequence of gaps in security readiness"
       de: "Organisationen mit mindestens einer direkten Folge von Lücken in der Sicherheitsvorsorge"
@@ -1643,19 +1643,6 @@ nodes:
           level4:
             en: "Rehearse the complete loss of one main system or site with the departments affected, and use the results to plan investment."
             de: "Den vollständigen Ausfall eines wichtigen Systems oder Standorts mit den betroffenen Abteilungen üben und die Ergebnisse für die Investitionsplanung nutzen."
-      - id: processes.caught-out
-        kind: question
-        ref: P11
-        assessable: true
-        answer: text
-        tags: [open]
-        title: {en: "Last time caught unprepared", de: "Zuletzt unvorbereitet getroffen"}
-        text:
-          en: "What event last caught you unprepared, and what has changed since?"
-          de: "Auf welchen Sicherheitsvorfall oder Ausfall war zuletzt niemand vorbereitet, und was hat sich seither geändert?"
-        guidance:
-          en: "It may be a storm, a threat, a break-in, a cyber attack, a near miss, or the loss of a key person or supplier. Answer in a few sentences. It isn't scored."
-          de: "Gemeint ist etwa ein Unwetter, eine Drohung, ein Einbruch, ein Hackerangriff, ein Beinahe-Vorfall oder der Verlust einer Schlüsselperson oder eines Lieferanten. Wenige Sätze genügen. Die Antwort wird nicht bewertet."
   - id: technology
     kind: dimension
     text: {en: "Technology", de: "Technik"}
@@ -2080,19 +2067,6 @@ nodes:
           level4:
             en: "Run each sequence as a test every quarter and after changes. Record minutes saved and false triggers, and correct the worst rule first."
             de: "Jeden Ablauf vierteljährlich und nach Änderungen probeweise auslösen. Gewonnene Minuten und Fehlauslösungen erfassen und die schwächste Regel zuerst korrigieren."
-      - id: technology.one-wish
-        kind: question
-        ref: T11
-        assessable: true
-        answer: text
-        tags: [open]
-        title: {en: "First thing to replace", de: "Dringendster Ersatzbedarf"}
-        text:
-          en: "Which system, device or door would you replace or switch off first to improve security, and what prevents it?"
-          de: "Welches System, welches Gerät oder welche Tür sollte für mehr Sicherheit zuerst ersetzt oder abgeschaltet werden, und was steht dem im Weg?"
-        guidance:
-          en: "Think of what you use in your own work. One or two sentences are enough. It isn't scored."
-          de: "Gemeint ist etwas aus der eigenen Arbeit. Ein bis zwei Sätze genügen. Die Antwort wird nicht bewertet."
   - id: measurement
     kind: dimension
     text: {en: "Measurement", de: "Messung"}
@@ -2431,16 +2405,3 @@ nodes:
           level4:
             en: "Put the last four reviews side by side. Raise the goals you have met, and set new ones where the risks have grown."
             de: "Die letzten vier Überprüfungen nebeneinanderlegen. Erreichte Ziele anheben und neue dort setzen, wo die Risiken gewachsen sind."
-      - id: measurement.blind-spot
-        kind: question
-        ref: M9
-        assessable: true
-        answer: text
-        tags: [open]
-        title: {en: "Blind spots", de: "Blinde Flecken"}
-        text:
-          en: "What would you like to know about our security that no one can tell you today?"
-          de: "Welche Frage zur Sicherheit unserer Organisation kann heute niemand beantworten?"
-        guidance:
-          en: "One question is enough. It isn't scored, but the answers show what to measure next."
-          de: "Eine Frage genügt. Sie wird nicht bewertet; die Antworten zeigen, was als Nächstes gemessen werden sollte."

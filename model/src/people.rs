@@ -2,12 +2,12 @@
 
 mod add_guest;
 mod after_removal;
+pub mod area;
 mod change_device;
 mod change_member;
 mod erase;
 mod hand_over;
 mod invite;
-pub mod jobs;
 pub mod sharing;
 
 pub use self::{

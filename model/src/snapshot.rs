@@ -425,7 +425,22 @@ impl Review {
         member: MemberId,
     ) -> Vec<&'a muster_scoring::framework::Node> {
         let assigned = self.assignments.get(&member).map(|it| framework.assigned_questions(it));
-        self.settings.asked_among(framework, assigned.unwrap_or_default())
+        self.with_closing_question(framework, assigned.unwrap_or_default())
+    }
+
+    /// Returns the asked ones of a person's `assigned` questions, followed by the one that all people get.
+    fn with_closing_question<'a>(
+        &self,
+        framework: &'a Framework,
+        assigned: Vec<&'a muster_scoring::framework::Node>,
+    ) -> Vec<&'a muster_scoring::framework::Node> {
+        let mut asked = self.settings.asked_among(framework, assigned);
+        if !asked.is_empty() && !asked.iter().any(|it| framework.is_closing_question(&it.id)) {
+            asked.extend(
+                self.settings.asked_among(framework, Vec::from_iter(framework.closing_question())),
+            );
+        }
+        asked
     }
 
     /// Returns the questions that are asked, in the order of `framework`: those of the baselines that aren't left out.

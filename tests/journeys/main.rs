@@ -7,6 +7,7 @@
 //! People close the window when their part is done, shut down at night, and come back months later: see [`Team`].
 
 mod alone;
+mod areas;
 mod background;
 mod board;
 mod by_email;

@@ -10,9 +10,12 @@ const COLLEAGUES: [&str; 2] = ["Ben", "Cleo"];
 fn invite(team: &Team) -> [String; 2] {
     let mut mara = team.start("Mara");
     mara.click_each(&["Assess with others", "Start review", "Add people"]);
-    mara.type_into("Paste names and addresses", "Ben <ben@example.com>\nCleo <cleo@example.com>");
+    mara.type_into(
+        "Paste names and addresses",
+        "Ben, Head of IT, ben@example.com\nCleo, Head of HR, cleo@example.com",
+    );
     mara.give_names();
-    mara.sees("All questions assigned");
+    mara.sees("12 questions · 15 min");
     mara.click("Add 2 people");
     mara.print_code();
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy: {it}")));
@@ -29,13 +32,15 @@ fn answer(colleague: &mut User, level: usize) -> usize {
     answers
 }
 
-/// Mara answers and signs. A day later, all see `tier` while every other laptop is off. Returns the number of her answers.
-fn sign(team: &Team, level: usize, tier: &str) -> usize {
+/// Mara answers with `level`, or else as last time, and signs. A day later, all see `tier` while every other laptop is off.
+fn sign(team: &Team, level: Option<usize>, tier: &str) {
     assert_eq!(team.work_a_day(), 3);
     team.shut_down_for(1);
     let mut mara = team.start("Mara");
     mara.click("Start answering");
-    let answers = mara.answer_all(level);
+    if let Some(level) = level {
+        mara.answer_all(level);
+    }
     mara.click_each(&["Finish", "End collecting"]);
     mara.sees("Done: 3 of 3.");
     mara.click_each(&["End now", "Finish review", "Sign and finish"]);
@@ -55,13 +60,27 @@ fn sign(team: &Team, level: usize, tier: &str) -> usize {
         assert!(user.workspace().sign_offs[&signed.id].signatures[0].is_valid());
     }
     team.start("Mara").sees("Same result on 3 of 3 devices");
-    answers
+}
+
+/// Ben changes two answers, and Cleo none. Both close the window right after Send.
+fn report_changes(team: &Team) {
+    let mut ben = team.start("Ben");
+    for question in ["Security updates", "Network separation"] {
+        ben.click(question);
+        ben.choose_level(3);
+    }
+    ben.sees("2 changed, 10 as in");
+    ben.follow_blue(&["Send my answers"]);
+    // The two levels aren't counted.
+    assert_eq!(ben.take_clicks(), 3);
+    drop(ben);
+    team.start("Cleo").follow_blue(&["Send my answers"]);
 }
 
 #[test]
 fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
     let team = Team::online();
-    for ((name, invitation), share) in COLLEAGUES.into_iter().zip(invite(&team)).zip([18, 20]) {
+    for ((name, invitation), share) in COLLEAGUES.into_iter().zip(invite(&team)).zip([12, 9]) {
         team.shut_down_for(1);
         let mut colleague = team.start(name);
         colleague.click("I was invited");
@@ -72,7 +91,7 @@ fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
         assert_eq!(colleague.take_clicks(), 3);
     }
     team.shut_down_for(1);
-    assert_eq!(sign(&team, 2, "Early-Stage"), 8);
+    sign(&team, Some(2), "Early-Stage");
 
     team.shut_down_for(183);
     assert_eq!(team.work_a_day(), 0);
@@ -84,11 +103,17 @@ fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
     }
     mara.click("I have sent these 2 emails");
     drop(mara);
-    for name in COLLEAGUES {
-        answer(&mut team.start(name), 3);
-    }
+    report_changes(&team);
     team.shut_down_for(1);
-    sign(&team, 3, "Strategic");
+    sign(&team, None, "Early-Stage");
+    let mut mara = team.start("Mara");
+    mara.sees("Early-Stage");
+    let questions = &mara.workspace().current_review().unwrap().result.as_ref().unwrap().questions;
+    let risen = questions.iter().filter(|(_, it)| it.option == Some(2));
+    assert_eq!(
+        risen.map(|(id, _)| id.as_str()).collect::<Vec<_>>(),
+        ["technology.network", "technology.updates"]
+    );
     assert_no_warnings();
 }
 
@@ -117,16 +142,16 @@ fn a_dimension_that_is_left_without_people_is_marked_and_gets_another_person() {
     }
     team.work_a_day();
     let mut mara = team.start("Mara");
-    mara.click_each(&["People for Technology", "Cleo: Technology"]);
-    mara.sees("Technology · No one yet");
-    assert!(super::user::warnings().contains("Technology"));
-    mara.click("Mara Okonjo: Technology");
+    mara.click_each(&["People for Measurement", "Mara Okonjo: Measurement"]);
+    mara.sees("Measurement · No one yet");
+    assert!(super::user::warnings().contains("Measurement"));
+    mara.click("Cleo: Measurement");
     mara.window.key_press(egui::Key::Escape);
-    mara.sees("Technology · 1 person");
+    mara.sees("Measurement · 1 person");
     drop(mara);
     team.work_a_day();
-    assert_eq!(COLLEAGUES.map(|it| answer(&mut team.start(it), 3)), [18, 10]);
-    assert_eq!(sign(&team, 3, "Strategic"), 18);
+    assert_eq!(COLLEAGUES.map(|it| answer(&mut team.start(it), 3)), [12, 17]);
+    sign(&team, Some(3), "Strategic");
 }
 
 #[test]
@@ -147,7 +172,7 @@ fn someone_who_forgets_send_is_noticed_by_both_sides_and_can_still_change_his_mi
 
     let mut mara = team.start("Mara");
     mara.sees("Answered, not sent");
-    mara.sees("18 of 18");
+    mara.sees("12 of 12");
     assert!(super::invited_colleague::lane_of(&mara, "Ben").answers.is_empty());
     drop(mara);
 

@@ -324,7 +324,11 @@ impl User {
     /// Chooses `level` wherever there are levels, and presses Next up to the last question. Returns the number of
     /// answers.
     pub(super) fn answer_all(&mut self, level: usize) -> usize {
-        self.wait("a question", |it| find_control(it, "Next").is_some());
+        let is_later_review = |it: &Harness<'_, App>| shows_text(it, "What has changed since");
+        self.wait("a question", |it| find_control(it, "Next").is_some() || is_later_review(it));
+        if is_later_review(&self.window) {
+            return self.change_all(level);
+        }
         let mut answers = 0;
         loop {
             if let Some(level) = find_level(&self.window, level) {
@@ -335,6 +339,24 @@ impl User {
             self.window.run_ok();
             if next.is_none() {
                 return answers;
+            }
+        }
+    }
+
+    /// Goes down the rows of a later review with the arrow key, and chooses `level` in each. Returns the number of answers.
+    fn change_all(&mut self, level: usize) -> usize {
+        let mut answers = 0;
+        loop {
+            let before = self.window.state().state().question.clone();
+            self.window.key_press(Key::ArrowDown);
+            self.window.run_ok();
+            if self.window.state().state().question == before {
+                return answers;
+            }
+            if let Some(level) = find_level(&self.window, level) {
+                level.click_accesskit();
+                self.window.run_ok();
+                answers += 1;
             }
         }
     }

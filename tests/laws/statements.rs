@@ -169,18 +169,6 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         Statement::NarrowMargin { n, tier: lower } => {
             (1..=3).contains(n) && *lower != tier.unwrap().name
         }
-        Statement::DecisionsDecide { n, tier: other } => {
-            let mut without = ledger.clone();
-            without.decisions.retain(|id, decided| {
-                let chosen = ledger.chosen(id);
-                ledger.answers[id].is_empty()
-                    || (chosen.iter().any(|it| *it <= decided.value)
-                        && chosen.iter().any(|it| *it >= decided.value))
-            });
-            let without = Round::new(now.review, without, now.brief.clone());
-            *n == count(&|id| without.ratings.get(id) != now.ratings.get(id))
-                && without.outcome.tier.unwrap().name == *other
-        }
         Statement::OnePersonDecides => {
             let people: BTreeSet<&MemberId> =
                 ledger.answers.values().flatten().map(|it| it.0).collect();

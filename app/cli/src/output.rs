@@ -270,6 +270,25 @@ pub(crate) fn quote_for_shell(path: &Path) -> String {
     }
 }
 
+/// Width of a standard terminal.
+pub(crate) const COLUMNS: usize = 80;
+
+/// Breaks `text` into lines between its words.
+pub(crate) fn wrap(text: &str) -> String {
+    wrap_after("", text)
+}
+
+/// Like [`wrap`], with `label` before the first line. Later lines are indented as far.
+pub(crate) fn wrap_after(label: &str, text: &str) -> String {
+    let room = COLUMNS.saturating_sub(label.width());
+    match cut_to_width(text, room).rfind(' ').and_then(|it| text.split_at_checked(it)) {
+        Some((line, rest)) if text.width() > room => {
+            format!("{label}{line}\n{}", wrap_after(&" ".repeat(label.width()), rest.trim_start()))
+        }
+        Some(_) | None => format!("{label}{text}"),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -217,10 +217,6 @@ const MARA_ANSWERS: &[DemoAnswer] = &[
         "3",
         "In spring and autumn we check the programme against three goals.",
     ),
-    text(
-        "measurement.blind-spot",
-        "How long it would take to account for everybody after clearing a terminal.",
-    ),
 ];
 
 const JONAS_ANSWERS: &[DemoAnswer] = &[
@@ -273,7 +269,7 @@ const JONAS_ANSWERS: &[DemoAnswer] = &[
         "The fence alarm sends an e-mail. Everything after that is done by telephone.",
     ),
     text(
-        "technology.one-wish",
+        "leadership.night",
         "The gate at the old terminal, which still has a padlock. The lease runs for two more years.",
     ),
     level("processes.risks", "3", "A yearly round with all heads of departments."),
@@ -312,10 +308,6 @@ const JONAS_ANSWERS: &[DemoAnswer] = &[
         "processes.continuity",
         "2",
         "IT could move to the second site. I can't speak for the piers.",
-    ),
-    text(
-        "processes.caught-out",
-        "The booking outage in July: now every kiosk has a paper fallback.",
     ),
 ];
 
@@ -441,10 +433,6 @@ const TOMASZ_ANSWERS: &[DemoAnswer] = &[
         "We can load and sail by paper. It was needed in July and it worked.",
     )
     .tested(118, &["Log of the July outage"]),
-    text(
-        "processes.caught-out",
-        "A man got onto the car deck at night. The fence is mended, but nobody is on call yet.",
-    ),
     level("measurement.metrics", "3", "I get the figures every month, and two of them concern me."),
     level("measurement.reporting", "3", "The one page shows what each lost sailing cost us."),
     level("measurement.control-tests", "2", "Badge readers yes. The pier gate was never tried."),
@@ -460,5 +448,4 @@ const TOMASZ_ANSWERS: &[DemoAnswer] = &[
         "4",
         "All heads of departments take part, and we begin with last time's actions.",
     ),
-    text("measurement.blind-spot", "Whether the guards at night really walk their round."),
 ];

@@ -181,7 +181,10 @@ impl FormQuestion {
             }
             comment = Some(format!("[{reference}] {}", tr!("page-note")));
         }
-        let hint = question_text::expected_number(question).unwrap_or_default();
+        let hint = framework
+            .level_note(question)
+            .or(question_text::expected_number(question))
+            .unwrap_or_default();
         let title =
             one_line(&format!("[{reference}] {} {hint}", framework.localized(&question.text)));
         Self { reference: reference.to_owned(), title, choices, comment }

@@ -1,6 +1,7 @@
 //! Answer: the user answers their questions, by mouse or keyboard. A level is saved immediately, text after a pause.
 
 mod attached;
+mod changes;
 mod choose;
 pub mod data;
 mod draft;
@@ -91,7 +92,13 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
         cx.drafts.is_at_end = ending::comes_first(&context);
     }
     let is_at_end = cx.drafts.is_at_end && cx.state.question.is_none();
-    let current = current_question(&context, cx.state.question.as_ref(), cx.drafts);
+    let starts_folded =
+        cached_page(cx, &context, None).is_some_and(|it| changes::shown(cx.drafts, &it).is_some());
+    let current = if starts_folded && cx.state.question.is_none() {
+        None
+    } else {
+        current_question(&context, cx.state.question.as_ref(), cx.drafts)
+    };
     let current = current.filter(|_| !is_at_end);
     let Some(page) = cached_page(cx, &context, current.as_ref()) else { return };
     let page = page.as_ref();
@@ -274,6 +281,15 @@ fn draw_page(
     page: &AnswerPage,
     question: Option<&CurrentQuestion<'_>>,
 ) {
+    if let Some(changes) = changes::shown(cx.drafts, page)
+        && question
+            .map_or(!cx.drafts.is_at_end, |it| changes.rows.iter().any(|row| row.id == it.card.id))
+    {
+        if !cx.state.has_sidebar(cx.node_state) {
+            head::ui(ui, cx, None);
+        }
+        return changes::ui(ui, cx, changes, question);
+    }
     head::ui(ui, cx, Some(page));
     let Some(question) = question else {
         return ending::ui(ui, cx, page);

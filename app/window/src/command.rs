@@ -25,7 +25,7 @@ use crate::{
         WindowState,
         settings::{MAX_TEXT_PERCENT, MIN_TEXT_PERCENT, SettingChange},
         toasts::ToastKind,
-        undo::UndoDirection,
+        undo::{UndoDirection, UndoStep},
     },
     task::{Responder, Task},
     theme::{
@@ -73,6 +73,8 @@ pub enum Effect {
     ShowMessage(ToastKind, String, String),
     /// Shows a headline and a sentence about the change before it, with a button that undoes the change.
     ShowUndoable(String, String),
+    /// Lets Undo take back a change that was saved by a request of its own.
+    RecordUndo(UndoStep),
     /// Shows a message with a headline and a remedy about the file that was saved at this path, and offers to open it.
     ShowSavedFile(PathBuf, String, String),
     /// Opens a file in the program that the desktop uses for it.

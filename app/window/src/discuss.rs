@@ -161,7 +161,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let names = cx.drafts.grid.names();
     let compute = || DiscussPage::new(&synced.workspace, review, framework, names);
     let page = cx.drafts.page.page.get_or_compute(synced, (review.id, names), compute);
+    let is_opening = cx.drafts.page.order.is_none() && cx.drafts.page.tab == DiscussTab::ToDecide;
     let agenda = cached_agenda(cx, synced, review, framework);
+    if is_opening && agenda.rows.is_empty() && page.concerns > 0 {
+        cx.drafts.page.tab = DiscussTab::InWords;
+    }
     draw_head(ui, cx, &page);
     match cx.drafts.page.tab {
         DiscussTab::ToDecide => agenda::ui(ui, cx, synced, &agenda),
@@ -238,7 +242,10 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
     let mut in_menu = vec![(DiscussTab::Checks, tr!("agree-checks"))];
     let may_quote =
         !page.quotable.is_empty() && cx.review().is_some_and(|it| checks::may_judge(cx, it));
-    if !page.in_words.is_empty() || may_quote {
+    let concerns = tr!("agree-concerns", n = page.concerns);
+    if page.concerns > 0 {
+        tabs.push((DiscussTab::InWords, &concerns));
+    } else if !page.in_words.is_empty() || may_quote {
         in_menu.push((DiscussTab::InWords, tr!("agree-in-their-words")));
     }
     let current = &mut cx.drafts.page.tab;

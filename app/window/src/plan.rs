@@ -17,6 +17,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
+    navigation::screen::Screen,
     plan::{PlanView, action_title::suggest_title, add_action::AddAction},
     text::{day::format_near_day, i18n::tr, labels::join_filled},
 };
@@ -27,6 +28,7 @@ use muster_model::{
 use muster_system::local_time;
 
 use crate::{
+    command::Effect,
     page::{PageContext, ShownReview, keys, memo::PageMemo},
     route::Route,
     task::case_advice,
@@ -59,6 +61,8 @@ pub struct PlanDraft {
     /// Whether the page has yet to scroll to that row.
     scrolls_to_row: bool,
     shows_earlier: bool,
+    /// Whether another page has asked for a row for a new finding.
+    begins_finding: bool,
     dialog: Option<dialogs::StateDialog>,
     completion: Option<routines::CompletionForm>,
     export: export::PlanExportDraft,
@@ -145,6 +149,12 @@ pub fn add_action(cx: &mut PageContext<'_, Drafts>, origin: ActionOrigin) {
             Err(err) => rows.cx.show_failure(case_advice(err)),
         }
     });
+}
+
+/// Shows Plan with an empty row for a finding.
+pub fn add_finding(cx: &mut PageContext<'_, Drafts>) {
+    cx.drafts.page.begins_finding = true;
+    cx.push_effect(Effect::Go(Screen::Plan));
 }
 
 /// Saves the cells that were left open, because a page without the rows is shown.

@@ -19,6 +19,11 @@ pub enum Route {
     Checks,
     /// Opens the form for a check of this question above the page shown.
     RecordCheck(NodeId),
+    /// Opens a row on Plan in which a new finding is typed.
+    NewFinding,
+    AddPeople,
+    /// Writes the email that asks a member for their open questions, or begins their interview.
+    Ask(MemberId),
     /// Opens the form for a new action above the page shown.
     NewAction(ActionOrigin),
     /// Opens the form of an action on Plan.

@@ -73,10 +73,6 @@ brief-firm-missing = { $n ->
     [one] Eine fehlende Antwort könnte zur Stufe { $tier } führen.
    *[other] { $n } fehlende Antworten könnten zur Stufe { $tier } führen.
 }
-brief-firm-decided = Ohne { $n ->
-    [one] eine Entscheidung, die von den Antworten abweicht
-   *[other] { $n } Entscheidungen, die von den Antworten abweichen
-}, hieße das Ergebnis { $tier }.
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
 brief-way-higher = Höher
 brief-way-lower = Niedriger

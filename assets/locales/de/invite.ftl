@@ -25,7 +25,6 @@ invite-revoked = zurückgezogen
 invite-used = verwendet
 invite-expired = abgelaufen am { $day }
 invite-ticket-expired = Diese Einladung ist abgelaufen.
-invite-known-guest = { $name } nimmt bereits ohne Muster teil und behält mit dieser Einladung alle Antworten und Maßnahmen.
 invite-awaiting-admission = Beitritt angefragt, möglicherweise mit Antworten: { $names }
 invite-outstanding = Eingeladen, aber noch nicht beigetreten: { $names }
 invite-share-folder = Geben Sie ihnen auch den Ordner „{ $name }“ frei.

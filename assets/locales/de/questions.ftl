@@ -2,9 +2,6 @@
 
 questions-all = Alle Fragen
 questions-none = Keine Fragen
-questions-shared = Alle Fragen sind verteilt · je { $time }
-questions-shared-twice = Mindestens zwei Personen pro Frage · je { $time }
-questions-none-for-you = { $summary }. Für Sie bleiben keine Fragen übrig.
 questions-count = { $n ->
     [one] 1 Frage
    *[other] { $n } Fragen
@@ -28,3 +25,9 @@ questions-part-left-out = die Auswahl der Fragen
 questions-left-out-because = Ausgelassen: { $names } ({ $reason }).
 questions-left-out-reason = Ausgelassen: { $reason }
 questions-out-of-scope = laut importierter Datei außerhalb des Geltungsbereichs
+questions-area-management = Geschäftsleitung
+questions-area-finance = Finanzen
+questions-area-hr = Personalwesen
+questions-area-it = IT
+questions-area-facilities = Gebäude
+questions-area-security = Sicherheit

@@ -139,3 +139,4 @@ state-silent = { $n ->
 }
 state-copy-online = Gerätekopie ist online
 state-copy-online-means = Ein anderer Computer nutzt eine Kopie dieser Gerätedaten. Beenden Sie Muster dort. Ist es nicht Ihrer, lassen Sie dieses Gerät entfernen.
+state-undo-people = das Hinzufügen von Personen

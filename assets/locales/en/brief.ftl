@@ -73,10 +73,6 @@ brief-firm-missing = { $n ->
     [one] One missing answer could make it { $tier }.
    *[other] { $n } missing answers could make it { $tier }.
 }
-brief-firm-decided = Without { $n ->
-    [one] one decision that overrules
-   *[other] { $n } decisions that overrule
-} the answers, it would be { $tier }.
 brief-firm-claims = { $n } of { $of } ratings { $n ->
     [one] is
    *[other] are

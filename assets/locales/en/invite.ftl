@@ -25,7 +25,6 @@ invite-revoked = withdrawn
 invite-used = used
 invite-expired = expired on { $day }
 invite-ticket-expired = This invitation has expired.
-invite-known-guest = { $name } already takes part without Muster, and keeps their answers and actions with this invitation.
 invite-awaiting-admission = Waiting to be accepted, possibly with answers: { $names }
 invite-outstanding = Invited, but not joined yet: { $names }
 invite-share-folder = Share the folder “{ $name }” with them too.

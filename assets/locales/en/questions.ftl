@@ -2,9 +2,6 @@
 
 questions-all = All questions
 questions-none = No questions
-questions-shared = All questions assigned · { $time } each
-questions-shared-twice = At least two people per question · { $time } each
-questions-none-for-you = { $summary }. No questions are left for you.
 questions-count = { $n ->
     [one] 1 question
    *[other] { $n } questions
@@ -28,3 +25,9 @@ questions-part-left-out = the selection of questions
 questions-left-out-because = Left out: { $names } ({ $reason }).
 questions-left-out-reason = Left out: { $reason }
 questions-out-of-scope = out of scope in the imported file
+questions-area-management = Management
+questions-area-finance = Finance
+questions-area-hr = HR
+questions-area-it = IT
+questions-area-facilities = Facilities
+questions-area-security = Security

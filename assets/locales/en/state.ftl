@@ -139,3 +139,4 @@ state-silent = { $n ->
 }
 state-copy-online = A copy is online too
 state-copy-online-means = Another computer uses a copy of this device's data. Quit Muster there. If it isn't yours, ask an owner to remove this device.
+state-undo-people = adding people

@@ -6,6 +6,7 @@
 //!
 //! A *pack* is the content of a framework file ([`Pack`]). A [`Framework`] is a checked pack with its hash.
 
+mod asking;
 pub mod canonical;
 pub mod check;
 pub(crate) mod flat;

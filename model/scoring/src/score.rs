@@ -46,7 +46,7 @@ use crate::{
     framework::{Framework, Node, flat::FlatFramework},
 };
 use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
-pub use firmness::{DecisiveAgreements, Firmness, NarrowMargin};
+pub use firmness::{Firmness, NarrowMargin};
 pub use scored_review::ScoredReview;
 pub use stored::{NodeFigures, Rating, StoredResult};
 pub(crate) use what_if::with_changes;
@@ -127,24 +127,6 @@ impl ScoringInputs {
     /// Returns whether `node` is a question within the baselines that isn't left out.
     pub fn asks(&self, framework: &Framework, node: &Node) -> bool {
         framework.is_asked(node, &self.baselines) && !self.left_out.contains(&node.id)
-    }
-
-    /// Returns whether the agreed answer to `question` lies outside the range of people's answers. One within it is the
-    /// team's answer.
-    pub fn overrules_answers(&self, framework: &Framework, question: &NodeId) -> bool {
-        let Some(agreed) = self.agreed.get(question) else { return false };
-        let scale = framework.node(question).and_then(|it| framework.scale_of(it));
-        let level = |value: &AnswerValue| scale?.level_number(value.option()?);
-        let Some(answers) = self.answers_to(question).filter(|it| !it.is_empty()) else {
-            return false;
-        };
-        let mut values = answers.values().map(|it| &it.value);
-        let Some(number) = level(agreed) else {
-            return !values
-                .any(|it| it == agreed || matches!(it, AnswerValue::NotApplicable { .. }));
-        };
-        let chosen: Vec<usize> = values.filter_map(level).collect();
-        chosen.iter().all(|it| *it < number) || chosen.iter().all(|it| *it > number)
     }
 
     /// Returns inputs without answers.

@@ -363,6 +363,8 @@ pub enum GuestEdit {
         /// Dimensions assigned to the guest in every open review.
         dimensions: Vec<NodeId>,
     },
+    /// Undoes [`Self::Add`]: takes the dimensions away again, and removes the guest.
+    Remove { name: String, dimensions: Vec<NodeId> },
     /// Keeps the way in which guests answer a review, and their addresses. Only facilitators and owners can read both.
     SetRoute {
         /// The review concerned.

@@ -90,8 +90,11 @@ impl Intent for RecordCheck {
         if replaced.or(place.earlier.as_ref()).is_some_and(|it| it.date > date) {
             return Err(Refusal::CheckSuperseded);
         }
-        let kept =
-            if replaced.is_some() { place.take_proposal(context) } else { Changeset::default() };
+        let kept = if replaced.is_some() {
+            place.take_proposal(context).then(place.keep_replaced(context, replaced.cloned()))
+        } else {
+            Changeset::default()
+        };
         Ok(place.prepare(context, Some(check))?.then(kept))
     }
 }
@@ -115,7 +118,19 @@ impl Intent for WithdrawCheck {
         if place.own.is_none() && place.earlier.is_none() {
             return Ok(Changeset::default());
         }
-        place.prepare(context, None)
+        let stored = context
+            .workspace
+            .plans
+            .get(&place.assessment)
+            .and_then(|it| it.follow_ups.get(&place.replaced_key()));
+        let replaced = if let Some(FollowUpValue::Check(it)) = stored
+            && place.own.is_some()
+        {
+            it.clone()
+        } else {
+            None
+        };
+        Ok(place.prepare(context, replaced)?.then(place.keep_replaced(context, None)))
     }
 }
 
@@ -155,6 +170,23 @@ impl<'a> CheckPlace<'a> {
             }
         }
         Ok(place)
+    }
+
+    fn replaced_key(&self) -> FollowUpKey {
+        FollowUpKey::ReplacedCheck {
+            review: self.review.id,
+            question: self.question.clone(),
+            is_after_review: !self.review.can_be_amended(),
+        }
+    }
+
+    fn keep_replaced(&self, context: &IntentContext<'_>, check: Option<Check>) -> Changeset {
+        prepare_follow_up(
+            context,
+            self.assessment,
+            self.replaced_key(),
+            check.map(|it| FollowUpValue::Check(Some(it))),
+        )
     }
 
     /// Takes the finding that is proposed for the stored check, so that a retest doesn't make it vanish.

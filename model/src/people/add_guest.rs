@@ -10,10 +10,7 @@ use muster_scoring::{
     framework::Framework,
 };
 
-use super::{
-    RevokeInvitation,
-    sharing::{Answering, Newcomer, Shares},
-};
+use super::{RevokeInvitation, sharing::Shares};
 use crate::{
     content::edit::{Contact, Edit, GuestEdit},
     control::ReviewState,
@@ -65,20 +62,6 @@ pub struct AddGuests {
     pub route: Option<(ReviewId, AnswerRoute)>,
     /// An invitation that is revoked, because its recipient becomes a guest instead.
     pub replaces: Option<InviteId>,
-}
-
-impl AddGuests {
-    /// Adds `people`, and [shares out](super::sharing) the questions among them.
-    pub fn new(
-        workspace: &Workspace,
-        people: impl IntoIterator<Item = (Contact, Newcomer)>,
-        route: Option<(ReviewId, AnswerRoute)>,
-    ) -> Self {
-        let (people, newcomers): (Vec<_>, Vec<_>) = people.into_iter().unzip();
-        let is_interview = matches!(route, Some((_, AnswerRoute::Interview)));
-        let answering = if is_interview { Answering::Interviewed } else { Answering::InWriting };
-        Self { people, shares: workspace.share_out(&newcomers, answering), route, replaces: None }
-    }
 }
 
 impl Intent for AddGuests {

@@ -6,11 +6,11 @@ use muster_base::{
     time::Timestamp,
 };
 
-use super::sharing::{Answering, Newcomer};
 use crate::{
     content::edit::Edit,
     control::{Invite, ReviewState, op::Role},
     intent::{Changeset, Intent, IntentContext},
+    people::sharing::{OwnShare, Share},
     rights::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
@@ -107,7 +107,7 @@ impl CreateTicket {
 
     /// Creates a ticket that works once, for [a share](Workspace::share_out) of the questions.
     pub fn suggested(workspace: &Workspace, invitee: Invitee) -> Self {
-        let shares = workspace.share_out(&[Newcomer::default()], Answering::Invited);
+        let shares = workspace.share_out(&[Share::InTurn], OwnShare::Usual);
         Self { invitee, dimensions: shares.newcomers.concat(), name: String::new() }
     }
 

@@ -1,11 +1,7 @@
 //! Shares out the questions of a review among the people who are added to it.
 //!
-//! The unit is a *part*: a dimension, or a piece of a long one. Each new person takes the parts that the fewest people
-//! have. They take two fifths of all parts, and less in a group of more than five, down to about ten minutes. So three
-//! people cover every question and five cover it twice, whether they are added together or one at a time. A job only
-//! decides between parts that need a person equally.
-//!
-//! The user keeps the rest, and every part that they have begun. The questions of other people never change.
+//! A person is asked the list of their [`Area`]. Without one, they get one dimension in turn. The user has an area too,
+//! and the questions that no other person has. The questions of earlier people never change.
 
 #[cfg(test)]
 mod tests;
@@ -15,43 +11,35 @@ use std::collections::BTreeSet;
 use muster_base::ids::NodeId;
 use muster_scoring::framework::{Framework, Node};
 
-use super::jobs::Job;
+use super::area::Area;
 use crate::{
     control::ReviewState,
     review::Assign,
-    snapshot::{
-        Review, Workspace,
-        progress::{estimate_seconds, required_questions},
-    },
+    snapshot::{Review, Workspace},
 };
 
-/// Size of the smallest group in which every question gets two people.
-const FULL_GROUP: usize = 5;
-/// Time above which a dimension is split.
-const LONGEST_DIMENSION_SECONDS: usize = 15 * 60;
-/// Time of a piece of a dimension, at most.
-const PIECE_SECONDS: usize = 12 * 60;
-/// Time below which a person takes a further part.
-const SHORTEST_SHARE_SECONDS: usize = 7 * 60;
-
-/// A person who is being added.
+/// The source of a new person's questions.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Newcomer {
-    /// Their field of work, if it is known.
-    pub job: Option<Job>,
-    /// Dimensions or questions that the user chose for them, in place of a share.
-    pub chosen: Option<Vec<NodeId>>,
+pub enum Share {
+    /// The dimension that the fewest people have.
+    #[default]
+    InTurn,
+    /// The area's list. Where the review asks nothing from it, this is like [`Self::InTurn`].
+    Area(Area),
+    /// Dimensions or questions that the user chose.
+    Chosen(Vec<NodeId>),
 }
 
-/// The way in which new people answer, as far as it affects the user's own questions.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Answering {
-    /// In Muster. The user is one of this team, and keeps at least one part.
-    Invited,
-    /// By email, sheet or form.
-    InWriting,
-    /// In interviews. They cover all questions, because an interviewer isn't a respondent.
-    Interviewed,
+/// The source of the user's own questions. They always keep those that they have answered.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum OwnShare {
+    /// The questions that no other person has. They also keep those of security, and those that they share already.
+    #[default]
+    Usual,
+    /// This area's list, and the questions that no other person has.
+    Area(Area),
+    /// None. People without an area take further turns, until every question is asked.
+    OnlyInterviews,
 }
 
 /// The questions of new people, and the consequence for the user.
@@ -61,19 +49,16 @@ pub struct Shares {
     pub newcomers: Vec<Vec<NodeId>>,
     /// Changes of the user's own questions, to write together with the new people.
     pub own: Vec<Assign>,
-    /// Whether every question will have at least two people.
-    pub covers_twice: bool,
 }
 
 impl Workspace {
     /// Shares out the questions of the open reviews. A review without assignments is skipped: it asks all members
     /// everything.
-    pub fn share_out(&self, newcomers: &[Newcomer], answering: Answering) -> Shares {
-        let mut shares = Shares {
-            newcomers: newcomers.iter().map(|it| it.chosen.clone().unwrap_or_default()).collect(),
-            own: Vec::new(),
-            covers_twice: true,
-        };
+    pub fn share_out(&self, newcomers: &[Share], own_share: OwnShare) -> Shares {
+        let chosen =
+            |it: &Share| if let Share::Chosen(nodes) = it { nodes.clone() } else { Vec::new() };
+        let mut shares =
+            Shares { newcomers: newcomers.iter().map(chosen).collect(), own: Vec::new() };
         let mut reviews: Vec<_> = self.reviews.values().collect();
         reviews.retain(|it| it.state == ReviewState::Open && !it.assignments.is_empty());
         reviews.sort_by_key(|it| it.opened);
@@ -81,23 +66,37 @@ impl Workspace {
             let Some(framework) = self.framework_of(review) else { continue };
             let mut sharing = Sharing::new(self, review, framework);
             let mut waiting = Vec::new();
-            for (newcomer, nodes) in newcomers.iter().zip(&mut shares.newcomers) {
+            for (share, nodes) in newcomers.iter().zip(&mut shares.newcomers) {
                 // A person's nodes apply to all open reviews, so the latest one with a framework decides.
-                if newcomer.chosen.is_some() || nodes.iter().any(|it| framework.node(it).is_some())
+                if let Share::Area(area) = share
+                    && sharing.below(&*nodes).is_empty()
                 {
-                    sharing.add_person(nodes.iter());
+                    nodes.extend(sharing.to_nodes(&sharing.list_of(*area)));
+                }
+                let questions = sharing.below(&*nodes);
+                if questions.is_empty() && !matches!(share, Share::Chosen(_)) {
+                    waiting.push(nodes);
                 } else {
-                    waiting.push((newcomer.job, nodes));
+                    sharing.others.push(questions);
                 }
             }
-            sharing.deal(waiting, answering);
-            let own = sharing.rest(answering);
-            shares.covers_twice &= sharing.covers_twice(&own);
+            sharing.deal(waiting, own_share);
+            let own = sharing.own_questions(own_share);
             if shares.newcomers.iter().any(|it| !it.is_empty()) && own != sharing.own {
                 shares.own.extend(self.reassign_user(review, sharing.to_nodes(&own)));
             }
         }
         shares
+    }
+
+    /// Returns the user's share when they add people to interview. They go on answering only beside an existing team.
+    pub fn interviewers_share(&self, review: &Review) -> OwnShare {
+        let sharing = self.framework_of(review).map(|it| Sharing::new(self, review, it));
+        if sharing.is_some_and(|it| it.own.is_empty() || it.taken().is_empty()) {
+            OwnShare::OnlyInterviews
+        } else {
+            OwnShare::Usual
+        }
     }
 
     /// Returns the intent that replaces the user's questions, unless they have sent their answers.
@@ -110,175 +109,114 @@ impl Workspace {
 
 type Questions<'a> = BTreeSet<&'a NodeId>;
 
-/// A dimension, or a piece of a long one.
-struct Part<'a> {
-    questions: Questions<'a>,
-    seconds: usize,
-    jobs: Vec<Job>,
-    has_essential: bool,
-    /// Number of people who have all its questions, apart from the user.
-    people: usize,
-}
-
-impl<'a> Part<'a> {
-    /// Splits the asked questions of `dimension` into parts of similar length. Optional questions go with the last.
-    fn split(framework: &'a Framework, review: &Review, dimension: &Node) -> Vec<Self> {
-        let below = framework.assigned_questions(&[dimension.id.clone()].into());
-        let asked = review.settings.asked_among(framework, below);
-        let required = required_questions(framework, &asked);
-        let count = match estimate_seconds(framework, &required) {
-            1..=LONGEST_DIMENSION_SECONDS => 1,
-            seconds => seconds.div_ceil(PIECE_SECONDS),
-        };
-        let (mut parts, mut rest) = (Vec::new(), required.as_slice());
-        for left in (1..=count).rev() {
-            let (piece, after) = rest.split_at(rest.len().div_ceil(left));
-            rest = after;
-            let optional = asked.iter().filter(|it| left == 1 && !required.contains(it));
-            parts.push(Self {
-                questions: piece.iter().chain(optional).map(|it| &it.id).collect(),
-                seconds: estimate_seconds(framework, piece),
-                jobs: Job::suited_to(framework, &dimension.id),
-                has_essential: piece.iter().any(|it| it.essential),
-                people: 0,
-            });
-        }
-        parts
-    }
-
-    fn suits(&self, job: Option<Job>) -> bool {
-        job.is_some_and(|it| self.jobs.contains(&it))
-    }
-}
-
 /// The state of sharing out one review.
 struct Sharing<'a> {
     framework: &'a Framework,
-    parts: Vec<Part<'a>>,
+    /// The review's questions, without the one that all people get.
     asked: Questions<'a>,
-    /// Number of people with questions, apart from the user.
-    people: usize,
-    /// The questions that these people have.
-    taken: Questions<'a>,
+    /// The questions of each person but the user.
+    others: Vec<Questions<'a>>,
     /// The user's questions so far.
     own: Questions<'a>,
-    /// Those that the user keeps in any case: they have begun them, or answer them beside another person.
-    kept: Questions<'a>,
+    /// Those of `own` that the user has answered.
+    answered: Questions<'a>,
+    /// Those of `own` that an earlier person has too.
+    shared: Questions<'a>,
 }
 
 impl<'a> Sharing<'a> {
     fn new(workspace: &Workspace, review: &Review, framework: &'a Framework) -> Self {
-        let own = workspace.me.map(|me| review.questions_of(framework, me));
+        let asked = review.questions(framework).into_iter().map(|it| &it.id);
         let mut sharing = Self {
             framework,
-            parts: framework
-                .dimensions()
-                .iter()
-                .flat_map(|it| Part::split(framework, review, it))
-                .collect(),
-            asked: review.questions(framework).into_iter().map(|it| &it.id).collect(),
-            people: 0,
-            taken: Questions::new(),
-            own: own.into_iter().flatten().map(|it| &it.id).collect(),
-            kept: Questions::new(),
+            asked: asked.filter(|it| !framework.is_closing_question(it)).collect(),
+            others: Vec::new(),
+            own: Questions::new(),
+            answered: Questions::new(),
+            shared: Questions::new(),
         };
         for (member, nodes) in &review.assignments {
-            if Some(*member) != workspace.me && workspace.may_be_assigned(*member).is_ok() {
-                sharing.add_person(nodes.iter());
+            if Some(*member) == workspace.me {
+                sharing.own = sharing.below(nodes);
+                sharing.answered.extend(
+                    sharing.own.iter().filter(|it| review.answer_of(*member, it).is_some()),
+                );
+            } else if workspace.may_be_assigned(*member).is_ok() {
+                sharing.others.push(sharing.below(nodes));
             }
         }
         for invite in workspace.invites.values() {
             if workspace.awaits_newcomer(invite) && invite.expires > review.opened {
-                sharing.add_person(invite.dimensions.iter());
+                sharing.others.push(sharing.below(&invite.dimensions));
             }
         }
-        let is_answered =
-            |it: &&NodeId| workspace.me.is_some_and(|me| review.answer_of(me, it).is_some());
-        sharing.kept = &sharing.own & &sharing.taken;
-        for begun in sharing.parts.iter().filter(|it| it.questions.iter().any(is_answered)) {
-            sharing.kept.extend(&sharing.own & &begun.questions);
-        }
+        sharing.shared = &sharing.own & &sharing.taken();
         sharing
     }
 
-    /// Counts a person whose questions are settled.
-    fn add_person<'n>(&mut self, nodes: impl Iterator<Item = &'n NodeId>) {
-        let assigned = self.framework.assigned_questions(&nodes.cloned().collect());
-        let questions: Questions<'a> = assigned.into_iter().map(|it| &it.id).collect();
-        for part in &mut self.parts {
-            part.people += usize::from(part.questions.is_subset(&questions));
-        }
-        // A person who is asked everything gives a second view, and takes nothing over.
-        if self.asked.is_subset(&questions) {
-            self.kept.clone_from(&self.own);
-        }
-        self.people += usize::from(!questions.is_empty());
-        self.taken.extend(questions);
+    /// Returns the asked questions in and below `nodes`.
+    fn below<'n>(&self, nodes: impl IntoIterator<Item = &'n NodeId>) -> Questions<'a> {
+        let assigned = self.framework.assigned_questions(&nodes.into_iter().cloned().collect());
+        assigned.into_iter().map(|it| &it.id).filter(|it| self.asked.contains(it)).collect()
     }
 
-    /// Adds a share to the nodes of each waiting person.
-    fn deal(&mut self, mut waiting: Vec<(Option<Job>, &mut Vec<NodeId>)>, answering: Answering) {
-        let mut count =
-            (2 * self.parts.len()).div_ceil(FULL_GROUP.max(self.people + waiting.len()));
-        if answering == Answering::Interviewed {
-            let free = self.parts.iter().filter(|it| it.people == 0).count();
-            count = count.max(free.div_ceil(waiting.len().max(1)));
-        }
-        while !waiting.is_empty() {
-            let jobs: BTreeSet<Option<Job>> = waiting.iter().map(|(job, _)| *job).collect();
-            let fewest = self.parts.iter().map(|it| it.people).min();
-            let is_needed =
-                |job| self.parts.iter().any(|it| Some(it.people) == fewest && it.suits(job));
-            // People whose job isn't needed now come last, because it may be needed later.
-            let next = jobs.iter().copied().min_by_key(|job| !is_needed(*job)).flatten();
-            let (job, nodes) =
-                waiting.remove(waiting.iter().position(|(job, _)| *job == next).unwrap_or(0));
-            let questions = self.take_share(count, job, &jobs);
+    fn list_of(&self, area: Area) -> Questions<'a> {
+        self.below(&area.nodes(self.framework))
+    }
+
+    fn taken(&self) -> Questions<'a> {
+        self.others.iter().flatten().copied().collect()
+    }
+
+    /// Returns the asked questions of each dimension that has any.
+    fn dimensions(&self) -> Vec<Questions<'a>> {
+        let all = self.framework.dimensions().iter().map(|it| self.below([&it.id]));
+        all.filter(|it| !it.is_empty()).collect()
+    }
+
+    fn next_in_turn(&self, dimensions: &[Questions<'a>]) -> Questions<'a> {
+        let people = |dimension: &&Questions<'a>| {
+            self.others.iter().filter(|it| dimension.is_subset(it)).count()
+        };
+        dimensions.iter().min_by_key(people).cloned().unwrap_or_default()
+    }
+
+    /// Adds a dimension to the nodes of each waiting person.
+    fn deal(&mut self, mut waiting: Vec<&mut Vec<NodeId>>, own_share: OwnShare) {
+        let dimensions = self.dimensions();
+        for nodes in &mut waiting {
+            let questions = self.next_in_turn(&dimensions);
             nodes.extend(self.to_nodes(&questions));
+            self.others.push(questions);
         }
-    }
-
-    /// Takes at least `count` parts for a person with `job`. It avoids those that suit the `waiting` jobs.
-    fn take_share(
-        &mut self,
-        count: usize,
-        job: Option<Job>,
-        waiting: &BTreeSet<Option<Job>>,
-    ) -> Questions<'a> {
-        let mut parts: Vec<&mut Part<'a>> = self.parts.iter_mut().collect();
-        parts.sort_by_cached_key(|part| {
-            let is_kept = part.questions.is_subset(&self.kept);
-            let is_wanted = waiting.iter().any(|it| part.suits(*it));
-            let needs_second_view = part.people == 1 && part.has_essential;
-            (part.people, !part.suits(job), is_wanted, is_kept, !needs_second_view)
-        });
-        let (mut questions, mut seconds) = (Questions::new(), 0);
-        for (index, part) in parts.into_iter().enumerate() {
-            if index >= count && seconds >= SHORTEST_SHARE_SECONDS {
-                break;
+        if own_share != OwnShare::OnlyInterviews {
+            return;
+        }
+        let taken = self.taken();
+        let left = dimensions.iter().map(|it| it - &taken).filter(|it| !it.is_empty());
+        for (questions, turn) in left.zip((0..waiting.len()).cycle()) {
+            if let Some(nodes) = waiting.get_mut(turn) {
+                nodes.extend(self.to_nodes(&questions));
             }
-            part.people += 1;
-            seconds += part.seconds;
-            questions.extend(&part.questions);
         }
-        self.taken.extend(&questions);
-        questions
     }
 
     /// Returns the user's questions from now on.
-    fn rest(&self, answering: Answering) -> Questions<'a> {
-        let rest = &(&self.asked - &self.taken) | &self.kept;
-        if !rest.is_empty() || answering != Answering::Invited {
-            return rest;
+    fn own_questions(&self, own_share: OwnShare) -> Questions<'a> {
+        let mut own = match own_share {
+            OwnShare::OnlyInterviews => return self.answered.clone(),
+            OwnShare::Area(area) => self.list_of(area),
+            // A person who is asked everything gives a second view, and takes nothing over.
+            OwnShare::Usual if self.others.contains(&self.asked) => self.own.clone(),
+            OwnShare::Usual => &(&self.own & &self.list_of(Area::Security)) | &self.shared,
+        };
+        own.extend(&self.answered);
+        own.extend(&self.asked - &self.taken());
+        if own.is_empty() && !self.own.is_empty() {
+            // This also keeps the review from being without assignments until the first person joins.
+            return self.next_in_turn(&self.dimensions());
         }
-        // This also keeps the review from being without assignments until the first person joins.
-        let own = self.parts.iter().filter(|it| !it.questions.is_disjoint(&self.own));
-        own.min_by_key(|it| (it.people, !it.has_essential))
-            .map_or(rest, |it| &it.questions & &self.own)
-    }
-
-    fn covers_twice(&self, own: &Questions<'a>) -> bool {
-        self.parts.iter().all(|it| it.people + usize::from(it.questions.is_subset(own)) >= 2)
+        own
     }
 
     /// Returns the fewest nodes whose asked questions are exactly `questions`.

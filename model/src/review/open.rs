@@ -200,9 +200,10 @@ pub struct Assign {
 
 impl Assign {
     /// Gives `member` exactly `nodes`, in place of their present ones.
-    pub fn exactly(review: &Review, member: MemberId, nodes: Vec<NodeId>) -> Self {
+    pub fn exactly(review: &Review, member: MemberId, mut nodes: Vec<NodeId>) -> Self {
         let present = review.assignments.get(&member).into_iter().flatten();
-        let remove = present.filter(|it| !nodes.contains(it)).cloned().collect();
+        let remove = present.clone().filter(|it| !nodes.contains(it)).cloned().collect();
+        nodes.retain(|node| present.clone().all(|it| it != node));
         Self { review: review.id, member, add: nodes, remove }
     }
 }

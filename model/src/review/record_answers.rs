@@ -243,18 +243,25 @@ impl Workspace {
         let is_untouched = |it: &&Node| lane.is_none_or(|lane| !lane.answers.contains_key(&it.id));
         let mut sorted = AnswersToConfirm::default();
         for question in questions.iter().copied().filter(is_untouched) {
-            match self.previous_answer(review, member, &question.id) {
-                Some(PreviousAnswer { answer, change: QuestionChange::Same })
-                    if !lacks_free_text(&answer.value) =>
-                {
-                    let answer = Answer { recording: None, ..answer };
-                    sorted.answers.push((question.id.clone(), Some(answer)));
-                }
-                Some(_) => sorted.changed.push(question),
-                None => {}
+            if let Some(answer) = self.repeatable_answer(review, member, &question.id) {
+                sorted.answers.push((question.id.clone(), Some(answer)));
+            } else if self.previous_answer(review, member, &question.id).is_some() {
+                sorted.changed.push(question);
             }
         }
         sorted
+    }
+
+    /// Returns the previous answer of `member`, unless the question has changed or the answer's words are gone.
+    pub fn repeatable_answer(
+        &self,
+        review: &Review,
+        member: MemberId,
+        question: &NodeId,
+    ) -> Option<Answer> {
+        let PreviousAnswer { answer, change } = self.previous_answer(review, member, question)?;
+        (change == QuestionChange::Same && !lacks_free_text(&answer.value))
+            .then_some(Answer { recording: None, ..answer })
     }
 }
 

@@ -1,16 +1,31 @@
-//! The rule for Discuss: a group decides the disagreements that would change the headline, an essential or a finding.
+//! The rule for Discuss: a group decides the questions without a rating, and the disagreements that matter.
 //!
 //! **Invariant:** the rule reads the answers as they were given, so deciding one question never adds another.
 
-use muster_scoring::advice::disagreement::Disagreement;
+use muster_base::{exact::Exact, ids::NodeId};
+use muster_scoring::{
+    advice::disagreement::Disagreement,
+    answer::AnswerValue,
+    score::{QuestionOutcome, QuestionValue},
+};
 use serde::Serialize;
 
-use crate::snapshot::{Review, findings::FIRST_LIST};
+use crate::{
+    control::ReviewState,
+    snapshot::{Review, findings::FIRST_LIST},
+};
 
-/// The part of the result that depends on a disagreement, the weightiest first.
+/// Number of levels between two answers from which they are always worth a talk.
+const WIDE_GAP: i64 = 3;
+
+/// The reason to decide a question, the weightiest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Stake {
+    /// All who answered said “don't know”.
+    Unknown,
+    /// Collecting has ended without an answer.
+    Unanswered,
     Tier,
     Essential,
     Finding,
@@ -18,11 +33,71 @@ pub enum Stake {
     Score,
     /// The justification of an exclusion. Reports print only an agreed one.
     Exclusion,
+    /// Changed answers contradict a check from before this review.
+    EarlierCheck,
+    /// Changed answers contradict the agreement of an earlier review.
+    EarlierAgreement,
+    WideGap,
+}
+
+impl Stake {
+    /// Returns whether no answer gives the question a rating.
+    pub fn is_unrated(self) -> bool {
+        matches!(self, Self::Unknown | Self::Unanswered)
+    }
 }
 
 impl Review {
-    /// Returns the reason to decide a question; `None` if its `answers` can count as they are.
-    pub fn stake_of(&self, answers: &Disagreement) -> Option<Stake> {
+    /// Returns the questions for the group to decide, the weightiest first. Those that it has decided stay listed.
+    pub fn stakes(&self) -> Vec<(&NodeId, Stake)> {
+        let questions = self.result.iter().flat_map(|it| &it.questions);
+        let mut all: Vec<_> = questions
+            .filter_map(|(id, outcome)| Some((id, self.missing_rating(id, outcome)?)))
+            .collect();
+        for answers in self.disagreements.iter() {
+            let stake = self.stake_of(answers).or_else(|| self.further_stake(answers));
+            all.extend(stake.map(|it| (&answers.question, it)));
+        }
+        all.sort_by_key(|(_, stake)| *stake);
+        all
+    }
+
+    fn missing_rating(&self, question: &NodeId, outcome: &QuestionOutcome) -> Option<Stake> {
+        if self.state == ReviewState::Open || self.is_imported() || self.sealed {
+            return None;
+        }
+        let answers: Vec<_> = self
+            .inputs
+            .as_ref()?
+            .answers_to(question)
+            .into_iter()
+            .flat_map(|it| it.values())
+            .collect();
+        let is_unrated =
+            outcome.value == QuestionValue::Blank || self.dossier.decided.contains(question);
+        if !is_unrated || answers.iter().any(|it| it.value != AnswerValue::DontKnow) {
+            return None;
+        }
+        Some(if answers.is_empty() { Stake::Unanswered } else { Stake::Unknown })
+    }
+
+    /// Returns a reason to talk about `answers` that doesn't depend on their effect on the result.
+    fn further_stake(&self, answers: &Disagreement) -> Option<Stake> {
+        let is_wide =
+            answers.range.as_ref().is_some_and(|(low, high)| high - low >= Exact::whole(WIDE_GAP));
+        if self.contradicts_earlier_check(&answers.question) {
+            Some(Stake::EarlierCheck)
+        } else if self.contradicts_earlier_agreement(&answers.question) {
+            Some(Stake::EarlierAgreement)
+        } else if is_wide && !answers.has_consensus() {
+            Some(Stake::WideGap)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the part of the result that depends on the differences in `answers`, if any does.
+    pub(super) fn stake_of(&self, answers: &Disagreement) -> Option<Stake> {
         if answers.is_exclusion && !self.is_imported() {
             return Some(Stake::Exclusion);
         }
@@ -50,10 +125,9 @@ impl Review {
 mod tests {
     use std::{collections::BTreeMap, sync::Arc};
 
-    use muster_base::ids::NodeId;
     use muster_scoring::{
         advice::disagreement::find_disagreements,
-        answer::{Answer, AnswerValue},
+        answer::Answer,
         framework::{Framework, Node, shipped_framework},
         score::{ScoringInputs, score_review},
     };
@@ -61,10 +135,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        control::{
-            ReviewState,
-            op::{Role, Secrecy},
-        },
+        control::op::{Role, Secrecy},
         intent::tests::{REVIEW, TODAY, TestWorkspace, member},
     };
 

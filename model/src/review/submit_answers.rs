@@ -46,11 +46,20 @@ impl Intent for SubmitAnswers {
             questions,
             guest: guest.and_then(|it| workspace.members.get(&it)).map(|it| it.name.clone()),
         });
+        Ok(self.prepare_after_answers(context)?.with_cautions(conflicts))
+    }
+}
+
+impl SubmitAnswers {
+    /// Prepares the submission of answers that are still being saved, and so are missing from the snapshot.
+    pub fn prepare_after_answers(self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let Self { review, guest } = self;
+        context.workspace.may(Permission::Submit(review, guest))?;
         let edit = match guest {
-            Some(guest) => Edit::Guest(GuestEdit::Submit { guest, review: id }),
-            None => Edit::Submit(id),
+            Some(guest) => Edit::Guest(GuestEdit::Submit { guest, review }),
+            None => Edit::Submit(review),
         };
-        Ok(Changeset::new(context, vec![edit]).with_cautions(conflicts))
+        Ok(Changeset::new(context, vec![edit]))
     }
 }
 

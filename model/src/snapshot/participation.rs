@@ -28,13 +28,11 @@ impl Review {
         framework: &'a Framework,
         invite: &Invite,
     ) -> Vec<&'a Node> {
-        let mut questions = self.questions(framework);
-        if !self.assignments.is_empty() || !invite.dimensions.is_empty() {
-            let assigned =
-                framework.assigned_questions(&invite.dimensions.iter().cloned().collect());
-            questions.retain(|question| assigned.iter().any(|it| it.id == question.id));
+        if self.assignments.is_empty() && invite.dimensions.is_empty() {
+            return self.questions(framework);
         }
-        questions
+        let assigned = framework.assigned_questions(&invite.dimensions.iter().cloned().collect());
+        self.with_closing_question(framework, assigned)
     }
 
     /// Returns the members who answered anything, and those whose answers this device can't decrypt.

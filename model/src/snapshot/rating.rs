@@ -196,6 +196,19 @@ impl Review {
             && given_answers(inputs, question).any(|(_, it)| it.option() != Some(&check.level))
     }
 
+    /// Returns whether a changed answer has ended the earlier agreement on `question`, and not all answers confirm its level.
+    pub(crate) fn contradicts_earlier_agreement(&self, question: &NodeId) -> bool {
+        let agreed = self
+            .earlier
+            .ratings
+            .get(question)
+            .and_then(|it| it.agreed.as_ref()?.agreement.value.as_ref());
+        agreed.zip(self.inputs.as_ref()).is_some_and(|(agreed, inputs)| {
+            self.has_changed_answers(inputs, question)
+                && given_answers(inputs, question).any(|(_, it)| it.option() != agreed.option())
+        })
+    }
+
     /// Returns the levels of the answers to `question` that count.
     pub fn chosen_levels(&self, question: &NodeId) -> ChosenLevels {
         let answers = self.inputs.iter().filter_map(|it| it.answers_to(question)).flatten();

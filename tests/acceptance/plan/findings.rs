@@ -93,6 +93,34 @@ fn fixing_a_finding_takes_a_retest_and_brings_no_refuted_claim_back() {
 }
 
 #[test]
+fn withdrawing_a_retest_brings_back_the_failed_check_and_proposes_reopening() {
+    for is_finished in [false, true] {
+        let (_folder, ana) = review_answered(&[]);
+        if is_finished {
+            ana.ok(&["review", "finish", "--yes"]);
+        }
+        ana.ok(&["check", "T5", "1", "--tested", "The tapes were blank.", "--date", "2026-03-02"]);
+        let failed = ana.json(&["check"])["checks"].take();
+        ana.ok(&[
+            "finding",
+            "edit",
+            "T5",
+            "--state",
+            "fixed",
+            "--retest",
+            "3",
+            "--seen",
+            "It took a day.",
+        ]);
+        ana.ok(&["check", "T5", "--clear"]);
+        assert_eq!(ana.json(&["check"])["checks"], failed);
+        assert_eq!(ana.finding_states(), "1 proposed");
+        ana.ok(&["check", "T5", "--clear"]);
+        assert_eq!(ana.json(&["check"])["checks"], json!([]));
+    }
+}
+
+#[test]
 fn the_retest_of_one_finding_leaves_another_about_the_same_question_open() {
     let (_folder, ana) = review_answered(&[]);
     ana.ok(&[

@@ -274,7 +274,7 @@ fn a_tier_that_rests_on_one_person_says_so_in_the_reasons() {
 }
 
 #[test]
-fn a_decision_of_the_facilitator_that_changes_the_tier_is_named() {
+fn an_agreed_level_that_changes_the_tier_needs_no_apology() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     for question in ["L1", "L2", "L3", "L4", "S1", "S2", "S3", "S4"] {
         ana.ok(&["answer", question, "2", "--for", "Ben"]);
@@ -283,10 +283,7 @@ fn a_decision_of_the_facilitator_that_changes_the_tier_is_named() {
     ana.ok(&["agree", "L1", "3", "--kind", "facilitator", "--reason", "Seen on site"]);
     let brief = brief(&ana);
     assert!(ana.page().contains("One rating, one level lower, would make it Early-Stage."));
-    assert_eq!(
-        brief["firmness"][1],
-        "Without one decision that overrules the answers, it would be Early-Stage."
-    );
+    assert!(!brief["firmness"].to_string().contains("decision"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use muster_core::{
     collect::promise,
     discuss::{
-        discussion::{describe_stake, describe_unlisted},
+        discussion::{self, describe_stake, describe_unlisted},
         disputed::DisputedQuestion,
     },
     text::labels,
@@ -19,8 +19,8 @@ use crate::{
 
 /// List the questions that the group should decide, or all answers to one
 ///
-/// These are disagreements that would change the headline, an essential or a finding, excluded controls, and decisions
-/// whose answers have changed. `muster agree` records what the group decides.
+/// These are questions that nobody knew or answered, disagreements that matter, excluded controls, and checks or
+/// agreements that the answers contradict. `muster agree` records what the group decides.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Show everyone's answer to this question, and the agreed ones
@@ -55,17 +55,24 @@ pub(super) async fn run(
     if !args.all && !unlisted.is_empty() {
         out.line(format!("{unlisted} See `muster discuss --all`."))?;
     }
+    let concerns = discussion::concerns(workspace, review);
+    if !concerns.is_empty() {
+        out.line("What keeps people up at night (`muster finding add` starts a finding)")?;
+        out.lines(concerns.iter().map(|it| format!("    {}", it.replace(['\r', '\n'], " "))))?;
+    }
     out.lines(promise::describe_unread_notes(workspace, review))?;
     if review.sealed {
         out.line("Hidden answers are not included.")?;
     }
-    out.json(json!({ "disagreements": questions, "sealed": review.sealed }))
+    out.json(json!({ "disagreements": questions, "concerns": concerns, "sealed": review.sealed }))
 }
 
 fn print_question(question: &DisputedQuestion<'_>, out: &mut CliOutput) -> Result<(), Failure> {
     let stake = question.stake.map(|it| labels::capitalize(describe_stake(it)));
     let mut lines = Vec::from_iter(question.outcome.clone().or(stake));
-    lines.push(question.spread.join(". "));
+    if !question.spread.is_empty() {
+        lines.push(question.spread.join(". "));
+    }
     lines.extend(question.choices.iter().map(|it| format!("{}  {}", it.author, it.text)));
     if !question.without_answer.is_empty() {
         lines.push(format!("no answer: {}", question.without_answer.join(", ")));

@@ -5,13 +5,21 @@ use std::path::{Path, PathBuf};
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
     people::{
+        add_people::ListedPerson,
         invitation,
         invite::{InvitePerson, open_invitation, switch_before_inviting},
     },
     setup::folder::shared_folder,
     text::i18n::tr,
 };
-use muster_model::{intent::IntentContext, people::RevokeInvitation, snapshot::Workspace};
+use muster_intake::ask::people_list;
+use muster_model::{
+    content::edit::Contact,
+    control::op::Role,
+    intent::IntentContext,
+    people::{Invitee, RevokeInvitation, sharing::Share},
+    snapshot::Workspace,
+};
 use muster_report::profile::ProfileText;
 use muster_sync::{
     format::{direct_sync::Consent, ticket::Ticket},
@@ -37,14 +45,14 @@ use crate::{
 ///
 /// A member, guest or former member of that name gets a new device and keeps their answers. You compare six words before you accept it.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  muster invite Ben --dimensions staffing\n  muster invite me")]
+#[command(after_help = "Examples:\n  muster invite \"Ben, Head of IT\"\n  muster invite me")]
 pub(crate) struct Args {
-    /// Name of the person, or `me` for another device of yours
+    /// Name of the person, optionally with a job title; or `me` for another device of yours
     name: String,
     /// Role of a new person [default: respondent]
     #[arg(long, value_enum)]
     role: Option<RoleArgument>,
-    /// Dimensions that a new person answers; or `all` or `none` [default: their share]
+    /// Dimensions that a new person answers; or `all` or `none` [default: by their job title]
     #[arg(long, value_name = "DIM,…", value_delimiter = ',')]
     dimensions: Vec<String>,
     /// File to write, or - for standard output [default: NAME.muster-ticket]
@@ -78,10 +86,20 @@ pub(super) async fn run(
     if args.withdraw {
         return withdraw(session, workspace, &name, out).await;
     }
+    let mut listed = people_list::parse_person(&name);
+    if Invitee::named(workspace, &name, Role::Respondent) != Invitee::DEFAULT
+        || open_invitation(workspace, &name).is_some()
+    {
+        // A known name stays whole, even if a part of it looks like a job title.
+        listed = ListedPerson {
+            contact: Contact { name, address: String::new() },
+            share: Share::InTurn,
+        };
+    }
     let person = InvitePerson {
-        name,
+        name: listed.contact.name,
         role: args.role.map(Into::into),
-        dimensions: find_dimensions(workspace, &args.dimensions)?,
+        share: find_dimensions(workspace, &args.dimensions)?.map_or(listed.share, Share::Chosen),
     };
     let (terms, edits) = person.prepare(&IntentContext {
         workspace,
@@ -89,7 +107,7 @@ pub(super) async fn run(
         today: local_time::today(),
     })?;
     if terms.member.is_some()
-        && (person.role.is_some_and(|it| it != terms.role) || person.dimensions.is_some())
+        && (person.role.is_some_and(|it| it != terms.role) || person.share != Share::InTurn)
     {
         out.note(format!(
             "{} keeps their role and dimensions. `muster member edit` changes them.",

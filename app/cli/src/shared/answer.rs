@@ -77,6 +77,8 @@ pub(crate) fn own_questions(context: &ReviewContext) -> Vec<&Node> {
         own_answers(context).and_then(|it| it.get(id)).is_some_and(|it| it.now.answer.is_some())
     };
     questions.retain(|it| is_answered(&it.id) || asked.iter().any(|other| other.id == it.id));
+    let closing = asked.last().filter(|it| context.framework.is_closing_question(&it.id));
+    questions.sort_by_key(|it| closing.is_some_and(|last| last.id == it.id));
     questions
 }
 

@@ -147,7 +147,11 @@ impl<'a> RespondentStatus<'a> {
             name: labels::lane_name(workspace, review, member),
             removed: workspace.members.get(&member).is_some_and(|it| it.removed.is_some()),
             access: lane.access,
-            part: assignment::describe(framework, &assignment::nodes_of(framework, review, member)),
+            part: assignment::describe_share(
+                framework,
+                review,
+                &assignment::nodes_of(framework, review, member),
+            ),
             assigned: total,
             answered: workspace.shows_progress(review, lane).then_some(answered),
             submitted: lane.submitted.as_ref().map(|(at, _)| *at),

@@ -1,17 +1,22 @@
 //! Questions that the group should discuss, and the state of their agreed answers.
 
-use muster_base::ids::NodeId;
+use std::collections::BTreeMap;
+
+use muster_base::ids::{MemberId, NodeId};
 use muster_model::{
-    review::stake::Stake,
-    snapshot::{LaneAccess, Review},
+    review::{Assign, stake::Stake},
+    snapshot::{LaneAccess, Review, Workspace},
 };
 use muster_scoring::{
     advice::disagreement::Disagreement,
-    answer::{AnswerRoute, judgement::Decision},
+    answer::{AnswerRoute, AnswerValue, judgement::Decision},
     framework::{Framework, Node},
 };
 
-use crate::text::{i18n::tr, labels};
+use crate::{
+    people::assignment,
+    text::{i18n::tr, labels},
+};
 
 /// State of the agreed answer to a question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -60,6 +65,7 @@ pub fn agreement_state(review: &Review, question: &Node) -> AgreementState {
 fn state_of(review: &Review, question: &NodeId) -> AgreementState {
     let agreements = review.dossier.agreed.get(question).map_or(&[][..], Vec::as_slice);
     match agreements {
+        [] if review.contradicts_earlier_check(question) => AgreementState::Open,
         _ if review.check_of(question).is_some() => AgreementState::Checked,
         [] => AgreementState::Open,
         [(agreed, _, _)] => match review.changed_since_agreement(question, agreed).len() {
@@ -74,11 +80,8 @@ fn state_of(review: &Review, question: &NodeId) -> AgreementState {
 /// Returns the questions for the group to decide, the most important first: those with a [`Stake`], then others whose
 /// agreed answer is outdated or conflicting.
 pub fn agenda(review: &Review) -> Vec<(&NodeId, AgreementState)> {
-    let with_stake =
-        review.disagreements.iter().filter_map(|it| Some((review.stake_of(it)?, &it.question)));
-    let mut ranked: Vec<_> = with_stake.collect();
-    ranked.sort_by_key(|it| it.0);
-    let mut all: Vec<_> = ranked.into_iter().map(|(_, id)| (id, state_of(review, id))).collect();
+    let mut all: Vec<_> =
+        review.stakes().into_iter().map(|(id, _)| (id, state_of(review, id))).collect();
     for question in review.dossier.agreed.keys() {
         let state = state_of(review, question);
         if state.is_pending() && all.iter().all(|it| it.0 != question) {
@@ -111,6 +114,11 @@ fn is_from_interviews(review: &Review, question: &NodeId) -> bool {
 /// Says why a question is on the agenda.
 pub fn describe_stake(stake: Stake) -> &'static str {
     match stake {
+        Stake::Unknown => tr!("agree-stake-unknown"),
+        Stake::Unanswered => tr!("agree-stake-unanswered"),
+        Stake::EarlierCheck => tr!("agree-stake-check"),
+        Stake::EarlierAgreement => tr!("agree-stake-agreement"),
+        Stake::WideGap => tr!("agree-stake-gap"),
         Stake::Tier => tr!("compare-splits"),
         Stake::Essential => tr!("agree-stake-essential"),
         Stake::Finding => tr!("agree-stake-finding"),
@@ -119,10 +127,63 @@ pub fn describe_stake(stake: Stake) -> &'static str {
     }
 }
 
+/// Returns the answers to the closing question, sorted and without their authors. Only facilitators get them.
+pub fn concerns<'a>(workspace: &Workspace, review: &'a Review) -> Vec<&'a str> {
+    let question = workspace.framework_of(review).and_then(|it| it.closing_question());
+    let Some(question) = question.filter(|_| workspace.is_facilitating()) else {
+        return Vec::new();
+    };
+    let mut texts = Vec::new();
+    for lane in review.scored_lanes() {
+        let answer = lane.counted.get(&question.id).and_then(|it| it.now.answer.as_ref());
+        if let Some(AnswerValue::Text(text)) = answer.map(|it| &it.value)
+            && !text.is_empty()
+        {
+            texts.push(text.as_str());
+        }
+    }
+    texts.sort_unstable();
+    texts
+}
+
+/// Returns an intent for each person who could be asked the unrated `question`. It includes the other unrated questions of
+/// its dimension, so that one email asks them all.
+pub fn others_to_ask(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+    question: &NodeId,
+) -> Vec<Assign> {
+    let dimension = |id: &NodeId| labels::dimension_of(framework, id).map(|(position, _)| position);
+    let mut unrated = review.stakes();
+    unrated.retain(|(id, stake)| {
+        stake.is_unrated()
+            && state_of(review, id).is_pending()
+            && dimension(id) == dimension(question)
+    });
+    let mut members: Vec<_> = workspace.members.values().collect();
+    members.retain(|it| {
+        workspace.me != Some(it.id)
+            && workspace.may_be_assigned(it.id).is_ok()
+            && review.answer_of(it.id, question).is_none()
+    });
+    members.sort_by_key(|it| &it.name);
+    let assign = |member: MemberId| {
+        let has = framework.assigned_questions(&assignment::nodes_of(framework, review, member));
+        let add = unrated
+            .iter()
+            .map(|(id, _)| (*id).clone())
+            .filter(|id| has.iter().all(|it| it.id != *id));
+        Assign { review: review.id, member, add: add.collect(), remove: Vec::new() }
+    };
+    members.into_iter().map(|it| assign(it.id)).collect()
+}
+
 /// Counts the disagreements that need no decision, in a sentence; empty if there are none.
 pub fn describe_unlisted(review: &Review) -> String {
+    let stakes = BTreeMap::from_iter(review.stakes());
     let minor =
-        review.disagreements.iter().filter(|it| it.is_any() && review.stake_of(it).is_none());
+        review.disagreements.iter().filter(|it| it.is_any() && !stakes.contains_key(&it.question));
     match minor.filter(|it| state_of(review, &it.question) == AgreementState::Open).count() {
         0 => String::new(),
         n => tr!("agree-unlisted", n = n),

@@ -1,12 +1,13 @@
 //! The questions that people answer differently, with each person's answer.
 
+use std::collections::BTreeMap;
+
 use muster_base::ids::{NodeId, OptionId};
 use muster_model::{
     review::stake::Stake,
     snapshot::{LaneView, Review, Workspace},
 };
 use muster_scoring::{
-    advice::disagreement::Disagreement,
     answer::{AnswerValue, Recording},
     framework::{Framework, Node},
 };
@@ -47,20 +48,22 @@ pub struct Choice<'a> {
 }
 
 impl<'a> DisputedQuestion<'a> {
-    /// Lists the questions with several answers. Pending ones come first, each part
+    /// Lists the agenda and the questions with several answers. Pending ones come first, each part
     /// with the most important on top.
     pub fn list(workspace: &Workspace, framework: &Framework, review: &'a Review) -> Vec<Self> {
         let agenda = discussion::agenda(review);
         let place = |id: &NodeId| agenda.iter().position(|it| it.0 == id);
         let mut all = Vec::new();
-        for row in review.disagreements.iter() {
-            let is_on_agenda = place(&row.question).is_some();
-            if is_on_agenda || row.choices.len() + row.without_level() > 1 {
-                all.extend(
-                    Self::new(workspace, framework, review, row)
-                        .map(|it| Self { is_on_agenda, ..it }),
-                );
-            }
+        let stakes = BTreeMap::from_iter(review.stakes());
+        let several =
+            review.disagreements.iter().filter(|it| it.choices.len() + it.without_level() > 1);
+        let others = several.map(|it| &it.question).filter(|it| place(it).is_none());
+        for id in agenda.iter().map(|(id, _)| *id).chain(others) {
+            all.extend(Self::new(workspace, framework, review, id).map(|it| Self {
+                is_on_agenda: place(id).is_some(),
+                stake: stakes.get(id).copied(),
+                ..it
+            }));
         }
         all.sort_by_cached_key(|it| (!it.is_pending, !it.is_on_agenda, place(it.question)));
         all
@@ -70,11 +73,11 @@ impl<'a> DisputedQuestion<'a> {
         workspace: &Workspace,
         framework: &Framework,
         review: &'a Review,
-        row: &'a Disagreement,
+        id: &'a NodeId,
     ) -> Option<Self> {
-        let question = framework.node(&row.question)?;
+        let question = framework.node(id)?;
         let state = discussion::agreement_state(review, question);
-        let agreed = review.dossier.agreed.get(&row.question).and_then(|it| it.first());
+        let agreed = review.dossier.agreed.get(id).and_then(|it| it.first());
         let outcome = match (state, agreed) {
             (AgreementState::Open, _) => None,
             (AgreementState::Settled(_) | AgreementState::Carried, Some((agreed, ..))) => {
@@ -82,16 +85,19 @@ impl<'a> DisputedQuestion<'a> {
             }
             _ => Some(state.describe()),
         };
+        let answers = review.disagreements.iter().find(|it| it.question == *id);
         let choice = |lane| Choice::new(workspace, framework, review, question, lane);
-        let missing = participation::without_answer(workspace, review, &row.question);
+        let missing = participation::without_answer(workspace, review, id);
         Some(Self {
-            question: &row.question,
+            question: id,
             title: labels::question_title(framework, question),
             is_on_agenda: false,
-            stake: review.stake_of(row),
+            stake: None,
             is_pending: state.is_pending(),
             outcome,
-            spread: discussion::describe_disagreement(framework, question, row),
+            spread: answers
+                .map(|it| discussion::describe_disagreement(framework, question, it))
+                .unwrap_or_default(),
             choices: review.scored_lanes().filter_map(choice).collect(),
             without_answer: missing.iter().map(|it| it.name.clone()).collect(),
         })

@@ -7,7 +7,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    people::sharing::Shares,
+    people::{area::Area, sharing::Shares},
     review::Assign,
     snapshot::{Review, Workspace, progress::required_questions},
 };
@@ -26,45 +26,91 @@ use crate::{
 /// Largest number of dimensions or questions that a sentence names.
 const MAX_NAMED: usize = 5;
 
-/// Names an assignment by its dimensions: `Staffing, Processes (4 questions)`.
-pub fn describe(framework: &Framework, nodes: &BTreeSet<NodeId>) -> String {
+/// Names an assignment by its dimensions: `Staffing, Processes (4 questions)`. Questions from all over are counted.
+fn describe(framework: &Framework, nodes: &BTreeSet<NodeId>) -> String {
     let questions = framework.assigned_questions(nodes);
     if questions.is_empty() {
         return tr!("questions-none").to_owned();
     }
-    if questions.len() == framework.questions().len() {
+    let required = required_questions(framework, &questions).len();
+    if required == required_questions(framework, &framework.questions()).len() {
         return tr!("questions-all").to_owned();
     }
-    let name = |dimension: &Node| {
+    let mut names = Vec::new();
+    let mut partial = 0;
+    for dimension in framework.dimensions() {
         let all = required_questions(framework, &questions_below(dimension));
         let title = framework.short_title(dimension);
         match all.iter().filter(|it| questions.iter().any(|own| own.id == it.id)).count() {
-            0 => None,
-            n if n == all.len() => Some(title.to_owned()),
-            n => Some(format!("{title} ({})", tr!("questions-count", n = n))),
+            0 => {}
+            n if n == all.len() => names.push(title.to_owned()),
+            n => {
+                partial += 1;
+                names.push(format!("{title} ({})", tr!("questions-count", n = n)));
+            }
         }
-    };
-    let names: Vec<String> = framework.dimensions().iter().filter_map(name).collect();
-    if names.is_empty() { tr!("questions-count", n = questions.len()) } else { names.join(", ") }
+    }
+    if names.is_empty() || partial > 1 {
+        tr!("questions-count", n = required)
+    } else {
+        names.join(", ")
+    }
 }
 
-/// Sums up `shares`: `At least two people per question · about 10 minutes each`. Returns `None` if they are empty.
-pub fn describe_shares(framework: &Framework, review: &Review, shares: &Shares) -> Option<String> {
-    let all: Vec<BTreeSet<NodeId>> =
-        shares.newcomers.iter().map(|it| it.iter().cloned().collect()).collect();
-    let mut work: Vec<Workload> = all.iter().map(|it| workload(framework, review, it)).collect();
-    work.retain(|it| it.questions > 0);
-    work.sort_by_key(|it| it.minutes);
-    let time = work.get(work.len() / 2)?.time();
-    let summary = match all.as_slice() {
-        [first, others @ ..] if others.iter().all(|it| it == first) => {
-            format!("{} · {time}", describe(framework, first))
-        }
-        _ if shares.covers_twice => tr!("questions-shared-twice", time = time),
-        _ => tr!("questions-shared", time = time),
-    };
-    let leaves_none = shares.own.iter().any(|it| it.review == review.id && it.add.is_empty());
-    Some(if leaves_none { tr!("questions-none-for-you", summary = summary) } else { summary })
+/// Returns the name of an area.
+pub fn area_name(area: Area) -> &'static str {
+    match area {
+        Area::Management => tr!("questions-area-management"),
+        Area::Finance => tr!("questions-area-finance"),
+        Area::Hr => tr!("questions-area-hr"),
+        Area::It => tr!("questions-area-it"),
+        Area::Facilities => tr!("questions-area-facilities"),
+        Area::Security => tr!("questions-area-security"),
+    }
+}
+
+/// Names an assignment in `review` after the area whose list it is, or else by its dimensions.
+pub fn describe_share(framework: &Framework, review: &Review, nodes: &BTreeSet<NodeId>) -> String {
+    let own = scored_questions(framework, review, nodes);
+    let area = Area::ALL.into_iter().find(|it| {
+        !own.is_empty() && scored_questions(framework, review, &it.nodes(framework)) == own
+    });
+    area.map_or_else(|| describe(framework, nodes), |it| area_name(it).to_owned())
+}
+
+/// Returns whether `review` asks something from the list of `area`, and `nodes` cover all of that.
+pub fn has_whole_list(
+    framework: &Framework,
+    review: &Review,
+    nodes: &BTreeSet<NodeId>,
+    area: Area,
+) -> bool {
+    let list = scored_questions(framework, review, &area.nodes(framework));
+    !list.is_empty() && list.is_subset(&scored_questions(framework, review, nodes))
+}
+
+fn scored_questions<'a>(
+    framework: &'a Framework,
+    review: &Review,
+    nodes: &BTreeSet<NodeId>,
+) -> BTreeSet<&'a NodeId> {
+    let asked = review.settings.asked_among(framework, framework.assigned_questions(nodes));
+    asked.into_iter().filter(|it| it.scale.is_some()).map(|it| &it.id).collect()
+}
+
+/// Returns the user's nodes in `review` once `shares` are saved.
+pub fn own_nodes_after(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+    shares: &Shares,
+) -> BTreeSet<NodeId> {
+    let mut nodes = workspace.me.map(|me| nodes_of(framework, review, me)).unwrap_or_default();
+    for change in shares.own.iter().filter(|it| it.review == review.id) {
+        nodes.retain(|it| !change.remove.contains(it));
+        nodes.extend(change.add.iter().cloned());
+    }
+    nodes
 }
 
 /// Returns the work of a person who is assigned `nodes`.
@@ -128,9 +174,7 @@ pub fn replace(
 ) -> Vec<Assign> {
     let mut intents = make_explicit(workspace, framework, review);
     intents.retain(|it| it.member != member);
-    let mut change = Assign::exactly(review, member, nodes);
-    change.add.retain(|it| review.assignments.get(&member).is_none_or(|has| !has.contains(it)));
-    intents.push(change);
+    intents.push(Assign::exactly(review, member, nodes));
     intents
 }
 

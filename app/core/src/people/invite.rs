@@ -1,12 +1,12 @@
 //! Inviting a person by name, for the first time or again, and the question about the relay that comes first.
 
-use muster_base::{ids::NodeId, names::is_same_name};
+use muster_base::names::is_same_name;
 use muster_model::{
     control::{Invite, op::Role},
     intent::{Changeset, Intent as _, IntentContext},
     people::{
         CreateTicket, InvitationTerms, Invitee, RevokeInvitation,
-        sharing::{Answering, Newcomer},
+        sharing::{OwnShare, Share},
     },
     rights::{Permission, refusal::Refusal},
     snapshot::Workspace,
@@ -30,8 +30,8 @@ pub struct InvitePerson {
     pub name: String,
     /// Role of a new person; `None` for the default.
     pub role: Option<Role>,
-    /// Dimensions of a new person; `None` for the default.
-    pub dimensions: Option<Vec<NodeId>>,
+    /// Questions of a new person.
+    pub share: Share,
 }
 
 impl InvitePerson {
@@ -50,13 +50,16 @@ impl InvitePerson {
         }
         let same_as_before =
             earlier.filter(|it| context.now < it.expires).map(|it| it.dimensions.clone());
-        let chosen = self.dimensions.clone().or(same_as_before);
-        let shares = workspace.share_out(&[Newcomer { job: None, chosen }], Answering::Invited);
+        let share = match same_as_before {
+            Some(nodes) if self.share == Share::InTurn => Share::Chosen(nodes),
+            Some(_) | None => self.share.clone(),
+        };
+        let shares = workspace.share_out(&[share], OwnShare::Usual);
         ticket.dimensions = shares.newcomers.concat();
         let terms = ticket.prepare(context)?;
         // An invitation carries its questions, so one with other dimensions has to replace it.
         let outdated =
-            earlier.filter(|it| self.dimensions.is_some() && it.dimensions != terms.dimensions);
+            earlier.filter(|it| self.share != Share::InTurn && it.dimensions != terms.dimensions);
         let revoke = Vec::from_iter(outdated.map(|it| RevokeInvitation(it.id)));
         Ok((terms, shares.own.prepare(context)?.then(revoke.prepare(context)?)))
     }

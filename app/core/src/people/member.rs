@@ -63,8 +63,11 @@ impl MemberView {
             let framework = workspace.framework_of(review)?;
             let nodes = assignment::nodes_of(framework, review, member.id);
             let work = assignment::workload(framework, review, &nodes);
-            let words =
-                format!("{} · {}", assignment::describe(framework, &nodes), work.short_time());
+            let words = format!(
+                "{} · {}",
+                assignment::describe_share(framework, review, &nodes),
+                work.short_time()
+            );
             (member.may_answer() && work.questions > 0).then(|| (Vec::from_iter(nodes), words))
         };
         let (dimensions, questions) = review.and_then(questions_in).unwrap_or_default();

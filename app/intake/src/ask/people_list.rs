@@ -1,110 +1,178 @@
 //! Reads names, email addresses and job titles from a list that was typed, or pasted from a mail program or a spreadsheet.
 
-use std::collections::BTreeMap;
-
 use muster_base::names::is_same_name;
-use muster_model::{content::edit::Contact, people::jobs::Job};
+use muster_core::people::add_people::ListedPerson;
+use muster_model::{
+    content::edit::Contact,
+    people::{
+        area::{Area, is_job_title},
+        sharing::Share,
+    },
+};
 
 use crate::response::sender::is_address;
 
-/// A person in a list.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ListedPerson {
-    pub contact: Contact,
-    pub job: Option<Job>,
-}
-
-impl ListedPerson {
-    /// Reads one person. Without an address or a job title, all of `text` is their name.
-    pub fn parse(text: &str) -> Self {
-        match parse(text).as_slice() {
-            [only] if only.job.is_some() || !only.contact.address.is_empty() => only.clone(),
-            _ => Self {
-                contact: Contact { name: text.to_owned(), address: String::new() },
-                job: None,
-            },
-        }
+/// Reads one person. Without an address or a job title, all of `text` is their name.
+pub fn parse_person(text: &str) -> ListedPerson {
+    let (_, titles) = split_titles(text);
+    match parse(text).as_slice() {
+        [only] if !titles.is_empty() || !only.contact.address.is_empty() => only.clone(),
+        _ => listed(Contact { name: text.to_owned(), address: String::new() }, &[]),
     }
 }
 
-/// Returns the people in `text`. A person who has a line of their own may have a job title after the name.
+/// Returns the people in `text`, each once. A person who has a line of their own may have a job title after the name.
 pub fn parse(text: &str) -> Vec<ListedPerson> {
-    let (mut lines, mut jobs) = (Vec::new(), BTreeMap::new());
-    let rows: Vec<&str> = text.lines().filter(|it| !is_heading(it)).collect();
-    let column = find_title_column(&rows);
-    for line in rows {
-        if let Some((rest, job)) =
-            column.and_then(|it| split_column(line, it)).or_else(|| split_title(line))
-            && let [person] = parse_people(&rest).as_slice()
-        {
-            jobs.insert(person.name.clone(), job);
-            lines.push(rest);
+    let filled = text.lines().filter(|it| !it.trim().is_empty());
+    let (rows, lines): (Vec<&str>, Vec<&str>) =
+        filled.map(without_label).partition(|it| it.contains('\t') && !it.contains('<'));
+    let mut all = parse_table(&rows);
+    for line in &lines {
+        let (rest, titles) = split_titles(line);
+        if lines.len() > 1 && rest.matches(',').count() == 1 && !rest.contains(['@', ';']) {
+            // In a list with one person on each line, the comma stands between surname and first name.
+            all.push(listed(Contact { name: clean_name(&rest), address: String::new() }, &titles));
+        } else if let [person] = parse_people(&rest).as_slice() {
+            all.push(listed(person.clone(), &titles));
         } else {
-            lines.push(line.to_owned());
+            all.extend(parse_people(line).into_iter().map(|it| listed(it, &[])));
         }
     }
-    let people = parse_people(&lines.join("\n")).into_iter();
-    people.map(|contact| ListedPerson { job: jobs.get(&contact.name).copied(), contact }).collect()
-}
-
-/// Returns whether `line` is the heading of a spreadsheet.
-fn is_heading(line: &str) -> bool {
-    let is_label = |cell: &str| {
-        ["name", "email", "e-mail"].iter().any(|it| cell.trim().eq_ignore_ascii_case(it))
-    };
-    line.contains('\t') && !line.contains('@') && line.split('\t').any(is_label)
-}
-
-/// Returns the cell of a spreadsheet's `row` at `column`, unless it is an address.
-fn text_cell(row: &str, column: usize) -> Option<&str> {
-    row.split('\t').nth(column).filter(|it| !it.contains('@'))
-}
-
-/// Returns the first column after the name in which most cells are known job titles.
-fn find_title_column(rows: &[&str]) -> Option<usize> {
-    let width = rows.iter().map(|it| it.split('\t').count()).max()?;
-    (1..width).find(|&column| {
-        let cells = rows.iter().filter_map(|it| text_cell(it, column));
-        let (known, unknown): (Vec<_>, Vec<_>) =
-            cells.filter(|it| !it.trim().is_empty()).partition(|it| Job::of_title(it).is_some());
-        known.len() > unknown.len()
-    })
-}
-
-/// Returns `row` without its cell in the `column` of job titles, and that job.
-fn split_column(row: &str, column: usize) -> Option<(String, Job)> {
-    let job = Job::of_title(text_cell(row, column)?).unwrap_or(Job::Other);
-    let mut cells: Vec<&str> = row.split('\t').collect();
-    cells.remove(column);
-    Some((cells.join("\t"), job))
-}
-
-/// Returns `line` without the first part after the name that is a job title, and that job.
-fn split_title(line: &str) -> Option<(String, Job)> {
-    let is_separator = |it: char| "\t,;()<>".contains(it);
-    let mut parts: Vec<&str> = line.split_inclusive(is_separator).collect();
-    let mut candidates = parts.iter().enumerate().skip(1).filter(|it| !it.1.contains('@'));
-    let (index, job) = candidates.find_map(|(index, it)| Some((index, Job::of_title(it)?)))?;
-    parts.remove(index);
-    Some((parts.concat().trim_end_matches(is_separator).to_owned(), job))
-}
-
-/// Returns the people in `text`, each once. Line breaks and semicolons separate them, and so does each address.
-fn parse_people(text: &str) -> Vec<Contact> {
-    let mut people: Vec<Contact> = Vec::new();
-    for line in text.lines() {
-        // A single address in a cell of its own makes the line one person: `Ida Berg;ida@example.com`.
-        let is_one_row = line.matches('@').count() == 1 && line.split(';').any(is_address);
-        let entries = if is_one_row { vec![line] } else { line.split(';').collect() };
-        for person in entries.into_iter().flat_map(parse_entry) {
-            let is_repeated =
-                |it: &Contact| is_same_name(&it.name, &person.name) && it.address == person.address;
-            if !people.iter().any(is_repeated) {
-                people.push(person);
-            }
-        }
-    }
+    let mut people = Vec::new();
+    extend_list(&mut people, all);
     people
+}
+
+/// Adds those of `more` to `people` who aren't listed yet.
+pub fn extend_list(people: &mut Vec<ListedPerson>, more: Vec<ListedPerson>) {
+    for person in more {
+        let Contact { name, address } = &person.contact;
+        if !name.is_empty()
+            && !people
+                .iter()
+                .any(|it| is_same_name(&it.contact.name, name) && it.contact.address == *address)
+        {
+            people.push(person);
+        }
+    }
+}
+
+/// Returns whether the address of `person` is empty, or looks like an email address.
+pub fn has_valid_address(person: &Contact) -> bool {
+    person.address.is_empty() || is_address(&person.address)
+}
+
+fn listed(contact: Contact, titles: &[&str]) -> ListedPerson {
+    // Security comes first, because its lead often works in another department.
+    let area =
+        titles.iter().filter_map(|it| Area::of_title(it)).min_by_key(|it| *it != Area::Security);
+    ListedPerson { contact, share: area.map_or(Share::InTurn, Share::Area) }
+}
+
+/// Removes the `To:` or `Cc:` before the recipients of an email, in any language.
+fn without_label(line: &str) -> &str {
+    match line.split_once(':') {
+        Some((label, rest)) if label.len() <= 3 && rest.contains(['<', ';']) => rest.trim_start(),
+        Some(_) | None => line,
+    }
+}
+
+/// Reads rows of a spreadsheet. Each is one person, and unused cells are dropped.
+fn parse_table(lines: &[&str]) -> Vec<ListedPerson> {
+    let mut rows: Vec<Vec<&str>> =
+        lines.iter().map(|it| it.split('\t').map(str::trim).collect()).collect();
+    if has_heading(&rows) {
+        rows.remove(0);
+    }
+    let name_columns = find_name_columns(&rows);
+    let to_person = |row: &Vec<&str>| {
+        let address = address_in(row).unwrap_or_default().to_owned();
+        let parts: Vec<&str> = name_columns.iter().map(|it| cell(row, *it)).collect();
+        let mut name = clean_name(&parts.join(" "));
+        if name.is_empty() {
+            name = name_from_address(&address);
+        }
+        let others = (0..row.len()).filter(|it| !name_columns.contains(it)).map(|it| cell(row, it));
+        listed(
+            Contact { name, address },
+            &others.filter(|it| !it.contains('@')).collect::<Vec<_>>(),
+        )
+    };
+    rows.iter().map(to_person).collect()
+}
+
+fn cell<'a>(row: &[&'a str], column: usize) -> &'a str {
+    row.get(column).copied().unwrap_or_default()
+}
+
+fn address_in<'a>(row: &[&'a str]) -> Option<&'a str> {
+    row.iter().copied().find(|it| is_address(it))
+}
+
+/// Returns whether the first row is a heading: it says “name”, or has words above an address.
+fn has_heading(rows: &[Vec<&str>]) -> bool {
+    let Some((first, others)) = rows.split_first() else { return false };
+    let is_label = |(column, text): (usize, &&str)| {
+        let is_above_address = others.iter().any(|row| is_address(cell(row, column)));
+        text.to_lowercase().ends_with("name") || (is_above_address && text.len() > "n/a".len())
+    };
+    address_in(first).is_none() && first.iter().enumerate().any(is_label)
+}
+
+/// Returns the first column of words that aren't job titles. If it holds half a name, the next one has the other half.
+fn find_name_columns(rows: &[Vec<&str>]) -> Vec<usize> {
+    let mostly = |column: usize, test: &dyn Fn(&str) -> bool| {
+        2 * rows.iter().filter(|it| test(cell(it, column))).count() > rows.len()
+    };
+    let is_name = |text: &str| {
+        !text.is_empty()
+            && !text.contains('@')
+            && !text.split(' ').next().is_some_and(|it| it.contains(char::is_numeric))
+            && !is_job_title(text)
+    };
+    let width = rows.iter().map(Vec::len).max().unwrap_or(0);
+    let Some(first) = (0..width).find(|it| mostly(*it, &is_name)) else {
+        return if mostly(0, &is_address) { Vec::new() } else { vec![0] };
+    };
+    let second = first + 1;
+    if mostly(first, &|it| it.contains(' ')) || !mostly(second, &is_name) {
+        return vec![first];
+    }
+    let initial = |text: &str| text.to_lowercase().chars().next();
+    // An address usually begins like the first name.
+    let votes = |column| {
+        rows.iter()
+            .filter(|it| address_in(it).and_then(initial) == initial(cell(it, column)))
+            .count()
+    };
+    if votes(second) > votes(first) { vec![second, first] } else { vec![first, second] }
+}
+
+/// Returns `line` without the parts after the name that are job titles, and those parts.
+fn split_titles(line: &str) -> (String, Vec<&str>) {
+    let is_separator = |it: char| ",;()<>–|".contains(it);
+    let mut rest = String::new();
+    let mut titles = Vec::new();
+    for part in line.split_inclusive(is_separator).flat_map(|it| it.split_inclusive(" - ")) {
+        if !rest.is_empty() && !part.contains('@') && is_job_title(part) {
+            titles.push(part);
+        } else {
+            rest.push_str(part);
+        }
+    }
+    if !titles.is_empty() {
+        rest.truncate(rest.trim_end_matches(is_separator).len());
+    }
+    (rest, titles)
+}
+
+/// Returns the people in `line`. Semicolons separate them, and so does each address.
+fn parse_people(line: &str) -> Vec<Contact> {
+    // A single address in a cell of its own makes the line one person: `Ida Berg;ida@example.com`.
+    if line.matches('@').count() == 1 && line.split(';').any(|it| is_address(it.trim())) {
+        return parse_entry(line);
+    }
+    line.split(';').flat_map(parse_entry).collect()
 }
 
 fn parse_entry(entry: &str) -> Vec<Contact> {
@@ -140,7 +208,7 @@ fn parse_entry(entry: &str) -> Vec<Contact> {
 
 /// Removes the punctuation around a name, and reduces the space in it.
 fn clean_name(text: &str) -> String {
-    let is_punctuation = |it: char| it.is_whitespace() || "<>,;\"".contains(it);
+    let is_punctuation = |it: char| it.is_whitespace() || "<>,;\"-–|".contains(it);
     let name = text.trim_start_matches(|it| is_punctuation(it) || it == ')');
     let name = name.trim_end_matches(|it| is_punctuation(it) || it == '(');
     name.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -159,16 +227,16 @@ mod tests {
 
     #[test]
     fn a_job_title_is_neither_a_person_nor_part_of_a_name() {
-        for (line, job) in [
-            ("Ida Berg, CFO", Job::Finance),
-            ("Ida Berg\tHead of IT\tida@x.org", Job::It),
-            ("Ida Berg, Head of Legal", Job::Other),
-            ("Ida Berg, Logistics", Job::Other),
-            ("Ida Berg, Communications", Job::Other),
-            ("Ida Berg, Coordinator", Job::Other),
+        for (line, share) in [
+            ("Ida Berg, CFO", Share::Area(Area::Finance)),
+            ("Ida Berg\tHead of IT\tida@x.org", Share::Area(Area::It)),
+            ("Ida Berg, Head of Legal", Share::InTurn),
+            ("Ida Berg, Logistics", Share::InTurn),
+            ("Ida Berg, Communications", Share::InTurn),
+            ("Ida Berg, Coordinator", Share::InTurn),
         ] {
             let [person] = parse(line).try_into().unwrap();
-            assert_eq!((person.contact.name.as_str(), person.job), ("Ida Berg", Some(job)));
+            assert_eq!((person.contact.name.as_str(), person.share), ("Ida Berg", share));
         }
     }
 
@@ -180,14 +248,17 @@ mod tests {
             ["Omar Said", "Works Council Chair", "omar@x.org"],
             ["Sue Park", "Director, Finance", "sue@x.org"],
         ];
-        let expected =
-            [("Ida Berg", Job::Finance), ("Omar Said", Job::Other), ("Sue Park", Job::Finance)];
+        let expected = [
+            ("Ida Berg", Share::Area(Area::Finance)),
+            ("Omar Said", Share::InTurn),
+            ("Sue Park", Share::Area(Area::Finance)),
+        ];
         for columns in [&[0, 1, 2][..], &[0, 2, 1], &[2, 0, 1], &[0, 1]] {
             let rows =
                 table.map(|row| columns.iter().map(|it| row[*it]).collect::<Vec<_>>().join("\t"));
             for text in [rows.join("\n"), rows[1..].join("\n")] {
                 let people = parse(&text);
-                let read = people.iter().map(|it| (it.contact.name.as_str(), it.job.unwrap()));
+                let read = people.iter().map(|it| (it.contact.name.as_str(), it.share.clone()));
                 assert_eq!(read.collect::<Vec<_>>(), expected, "{text}");
             }
         }
@@ -215,16 +286,27 @@ mod tests {
                 "Ida Berg=ida@x.org|Omar Said=omar@x.org",
             ),
             ("ida.berg@x.org, omar@x.org", "Ida Berg=ida.berg@x.org|Omar=omar@x.org"),
-            ("Ida Berg (ida@x.org)\nSue Park (IT)", "Ida Berg=ida@x.org|Sue Park (IT)="),
-            ("Ida Berg, Omar Said\nPark, Sue\nIda Berg", "Ida Berg=|Omar Said=|Park, Sue="),
+            ("Ida Berg (ida@x.org)\nSue Park (IT)", "Ida Berg=ida@x.org|Sue Park="),
+            ("Ida Berg, Omar Said", "Ida Berg=|Omar Said="),
+            ("Ida Berg\nvan Dam, Sue Ann\nIda Berg", "Ida Berg=|van Dam, Sue Ann="),
+            ("To: Ida <ida@x.org>\nCc: Sue <sue@x.org>", "Ida=ida@x.org|Sue=sue@x.org"),
+            ("Ida Berg - CFO\nSue Park-Lee – Head of IT", "Ida Berg=|Sue Park-Lee="),
+            ("Ida Berg,Finance,CFO,ida@x.org", "Ida Berg=ida@x.org"),
+            (
+                "No.\tSurname\tGiven\tAddress\tReports to\n7\tBerg\tIda\tida@x.org\ttom@x.org",
+                "Ida Berg=ida@x.org",
+            ),
+            ("Ida Berg\t3/1/27, 9:00\tida@x.org\tib@x.org\tHost", "Ida Berg=ida@x.org"),
             (
                 "Ida <ida@x.org>; Omar\nSue <sue@x.org>, Tom",
                 "Ida=ida@x.org|Omar=|Sue=sue@x.org|Tom=",
             ),
             (" ; \n", ""),
         ] {
-            let people: Vec<_> =
-                parse_people(text).iter().map(|it| format!("{}={}", it.name, it.address)).collect();
+            let people: Vec<_> = parse(text)
+                .iter()
+                .map(|it| format!("{}={}", it.contact.name, it.contact.address))
+                .collect();
             assert_eq!(people.join("|"), expected, "{text}");
         }
     }

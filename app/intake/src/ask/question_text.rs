@@ -103,6 +103,7 @@ pub(crate) fn question_lines(framework: &Framework, question: &Node, name: &str)
     lines.extend(
         scale.numbered_levels().map(|(number, it)| level_line(framework, question, number, it)),
     );
+    lines.extend(framework.level_note(question).map(str::to_owned));
     lines
 }
 

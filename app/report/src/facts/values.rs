@@ -142,9 +142,8 @@ fn rating_remark(review: &Review, question: &NodeId, outcome: &QuestionOutcome) 
     let iqr = spread.filter(|it| it.n >= 6).and_then(|it| it.iqr.as_ref());
     let is_split = iqr.is_some_and(|it| *it >= Exact::whole(2));
     match (is_split, outcome.how.is_agreed()) {
-        (true, true) => tr!("reports-rating-split-decided"),
         (true, false) => tr!("reports-rating-split"),
-        (false, true) => tr!("reports-rating-decided"),
+        (_, true) => tr!("reports-rating-decided"),
         (false, false) => "",
     }
 }

@@ -1,6 +1,7 @@
 //! Model of Answer: the list of questions with their states, and the current question.
 
 mod card;
+mod changes;
 mod fields;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,6 +28,7 @@ use muster_scoring::{
 use serde::{Deserialize, Serialize};
 
 pub use card::{AnswerCard, AnswerLevel, ConflictingAnswer, QuestionKind};
+pub use changes::{ChangeRow, Changes};
 pub(super) use fields::is_attached;
 pub use fields::{AnswerFields, FieldProblem, SaveTrigger};
 
@@ -244,6 +246,19 @@ pub struct AnswerRow {
     pub has_only_note: bool,
 }
 
+impl AnswerRow {
+    fn new(context: &AnswerContext<'_>, question: &Node, flagged: &BTreeSet<AnswerPlace>) -> Self {
+        let id = &question.id;
+        Self {
+            id: id.clone(),
+            text: labels::question_subject(context.framework, question),
+            status: AnswerStatus::new(context, question),
+            has_only_note: context.answer(id).is_none() && !context.note(id).is_empty(),
+            flagged: flagged.contains(&context.place(id)),
+        }
+    }
+}
+
 /// The page.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AnswerPage {
@@ -269,6 +284,8 @@ pub struct AnswerPage {
     pub is_submitted: bool,
     /// Whether there are changes since a submission, which wait for the next one.
     pub has_unsent_changes: bool,
+    /// Set if the respondent starts from their answers in the previous review.
+    pub changes: Option<Changes>,
 }
 
 impl AnswerPage {
@@ -287,7 +304,11 @@ impl AnswerPage {
             if has_assignments { mine } else { context.review.questions(context.framework) };
         let mut listed = listed_questions(context, filter, &asked);
         listed.extend(current);
-        let lines = answer_lines(context, &listed, flagged);
+        let closing = asked
+            .last()
+            .filter(|it| context.framework.is_closing_question(&it.id) && listed.remove(&it.id));
+        let mut lines = answer_lines(context, &listed, flagged);
+        lines.extend(closing.map(|it| AnswerLine::Question(AnswerRow::new(context, it, flagged))));
         let scope = labels::scope(context.workspace, context.review);
         let changed = changed_since_submission(context);
         // A change that is no draft is submitted again automatically, unless its device didn't know of the submission yet.
@@ -310,6 +331,7 @@ impl AnswerPage {
             phase_note: phase_note(context),
             promise: promise::for_user(context.workspace, context.review, context.guest),
             source: context.respondent().and_then(|it| labels::source_name(context.review, it)),
+            changes: Changes::new(context, &asked),
             is_submitted,
             has_unsent_changes: changed.is_some() && context.has_drafts(),
         }
@@ -384,16 +406,8 @@ fn answer_lines(
     for dimension in context.framework.dimensions() {
         let mut questions = questions_below(dimension);
         questions.retain(|it| listed.contains(&it.id));
-        let rows: Vec<AnswerRow> = questions
-            .iter()
-            .map(|it| AnswerRow {
-                id: it.id.clone(),
-                text: labels::question_subject(context.framework, it),
-                status: AnswerStatus::new(context, it),
-                has_only_note: context.answer(&it.id).is_none() && !context.note(&it.id).is_empty(),
-                flagged: flagged.contains(&context.place(&it.id)),
-            })
-            .collect();
+        let rows: Vec<AnswerRow> =
+            questions.iter().map(|it| AnswerRow::new(context, it, flagged)).collect();
         if rows.is_empty() {
             continue;
         }

@@ -34,6 +34,8 @@ pub struct AnswerDraft {
     pub(super) filter: Option<AnswerFilter>,
     /// Whether the list of questions is shown.
     pub(super) shows_list: bool,
+    /// The row of a later review that was unfolded in the last frame.
+    pub(super) unfolded: Option<NodeId>,
     /// Whether the user has folded the guidance out.
     pub(super) shows_guidance: bool,
     /// The answer whose note, basis and evidence are folded out.

@@ -49,6 +49,27 @@ pub(super) fn ui(
 ) {
     draw_notices(ui, cx, question);
     draw_question(ui, cx, question);
+    draw_answer(ui, cx, question);
+}
+
+/// Draws everything below the text of a question that is unfolded in a list.
+pub(super) fn draw_in_row(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
+    if !layout::has_little_height(ui) {
+        draw_guidance(ui, cx, question.card);
+    }
+    draw_answer(ui, cx, question);
+    if !question.card.kind.takes_typed_answer() {
+        ui.horizontal_wrapped(|ui| {
+            draw_other_answers(ui, cx, question, Button::secondary(tr!("answer-add-note")));
+        });
+    }
+}
+
+fn draw_answer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
     let shows_details = unfold_details(cx, question);
     if question.read_only.is_none() {
         draw_conflict(ui, cx, question);
@@ -383,6 +404,7 @@ fn draw_answer_field(
             let is_editable = question.read_only.is_none();
             let picked =
                 ui.add_enabled_ui(is_editable, |ui| level::picker(ui, &shown, chosen)).inner;
+            text::optional(ui, text::small, &question.card.level_note);
             if let Some(index) = picked {
                 fields.reason = None;
                 choose::choose_level(question, cx, index);
@@ -613,6 +635,26 @@ pub(super) fn draw_footer(
     if button(icon::ARROW_LEFT, tr!("answer-previous")).why_not(why_not).ui(ui).clicked() {
         keys::go_to_question(cx, previous);
     }
+    draw_other_answers(ui, cx, question, button(icon::MESSAGE_SQUARE_PLUS, tr!("answer-add-note")));
+    let is_interview = question.place.guest.is_some();
+    let shows_keys =
+        is_interview && question.read_only.is_none() && ui.available_width() >= MIN_WIDTH_WITH_KEYS;
+    layout::at_right(ui, |ui| {
+        if shows_keys {
+            text::small_line(ui, &super::interview::describe_keys(&card.kind));
+        }
+        draw_next(ui, cx, question);
+    });
+}
+
+/// Draws the buttons for answers other than a level, and the one for a `note`.
+fn draw_other_answers(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+    note: Button<'_>,
+) {
+    let card = question.card;
     let has_reason = current_fields(cx, question).reason.is_some();
     let is_dont_know = card.answer.as_ref().is_some_and(|it| it.value == AnswerValue::DontKnow);
     let is_interview = question.place.guest.is_some();
@@ -639,19 +681,10 @@ pub(super) fn draw_footer(
     {
         choose::choose_not_applicable(question, cx);
     }
-    let note =
-        button(icon::MESSAGE_SQUARE_PLUS, tr!("answer-add-note")).key(question.shortcut("C"));
+    let note = note.key(question.shortcut("C"));
     if !is_interview && note.why_not(question.read_only).ui(ui).clicked() {
         cx.drafts.requested_field = Some(EditorField::Note);
     }
-    let shows_keys =
-        is_interview && question.read_only.is_none() && ui.available_width() >= MIN_WIDTH_WITH_KEYS;
-    layout::at_right(ui, |ui| {
-        if shows_keys {
-            text::small_line(ui, &super::interview::describe_keys(&card.kind));
-        }
-        draw_next(ui, cx, question);
-    });
 }
 
 fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {

@@ -66,7 +66,10 @@ pub fn is_ready_to_send(cx: &PageContext<'_, AnswerDraft>) -> bool {
     let context =
         AnswerContext { workspace, review, framework, guest: None, pending: &cx.drafts.pending };
     let page = AnswerPage::new(&context, None, &cx.drafts.flagged, None);
-    page.progress.is_complete() || page.is_submitted || page.has_unsent_changes
+    page.progress.is_complete()
+        || page.is_submitted
+        || page.has_unsent_changes
+        || page.changes.is_some_and(|it| it.open_rows().next().is_none())
 }
 
 /// Shows Answer, and does there what its last button does.
@@ -94,6 +97,9 @@ pub(super) fn finish(cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
     }
     // All typed text is saved first, so that a submission includes it.
     super::save_typed(cx, now, |_, _| true);
+    if cx.drafts.guest.is_none() {
+        super::changes::keep_rest(cx, now);
+    }
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else {
         return;
     };
@@ -130,8 +136,15 @@ fn submission(cx: &PageContext<'_, AnswerDraft>, page: &AnswerPage) -> Option<Su
 /// Submits the answers where others wait for them, and goes to the next step.
 fn go_on(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
-    if let Some(submit) = submission(cx, page).filter(|it| cx.prepare(it).is_ok()) {
-        cx.commit(&submit);
+    if let Some(submit) = submission(cx, page) {
+        if cx.prepare(&submit).is_ok() {
+            cx.commit(&submit);
+        } else if page.progress.answered > 0
+            && cx.read_only().is_none()
+            && let Ok(changeset) = submit.prepare_after_answers(&cx.intent_context(workspace))
+        {
+            cx.commit_confirmed(changeset);
+        }
     }
     show(cx);
     match UserPart::of(workspace) {
@@ -215,6 +228,14 @@ fn draw_message(ui: &mut Ui, headline: &str, sentence: &str) {
     ui.add_space(theme::M);
 }
 
+fn show_answers(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+    if super::changes::shown(cx.drafts, page).is_some() {
+        return return_to(cx, None);
+    }
+    cx.drafts.shows_list = true;
+    return_to(cx, page.questions().first().copied());
+}
+
 fn return_to(cx: &mut PageContext<'_, AnswerDraft>, question: Option<&NodeId>) {
     cx.drafts.is_at_end = false;
     cx.push_effect(Effect::ShowQuestion(question.cloned()));
@@ -251,8 +272,7 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
                 go_on(cx, page);
             }
             if Button::link(tr!("answer-change")).ui(ui).clicked() {
-                cx.drafts.shows_list = true;
-                return_to(cx, page.questions().first().copied());
+                show_answers(cx, page);
             }
         });
         return;
@@ -320,8 +340,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
             tr!("answer-read")
         };
         if Button::link(label).ui(ui).clicked() {
-            cx.drafts.shows_list = true;
-            return_to(cx, page.questions().first().copied());
+            show_answers(cx, page);
         }
     });
 }

@@ -57,6 +57,7 @@ impl App {
             Effect::ShowMessage(kind, headline, remedy) => {
                 self.state.toasts.show(kind, &headline, &remedy, now);
             }
+            Effect::RecordUndo(step) => self.state.undo.record_edit(step),
             Effect::ShowUndoable(headline, sentence) => {
                 self.state.toasts.show_undoable(&headline, &sentence, now);
             }

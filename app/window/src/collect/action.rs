@@ -193,6 +193,17 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
     ctx.request_repaint();
 }
 
+/// Asks `member` for their open questions, in the way in which they answer.
+pub(crate) fn ask_member(ctx: &Context, cx: &mut PageContext<'_, Drafts>, member: MemberId) {
+    let book = cx.drafts.page.requests.book.as_ref();
+    let action = if book.and_then(|it| it.route(member)) == Some(AnswerRoute::Interview) {
+        CollectAction::Answer(Some(member))
+    } else {
+        CollectAction::Ask(RequestMedium::Mails, vec![member])
+    };
+    perform(ctx, cx, action);
+}
+
 /// Stores the address of a member, or the way in which they answer, for later requests.
 pub(super) fn record_contact(cx: &mut PageContext<'_, Drafts>, asked: AskedMember) {
     if let Some(review) = cx.review() {

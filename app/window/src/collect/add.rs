@@ -1,28 +1,28 @@
 //! The dialog that adds people from a list. Those who answer in Muster are invited; the others become guests.
 
+mod rows;
+
 use egui::Ui;
 use muster_base::ids::{InviteId, NodeId};
 use muster_core::{
-    people::{
-        add_people::{AddPeople, check_names, invited_guest},
-        assignment,
-    },
+    people::add_people::{AddPeople, KnownPeople},
     text::{advice::Advice, i18n::tr, labels},
     use_case::Doubt,
 };
-use muster_intake::ask::people_list::{self, ListedPerson};
+use muster_intake::ask::people_list;
 use muster_model::{
     content::edit::Contact,
-    control::op::Role,
+    control::{ReviewState, op::Role},
     people::{
         AddGuests, CreateTicket, Invitee,
-        sharing::{Answering, Newcomer, Shares},
+        sharing::{OwnShare, Shares},
     },
     rights::Permission,
     snapshot::Workspace,
 };
 use muster_report::profile::ProfileText;
 use muster_scoring::answer::AnswerRoute;
+use muster_sync::node::state::SyncedWorkspace;
 
 use super::{
     Drafts,
@@ -34,8 +34,9 @@ use super::{
 };
 use crate::{
     page::{PageContext, cautions, names},
+    state::undo::UndoStep,
     task::case_advice,
-    theme::{self, icon},
+    theme,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -55,19 +56,43 @@ pub(super) struct AddDraft {
 /// Input of the dialog.
 #[derive(Debug)]
 struct AddForm {
-    list: String,
+    list: rows::PeopleList,
+    /// The user's own share, once they have chosen one.
+    own_share: Option<OwnShare>,
     /// The way in which the people answer; `None` for Muster.
     route: Option<AnswerRoute>,
-    /// The dimension for which people are sought; `None` shares out the questions.
-    dimension: Option<NodeId>,
+
     role: Role,
     /// The user's email address for the invitations; `None` until its field is drawn.
     own_address: Option<String>,
 }
 
 impl AddForm {
-    fn newcomer(&self, person: &ListedPerson) -> Newcomer {
-        Newcomer { job: person.job, chosen: self.dimension.clone().map(|it| vec![it]) }
+    fn own_share(&self, cx: &PageContext<'_, Drafts>) -> OwnShare {
+        match cx.shown() {
+            Some(it) if self.route == Some(AnswerRoute::Interview) => {
+                self.own_share.unwrap_or_else(|| it.workspace.interviewers_share(it.review))
+            }
+            Some(_) | None => {
+                self.own_share.filter(|it| *it != OwnShare::OnlyInterviews).unwrap_or_default()
+            }
+        }
+    }
+
+    /// Returns whether the people get questions. Observers don't.
+    fn assigns_questions(&self) -> bool {
+        self.route.is_some() || Invitee::NewMember(self.role).takes_dimensions()
+    }
+
+    fn share_out(
+        &self,
+        cx: &PageContext<'_, Drafts>,
+        workspace: &Workspace,
+        known: &KnownPeople,
+    ) -> (Vec<Contact>, Shares) {
+        let (people, shares) =
+            known.share_among_new(workspace, self.list.people(), self.own_share(cx));
+        (people, if self.assigns_questions() { shares } else { Shares::default() })
     }
 }
 
@@ -80,9 +105,9 @@ enum Additions {
 impl AddDraft {
     pub(super) fn open(&mut self, dimension: Option<NodeId>) {
         self.form = Some(AddForm {
-            list: String::new(),
+            list: rows::PeopleList::new(dimension),
+            own_share: None,
             route: None,
-            dimension,
             role: Role::Respondent,
             own_address: None,
         });
@@ -93,6 +118,10 @@ impl AddDraft {
     }
 }
 
+pub(crate) fn open(cx: &mut PageContext<'_, Drafts>) {
+    cx.drafts.page.add.open(None);
+}
+
 /// Draws the dialog while it is open. It keeps its input, hidden, until the invitations are made.
 pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if cx.drafts.invite.is_open() {
@@ -101,41 +130,11 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
         return;
     }
-    let Some(workspace) = cx.workspace() else { return };
+    let Some(synced) = cx.synced_workspace() else { return };
     let Some(mut form) = cx.drafts.page.add.form.take() else { return };
-    let result = dialog::show(ui, tr!("collect-add"), 520.0, |ui| {
-        dialog::head(ui, tr!("collect-add"), "");
-        let missing_name = dialog::scrolled(ui, |ui| {
-            draw_list(ui, &mut form.list);
-            draw_route_choice(ui, cx, workspace, &mut form);
-            if form.route.is_none() && workspace.invites.is_empty() {
-                text::small(ui, tr!("collect-add-sees-results"));
-            }
-            let missing_name = names::draw_fields(ui, cx);
-            draw_own_address(ui, cx, &mut form);
-            missing_name
-        });
-        let people = people_list::parse(&form.list);
-        let additions = match form.route {
-            None => prepare_invitations(cx, workspace, &form, &people),
-            Some(route) => prepare_guests(cx, workspace, &form, &people, route),
-        };
-        let problem = additions.as_ref().err().map(String::as_str);
-        // The line keeps its height, so that the button stays in place while the user types.
-        ui.horizontal(|ui| {
-            ui.set_min_height(theme::FIELD + theme::M);
-            match (&additions, problem.or(missing_name)) {
-                (Ok(additions), None) => draw_shares(ui, cx, additions),
-                (_, Some(reason)) if !people.is_empty() => drop(text::muted(ui, reason)),
-                _ => {}
-            }
-        });
-        if let Ok(additions) = &additions {
-            draw_known_people(ui, workspace, additions);
-        }
-        let label = tr!("collect-add-now", n = people.len().max(1));
-        let confirm = Button::primary(&label).why_not(cx.read_only().or(problem).or(missing_name));
-        Some(if dialog::confirm(ui, confirm)? { additions.ok() } else { None })
+    let result = dialog::show(ui, tr!("collect-add"), 760.0, |ui| {
+        let (is_confirmed, additions) = draw_form(ui, cx, synced, &mut form);
+        Some(if is_confirmed? { additions } else { None })
     });
     match result {
         DialogResult::Open => cx.drafts.page.add.form = Some(form),
@@ -147,9 +146,78 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
         DialogResult::With(Some(Additions::Guests(guests, _))) => {
             let renames = names::confirm(cx);
-            cx.run(AddPeople::new(workspace, guests, renames));
+            cx.run(AddPeople::new(&synced.workspace, guests, renames));
         }
     }
+}
+
+/// Draws the dialog's content. Returns the button that was pressed, and the changes if they are valid.
+fn draw_form(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+    form: &mut AddForm,
+) -> (Option<bool>, Option<Additions>) {
+    let workspace = &synced.workspace;
+    let user = Contact {
+        name: cx.shared.names.own_name().to_owned(),
+        address: form.own_address.clone().unwrap_or_default(),
+    };
+    let known = KnownPeople::new(synced, cx.drafts.page.requests.book.as_deref(), user);
+    dialog::head(ui, tr!("collect-add"), "");
+    let missing_name = dialog::scrolled(ui, |ui| {
+        let (people, shares) = form.share_out(cx, workspace, &known);
+        let shown = cx.shown().filter(|it| {
+            form.assigns_questions()
+                && it.review.state == ReviewState::Open
+                && !it.review.assignments.is_empty()
+        });
+        form.list.ui(ui, shown, &known, &shares);
+        if let Some(shown) = shown.filter(|_| !people.is_empty()) {
+            let chosen = rows::draw_own_share(ui, shown, &shares, form.own_share(cx), form.route);
+            form.own_share = chosen.or(form.own_share);
+        }
+        draw_route_choice(ui, cx, workspace, form);
+        if form.route.is_none() && workspace.invites.is_empty() {
+            text::small(ui, tr!("collect-add-sees-results"));
+        }
+        let missing_name = names::draw_fields(ui, cx);
+        draw_own_address(ui, cx, form);
+        missing_name
+    });
+    let (people, shares) = form.share_out(cx, workspace, &known);
+    let count = people.len();
+    let additions = check_contacts(&known, &people).and_then(|()| match form.route {
+        None => prepare_invitations(cx, workspace, form.role, people, shares),
+        Some(route) => {
+            let guests = AddGuests {
+                people,
+                shares,
+                route: cx.review().map(|it| (it.id, route)),
+                replaces: None,
+            };
+            let preview = cx.preview(&AddPeople::new(workspace, guests.clone(), Vec::new()))?;
+            Ok(Additions::Guests(guests, preview.doubts))
+        }
+    });
+    let problem = additions.as_ref().err().map(String::as_str).or(missing_name);
+    // The line keeps its height, so that the button stays in place while the user types.
+    ui.horizontal_wrapped(|ui| {
+        text::optional(ui, text::muted, problem.filter(|_| count > 0).unwrap_or_default());
+    });
+    if let Ok(Additions::Guests(_, doubts)) = &additions {
+        cautions::draw_doubts(ui, workspace, &[], doubts);
+    }
+    let label = tr!("collect-add-now", n = count.max(1));
+    let confirm = Button::primary(&label).why_not(cx.read_only().or(problem));
+    (dialog::confirm(ui, confirm), additions.ok())
+}
+
+fn check_contacts(known: &KnownPeople, people: &[Contact]) -> Result<(), String> {
+    if let Some(person) = people.iter().find(|it| !people_list::has_valid_address(it)) {
+        return Err(tr!("collect-add-bad-address", address = &person.address));
+    }
+    known.check_names(people).map_err(|err| case_advice(err).headline)
 }
 
 fn begin_inviting(
@@ -161,6 +229,8 @@ fn begin_inviting(
     match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&shares.own)?))) {
         Ok(changeset) => {
             invite::begin(cx, wanted);
+            cx.drafts.invite.undo =
+                cx.state.workspace.map(|it| UndoStep::for_people(it, changeset.edits()));
             cx.drafts.invite.with = changeset;
         }
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
@@ -181,16 +251,6 @@ fn save_own_address(cx: &mut PageContext<'_, Drafts>, form: &AddForm) {
     {
         cx.show_failure(failure);
     }
-}
-
-/// Draws the field for the names. A long list scrolls, so that the choices below it stay in view.
-fn draw_list(ui: &mut Ui, list: &mut String) {
-    let (label, hint) = (tr!("collect-add-list"), tr!("collect-add-list-hint"));
-    field::labelled(ui, label, |ui| {
-        let area = egui::ScrollArea::vertical().max_height(130.0).min_scrolled_height(130.0);
-        area.auto_shrink(false).show(ui, |ui| field::bare_area(ui, label, hint, 6, list)).inner
-    });
-    ui.add_space(theme::XS);
 }
 
 fn draw_route_choice(
@@ -229,76 +289,24 @@ fn draw_route_choice(
     ui.add_space(theme::XS);
 }
 
-fn draw_shares(ui: &mut Ui, cx: &PageContext<'_, Drafts>, additions: &Additions) {
-    let (Additions::Invitations(_, shares) | Additions::Guests(AddGuests { shares, .. }, _)) =
-        additions;
-    let (Some(review), Some(framework)) = (cx.review(), cx.framework()) else { return };
-    if let Some(summary) = assignment::describe_shares(framework, review, shares) {
-        text::icon_in(ui, icon::CHECK, 16.0, theme::colors(ui).good.ink);
-        text::body(ui, &summary);
-    }
-}
-
-/// Names the people in the list who are guests already, or were before.
-fn draw_known_people(ui: &mut Ui, workspace: &Workspace, additions: &Additions) {
-    match additions {
-        Additions::Invitations(wanted, _) => {
-            for it in wanted.iter().filter(|it| it.terms.member.is_some()) {
-                text::small(ui, &tr!("invite-known-guest", name = &it.recipient.name));
-            }
-        }
-        Additions::Guests(_, doubts) => cautions::draw_doubts(ui, workspace, &[], doubts),
-    }
-}
-
 fn prepare_invitations(
     cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
-    form: &AddForm,
-    people: &[ListedPerson],
+    role: Role,
+    people: Vec<Contact>,
+    shares: Shares,
 ) -> Result<Additions, String> {
-    let (mut tickets, mut newcomers, mut strangers) = (Vec::new(), Vec::new(), Vec::new());
-    for person in people {
-        let mut ticket = CreateTicket {
-            invitee: Invitee::NewMember(form.role),
-            name: person.contact.name.clone(),
-            dimensions: Vec::new(),
-        };
-        match invited_guest(workspace, &ticket) {
-            Some(guest) => ticket.invitee = Invitee::DeviceOf(guest),
-            None => strangers.push(person.contact.clone()),
-        }
-        newcomers.extend(ticket.invitee.takes_dimensions().then(|| form.newcomer(person)));
-        tickets.push(ticket);
-    }
-    if people.is_empty() || !strangers.is_empty() {
-        check_names(workspace, &strangers).map_err(|err| case_advice(err).headline)?;
-    }
-    let shares = workspace.share_out(&newcomers, Answering::Invited);
-    for (ticket, nodes) in
-        tickets.iter_mut().filter(|it| it.invitee.takes_dimensions()).zip(&shares.newcomers)
-    {
-        ticket.dimensions.clone_from(nodes);
-    }
     let mut wanted = Vec::new();
-    for (person, ticket) in people.iter().zip(&tickets) {
-        let terms = ticket_terms(workspace, ticket, cx.now)?;
-        wanted.push(WantedInvitation { recipient: person.contact.clone(), terms });
+    for (index, recipient) in people.into_iter().enumerate() {
+        let ticket = CreateTicket {
+            invitee: Invitee::NewMember(role),
+            name: recipient.name.clone(),
+            dimensions: shares.newcomers.get(index).cloned().unwrap_or_default(),
+        };
+        wanted
+            .push(WantedInvitation { recipient, terms: ticket_terms(workspace, &ticket, cx.now)? });
     }
     Ok(Additions::Invitations(wanted, shares))
-}
-
-fn prepare_guests(
-    cx: &PageContext<'_, Drafts>,
-    workspace: &Workspace,
-    form: &AddForm,
-    people: &[ListedPerson],
-    route: AnswerRoute,
-) -> Result<Additions, String> {
-    let people = people.iter().map(|it| (it.contact.clone(), form.newcomer(it)));
-    let guests = AddGuests::new(workspace, people, cx.review().map(|it| (it.id, route)));
-    let preview = cx.preview(&AddPeople::new(workspace, guests.clone(), Vec::new()))?;
-    Ok(Additions::Guests(guests, preview.doubts))
 }
 
 /// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the invitation.

@@ -45,7 +45,7 @@ pub(super) fn ui(
     for (index, dimension) in page.coverage.iter().enumerate() {
         let place = Vec2::new(to_f32(index % columns), to_f32(index / columns));
         let rect = Rect::from_min_size(whole.min + place * size, size);
-        if dimension.unassigned > 0 {
+        if dimension.rows.is_empty() {
             ui.painter().rect_filled(rect.shrink(3.0), theme::CORNER, colors.warn.fill);
         }
         if index % columns > 0 {

@@ -1,7 +1,11 @@
 //! Confirmations on Collect: the end of collecting, which reveals the answers, and accepting late answers.
 
 use egui::Ui;
-use muster_core::text::{advice::Advice, caution::describe_caution, i18n::tr, labels};
+use muster_core::{
+    discuss::discussion,
+    navigation::screen::Screen,
+    text::{advice::Advice, caution::describe_caution, i18n::tr, labels},
+};
 use muster_intake::response::waiting;
 use muster_model::{
     control::{ReviewState, op::Secrecy},
@@ -138,8 +142,13 @@ fn leave_when_written(
         None => return CollectDialog::Ending(task),
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(_)) => {
-            if let Some(review) = cx.review() {
-                let (_, screen) = data::step_after_collecting(review);
+            if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
+                let (_, next) = data::step_after_collecting(review);
+                let screen = if discussion::concerns(workspace, review).is_empty() {
+                    next
+                } else {
+                    Screen::Discuss
+                };
                 cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
             }
         }

@@ -26,9 +26,9 @@ use muster_intake::{
     mail::{AttachedFile, draft::MailDraft},
 };
 use muster_model::{
-    content::edit::Contact,
+    content::edit::{Contact, Edit},
     intent::Changeset,
-    people::{CreateTicket, Invitee},
+    people::{CreateTicket, Invitee, sharing::Share},
     snapshot::Workspace,
 };
 use muster_report::profile::ProfileText;
@@ -43,6 +43,7 @@ use crate::{
     command::Effect,
     files,
     page::{PageContext, recovery_code::CodeDialog},
+    state::undo::UndoStep,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -68,6 +69,8 @@ pub struct InviteDraft {
     wanted: Vec<WantedInvitation>,
     /// Edits that are saved with them.
     pub(super) with: Changeset,
+    /// The step that undoes those edits, if the invitations add people.
+    pub(super) undo: Option<UndoStep>,
     /// Invitations that the node is writing.
     making: Vec<WantedInvitation>,
     /// Their tickets.
@@ -109,6 +112,7 @@ pub(super) fn address_of(cx: &PageContext<'_, Drafts>, name: &str) -> String {
 pub fn begin(cx: &mut PageContext<'_, Drafts>, wanted: Vec<WantedInvitation>) {
     cx.drafts.invite.wanted = wanted;
     cx.drafts.invite.with = Changeset::default();
+    cx.drafts.invite.undo = None;
 }
 
 /// Invites another device of the user.
@@ -155,7 +159,7 @@ pub(crate) fn change_dimensions(
 ) {
     let Some(workspace) = cx.workspace() else { return };
     let Some(name) = workspace.invites.get(&id).map(|it| it.name.clone()) else { return };
-    let person = InvitePerson { name: name.clone(), role: None, dimensions: Some(dimensions) };
+    let person = InvitePerson { name: name.clone(), role: None, share: Share::Chosen(dimensions) };
     match person.prepare(&cx.intent_context(workspace)) {
         Ok((terms, with)) => {
             cx.show_done(tr!("collect-invitation-replaced", name = &name));
@@ -242,6 +246,10 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let making = std::mem::take(&mut draft.making);
     match draft.tickets.take() {
         Some(Ok(tickets)) => {
+            if let Some(mut step) = draft.undo.take() {
+                step.edits.extend(tickets.iter().map(|it| Edit::RevokeInvite(it.invite_id())));
+                cx.effects.push(Effect::RecordUndo(step));
+            }
             let mut addresses = BTreeMap::new();
             for (wanted, mut ticket) in making.into_iter().zip(tickets) {
                 ticket.reply_to = cx.state.read_profile(ProfileText::Email);
@@ -326,9 +334,14 @@ fn draw_ticket(
 ) {
     let Some(invite) = workspace.invites.get(&ticket.invite_id()) else { return };
     let why_not = why_unusable(invite, cx.now);
-    let framework = cx.framework().filter(|_| !invite.dimensions.is_empty());
-    let dimensions =
-        framework.map(|it| assignment::describe(it, &invite.dimensions.iter().cloned().collect()));
+    let shown = cx.shown().filter(|_| !invite.dimensions.is_empty());
+    let dimensions = shown.map(|it| {
+        assignment::describe_share(
+            it.framework,
+            it.review,
+            &invite.dimensions.iter().cloned().collect(),
+        )
+    });
     ui.horizontal(|ui| {
         people::invited_avatar(ui, &invite.name, 28.0);
         ui.vertical(|ui| {

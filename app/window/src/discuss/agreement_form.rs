@@ -3,6 +3,7 @@
 use egui::{Key, Popup, PopupCloseBehavior, Ui};
 use muster_base::ids::NodeId;
 use muster_core::{
+    discuss::discussion,
     navigation::screen::Screen,
     text::{
         i18n::tr,
@@ -10,7 +11,7 @@ use muster_core::{
     },
 };
 use muster_model::{
-    review::{CommentOnQuestion, WithdrawAgreement},
+    review::{CommentOnQuestion, WithdrawAgreement, stake::Stake},
     snapshot::Review,
 };
 use muster_scoring::answer::judgement::Decision;
@@ -24,9 +25,10 @@ use super::{
 use crate::{
     command::Effect,
     discuss::grid,
-    page::{PageContext, keys},
+    page::{PageContext, ShownReview, keys},
+    route::Route,
     theme::{self, icon},
-    widgets::{Button, field, focus, form, layout, picker, prose::prose, text},
+    widgets::{Button, field, focus, form, layout, picker, popup, prose::prose, text},
 };
 
 /// The question shown.
@@ -62,6 +64,11 @@ impl CurrentQuestion<'_> {
     /// Returns the reason why `form` can't be recorded, if so.
     fn problem(&self, cx: &PageContext<'_, Drafts>, form: &AgreementForm) -> Option<String> {
         form.prepare(&cx.intent_context(cx.workspace()?), self.review, self.card).err()
+    }
+
+    /// Returns whether no answer gives it a rating.
+    fn is_unrated(&self) -> bool {
+        self.agenda.current_row().is_some_and(|(_, row)| row.stake.is_some_and(Stake::is_unrated))
     }
 
     /// Returns whether the group has yet to decide it, and the user can record that.
@@ -230,6 +237,7 @@ pub(super) fn draw_footer(
         ui.set_max_width((ui.available_width() - buttons_width - theme::S).max(theme::ROW));
         match (&question.why_not, form.choice.clone()) {
             (Some(reason), _) => drop(text::small_line(ui, reason)),
+            (None, Some(_)) if question.is_unrated() => {}
             (None, Some(_)) if cx.drafts.grid.hides_names => {
                 text::small_line(ui, tr!("agree-names-on"));
             }
@@ -241,15 +249,22 @@ pub(super) fn draw_footer(
             (None, None) => {}
         }
     });
-    let label = describe_next_step(question, &form);
+    let label = describe_next_step(cx, question, &form);
     if form != question.form(cx) {
         question.store(cx, form);
         ui.ctx().request_repaint();
     }
     let width = layout::at_right(ui, |ui| {
-        let leave = Button::secondary(tr!("agree-leave")).hint(tr!("agree-leave-hint")).key("L");
-        if question.awaits_decision() && leave.ui(ui).clicked() {
+        let leave = if question.is_unrated() {
+            Button::secondary(tr!("agree-leave-unrated"))
+        } else {
+            Button::secondary(tr!("agree-leave")).hint(tr!("agree-leave-hint"))
+        };
+        if question.awaits_decision() && leave.key("L").ui(ui).clicked() {
             leave_undecided(cx, question);
+        }
+        if question.awaits_decision() && question.is_unrated() {
+            draw_ask_menu(ui, cx, &question.card.id);
         }
         let primary = Button::primary(&label).key(tr!("help-key-enter"));
         if primary.why_not(problem.as_deref()).ui(ui).clicked() {
@@ -257,6 +272,26 @@ pub(super) fn draw_footer(
         }
     });
     ui.data_mut(|it| it.insert_temp(id, width));
+}
+
+/// Draws the button that passes an unrated question on to another person.
+fn draw_ask_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+    let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return };
+    popup::show(&Button::secondary(tr!("agree-ask-other")).ui(ui), |ui| {
+        for assign in discussion::others_to_ask(workspace, framework, review, question) {
+            if picker::list_entry(ui, false, &labels::member_name(workspace, assign.member))
+                .clicked()
+            {
+                if !assign.add.is_empty() {
+                    cx.commit(&assign);
+                }
+                cx.route(Route::Ask(assign.member));
+            }
+        }
+        if picker::list_entry(ui, false, tr!("collect-add")).clicked() {
+            cx.route(Route::AddPeople);
+        }
+    });
 }
 
 /// Draws a tick for each of `people`: side by side if there is room, and else in a menu.
@@ -291,9 +326,18 @@ fn draw_dissent(ui: &mut Ui, people: &[&PersonLabel], form: &mut AgreementForm) 
 }
 
 /// Returns the label of the primary button.
-fn describe_next_step(question: &CurrentQuestion<'_>, form: &AgreementForm) -> String {
+fn describe_next_step(
+    cx: &PageContext<'_, Drafts>,
+    question: &CurrentQuestion<'_>,
+    form: &AgreementForm,
+) -> String {
     let decision = form.intent(question.review, question.card).decision;
     match &form.choice {
+        Some(AgreementChoice::Level(_)) | None
+            if question.is_unrated() && question.awaits_decision() =>
+        {
+            tr!("agree-rate").to_owned()
+        }
         Some(AgreementChoice::Level(option)) => {
             let level = question.card.levels.iter().find(|it| it.option == *option);
             if question.card.has_named_levels
@@ -311,6 +355,7 @@ fn describe_next_step(question: &CurrentQuestion<'_>, form: &AgreementForm) -> S
         Some(AgreementChoice::NotApplicable) => tr!("agree-on-not-applicable").to_owned(),
         None if question.awaits_decision() => tr!("agree-record").to_owned(),
         None if next_to_record(question).is_some() => tr!("agree-continue").to_owned(),
+        None if leads_to_concerns(cx) => tr!("agree-to-concerns").to_owned(),
         None => tr!("agree-to-result").to_owned(),
     }
 }
@@ -329,11 +374,20 @@ fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'
     match next_to_record(question) {
         _ if question.awaits_decision() => {}
         Some(next) => go_to_question(cx, Some(next)),
-        None => {
-            cx.push_effect(Effect::SetFullScreen(false));
-            cx.push_effect(Effect::Go(Screen::Result));
-        }
+        None if leads_to_concerns(cx) => cx.drafts.page.tab = super::DiscussTab::InWords,
+        None => go_to_result(cx),
     }
+}
+
+/// Returns whether people's concerns follow the last question. They don't in full screen, which a whole meeting sees.
+fn leads_to_concerns(cx: &PageContext<'_, Drafts>) -> bool {
+    !cx.state.is_full_screen()
+        && cx.shown().is_some_and(|it| !discussion::concerns(it.workspace, it.review).is_empty())
+}
+
+pub(super) fn go_to_result(cx: &mut PageContext<'_, Drafts>) {
+    cx.push_effect(Effect::SetFullScreen(false));
+    cx.push_effect(Effect::Go(Screen::Result));
 }
 
 /// Records that the group found no common answer.

@@ -2,18 +2,20 @@
 
 use egui::Ui;
 use muster_core::text::{i18n::tr, labels};
-use muster_model::findings::PickQuotation;
+use muster_model::{findings::PickQuotation, rights::Permission};
 
 use super::{
     Drafts,
     data::{AgreeCard, DiscussPage, RecordedAgreement},
 };
 use crate::{
+    command::Effect,
     discuss::grid::data::GridAnswer,
     page::PageContext,
+    route::Route,
     theme::{self, icon},
     widgets::{
-        field, layout,
+        Button, field, layout,
         level_list::{self, ListedLevel},
         people::{self, PersonBadge},
         prose::prose,
@@ -51,9 +53,30 @@ pub(super) fn draw_levels(
 
 /// Draws the questions without levels, each with its answers.
 pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
+    layout::with_footer(
+        ui,
+        cx,
+        |ui, cx| draw_open_answers(ui, cx, page),
+        |ui, cx| {
+            ui.set_max_width(ui.available_width().min(theme::PAGE));
+            layout::at_right(ui, |ui| {
+                if cx.why_not(Permission::Judge).is_none()
+                    && Button::secondary(tr!("agree-start-finding")).ui(ui).clicked()
+                {
+                    cx.push_effect(Effect::SetFullScreen(false));
+                    cx.route(Route::NewFinding);
+                }
+                if Button::primary(tr!("agree-to-result")).ui(ui).clicked() {
+                    super::agreement_form::go_to_result(cx);
+                }
+            });
+        },
+    );
+}
+
+fn draw_open_answers(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
     layout::column(ui, theme::PAGE, |ui| {
         for card in &page.in_words {
-            text::caption(ui, &card.dimension);
             text::heading(ui, &card.text);
             for answer in &card.answers {
                 draw_words(ui, answer);

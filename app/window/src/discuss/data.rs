@@ -36,6 +36,8 @@ pub struct DiscussPage {
     pub undecided: usize,
     /// Whether any question has a check.
     pub has_checks: bool,
+    /// Number of answers to the closing question that the user is shown.
+    pub concerns: usize,
     /// The answered questions that have no levels.
     pub in_words: Vec<GridCard>,
     /// The texts that the report can quote, by question, each with whether it does.
@@ -62,6 +64,7 @@ impl DiscussPage {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
             undecided: undecided_count(review),
+            concerns: discussion::concerns(workspace, review).len(),
             has_checks: review
                 .questions(framework)
                 .iter()
@@ -113,6 +116,7 @@ impl Agenda {
         order: &[NodeId],
     ) -> Self {
         let agenda = if review.is_secret() { Vec::new() } else { discussion::agenda(review) };
+        let stakes = BTreeMap::from_iter(review.stakes());
         let answers_to = |id: &NodeId| review.disagreements.iter().find(|it| it.question == *id);
         let is_on_agenda = |id: &NodeId| agenda.iter().any(|it| it.0 == id);
         let row = |id: &NodeId| {
@@ -127,13 +131,14 @@ impl Agenda {
                 } else {
                     answers_to(id).and_then(describe_range).unwrap_or_default()
                 },
-                stake: answers_to(id).and_then(|it| review.stake_of(it)),
+                stake: stakes.get(id).copied(),
                 state,
                 is_undecided: state.is_pending() && is_on_agenda(id) && !is_closed,
             })
         };
         let is_agreed = |id: &NodeId| review.dossier.agreed.contains_key(id);
-        let requested = requested.filter(|it| answers_to(it).is_some() || is_agreed(it));
+        let requested =
+            requested.filter(|it| is_on_agenda(it) || answers_to(it).is_some() || is_agreed(it));
         // An outdated decision stays listed after it was made again.
         let decided = order.iter().filter(|it| is_agreed(it) && Some(*it) != requested);
         let others = decided.chain(requested).filter(|it| !is_on_agenda(it));

@@ -20,6 +20,12 @@ pub struct NamesDraft {
     me: String,
 }
 
+impl NamesDraft {
+    pub(crate) fn own_name(&self) -> &str {
+        self.me.trim()
+    }
+}
+
 /// Returns a placeholder for an organisation that no workspace on this device has as its name.
 pub fn unused_placeholder(node_state: &NodeState) -> String {
     let placeholder = tr!("welcome-organisation-default");

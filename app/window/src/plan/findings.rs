@@ -75,7 +75,9 @@ impl Rows<'_, '_> {
     }
 
     pub(super) fn draw_add_finding(&mut self, ui: &mut Ui) {
-        if Button::link(tr!("results-findings-add")).ui(ui).clicked() {
+        let is_requested = std::mem::take(&mut self.cx.drafts.page.begins_finding);
+        if Button::link(tr!("results-findings-add")).ui(ui).clicked() || is_requested {
+            ui.ctx().request_repaint();
             self.begin_row(NewRow { place: RowPlace::Findings, entries: Vec::new() });
         }
     }

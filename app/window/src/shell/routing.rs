@@ -147,6 +147,9 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::RecordCheck(question) => {
             discuss::checks::open_dialog(&mut cx.for_discuss(), &question);
         }
+        Route::NewFinding => plan::add_finding(&mut cx.for_plan()),
+        Route::AddPeople => collect::add::open(&mut cx.for_collect()),
+        Route::Ask(member) => collect::action::ask_member(ctx, &mut cx.for_collect(), member),
         Route::NewAction(origin) => plan::add_action(&mut cx.for_plan(), origin),
         Route::CompleteRoutine(routine) => plan::complete_routine(&mut cx.for_plan(), routine),
         Route::EditAction(action) => cx.drafts.plan.page.open(action),

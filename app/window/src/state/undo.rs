@@ -32,6 +32,17 @@ pub struct UndoStep {
     pub subject: UndoSubject,
 }
 
+impl UndoStep {
+    /// Returns the step that takes back the guests and assignments in `edits`. Names that were given with them stay.
+    pub fn for_people(workspace: WorkspaceId, edits: &[Edit]) -> Self {
+        Self {
+            workspace,
+            edits: edits.iter().rev().filter_map(reverse_edit).collect(),
+            subject: UndoSubject::People,
+        }
+    }
+}
+
 /// Subject of a change that can be undone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum UndoSubject {
@@ -45,6 +56,8 @@ pub enum UndoSubject {
     Agreed(usize),
     /// Assignment of questions.
     Assignment,
+    /// Guests who were added, or invitations.
+    People,
     /// Requests to sign.
     AskedToSign,
     /// A role.
@@ -87,6 +100,7 @@ impl UndoSubject {
             Self::Agreed(n) => return tr!("state-undo-agreed-many", n = *n),
             Self::Assignment => tr!("state-undo-assignment"),
             Self::AskedToSign => tr!("state-undo-asked-to-sign"),
+            Self::People => tr!("state-undo-people"),
             Self::Role => tr!("state-undo-role"),
             Self::Target => tr!("state-undo-target"),
             Self::Baseline => tr!("state-undo-baseline"),
@@ -160,6 +174,19 @@ impl UndoHistory {
     ///
     /// If an earlier change is still being saved, undoing restores the value of that change.
     pub fn inverse(&self, workspace: &Workspace, edits: &[Edit]) -> Option<UndoStep> {
+        // A withdrawn invitation can't be restored, and the other edits make sense only with it.
+        if edits.iter().any(|it| matches!(it, Edit::RevokeInvite(_))) {
+            return None;
+        }
+        let changes_people = edits
+            .iter()
+            .any(|it| matches!(it, Edit::Guest(GuestEdit::Add { .. } | GuestEdit::Remove { .. })));
+        let is_import = edits.iter().any(|it| {
+            matches!(it, Edit::Guest(GuestEdit::AnswerByName { .. } | GuestEdit::Answer { .. }))
+        });
+        if changes_people && !is_import {
+            return Some(UndoStep::for_people(workspace.id, edits));
+        }
         let inverses = edits.iter().rev().filter_map(|it| self.inverse_edit(workspace, it));
         let (edits, mut subjects): (Vec<Edit>, Vec<UndoSubject>) = inverses.unzip();
         let guests = subjects.iter().filter_map(|it| {
@@ -234,7 +261,10 @@ impl UndoHistory {
             Edit::Comment { .. }
             | Edit::CommentAction { .. }
             | Edit::Guest(
-                GuestEdit::Add { .. } | GuestEdit::SetRoute { .. } | GuestEdit::Submit { .. },
+                GuestEdit::Remove { .. }
+                | GuestEdit::Add { .. }
+                | GuestEdit::SetRoute { .. }
+                | GuestEdit::Submit { .. },
             )
             | Edit::Invite { .. }
             | Edit::RevokeInvite(_)
@@ -543,6 +573,10 @@ fn reverse_edit(edit: &Edit) -> Option<Edit> {
     } else if let Edit::AskToSign { review, add, remove } = edit {
         let (add, remove) = (remove.clone(), add.clone());
         Some(Edit::AskToSign { review: *review, add, remove })
+    } else if let Edit::Guest(GuestEdit::Add { name, dimensions }) = edit {
+        Some(Edit::Guest(GuestEdit::Remove { name: name.clone(), dimensions: dimensions.clone() }))
+    } else if let Edit::Guest(GuestEdit::Remove { name, dimensions }) = edit {
+        Some(Edit::Guest(GuestEdit::Add { name: name.clone(), dimensions: dimensions.clone() }))
     } else {
         None
     }

@@ -5,8 +5,6 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use muster_base::ids::NodeId;
-
 use super::{
     AnswerChange, ScoringInputs, Tier, leave_one_out,
     trial::{Trial, TrialChanges, TrialQuestion},
@@ -22,7 +20,7 @@ const MAX_DIMENSIONS: usize = 10;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Firmness {
     pub margin: Option<NarrowMargin>,
-    pub agreements: Option<DecisiveAgreements>,
+
     /// The lowest other tier that leaving out one person leads to. Answers to questions that only they answered are kept.
     pub without_one_person: Option<Tier>,
 }
@@ -36,15 +34,6 @@ pub struct NarrowMargin {
     pub tier: Tier,
 }
 
-/// Agreed answers outside the range of people's answers, without which the tier would be another.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DecisiveAgreements {
-    /// Questions whose agreed answer differs from the value of people's answers.
-    pub questions: Vec<NodeId>,
-    /// The tier without them.
-    pub tier: Tier,
-}
-
 impl Firmness {
     /// Examines the result of `inputs`. Without a tier in the headline, it finds nothing.
     pub fn new(framework: &Framework, inputs: &ScoringInputs) -> Self {
@@ -52,33 +41,10 @@ impl Firmness {
         let trial = framework.has_tier_headline().then(|| Trial::new(framework, inputs));
         let Some(mut trial) = trial.flatten() else { return firmness };
         let Some(tier) = trial.tier() else { return firmness };
-        firmness.agreements = decisive_agreements(framework, inputs, &trial, &tier);
         firmness.without_one_person = tier_without_one_person(framework, inputs, &tier);
         firmness.margin = narrow_margin(&mut trial, &tier);
         firmness
     }
-}
-
-/// Compares `trial`, which has no changes and reaches `tier`, with the review without overruling decisions.
-fn decisive_agreements(
-    framework: &Framework,
-    inputs: &ScoringInputs,
-    trial: &Trial<'_>,
-    tier: &Tier,
-) -> Option<DecisiveAgreements> {
-    if inputs.agreed.is_empty() {
-        return None;
-    }
-    let mut alone = inputs.clone();
-    alone.agreed.retain(|it, _| !inputs.overrules_answers(framework, it));
-    let other = Trial::new(framework, &alone)?;
-    let other_tier = other.tier().filter(|it| it != tier)?;
-    let values = |trial: &Trial<'_>| -> BTreeMap<NodeId, _> {
-        trial.questions().into_iter().map(|it| (it.id.clone(), (it.reached, it.between))).collect()
-    };
-    let (with, without) = (values(trial), values(&other));
-    let questions = inputs.agreed.keys().filter(|it| with.get(*it) != without.get(*it));
-    Some(DecisiveAgreements { questions: questions.cloned().collect(), tier: other_tier })
 }
 
 fn tier_without_one_person(

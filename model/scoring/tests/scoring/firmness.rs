@@ -64,7 +64,7 @@ fn value(outcome: &ReviewOutcome, question: &NodeId) -> Option<Exact> {
 #[test]
 fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
     let framework = shipped_framework("five-dimensions").unwrap();
-    let mut seen = [0; 3];
+    let mut seen = [0; 2];
     for inputs in teams(&framework, 200) {
         let (outcome, firmness) =
             (score_review(&framework, &inputs), Firmness::new(&framework, &inputs));
@@ -81,23 +81,6 @@ fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
             }
             seen[0] += 1;
         }
-        let mut alone = inputs.clone();
-        alone.agreed.retain(|id, agreed| {
-            let chosen = || inputs.answers[id].values().map(|it| it.value.option());
-            chosen()
-                .min()
-                .zip(chosen().max())
-                .is_none_or(|(low, high)| (low..=high).contains(&agreed.option()))
-        });
-        let alone = score_review(&framework, &alone);
-        assert_eq!(firmness.agreements.is_some(), alone.tier != outcome.tier);
-        if let Some(it) = &firmness.agreements {
-            assert_eq!(alone.tier.as_ref(), Some(&it.tier));
-            let differing =
-                inputs.agreed.keys().filter(|it| value(&outcome, it) != value(&alone, it));
-            assert_eq!(it.questions, differing.cloned().collect::<Vec<_>>());
-            seen[1] += 1;
-        }
         let tier_without = |member: MemberId| {
             let mut others = inputs.clone();
             for answers in others.answers.values_mut().filter(|it| it.len() > 1) {
@@ -109,7 +92,7 @@ fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
         if firmness.without_one_person.is_some() {
             assert!(tiers.any(|it| it == firmness.without_one_person));
             assert_ne!(outcome.tier, firmness.without_one_person);
-            seen[2] += 1;
+            seen[1] += 1;
         } else {
             assert!(tiers.all(|it| it == outcome.tier));
         }

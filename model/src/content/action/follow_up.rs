@@ -24,6 +24,12 @@ pub enum FollowUpKey {
     Finding(Name, FindingField),
     /// The check of a question after a review.
     Check(ReviewId, NodeId),
+    /// The check that a retest has overwritten, with a [`FollowUpValue::Check`]. It returns if the retest is withdrawn.
+    ReplacedCheck {
+        review: ReviewId,
+        question: NodeId,
+        is_after_review: bool,
+    },
     Summary(ReviewId),
     /// A finding of a review, in format 3.
     Verdict(ReviewId, Name),

@@ -15,9 +15,6 @@ use crate::{
     intent::tests::{ASSESSMENT, REVIEW, TODAY, TestWorkspace, member},
 };
 
-const JOBS: &[Job] =
-    &[Job::Management, Job::Finance, Job::Hr, Job::It, Job::Site, Job::Security, Job::Other];
-
 fn review(test: &mut TestWorkspace) -> &mut Review {
     Arc::make_mut(test.0.reviews.get_mut(&REVIEW).unwrap())
 }
@@ -32,8 +29,8 @@ fn begin(framework: &Arc<Framework>) -> TestWorkspace {
     test
 }
 
-fn add(mut test: TestWorkspace, people: &[Newcomer], answering: Answering) -> TestWorkspace {
-    let shares = test.0.share_out(people, answering);
+fn add(mut test: TestWorkspace, people: &[Share], own_share: OwnShare) -> TestWorkspace {
+    let shares = test.0.share_out(people, own_share);
     for change in shares.own {
         assert_eq!(change.member, member(0), "only the user gives up questions");
         let nodes = review(&mut test).assignments.entry(change.member).or_default();
@@ -48,18 +45,33 @@ fn add(mut test: TestWorkspace, people: &[Newcomer], answering: Answering) -> Te
     test
 }
 
-/// Returns the inputs after each person has given the last level to all their questions.
-fn answer_all(framework: &Framework, review: &Review) -> ScoringInputs {
+fn scored(questions: Vec<&Node>) -> Questions<'_> {
+    questions.into_iter().filter(|it| it.scale.is_some()).map(|it| &it.id).collect()
+}
+
+fn top_level(framework: &Framework, question: &NodeId) -> AnswerValue {
+    let scale = framework.scale_of(framework.node(question).unwrap()).unwrap();
+    AnswerValue::Option(scale.levels().last().unwrap().id.clone())
+}
+
+/// Ends collecting. The first colleague never answered, and every `nth` answer is “don't know”.
+fn collect(framework: &Framework, review: &mut Review, nth: usize) -> ScoringInputs {
     let mut inputs = ScoringInputs::new(*TODAY);
-    for member in review.assignments.keys() {
-        for question in review.questions_of(framework, *member) {
-            let Some(level) = framework.scale_of(question).and_then(|it| it.levels().last()) else {
-                continue;
+    for person in review.assignments.keys().filter(|it| **it != member(1)) {
+        for (index, question) in
+            scored(review.questions_of(framework, *person)).into_iter().enumerate()
+        {
+            let value = if index % nth == 0 {
+                AnswerValue::DontKnow
+            } else {
+                top_level(framework, question)
             };
-            let answer = Answer::new(AnswerValue::Option(level.id.clone()));
-            inputs.answers_mut(question.id.clone()).insert(*member, Arc::new(answer));
+            inputs.answers_mut(question.clone()).insert(*person, Arc::new(Answer::new(value)));
         }
     }
+    review.state = ReviewState::Revealed;
+    review.result = Some(Arc::new(score_review(framework, &inputs)));
+    review.inputs = Some(Arc::new(inputs.clone()));
     inputs
 }
 
@@ -67,78 +79,72 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
 
     #[test]
-    fn there_is_a_full_result_once_all_have_answered_what_they_were_asked(
-        jobs in prop_oneof![1..=8_usize, 1..=200_usize, Just(200)].prop_flat_map(|n| vec(option::of(select(JOBS)), n)),
-        has_titles in any::<bool>(),
-        lists in prop_oneof![Just(1_usize), 2..=8_usize],
-        answering in select(vec![Answering::Invited, Answering::InWriting, Answering::Interviewed]),
+    fn people_are_asked_their_area_and_discuss_lists_whatever_stays_unrated(
+        areas in prop_oneof![1..=8_usize, 1..=60_usize].prop_flat_map(|n| vec(option::of(select(&Area::ALL)), n)),
+        lists in 1..=4_usize,
+        own_share in select(vec![OwnShare::Usual, OwnShare::Area(Area::Hr), OwnShare::OnlyInterviews]),
+        nth in 1..=6_usize,
     ) {
-        let people: Vec<_> = jobs.into_iter().map(|job| Newcomer { job: job.filter(|_| has_titles), chosen: None }).collect();
+        let people: Vec<_> = areas.iter().map(|it| it.map_or(Share::InTurn, Share::Area)).collect();
         for framework in shipped_frameworks() {
-            let (id, mut test) = (&framework.pack().id, begin(&framework));
-            let alone = score_review(&framework, &answer_all(&framework, review(&mut test)));
+            let mut test = begin(&framework);
             for list in people.chunks(people.len().div_ceil(lists)) {
-                test = add(test, list, answering);
+                test = add(test, list, own_share);
             }
             let review = review(&mut test);
-            let inputs = answer_all(&framework, review);
-            let result = score_review(&framework, &inputs);
-            // Some frameworks have a ladder for each dimension, and no overall tier.
-            prop_assert!(result.ladders.iter().all(|it| it.provisional.is_none()), "{id}");
-            prop_assert_eq!(result.undetermined, alone.undetermined);
-            prop_assert_eq!((result.coverage.answered, result.tier), (alone.coverage.applicable, alone.tier));
-            prop_assert!(people.len() < 5 || inputs.answers.values().all(|it| it.len() >= 2), "{id}");
-            for person in review.assignments.keys() {
-                let minutes = estimate_seconds(&framework, &review.questions_of(&framework, *person)) / 60;
-                if *person != member(0) {
-                    let is_large = lists == 1 && people.len() >= 100;
-                    prop_assert!(minutes >= 7 && (!is_large || minutes <= 20), "{id}: {minutes}");
-                } else if people.len() >= 3 {
-                    prop_assert_eq!(minutes > 0, answering == Answering::Invited, "{}", id);
+            let all = scored(framework.questions());
+            let mut assigned = scored(review.questions_of(&framework, member(0)));
+            prop_assert_eq!(assigned.is_empty(), own_share == OwnShare::OnlyInterviews);
+            for (area, person) in areas.iter().zip(1..) {
+                let asked = review.questions_of(&framework, member(person));
+                prop_assert!(framework.closing_question().is_none_or(|it| asked.contains(&it)));
+                let list = area.map(|it| it.nodes(&framework)).unwrap_or_default();
+                if !list.is_empty() {
+                    prop_assert_eq!(scored(asked.clone()), scored(framework.assigned_questions(&list)));
+                } else if own_share != OwnShare::OnlyInterviews {
+                    prop_assert_eq!(review.assignments[&member(person)].len(), 1);
                 }
+                assigned.extend(scored(asked));
             }
+            prop_assert!(own_share == OwnShare::OnlyInterviews || assigned == all);
+
+            let mut inputs = collect(&framework, review, nth);
+            for (question, stake) in review.stakes() {
+                prop_assert!(stake.is_unrated() && all.contains(question));
+                inputs.agreed.insert(question.clone(), top_level(&framework, question));
+            }
+            let result = score_review(&framework, &inputs);
+            prop_assert_eq!(result.coverage.answered, result.coverage.applicable);
+            prop_assert!(result.ladders.iter().all(|it| it.provisional.is_none()));
         }
     }
 }
 
-/// Adds the lists to the default framework. Returns the dimensions of the user, and then of each person.
-fn dimensions_after(lists: &[&[Newcomer]], answering: Answering) -> Vec<String> {
-    let first = begin(&shipped_framework("five-dimensions").unwrap());
-    let mut test = lists.iter().fold(first, |test, list| add(test, list, answering));
-    let assignments = &review(&mut test).assignments;
-    let nodes = (0..=u8::MAX).map_while(|it| assignments.get(&member(it)));
-    nodes.map(|it| it.iter().map(NodeId::as_str).collect::<Vec<_>>().join(" ")).collect()
-}
-
 #[test]
-fn two_colleagues_get_the_same_together_and_one_at_a_time() {
-    let two = [Newcomer::default(), Newcomer::default()];
-    let expected = ["measurement", "leadership staffing", "processes technology"];
-    assert_eq!(dimensions_after(&[&two], Answering::Invited), expected);
-    assert_eq!(dimensions_after(&[&two[..1], &two[1..]], Answering::Invited), expected);
-}
-
-#[test]
-fn the_user_keeps_what_was_not_chosen_but_an_interviewer_keeps_nothing() {
-    let ben = Newcomer { job: None, chosen: Some(vec!["staffing".parse().unwrap()]) };
-    let expected = ["leadership measurement processes technology", "staffing"];
-    assert_eq!(dimensions_after(&[&[ben]], Answering::Invited), expected);
-    assert_eq!(dimensions_after(&[&[Newcomer::default()]], Answering::Interviewed)[0], "");
-}
-
-#[test]
-fn a_job_gets_its_dimension_wherever_it_stands_in_the_list() {
-    for others in 0..25 {
-        let mut list = vec![Newcomer::default(); others];
-        list.extend(
-            ["Head of IT", "Personalleiterin", "CEO"]
-                .map(|it| Newcomer { job: Job::of_title(it), chosen: None }),
-        );
-        let shares = dimensions_after(&[&list], Answering::InWriting);
-        for (share, dimension) in
-            shares[others + 1..].iter().zip(["technology", "staffing", "leadership"])
-        {
-            assert!(share.contains(dimension), "{shares:?}");
-        }
+fn with_all_six_areas_the_lead_has_at_most_half_and_about_half_get_two_views() {
+    let framework = shipped_framework("five-dimensions").unwrap();
+    let team =
+        [Area::Management, Area::Finance, Area::Hr, Area::It, Area::Facilities].map(Share::Area);
+    for at_once in [1, 5] {
+        let mut test =
+            team.chunks(at_once).fold(begin(&framework), |test, it| add(test, it, OwnShare::Usual));
+        let review = review(&mut test);
+        let asked: Vec<_> =
+            (0..6).map(|it| scored(review.questions_of(&framework, member(it)))).collect();
+        assert_eq!(asked.iter().map(BTreeSet::len).collect::<Vec<_>>(), [21, 11, 8, 9, 12, 7]);
+        let mut twice = scored(framework.questions());
+        twice.retain(|question| asked.iter().filter(|it| it.contains(question)).count() > 1);
+        assert_eq!(twice.len(), 22);
     }
+}
+
+#[test]
+fn people_without_an_area_get_the_dimensions_in_turn() {
+    let framework = shipped_framework("five-dimensions").unwrap();
+    let test = add(begin(&framework), &[Share::InTurn], OwnShare::Usual);
+    let nodes = test.0.share_out(&vec![Share::InTurn; 5], OwnShare::Usual).newcomers.concat();
+    assert_eq!(
+        nodes.iter().map(NodeId::as_str).collect::<Vec<_>>(),
+        ["staffing", "processes", "technology", "measurement", "leadership"]
+    );
 }

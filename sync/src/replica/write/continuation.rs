@@ -371,6 +371,7 @@ impl Copier<'_> {
                 FollowUpKey::Estimate(_)
                     | FollowUpKey::Finding(..)
                     | FollowUpKey::Check(..)
+                    | FollowUpKey::ReplacedCheck { .. }
                     | FollowUpKey::Verdict(..)
             ) {
                 continue;

@@ -61,6 +61,7 @@ impl Replica {
         let write = |it: &mut Self, edit| it.write_edit(Edit::Guest(edit), now);
         let (mut additions, mut answers, mut names) =
             (Vec::new(), Vec::new(), Vec::<String>::new());
+        let mut ids = Vec::new();
         let mut routes = BTreeMap::<_, Vec<Contact>>::new();
         for edit in edits {
             match edit {
@@ -71,6 +72,7 @@ impl Replica {
                     names.push(name.clone());
                     additions.push(edit);
                 }
+                GuestEdit::Remove { .. } => ids.extend(write(self, edit)?),
                 GuestEdit::SetRoute { review, route, guests } => {
                     routes.entry((review, route)).or_default().extend(guests);
                 }
@@ -79,7 +81,7 @@ impl Replica {
                 | GuestEdit::Submit { .. } => answers.push(edit),
             }
         }
-        let mut ids = self.write_in_batch(additions, write)?;
+        ids.extend(self.write_in_batch(additions, write)?);
         for ((review, route), guests) in routes {
             let parts = guests.chunks(MAX_ROUTES).map(|it| GuestEdit::SetRoute {
                 review,
@@ -111,7 +113,7 @@ impl Replica {
             GuestEdit::AnswerByName { name, review, .. } => {
                 Some((self.member_called(name)?, *review))
             }
-            GuestEdit::Add { .. } | GuestEdit::SetRoute { .. } => None,
+            GuestEdit::Add { .. } | GuestEdit::Remove { .. } | GuestEdit::SetRoute { .. } => None,
         }
     }
 

@@ -74,6 +74,9 @@ impl Replica {
     pub(super) fn edit_guest(&mut self, edit: GuestEdit, now: Timestamp) -> WriteResult {
         match edit {
             GuestEdit::Add { name, dimensions } => self.add_guest(&name, &dimensions, now),
+            GuestEdit::Remove { name, dimensions } => {
+                self.remove_added_guest(&name, &dimensions, now)
+            }
             GuestEdit::SetRoute { review, route, guests } => {
                 self.write_routes(review, route, guests, now).map(|()| Vec::new())
             }
@@ -114,11 +117,6 @@ impl Replica {
         if members.any(|it| is_same_name(&it.name, &name)) {
             return refuse_edit(Refusal::name_taken(NamedItem::Member, &name));
         }
-        let open_reviews = control
-            .reviews
-            .values()
-            .filter(|it| it.state == ReviewState::Open && it.removed.is_none());
-        let open_reviews: Vec<ReviewId> = open_reviews.map(|it| it.id).collect();
         // No current member has this name, so every match is a removed guest.
         let former_guests =
             control.members.values().filter(|it| it.guest && is_same_name(&it.name, &name));
@@ -128,12 +126,44 @@ impl Replica {
         self.admit_guest(admission, now, &mut ids)?;
         // The invitation assigns dimensions only to a new member, so a returning guest is assigned explicitly.
         if let Some(member) = member.filter(|_| !dimensions.is_empty()) {
-            for review in open_reviews {
+            for review in self.open_review_ids() {
                 let (add, remove) = (dimensions.to_owned(), Vec::new());
                 ids.push(self.write_op(ControlOp::Assign { review, member, add, remove }, now)?);
             }
         }
         Ok(ids)
+    }
+
+    fn remove_added_guest(
+        &mut self,
+        name: &str,
+        dimensions: &[NodeId],
+        now: Timestamp,
+    ) -> WriteResult {
+        let member = self.member_called(name).ok_or(Refusal::AssignedStranger)?;
+        if !self.control().members.get(&member).is_some_and(|it| it.guest) {
+            return refuse_edit(Refusal::NotAGuest { name: name.to_owned() });
+        }
+        let mut ids = Vec::new();
+        for review in self.open_review_ids() {
+            let op = ControlOp::Assign {
+                review,
+                member,
+                add: Vec::new(),
+                remove: dimensions.to_owned(),
+            };
+            ids.push(self.write_op(op, now)?);
+        }
+        ids.extend(self.write_edit(Edit::Remove(member), now)?);
+        Ok(ids)
+    }
+
+    fn open_review_ids(&self) -> Vec<ReviewId> {
+        let reviews = self.control().reviews.values();
+        reviews
+            .filter(|it| it.state == ReviewState::Open && it.removed.is_none())
+            .map(|it| it.id)
+            .collect()
     }
 
     /// Adds a new guest, even if another member has this name.

@@ -107,7 +107,8 @@ fn guest_edit_texts(edit: &GuestEdit) -> Vec<String> {
             out
         }
         // Routes and addresses are for facilitators, and stay out of reports.
-        GuestEdit::SetRoute { review: _, route: _, guests: _ }
+        GuestEdit::Remove { name: _, dimensions: _ }
+        | GuestEdit::SetRoute { review: _, route: _, guests: _ }
         | GuestEdit::Submit { guest: _, review: _ } => Vec::new(),
     }
 }

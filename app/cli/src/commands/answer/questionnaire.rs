@@ -1,21 +1,24 @@
 //! Asks the respondent's questions one by one. Each answer is saved at once, so the next run resumes after it.
 
-use inquire::{InquireError, Select, Text};
+use inquire::{InquireError, Text};
+use muster_core::text::labels;
 use muster_model::{review::answer_patch::AnswerPatch, snapshot::progress::required_questions};
 use muster_scoring::{
     answer::AnswerValue,
-    framework::{Node, OpenAnswerKind, Scale},
+    framework::{Framework, Node, OpenAnswerKind},
 };
 
 use super::{Args, number_in_words, parse_value, respondent, show, stored_answer};
 use crate::{
     arguments::UserConsent,
-    output::{CliOutput, failure::Failure, mask_control},
+    output::{CliOutput, failure::Failure, mask_control, wrap},
     session::{CliSession, ReviewContext},
     shared::answer::own_questions,
 };
 
-/// An entry of the menu below a question.
+const KEYS: &str = "a number, or d don't know, n not applicable, s skip, b back, q quit";
+
+/// The reply to a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Choice {
     Value(AnswerValue),
@@ -83,14 +86,21 @@ async fn ask(
     question: &Node,
     out: &mut CliOutput,
 ) -> Result<Move, Failure> {
-    show::print_question(&context.framework, question, out)?;
+    out.line(show::format_question(&context.framework, question))?;
     let (asked, stored) = (context.asked(question), stored_answer(context, question));
     let view = asked.answer_of(respondent(context)?);
     let last = view.last_time.as_ref().map(|it| &it.answer);
-    out.lines(last.map(|it| format!("Last time: {}", asked.describe(it))))?;
     let scale = context.framework.scale_of(question);
-    let choice = if let Some(scale) = scale {
-        choose(menu(context, scale), stored.or(last).map(|it| &it.value))?
+    let choice = if scale.is_some() {
+        let current = stored.or(last).map(|it| &it.value);
+        if let Some(value) = current {
+            let label = if stored.is_some() { "So far" } else { "Last time" };
+            out.line(wrap(&format!(
+                "{label}: {}. Enter keeps it.",
+                labels::describe_statement(&context.framework, question, value)
+            )))?;
+        }
+        choose(&context.framework, question, current)?
     } else {
         read_open_answer(context, question)?
     };
@@ -131,40 +141,25 @@ fn read_open_answer(context: &ReviewContext, question: &Node) -> Result<Choice, 
     })
 }
 
-/// Returns the choices with their labels. Each label begins with the key that selects it.
-fn menu(context: &ReviewContext, scale: &Scale) -> Vec<(String, Choice)> {
-    let mut menu = Vec::new();
-    for (number, level) in scale.numbered_levels() {
-        let label = mask_control(context.framework.localized(&level.label));
-        menu.push((
-            format!("{number} {label}"),
-            Choice::Value(AnswerValue::Option(level.id.clone())),
-        ));
-    }
-    menu.push(("Don't know".to_owned(), Choice::Value(AnswerValue::DontKnow)));
-    menu.push(("Not applicable".to_owned(), Choice::NotApplicable));
-    let moves = [("Skip", Move::Forward), ("Back", Move::Back), ("Quit", Move::Stop)];
-    menu.extend(moves.map(|(label, next)| (label.to_owned(), Choice::Go(next))));
-    menu
-}
-
-/// Shows the menu. It starts on the `current` value or on Skip, so that Enter alone never invents an answer.
-fn choose(menu: Vec<(String, Choice)>, current: Option<&AnswerValue>) -> Result<Choice, Failure> {
-    let (labels, choices): (Vec<_>, Vec<_>) = menu.into_iter().unzip();
-    let is_start = |it: &Choice| {
-        matches!(it, Choice::Value(value) if Some(value) == current)
-            || *it == Choice::Go(Move::Forward)
+/// Reads a level or another choice. Enter alone keeps the `current` value or skips, so it never invents an answer.
+fn choose(
+    framework: &Framework,
+    question: &Node,
+    current: Option<&AnswerValue>,
+) -> Result<Choice, Failure> {
+    let Some(reply) = unless_cancelled(Text::new("Your answer:").with_help_message(KEYS).prompt())?
+    else {
+        return Ok(Choice::Go(Move::Stop));
     };
-    let select = Select::new("Your answer:", labels)
-        .with_starting_cursor(choices.iter().position(is_start).unwrap_or_default())
-        .with_page_size(choices.len())
-        .with_scorer(&|typed, _, label, index| {
-            let rank = i64::try_from(index).ok()?;
-            label.to_lowercase().starts_with(&typed.to_lowercase()).then_some(-rank)
-        })
-        .with_help_message("number, first letter or ↑↓, then Enter");
-    let chosen = unless_cancelled(select.raw_prompt())?.and_then(|it| choices.get(it.index));
-    Ok(chosen.cloned().unwrap_or(Choice::Go(Move::Stop)))
+    Ok(match reply.trim().to_lowercase().as_str() {
+        "" => current.cloned().map_or(Choice::Go(Move::Forward), Choice::Value),
+        "d" => Choice::Value(AnswerValue::DontKnow),
+        "n" => Choice::NotApplicable,
+        "s" => Choice::Go(Move::Forward),
+        "b" => Choice::Go(Move::Back),
+        "q" => Choice::Go(Move::Stop),
+        level => Choice::Value(parse_value(framework, question, level)?),
+    })
 }
 
 fn read_text(label: &str, initial: &str) -> Result<Option<String>, Failure> {
@@ -178,6 +173,27 @@ fn unless_cancelled<T>(reply: Result<T, InquireError>) -> Result<Option<T>, Fail
         Err(InquireError::OperationCanceled | InquireError::OperationInterrupted) => Ok(None),
         Err(err) => {
             Err(Failure::failed(err.to_string(), "Answer with `muster answer QUESTION LEVEL`"))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use muster_scoring::framework::shipped_frameworks;
+
+    use super::*;
+
+    #[test]
+    fn every_shipped_question_fits_a_terminal_of_80_by_24() {
+        for framework in shipped_frameworks() {
+            for question in framework.questions() {
+                let screen = format!(
+                    "Question 1 of 9\n{}\nLast time\nYour answer:\n[{KEYS}]",
+                    show::format_question(&framework, question)
+                );
+                assert!(screen.lines().count() <= 24, "{screen}");
+                assert!(screen.lines().all(|it| it.chars().count() <= 80), "{screen}");
+            }
         }
     }
 }

@@ -4,13 +4,13 @@ use muster_core::{result::brief, text::labels};
 use muster_model::editions::QuestionChange;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
-    framework::{Framework, Node},
+    framework::{Framework, Node, Scale},
 };
 use muster_system::local_time;
 
 use super::{respondent, stored_answer};
 use crate::{
-    output::{CliOutput, cut_to_width, failure::Failure},
+    output::{CliOutput, cut_to_width, failure::Failure, wrap, wrap_after},
     session::ReviewContext,
     shared::{answer::former_basis, late},
 };
@@ -18,22 +18,21 @@ use crate::{
 /// Maximum width of the printed part of a level's text, in columns.
 const MAX_LEVEL_TEXT_WIDTH: usize = 80;
 
-/// Prints a question with its levels.
-pub(super) fn print_question(
-    framework: &Framework,
-    question: &Node,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    out.line(format!("{}  {}", labels::short_name(question), framework.localized(&question.text)))?;
-    if let Some(scale) = framework.scale_of(question) {
-        for (number, level) in scale.numbered_levels() {
-            let anchor = question.anchors.get(&level.id).map(|it| framework.pack().in_english(it));
-            let parts = [framework.pack().in_english(&level.label), anchor.unwrap_or_default()];
-            let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
-            out.line(format!("  {number}  {}", parts.join(": ")))?;
-        }
+/// Returns a question with its levels, wrapped for a standard terminal.
+pub(super) fn format_question(framework: &Framework, question: &Node) -> String {
+    let mut lines = vec![wrap(&format!(
+        "{}  {}",
+        labels::short_name(question),
+        framework.localized(&question.text)
+    ))];
+    for (number, level) in framework.scale_of(question).into_iter().flat_map(Scale::numbered_levels)
+    {
+        let anchor = question.anchors.get(&level.id).map(|it| framework.pack().in_english(it));
+        let parts = [framework.pack().in_english(&level.label), anchor.unwrap_or_default()];
+        lines.push(wrap_after(&format!("  {number}  "), &labels::join_filled(&parts, ": ")));
     }
-    Ok(())
+    lines.extend(framework.level_note(question).map(str::to_owned));
+    lines.join("\n")
 }
 
 /// Prints a question with the respondent's answers of this review and the last.
@@ -44,7 +43,7 @@ pub(super) fn print_answer(
 ) -> Result<(), Failure> {
     let asked = context.asked(question);
     let view = asked.answer_of(respondent(context)?);
-    print_question(&context.framework, question, out)?;
+    out.line(format_question(&context.framework, question))?;
     if view.values.is_empty() {
         out.line(describe_missing_answer(context))?;
     }

@@ -18,11 +18,10 @@ use muster_core::{
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::{
-    output::{CliOutput, cut_to_width, failure::Failure},
+    output::{COLUMNS, CliOutput, cut_to_width, failure::Failure, wrap},
     session::ReviewContext,
 };
 
-const COLUMNS: usize = 80;
 /// Lines for dimensions and findings together.
 const LIST_LINES: usize = 17;
 const MAX_DIMENSIONS: usize = 14;
@@ -113,16 +112,6 @@ fn shorten(text: &str, columns: usize) -> String {
         text.to_owned()
     } else {
         format!("{}…", cut_to_width(text, columns - 1))
-    }
-}
-
-/// Breaks `text` into lines between its words.
-fn wrap(text: &str) -> String {
-    match cut_to_width(text, COLUMNS).rfind(' ').and_then(|it| text.split_at_checked(it)) {
-        Some((line, rest)) if text.width() > COLUMNS => {
-            format!("{line}\n{}", wrap(rest.trim_start()))
-        }
-        Some(_) | None => text.to_owned(),
     }
 }
 

@@ -95,7 +95,9 @@ impl Words<'_> {
             FollowUpKey::Verdict(_, id) => {
                 self.name_follow_up(&FollowUpKey::Finding(id.clone(), FindingField::State))
             }
-            FollowUpKey::Check(_, question) => self.name_check(question),
+            FollowUpKey::Check(_, question) | FollowUpKey::ReplacedCheck { question, .. } => {
+                self.name_check(question)
+            }
             FollowUpKey::Summary(_) => tr!("report-section-summary").to_owned(),
             FollowUpKey::Request(_) => tr!("brief-request").to_owned(),
             FollowUpKey::Completion(id, _) | FollowUpKey::Estimate(id) => self

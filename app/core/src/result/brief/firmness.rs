@@ -21,10 +21,6 @@ pub(super) fn describe_firmness(now: ScoredReview<'_>) -> Vec<Statement> {
             .map(|it| Statement::NarrowMargin { n: it.changes.len(), tier: it.tier.name.clone() });
         doubts.extend(describe_missing(now));
         doubts.extend(narrow.or_else(|| describe_margin(now)));
-        doubts.extend(firmness.agreements.as_ref().map(|it| Statement::DecisionsDecide {
-            n: it.questions.len(),
-            tier: it.tier.name.clone(),
-        }));
         doubts.extend(
             (has_people && firmness.without_one_person.is_some())
                 .then_some(Statement::OnePersonDecides),

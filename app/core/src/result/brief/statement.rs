@@ -127,11 +127,6 @@ pub enum Statement {
         n: usize,
         tier: String,
     },
-    /// Without so many decisions outside the range of the answers, the tier would be another.
-    DecisionsDecide {
-        n: usize,
-        tier: String,
-    },
     /// Without the answers of one person, the tier would be another.
     OnePersonDecides,
     /// Number of ratings that are decisions or checks of an earlier review, and of those whose answers changed since.
@@ -234,7 +229,6 @@ impl fmt::Display for Statement {
             Self::AboveLimit { by, tier } => tr!("brief-firm-above", by = by, tier = tier),
             Self::BelowLimit { by, tier } => tr!("brief-firm-below", by = by, tier = tier),
             Self::NarrowMargin { n, tier } => tr!("brief-firm-margin", n = *n, tier = tier),
-            Self::DecisionsDecide { n, tier } => tr!("brief-firm-decided", n = *n, tier = tier),
             Self::OnePersonDecides => tr!("brief-firm-one-person").to_owned(),
             Self::CarriedOver { n, changed: 0, of } => tr!("brief-firm-carried", n = *n, of = *of),
             Self::CarriedOver { n, changed, of } => {

@@ -39,10 +39,5 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
 }
 
 fn could_change_tier(doubt: &Statement) -> bool {
-    matches!(
-        doubt,
-        Statement::MissingAnswers { .. }
-            | Statement::NarrowMargin { .. }
-            | Statement::DecisionsDecide { .. }
-    )
+    matches!(doubt, Statement::MissingAnswers { .. } | Statement::NarrowMargin { .. })
 }

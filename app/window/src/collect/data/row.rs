@@ -167,7 +167,7 @@ fn describe_nodes<'a>(
     assigned: impl Iterator<Item = &'a NodeId>,
 ) -> (BTreeSet<NodeId>, String) {
     let nodes = assignment::effective_nodes(context.framework, context.review, assigned);
-    let text = assignment::describe(context.framework, &nodes);
+    let text = assignment::describe_share(context.framework, context.review, &nodes);
     (nodes, text)
 }
 

@@ -44,6 +44,8 @@ pub struct AgreeCard {
     /// Recorded agreed answers; the first one counts.
     pub recorded_agreements: Vec<RecordedAgreement>,
     pub check: Option<BriefCheck>,
+    /// The level of an earlier check that still counts although the answers contradict it, until an answer is agreed.
+    pub contradicted_level: Option<OptionId>,
     /// Agreed answer of the last review.
     pub last_agreement: Option<String>,
     /// Respondents with an answer, and the level that they chose, if any. Holds the names even while they are hidden.
@@ -117,6 +119,10 @@ impl AgreeCard {
                 Some(_) | None => None,
             },
             exclusion_reason: exclusion_reason(review, question),
+            contradicted_level: review
+                .check_of(question)
+                .filter(|_| agreed.is_none() && review.contradicts_earlier_check(question))
+                .map(|it| it.level.clone()),
             na_why_not: denied.then_some(tr!("agree-no-na")),
             recorded_agreements: recorded_agreements(workspace, review, framework, node),
             last_agreement: last_agreement(workspace, review, framework, node),

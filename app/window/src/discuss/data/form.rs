@@ -38,9 +38,15 @@ pub struct AgreementForm {
 }
 
 impl AgreementForm {
-    /// Returns the form before any input: empty, or with the reason that was given for an exclusion.
+    /// Returns the form before any input: empty, with the level of a check that outranks any higher one, or with the
+    /// reason that was given for an exclusion.
     pub fn proposed(card: &AgreeCard) -> Self {
-        let Some(reason) = card.exclusion_reason.clone() else { return Self::default() };
+        let Some(reason) = card.exclusion_reason.clone() else {
+            return Self {
+                choice: card.contradicted_level.clone().map(AgreementChoice::Level),
+                ..Self::default()
+            };
+        };
         Self { choice: Some(AgreementChoice::NotApplicable), reason, ..Self::default() }
     }
 

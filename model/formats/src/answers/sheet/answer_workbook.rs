@@ -152,7 +152,8 @@ pub(super) fn describe_levels(framework: &Framework, question: &Node) -> String 
             None => text,
         }
     };
-    scale.options.iter().map(meaning).collect::<Vec<String>>().join("\n")
+    let note = framework.level_note(question).map(str::to_owned);
+    scale.options.iter().map(meaning).chain(note).collect::<Vec<String>>().join("\n")
 }
 
 /// Drop-down lists from which users choose the level of a question. They refer to a hidden sheet, in which each scale has
