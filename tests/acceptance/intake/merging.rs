@@ -221,3 +221,23 @@ fn two_sheets_give_the_newer_answers_in_any_order_of_saving_and_importing() {
         }
     }
 }
+
+#[test]
+fn the_last_of_three_sheets_counts_even_if_it_returns_to_the_first() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let sheets = [("09", "2"), ("10", "4"), ("11", "2")].map(|(hour, level)| {
+        let mut book = Workbook::new();
+        book.add_worksheet()
+            .write_row_matrix(0, 0, [["ID", "Your answer"], ["S1", level]])
+            .unwrap();
+        let bytes = saved_at(&book.save_to_buffer().unwrap(), &format!("2026-03-02T{hour}:00:00Z"));
+        write(&ana, &format!("{hour}.xlsx"), bytes)
+    });
+    for (name, order) in [("Eva", [0, 1, 2]), ("Sam", [0, 2, 1]), ("Tom", [2, 0, 1])] {
+        ana.ok(&["member", "add", name, "--dimensions", "staffing"]);
+        for index in order {
+            ana.ok(&["import", "--for", name, &sheets[index]]);
+        }
+        assert_eq!(answers(&ana, name), ["2"], "{order:?}");
+    }
+}

@@ -45,6 +45,9 @@ pub struct PreviewedResponse {
     pub changes: Vec<AnswerChange>,
     /// Number of answers that an earlier import or interview already recorded.
     pub same: usize,
+    /// Those of them that are stored again with this reply's later time, so that no reply in between replaces them.
+    #[serde(skip)]
+    pub confirmed: Vec<AnswerChange>,
     /// Received answers that may be older than the recorded ones, or than the review. They are imported only with
     /// the user's consent.
     pub outdated: Vec<AnswerChange>,
@@ -199,9 +202,13 @@ impl IntakePreview {
 }
 
 impl PreviewedResponse {
+    fn answers_to_store(&self) -> impl Iterator<Item = &AnswerChange> {
+        self.changes.iter().chain(&self.confirmed)
+    }
+
     /// Returns the intent that records the changes; `None` if there are none, or if the response can't be imported.
     fn recording(&self) -> Option<RecordAnswers> {
-        let is_recorded = self.obstacle.is_none() && !self.changes.is_empty();
+        let is_recorded = self.obstacle.is_none() && self.answers_to_store().next().is_some();
         let guest = self.response.respondent.filter(|_| is_recorded)?;
         let recorded = |it: &AnswerChange| {
             let recording = (!self.is_own).then(|| self.response.recording(guest, it));
@@ -209,7 +216,11 @@ impl PreviewedResponse {
         };
         let ReceivedResponse { review, route, on: date, .. } = self.response;
         let source = (!self.is_own).then_some(GuestSource { guest, route, date });
-        Some(RecordAnswers { review, source, answers: self.changes.iter().map(recorded).collect() })
+        Some(RecordAnswers {
+            review,
+            source,
+            answers: self.answers_to_store().map(recorded).collect(),
+        })
     }
 
     /// Returns the open lines of a guest, and an empty line for each one that the user has settled.
@@ -298,6 +309,7 @@ impl RecordedAnswers<'_> {
             obstacle: self.obstacle(&response),
             changes: Vec::new(),
             same: 0,
+            confirmed: Vec::new(),
             outdated: Vec::new(),
             is_own: self.is_own(&response),
             is_complete: false,
@@ -325,7 +337,10 @@ impl RecordedAnswers<'_> {
             match state {
                 RowState::Taken => preview.changes.extend(change),
                 RowState::Outdated => preview.outdated.extend(change),
-                RowState::Recorded => preview.same += 1,
+                RowState::Recorded => {
+                    preview.same += 1;
+                    preview.confirmed.extend(change.filter(|it| self.confirms(response, it)));
+                }
                 RowState::Open(_) | RowState::Invalid(_) | RowState::LeftOut => {}
             }
             preview.repeated += usize::from(
@@ -342,6 +357,15 @@ impl RecordedAnswers<'_> {
             preview.is_complete = !preview.is_own && self.is_complete(&preview);
         }
         preview
+    }
+
+    /// Returns whether `response` repeats the answer of an earlier reply while answers are collected.
+    fn confirms(&self, response: &ReceivedResponse, change: &AnswerChange) -> bool {
+        let sent = change.before.as_ref().and_then(|it| it.recording?.sent);
+        let review = self.workspace.reviews.get(&response.review);
+        response.is_dated
+            && sent.is_some_and(|it| it < response.at)
+            && review.is_some_and(|it| it.state == ReviewState::Open)
     }
 
     /// Returns the change that `answer` makes.
@@ -488,7 +512,7 @@ impl RecordedAnswers<'_> {
         let lane = review.lanes.get(&member);
         let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
         let questions = request::questions_for(review, framework, member);
-        let changes_nothing = preview.changes.is_empty() && is_submitted;
+        let changes_nothing = preview.answers_to_store().next().is_none() && is_submitted;
         if changes_nothing || !response.has_answers() {
             return false;
         }

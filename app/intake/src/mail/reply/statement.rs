@@ -1,7 +1,7 @@
 //! Parser for the text after the name of a question: `3, two vacancies`, `n/a no offices`, `don’t know`.
 //!
 //! A leading number is a level, and the words after it are a note. The line stays open if the number is part of a word,
-//! a date, a range or another scale. A word inside a sentence is never a level.
+//! a date, a range or another scale, or if it may count the next word. A word inside a sentence is never a level.
 
 use super::{
     AnswerForm, AskedLevel, AskedQuestion,
@@ -91,6 +91,12 @@ const HEDGES: &[&str] = &[
     "je",
 ];
 const NOT_APPLICABLE: &[&str] = &["n/a", "not applicable", "entfällt", "trifft nicht zu"];
+/// Words that a number can't count, so that a space is enough before them: “1 the alarm failed”, but not “4 people”.
+const UNCOUNTABLE: &[&str] = &[
+    "the", "we", "our", "there", "no", "not", "only", "because", "they", "this is", "never",
+    "nobody", "nothing", "usually", "mostly", "nie", "niemand", "nichts", "meistens", "die", "das",
+    "wir", "es", "kein", "keine", "nicht", "nur", "weil",
+];
 
 /// Reads the answer to `question` in `text`.
 pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<'a> {
@@ -148,11 +154,12 @@ fn with_note(statement: Statement, rest: LineText<'_>) -> Reading<'_> {
     let after = |sign: char| rest.normalized().strip_prefix(sign).unwrap_or_default();
     let is_compound =
         after('-').starts_with(char::is_alphanumeric) || after(':').starts_with(char::is_numeric);
+    let may_count = !is_set_off(rest) && note.strip_any(UNCOUNTABLE).is_none();
     let comment = if clause.is_empty() { "" } else { note.typed().trim_end_matches([',', ';']) };
     Reading {
         statement: Some(statement),
         comment,
-        doubt: is_compound.then_some(AnswerDoubt::Unclear),
+        doubt: (is_compound || may_count).then_some(AnswerDoubt::Unclear),
     }
 }
 

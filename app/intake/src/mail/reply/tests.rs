@@ -174,8 +174,10 @@ fn a_number_inside_a_sentence_is_no_level() {
 }
 
 #[test]
-fn a_number_that_is_part_of_a_word_stays_open() {
+fn a_number_that_is_part_of_a_word_or_a_sentence_stays_open() {
     assert_read(&[
+        ("S1: 2 years ago we hired", "S1~2 (years ago we hired)"),
+        ("S1: 2 years ago, we hired", "S1~2 (years ago, we hired)"),
         ("S1: 2-factor login everywhere", "S1~2 (factor login everywhere)"),
         ("S1: 2 - two vacancies", "S1=2 (two vacancies)"),
         ("S1: 2-Partial", "S1=2"),
