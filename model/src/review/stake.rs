@@ -6,7 +6,7 @@ use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::{
     advice::disagreement::Disagreement,
     answer::AnswerValue,
-    score::{QuestionOutcome, QuestionValue},
+    score::{QuestionOutcome, QuestionValue, explanation::ValueSource},
 };
 use serde::Serialize;
 
@@ -63,7 +63,11 @@ impl Review {
     }
 
     fn missing_rating(&self, question: &NodeId, outcome: &QuestionOutcome) -> Option<Stake> {
-        if self.state == ReviewState::Open || self.is_imported() || self.sealed {
+        let is_scored = !matches!(
+            outcome.how.source,
+            ValueSource::OpenQuestion | ValueSource::MedianOfNumbers(_)
+        );
+        if !is_scored || self.state == ReviewState::Open || self.is_imported() || self.sealed {
             return None;
         }
         let answers: Vec<_> = self
