@@ -108,7 +108,10 @@ impl FindingList<'_> {
                 self.rated.is_none_or(|rated| {
                     let is_counted = rated.check_of(question).or(rated.earlier_check(question))
                         == Some(&it.check);
-                    !is_counted && workspace.ordinal_of(it.review) >= Some(rated.ordinal)
+                    // The correction of an earlier review can bring a later check too.
+                    !is_counted
+                        && (workspace.ordinal_of(it.review) >= Some(rated.ordinal)
+                            || it.check.date > rated.as_of)
                 })
             })
         };
