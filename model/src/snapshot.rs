@@ -435,7 +435,8 @@ impl Review {
         assigned: Vec<&'a muster_scoring::framework::Node>,
     ) -> Vec<&'a muster_scoring::framework::Node> {
         let mut asked = self.settings.asked_among(framework, assigned);
-        if !asked.is_empty() && !asked.iter().any(|it| framework.is_closing_question(&it.id)) {
+        if !asked.is_empty() {
+            asked.retain(|it| !framework.is_closing_question(&it.id));
             asked.extend(
                 self.settings.asked_among(framework, Vec::from_iter(framework.closing_question())),
             );

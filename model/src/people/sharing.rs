@@ -70,6 +70,7 @@ impl Workspace {
                 // A person's nodes apply to all open reviews, so the latest one with a framework decides.
                 if let Share::Area(area) = share
                     && sharing.below(&*nodes).is_empty()
+                    && !sharing.list_of(*area).is_disjoint(&sharing.asked)
                 {
                     nodes.extend(sharing.to_nodes(&sharing.list_of(*area)));
                 }
@@ -112,7 +113,9 @@ type Questions<'a> = BTreeSet<&'a NodeId>;
 /// The state of sharing out one review.
 struct Sharing<'a> {
     framework: &'a Framework,
-    /// The review's questions, without the one that all people get.
+    /// The framework's questions, without the one that all people get. All are shared out, because a review can grow.
+    all: Questions<'a>,
+    /// Those that the review asks now.
     asked: Questions<'a>,
     /// The questions of each person but the user.
     others: Vec<Questions<'a>>,
@@ -126,10 +129,17 @@ struct Sharing<'a> {
 
 impl<'a> Sharing<'a> {
     fn new(workspace: &Workspace, review: &Review, framework: &'a Framework) -> Self {
-        let asked = review.questions(framework).into_iter().map(|it| &it.id);
+        let without_closing = |questions: Vec<&'a Node>| {
+            questions
+                .into_iter()
+                .map(|it| &it.id)
+                .filter(|it| !framework.is_closing_question(it))
+                .collect()
+        };
         let mut sharing = Self {
             framework,
-            asked: asked.filter(|it| !framework.is_closing_question(it)).collect(),
+            all: without_closing(framework.questions()),
+            asked: without_closing(review.questions(framework)),
             others: Vec::new(),
             own: Questions::new(),
             answered: Questions::new(),
@@ -154,10 +164,10 @@ impl<'a> Sharing<'a> {
         sharing
     }
 
-    /// Returns the asked questions in and below `nodes`.
+    /// Returns the questions in and below `nodes`.
     fn below<'n>(&self, nodes: impl IntoIterator<Item = &'n NodeId>) -> Questions<'a> {
         let assigned = self.framework.assigned_questions(&nodes.into_iter().cloned().collect());
-        assigned.into_iter().map(|it| &it.id).filter(|it| self.asked.contains(it)).collect()
+        assigned.into_iter().map(|it| &it.id).filter(|it| self.all.contains(it)).collect()
     }
 
     fn list_of(&self, area: Area) -> Questions<'a> {
@@ -168,10 +178,10 @@ impl<'a> Sharing<'a> {
         self.others.iter().flatten().copied().collect()
     }
 
-    /// Returns the asked questions of each dimension that has any.
+    /// Returns the questions of each dimension from which the review asks any.
     fn dimensions(&self) -> Vec<Questions<'a>> {
         let all = self.framework.dimensions().iter().map(|it| self.below([&it.id]));
-        all.filter(|it| !it.is_empty()).collect()
+        all.filter(|it| !it.is_disjoint(&self.asked)).collect()
     }
 
     fn next_in_turn(&self, dimensions: &[Questions<'a>]) -> Questions<'a> {
@@ -207,19 +217,21 @@ impl<'a> Sharing<'a> {
             OwnShare::OnlyInterviews => return self.answered.clone(),
             OwnShare::Area(area) => self.list_of(area),
             // A person who is asked everything gives a second view, and takes nothing over.
-            OwnShare::Usual if self.others.contains(&self.asked) => self.own.clone(),
+            OwnShare::Usual if self.others.iter().any(|it| it.is_superset(&self.asked)) => {
+                self.own.clone()
+            }
             OwnShare::Usual => &(&self.own & &self.list_of(Area::Security)) | &self.shared,
         };
         own.extend(&self.answered);
-        own.extend(&self.asked - &self.taken());
-        if own.is_empty() && !self.own.is_empty() {
+        own.extend(&self.all - &self.taken());
+        if own.is_disjoint(&self.asked) && !self.own.is_empty() {
             // This also keeps the review from being without assignments until the first person joins.
-            return self.next_in_turn(&self.dimensions());
+            own.extend(self.next_in_turn(&self.dimensions()));
         }
         own
     }
 
-    /// Returns the fewest nodes whose asked questions are exactly `questions`.
+    /// Returns the fewest nodes whose questions are exactly `questions`.
     fn to_nodes(&self, questions: &Questions<'a>) -> Vec<NodeId> {
         let mut nodes = Vec::new();
         let mut to_visit: Vec<&Node> = self.framework.dimensions().iter().rev().collect();
@@ -227,7 +239,7 @@ impl<'a> Sharing<'a> {
             if !has_any(node, &|it| questions.contains(it)) {
                 continue;
             }
-            if has_any(node, &|it| self.asked.contains(it) && !questions.contains(it)) {
+            if has_any(node, &|it| self.all.contains(it) && !questions.contains(it)) {
                 to_visit.extend(node.children.iter().rev());
             } else {
                 nodes.push(node.id.clone());

@@ -13,6 +13,7 @@ use muster_formats::answers::sheet;
 use muster_model::{
     content::action::{Action, ActionPlan},
     control::{Assessment, Member},
+    people::area::Area,
     snapshot::{Review, Workspace},
 };
 use muster_scoring::{
@@ -28,7 +29,10 @@ pub(crate) use self::{
     devices::{device, request},
     exact::{check_full_name, device_to_revoke, member_to_remove, review_for_step},
 };
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    people::assignment::area_name,
+    text::{i18n::tr, labels},
+};
 
 use self::matching::{
     MatchQuality, list_names, match_any_word, match_ending, match_name, match_printed, pick_match,
@@ -343,8 +347,11 @@ pub(crate) fn answered_parts(
     if is_all(wanted) {
         return Ok(framework.dimensions().iter().map(|it| it.id.clone()).collect());
     }
+    let area = Area::ALL.into_iter().find(|it| area_name(*it).eq_ignore_ascii_case(wanted.trim()));
+    let of_area = area.map(|it| it.nodes(framework)).unwrap_or_default();
     match find_one(framework, wanted) {
         Ok(node) => Ok(vec![node.id.clone()]),
+        Err(_) if !of_area.is_empty() => Ok(Vec::from_iter(of_area)),
         Err(Failure::Usage(advice)) => {
             let remedy = advice.remedy.replacen("Available: ", "Available: all, ", 1);
             Err(Failure::usage(advice.headline, remedy))

@@ -72,9 +72,13 @@ pub fn area_name(area: Area) -> &'static str {
 /// Names an assignment in `review` after the area whose list it is, or else by its dimensions.
 pub fn describe_share(framework: &Framework, review: &Review, nodes: &BTreeSet<NodeId>) -> String {
     let own = scored_questions(framework, review, nodes);
-    let area = Area::ALL.into_iter().find(|it| {
+    let mut areas = Area::ALL.to_vec();
+    areas.retain(|it| {
         !own.is_empty() && scored_questions(framework, review, &it.nodes(framework)) == own
     });
+    // A short form may ask the same questions of two lists.
+    let area =
+        areas.into_iter().min_by_key(|it| it.nodes(framework).symmetric_difference(nodes).count());
     area.map_or_else(|| describe(framework, nodes), |it| area_name(it).to_owned())
 }
 

@@ -131,10 +131,10 @@ fn with_all_six_areas_the_lead_has_at_most_half_and_about_half_get_two_views() {
         let review = review(&mut test);
         let asked: Vec<_> =
             (0..6).map(|it| scored(review.questions_of(&framework, member(it)))).collect();
-        assert_eq!(asked.iter().map(BTreeSet::len).collect::<Vec<_>>(), [21, 11, 8, 9, 12, 7]);
+        assert_eq!(asked.iter().map(BTreeSet::len).collect::<Vec<_>>(), [23, 12, 8, 7, 11, 8]);
         let mut twice = scored(framework.questions());
         twice.retain(|question| asked.iter().filter(|it| it.contains(question)).count() > 1);
-        assert_eq!(twice.len(), 22);
+        assert_eq!(twice.len(), 21);
     }
 }
 

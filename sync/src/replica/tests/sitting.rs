@@ -63,7 +63,7 @@ fn invite_as(host: &mut Replica, member: Option<MemberId>, seed: u8) -> Ticket {
         invite: ticket.invite_id(),
         role: Role::Respondent,
         member,
-        dimensions: if member.is_some() { Vec::new() } else { [0, 7, 8].map(question).into() },
+        dimensions: if member.is_some() { Vec::new() } else { [0, 7, 8, 9].map(question).into() },
         expires: Invite::WHILE_COLLECTING,
         name: "Ben".to_owned(),
     };
