@@ -28,6 +28,18 @@ pub struct Timestamp(pub u64);
 const DAY_MS: u64 = 86_400_000;
 
 impl Timestamp {
+    /// Returns it as in `2026-11-21T07:18:05Z`.
+    pub fn to_iso(self) -> String {
+        let seconds = self.0 % DAY_MS / 1000;
+        format!(
+            "{}T{:02}:{:02}:{:02}Z",
+            self.date(),
+            seconds / 3600,
+            seconds / 60 % 60,
+            seconds % 60
+        )
+    }
+
     /// Returns the day this moment falls on, in UTC.
     pub fn date(self) -> Date {
         Date::of_days(i64::try_from(self.0 / DAY_MS).unwrap_or(i64::MAX))

@@ -250,7 +250,8 @@ fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_o
         let texts: Vec<&str> = texts.collect();
         for (index, name) in names.into_iter().enumerate() {
             let share = review.questions_of(framework, ana.member(name));
-            let expected: Vec<&str> = share.iter().map(|it| it.reference.as_str()).collect();
+            let mut expected = all.clone();
+            expected.retain(|reference| share.iter().any(|it| it.reference == *reference));
             assert!((1..all.len()).contains(&share.len()), "{pack}: {name}");
             if !texts[index].contains("attached Excel sheet") {
                 assert_eq!(references_in(texts[index], &all, "\n", " "), expected);
@@ -258,6 +259,11 @@ fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_o
             let sheet =
                 archive_files(&fs::read(folder.path().join(format!("{name}.xlsx"))).unwrap());
             assert_eq!(references_in(&sheet["xl/sharedStrings.xml"], &all, ">", "<"), expected);
+            if let Some(note) = framework.level_note(share[0]) {
+                for text in [&sheet["xl/sharedStrings.xml"], word, &script] {
+                    assert!(text.contains(note), "{text}");
+                }
+            }
             let is_theirs =
                 |title| request.lines().any(|it| it.contains(title) && it.contains(name));
             let parts = book

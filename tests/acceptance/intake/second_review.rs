@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use muster_base::time::Timestamp;
 use muster_system::local_time;
 use tempfile::TempDir;
 
@@ -102,4 +103,95 @@ fn the_old_rows_of_a_form_count_only_on_request() {
     assert_eq!(answers(&ana, "Ben"), [""]);
     ana.ok(&["import", &form, "--map", "Use these rows", "--accept"]);
     assert_eq!(answers(&ana, "Ben"), ["1"]);
+}
+
+#[test]
+fn a_level_from_last_time_never_replaces_a_change_in_either_order() {
+    for uses_sheet in [true, false] {
+        for change_comes_first in [true, false] {
+            let (folder, ana, code) = second_review();
+            let sheets = folder.path().join("sheets");
+            ana.ok(&["ask", "Jana", "--sheets", sheets.to_str().unwrap()]);
+            let midnight = local_time::moment_on(local_time::today(), [0; 3]).unwrap();
+            let later = midnight.plus_millis(1000);
+            let change = || {
+                ana.ok(&[
+                    "import",
+                    &reply(&ana, &code, &format!("Date: {}\n\nS1: 4", mail_date(midnight))),
+                ])
+            };
+            if change_comes_first {
+                change();
+            }
+            let unchanged = if uses_sheet {
+                write(
+                    &ana,
+                    "back.xlsx",
+                    saved_at(&fs::read(sheets.join("Jana Novak.xlsx")).unwrap(), &later.to_iso()),
+                )
+            } else {
+                reply(&ana, &code, &format!("Date: {}\n\nNothing else.", mail_date(later)))
+            };
+            ana.ok(&["import", &unchanged, "--keep-rest"]);
+            if !change_comes_first {
+                change();
+            }
+            assert_eq!(answers(&ana, "Jana"), ["4", "2"], "{uses_sheet} {change_comes_first}");
+        }
+    }
+}
+
+fn mail_date(time: Timestamp) -> String {
+    let (year, month, day) = time.date().parts();
+    let month = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"
+        .split(' ')
+        .nth(usize::from(month - 1))
+        .unwrap();
+    format!("{day} {month} {year} {} +0000", time.to_iso().split(['T', 'Z']).nth(1).unwrap())
+}
+
+#[test]
+fn a_change_in_a_sentence_or_in_the_bracket_is_not_kept_as_last_time() {
+    let (_folder, ana, _) = second_review();
+    let request = ana.ok(&["ask", "Jana", "--text"]).replace("(last time 3):", "(last time 4):");
+    let text = format!("\nWe hired two, so S2 is a 3.\n\n> {}", request.replace('\n', "\n> "));
+    ana.ok(&["import", &reply(&ana, "", &text), "--keep-rest"]);
+    assert_eq!(answers(&ana, "Jana"), ["", "", "?"]);
+}
+
+#[test]
+fn a_concern_is_neither_sent_out_nor_kept() {
+    let (folder, ana, code) = second_review();
+    ana.ok(&["import", &reply(&ana, &code, "\nL10: My manager"), "--keep-rest"]);
+    assert!(ana.ok(&["answer", "L10", "--for", "Jana"]).contains("My manager"));
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "2027 H2"]);
+    ana.ok(&["ask", "Jana", "--sheets", folder.path().to_str().unwrap()]);
+    let sheet = folder.path().join("Jana Novak.xlsx");
+    let shown = ana.ok(&["import", sheet.to_str().unwrap(), "--yes", "--keep-rest"]);
+    assert!(shown.contains("S1") && !shown.contains("My manager"), "{shown}");
+}
+
+#[test]
+fn the_latest_row_of_a_form_counts_in_either_order_of_rows_and_of_day_and_month() {
+    for (name, clear, unclear) in
+        [("Jana Novak", "2/13/2026", "3/4/2026"), ("Ben Adler", "13/2/2026", "4/3/2026")]
+    {
+        let folder = tempfile::tempdir().unwrap();
+        let ana = review_with_guests(folder.path());
+        let rows = format!(
+            "Timestamp,Name,S1,S2\n{unclear} 15:00,{name},Managed,Managed\n{unclear} 9:00,{name},Ad hoc,\n{clear} 18:00,{name},,Ad hoc\n"
+        );
+        ana.ok(&["import", &write(&ana, "form.csv", rows), "--accept"]);
+        assert_eq!(answers(&ana, name), ["4", "4"]);
+    }
+}
+
+#[test]
+fn a_list_of_levels_follows_the_order_of_the_quoted_request() {
+    let (_folder, ana, _) = second_review();
+    let quoted = ana.ok(&["ask", "Jana", "--text"]).replace('\n', "\n> ");
+    assert!(quoted.contains("Level 4 includes 3"), "{quoted}");
+    ana.ok(&["import", &reply(&ana, "", &format!("\n1, 2, 3, 4, 5, 4, 3, 2, 1\n\n> {quoted}"))]);
+    assert_eq!(answers::<9>(&ana, "Jana").concat(), "123454321");
 }

@@ -7,14 +7,14 @@ use muster_model::{
     content::free_text::LineTopic,
     control::ReviewState,
     editions::QuestionChange,
-    snapshot::{Review, Workspace},
+    snapshot::{Review, Workspace, progress::required_questions},
 };
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
     framework::Node,
 };
 
-/// Returns a member’s answers of the previous review to questions that haven't changed since. Returns none
+/// Returns a member’s answers of the previous review to required questions that haven't changed since. Returns none
 /// while the previous review is open or secret.
 pub fn last_answers(
     workspace: &Workspace,
@@ -34,7 +34,10 @@ pub fn last_answers(
         let is_missing = answer.value.text_mut().is_some_and(|it| is_interview || it.is_empty());
         (is_same && !is_missing).then(|| (question.id.clone(), answer.value))
     };
-    review.questions(framework).into_iter().filter_map(answer).collect()
+    required_questions(framework, &review.questions(framework))
+        .into_iter()
+        .filter_map(answer)
+        .collect()
 }
 
 /// Returns the [`last_answers`] to the questions that `member` is asked in `review`, and has said nothing about yet.

@@ -1,6 +1,7 @@
 //! The rule by which an imported row changes an answer or an action, whichever way it arrives.
 //!
 //! - A value in the file is taken or listed. It is listed if the stored one may be newer, and the user can still take it.
+//! - A level that Muster filled in from last time never replaces a change that came another way.
 //! - A part that the file lacks changes nothing.
 //! - An empty cell removes only a text that its sender has seen: it was exported, or came the same way.
 
@@ -16,7 +17,7 @@ use muster_model::{
         visible::{for_respondent, lacks_free_text},
     },
 };
-use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion};
+use muster_scoring::answer::{Answer, AnswerRoute, AnswerValue, AnswerVersion};
 use muster_system::local_time;
 
 /// Effect of an imported value.
@@ -161,6 +162,22 @@ impl AnswerImport<'_> {
         let written = self.version(question).map(|it| it.at);
         // The user's own answer has no time of sending.
         let Some(recording) = stored.recording else { return true };
+        let is_other_route = recording.route != self.route;
+        if is_other_route
+            && self.route == AnswerRoute::Sheet
+            && self.is_as_last_time(question, entry.value.as_ref())
+        {
+            return true;
+        }
+        // A kept answer has no time of sending.
+        let may_be_filled_in = (is_other_route && recording.route == AnswerRoute::Sheet)
+            || (recording.sent.is_none() && recording.route == AnswerRoute::Mail);
+        if may_be_filled_in
+            && recording.changed_by.is_none()
+            && self.is_as_last_time(question, Some(&stored.value))
+        {
+            return self.was_replaced(question, entry);
+        }
         if recording.date > self.day {
             return true;
         }
@@ -171,8 +188,16 @@ impl AnswerImport<'_> {
             // An interview is usually recorded as it takes place.
             (Some(_), _) => recording.route == AnswerRoute::Interview && recording.date == self.day,
             // A file without a time can be of any age.
-            (None, _) => recording.route != self.route,
+            (None, other) => {
+                is_other_route || (other.is_some() && self.route == AnswerRoute::Sheet)
+            }
         }
+    }
+
+    fn is_as_last_time(&self, question: &NodeId, value: Option<&AnswerValue>) -> bool {
+        let last =
+            self.member.and_then(|it| self.workspace.previous_answer(self.review, it, question));
+        last.is_some_and(|it| Some(&it.answer.value) == value)
     }
 
     /// Returns whether the same row was imported the same way before.

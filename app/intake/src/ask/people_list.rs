@@ -23,10 +23,11 @@ pub fn parse_person(text: &str) -> ListedPerson {
 
 /// Returns the people in `text`, each once. A person who has a line of their own may have a job title after the name.
 pub fn parse(text: &str) -> Vec<ListedPerson> {
-    let filled = text.lines().filter(|it| !it.trim().is_empty());
+    let filled = text.trim_start_matches('\u{feff}').lines().filter(|it| !it.trim().is_empty());
+    let delimiter = filled.clone().next().and_then(delimiter_of_heading).unwrap_or('\t');
     let (rows, lines): (Vec<&str>, Vec<&str>) =
-        filled.map(without_label).partition(|it| it.contains('\t') && !it.contains('<'));
-    let mut all = parse_table(&rows);
+        filled.map(without_label).partition(|it| it.contains(delimiter) && !it.contains('<'));
+    let mut all = parse_table(&rows, delimiter);
     for line in &lines {
         let (rest, titles) = split_titles(line);
         if lines.len() > 1 && rest.matches(',').count() == 1 && !rest.contains(['@', ';']) {
@@ -77,16 +78,37 @@ fn without_label(line: &str) -> &str {
     }
 }
 
+fn is_name_heading(text: &str) -> bool {
+    text.to_lowercase().ends_with("name") && !text.contains('@')
+}
+
+/// Returns the delimiter of a table that begins with `line`, if that is a heading.
+fn delimiter_of_heading(line: &str) -> Option<char> {
+    let delimiter = ['\t', ';', ','].into_iter().find(|it| line.contains(*it))?;
+    split_cells(line, delimiter).into_iter().any(is_name_heading).then_some(delimiter)
+}
+
+fn split_cells(line: &str, delimiter: char) -> Vec<&str> {
+    let mut is_quoted = false;
+    let cells = line.split(|it| {
+        is_quoted ^= it == '"';
+        it == delimiter && !is_quoted
+    });
+    cells.map(|it| it.trim().trim_matches('"')).collect()
+}
+
 /// Reads rows of a spreadsheet. Each is one person, and unused cells are dropped.
-fn parse_table(lines: &[&str]) -> Vec<ListedPerson> {
-    let mut rows: Vec<Vec<&str>> =
-        lines.iter().map(|it| it.split('\t').map(str::trim).collect()).collect();
-    if has_heading(&rows) {
-        rows.remove(0);
-    }
-    let name_columns = find_name_columns(&rows);
+fn parse_table(lines: &[&str], delimiter: char) -> Vec<ListedPerson> {
+    let mut rows: Vec<Vec<&str>> = lines.iter().map(|it| split_cells(it, delimiter)).collect();
+    let heading = if has_heading(&rows) { rows.remove(0) } else { Vec::new() };
+    let name_columns = find_name_columns(&heading, &rows);
+    let address_column = find_address_column(&rows, &name_columns);
     let to_person = |row: &Vec<&str>| {
-        let address = address_in(row).unwrap_or_default().to_owned();
+        let address = match address_column {
+            Some(column) => address_in(&[cell(row, column)]),
+            None => address_in(row),
+        };
+        let address = address.unwrap_or_default().to_owned();
         let parts: Vec<&str> = name_columns.iter().map(|it| cell(row, *it)).collect();
         let mut name = clean_name(&parts.join(" "));
         if name.is_empty() {
@@ -114,13 +136,27 @@ fn has_heading(rows: &[Vec<&str>]) -> bool {
     let Some((first, others)) = rows.split_first() else { return false };
     let is_label = |(column, text): (usize, &&str)| {
         let is_above_address = others.iter().any(|row| is_address(cell(row, column)));
-        text.to_lowercase().ends_with("name") || (is_above_address && text.len() > "n/a".len())
+        is_name_heading(text) || (is_above_address && text.len() > "n/a".len())
     };
     address_in(first).is_none() && first.iter().enumerate().any(is_label)
 }
 
-/// Returns the first column of words that aren't job titles. If it holds half a name, the next one has the other half.
-fn find_name_columns(rows: &[Vec<&str>]) -> Vec<usize> {
+/// Returns the column whose addresses resemble the names most, if rows have several. Another may be a manager's.
+fn find_address_column(rows: &[Vec<&str>], name_columns: &[usize]) -> Option<usize> {
+    let sample = rows.iter().find(|row| row.iter().filter(|it| is_address(it)).count() > 1)?;
+    let resembles = |row: &[&str], column: usize| {
+        let address = cell(row, column).to_lowercase();
+        let local = address.split('@').next().unwrap_or_default();
+        let mut words = name_columns.iter().flat_map(|it| cell(row, *it).split([' ', ',']));
+        words.any(|it| it.len() > 2 && local.contains(&it.to_lowercase()))
+    };
+    let columns = (0..sample.len()).filter(|it| is_address(cell(sample, *it)));
+    columns.min_by_key(|column| rows.iter().filter(|row| !resembles(row, *column)).count())
+}
+
+/// Returns the first column of words that aren't job titles, preferably one headed “name”.
+/// If it holds half a name, the next one has the other half.
+fn find_name_columns(heading: &[&str], rows: &[Vec<&str>]) -> Vec<usize> {
     let mostly = |column: usize, test: &dyn Fn(&str) -> bool| {
         2 * rows.iter().filter(|it| test(cell(it, column))).count() > rows.len()
     };
@@ -131,7 +167,8 @@ fn find_name_columns(rows: &[Vec<&str>]) -> Vec<usize> {
             && !is_job_title(text)
     };
     let width = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let Some(first) = (0..width).find(|it| mostly(*it, &is_name)) else {
+    let candidates = (0..width).filter(|it| mostly(*it, &is_name));
+    let Some(first) = candidates.min_by_key(|it| !is_name_heading(cell(heading, *it))) else {
         return if mostly(0, &is_address) { Vec::new() } else { vec![0] };
     };
     let second = first + 1;
@@ -145,7 +182,14 @@ fn find_name_columns(rows: &[Vec<&str>]) -> Vec<usize> {
             .filter(|it| address_in(it).and_then(initial) == initial(cell(it, column)))
             .count()
     };
-    if votes(second) > votes(first) { vec![second, first] } else { vec![first, second] }
+    let is_first_name = ["first", "given", "vor"]
+        .iter()
+        .any(|it| cell(heading, second).to_lowercase().starts_with(it));
+    if is_first_name || votes(second) > votes(first) {
+        vec![second, first]
+    } else {
+        vec![first, second]
+    }
 }
 
 /// Returns `line` without the parts after the name that are job titles, and those parts.
@@ -300,6 +344,13 @@ mod tests {
             (
                 "Ida <ida@x.org>; Omar\nSue <sue@x.org>, Tom",
                 "Ida=ida@x.org|Omar=|Sue=sue@x.org|Tom=",
+            ),
+            ("Name,Title,Email\n\"Berg, Ida\",CFO,ida@x.org", "Berg, Ida=ida@x.org"),
+            ("\u{feff}Last_Name;First_Name;No\nBerg;Ida;7", "Ida Berg="),
+            ("Team\tName\nNorth Depot\tIda Berg", "Ida Berg="),
+            (
+                "Ida Berg\ttom@x.org\t\nSue Park\ttom@x.org\tsue@x.org",
+                "Ida Berg=|Sue Park=sue@x.org",
             ),
             (" ; \n", ""),
         ] {

@@ -197,8 +197,8 @@ impl RequestContext<'_> {
         let is_short = !self.attaches_sheet(respondent);
         if is_short {
             let lines = answer_lines(self.framework, &respondent.questions, &last);
-            paragraphs.push(tr!("ask-how").to_owned());
             paragraphs.extend(has_last.then(|| tr!("ask-repeat").to_owned()));
+            paragraphs.push(tr!("ask-how").to_owned());
             paragraphs.extend([lines, tr!("ask-else").to_owned()]);
         } else {
             paragraphs.push(tr!("ask-sheet").to_owned());
@@ -210,19 +210,22 @@ impl RequestContext<'_> {
                 self.framework,
                 &respondent.questions,
                 &last,
-                &|it| self.standing_line(it),
+                &|it| self.standing_line(it, &last),
             ));
         }
         paragraphs.push(format!("{} {code}", tr!("ask-reference")));
         RequestText { subject: format!("{subject} [{code}]"), body: paragraphs.join("\n\n") + "\n" }
     }
 
-    fn standing_line(&self, question: &Node) -> Option<String> {
-        question_text::standing_line(
-            self.framework,
-            question,
-            self.review.standing_level(&question.id)?,
-        )
+    /// Returns the line with an agreed or checked level, if that isn't the person's `last` answer.
+    fn standing_line(
+        &self,
+        question: &Node,
+        last: &BTreeMap<NodeId, AnswerValue>,
+    ) -> Option<String> {
+        let own = last.get(&question.id).and_then(AnswerValue::option);
+        let level = self.review.standing_level(&question.id).filter(|it| Some(*it) != own)?;
+        question_text::standing_line(self.framework, question, level)
     }
 
     /// Returns a workbook with the guest's questions.
@@ -234,7 +237,7 @@ impl RequestContext<'_> {
                 labels::describe_statement(self.framework, question, last.get(&question.id)?);
             let lines = [tr!("ask-last-time", answer = answer)]
                 .into_iter()
-                .chain(self.standing_line(question));
+                .chain(self.standing_line(question, &last));
             Some((question.id.clone(), lines.collect::<Vec<_>>().join("\n")))
         });
         let expected_numbers = respondent.questions.iter().filter_map(|question| {

@@ -211,7 +211,15 @@ impl PreviewedResponse {
         let is_recorded = self.obstacle.is_none() && self.answers_to_store().next().is_some();
         let guest = self.response.respondent.filter(|_| is_recorded)?;
         let recorded = |it: &AnswerChange| {
-            let recording = (!self.is_own).then(|| self.response.recording(guest, it));
+            let mut recording = self.response.recording(guest, it);
+            if self
+                .rows
+                .iter()
+                .any(|row| row.answer.repeats_last && row.answer.question == it.question)
+            {
+                recording.sent = None;
+            }
+            let recording = (!self.is_own).then_some(recording);
             (it.question.clone(), Some(Answer { recording, ..it.after.clone() }))
         };
         let ReceivedResponse { review, route, on: date, .. } = self.response;

@@ -15,10 +15,13 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_core::{
+    collect::last_time::last_answers,
     import::merge,
     text::{explain::row_problem, labels},
 };
-use muster_formats::answers::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
+use muster_formats::answers::sheet::{
+    self, AnswerEntry, AnswerSheet, SheetProblem, parse_number_answer,
+};
 use muster_model::{
     editions::{self, QuestionChange},
     snapshot::{Review, Workspace},
@@ -510,6 +513,10 @@ impl ResponseReader<'_> {
             let order = theirs.iter().filter_map(|one| all.iter().position(|it| it.id == one.id));
             reply.answers =
                 questions.asked.take_list(&mut reply.remarks, &order.collect::<Vec<_>>());
+            // The request isn't quoted, and may have had other questions or another order.
+            for answer in &mut reply.answers {
+                answer.doubt.get_or_insert(AnswerDoubt::ByOrder);
+            }
         }
         response.is_foreign = request.is_none() && contains_code(subject);
         response.answers = reply
@@ -517,6 +524,7 @@ impl ResponseReader<'_> {
             .into_iter()
             .filter_map(|it| to_answer(&questions.framework, it))
             .collect();
+        self.add_overwritten_levels(&mut response, review, &shown_text(texts));
         let hidden =
             reply.hidden.into_iter().map(|text| UnreadLine { text, reason: UnreadReason::Hidden });
         response.context = ResponseContext {
@@ -528,6 +536,46 @@ impl ResponseReader<'_> {
         };
         self.list_changed_questions(&mut response, &questions.framework);
         Some(response)
+    }
+
+    /// Adds an open line wherever the sender typed over last time's level in the request for `review`, as in
+    /// `S1 Roles (last time 4):`.
+    fn add_overwritten_levels(
+        &self,
+        response: &mut ReceivedResponse,
+        review: ReviewId,
+        text: &str,
+    ) {
+        let workspace = self.context.workspace;
+        let Some((review, member)) = workspace.reviews.get(&review).zip(response.respondent) else {
+            return;
+        };
+        let Some(framework) = workspace.framework_of(review) else { return };
+        let names = question_text::question_names(framework);
+        let mut unanswered = last_answers(workspace, review, member);
+        unanswered.retain(|id, _| response.answers.iter().all(|it| it.question != *id));
+        for (id, last) in unanswered {
+            let found = text.lines().find_map(|line| {
+                let words = line
+                    .trim_start_matches(['>', ' '])
+                    .strip_prefix(names.get(&id)?)?
+                    .strip_prefix(' ')?;
+                let (_, number) = words.trim_end().strip_suffix("):")?.rsplit_once(' ')?;
+                let level = framework
+                    .scale_of(framework.node(&id)?)?
+                    .level_by_number(number.parse().ok()?)?;
+                Some((words, AnswerValue::Option(level.id.clone())))
+            });
+            if let Some((words, value)) = found
+                && value != last
+            {
+                response.answers.push(ReceivedAnswer {
+                    words: words.to_owned(),
+                    doubt: Some(AnswerDoubt::Unclear),
+                    ..ReceivedAnswer::new(id, AnswerEntry::new(value, None))
+                });
+            }
+        }
     }
 
     /// Reads the response in a sheet, which may be a file or attached to a mail.
@@ -636,9 +684,11 @@ impl ResponseReader<'_> {
             local_time::parse_moment(&stated).filter(|it| !is_unsaved && *it <= self.context.now);
         let dated = ResponseOrigin { sent: origin.sent.or(saved), ..*origin };
         let mut response = self.empty_response(&dated, request, AnswerRoute::Sheet);
-        // It has only the answers that Muster filled in.
-        response.context.predates_review |=
-            is_unsaved && request.is_some() && self.first_day(response.review).is_some();
+        // It has only the answers that Muster filled in, and no one has sent it back.
+        response.context.predates_review |= is_unsaved
+            && origin.address.is_empty()
+            && request.is_some()
+            && self.first_day(response.review).is_some();
         response
     }
 
@@ -815,8 +865,12 @@ fn to_answer(framework: &Framework, parsed: ReplyAnswer) -> Option<ReceivedAnswe
 
     answer.entry.value = parsed.statement.and_then(|it| to_value(framework, question, it));
     answer.entry.note = Some(parsed.comment).filter(|it| !it.is_empty());
-    let lacks_value = answer.entry.value.is_none();
-    let doubt = parsed.doubt.or(lacks_value.then_some(AnswerDoubt::Unclear));
+    // In “2 – Partially met”, the number may belong to the scale of another question.
+    let levels = framework.pack().scales.values().flat_map(|it| &it.options);
+    let names_other_level =
+        levels.flat_map(|it| it.label.values()).any(|it| !it.is_empty() && it == answer.note());
+    let is_unclear = answer.entry.value.is_none() || names_other_level;
+    let doubt = parsed.doubt.or(is_unclear.then_some(AnswerDoubt::Unclear));
     Some(ReceivedAnswer { words: parsed.words, doubt, ..answer })
 }
 

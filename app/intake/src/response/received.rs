@@ -129,7 +129,7 @@ impl ReceivedAnswer {
         self.entry.value.clone().map_or_else(|| self.named_levels(scale), |it| vec![it])
     }
 
-    /// Takes last time's answer into account. An open line without a level offers it. A line that begins with it and ends
+    /// Takes last time's answer into account. An open line without a number offers it. A line that begins with it and ends
     /// with another level, as in “3, now 4”, is open.
     pub(super) fn relate_to_last(&mut self, last: &AnswerValue, scale: Option<&Scale>) {
         let named = self.named_levels(scale);
@@ -137,7 +137,9 @@ impl ReceivedAnswer {
         let ends_with_level =
             ending.and_then(|it| scale?.level_by_number(it.parse().ok()?)).is_some();
         match &self.entry.value {
-            None if self.doubt.is_some() && named.is_empty() => {
+            None if self.doubt == Some(AnswerDoubt::Unclear)
+                && !self.words.contains(char::is_numeric) =>
+            {
                 self.entry.value = Some(last.clone());
             }
             Some(value) if value == last && named.len() > 1 && ends_with_level => {

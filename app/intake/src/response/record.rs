@@ -47,11 +47,18 @@ impl RecordReplies {
         silent.map(|it| it.response.clone()).collect()
     }
 
-    /// Returns the replies that report some changes, and leave out questions that were answered last time.
-    pub fn partial(&self) -> impl Iterator<Item = &ReceivedResponse> {
-        let partial =
-            self.answers.responses.iter().filter(|it| it.rest > 0 && it.reports_changes());
-        partial.map(|it| &it.response)
+    /// Returns the replies that one button completes with last time's answers: those that report changes, and the one at
+    /// the position `shown`. Any other may be a refusal that the user hasn't read.
+    pub fn to_complete(&self, shown: usize) -> impl Iterator<Item = &ReceivedResponse> {
+        let all = self.answers.responses.iter().enumerate();
+        all.filter(move |(index, it)| it.rest > 0 && (it.reports_changes() || *index == shown))
+            .map(|(_, it)| &it.response)
+    }
+
+    /// Returns the position of the first reply that [`Self::to_complete`] leaves out.
+    pub fn next_to_read(&self, shown: usize) -> Option<usize> {
+        let mut all = self.answers.responses.iter().enumerate();
+        all.position(|(index, it)| it.rest > 0 && !it.reports_changes() && index != shown)
     }
 }
 

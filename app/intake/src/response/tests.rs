@@ -258,6 +258,11 @@ fn one_number_a_separator_and_words_are_a_level_and_a_note() {
         ("S1: [JN] 2\nS2: Antwort: 4\nS3: 2/5", "S1=2; S2=4; S3=2"),
         ("S1 3 we have vacancies", "S1=3 (we have vacancies)"),
         ("The only change is S2: 4", "S2=4"),
+        ("Sorry, S2 should be 2 not 1", "S2? Sorry, S2 should be 2 not 1"),
+        (
+            "S2 Staffing levels: 1, two of our five posts are still empty now\nBen",
+            "S2=1 (two of our five posts are still empty now)",
+        ),
         (
             "S1 3\nTwo left.\n\nOne came.\nProcesses\nP1 2\n\nBen",
             "S1=3 (Two left. One came.); P1=2",
@@ -348,13 +353,15 @@ fn fragment() -> impl Strategy<Value = String> {
 /// Returns whether a line states `level`, as number or label, as the answer to the question `name`.
 fn states_level(line: &str, name: &str, level: usize, labels: &[&str]) -> bool {
     let plain = line.replace(['–', '—'], "-").to_lowercase().replace("s ", "s");
-    let Some((_, after)) = plain.split_once(&name.to_lowercase()) else { return false };
-    let signs: &[char] = &[' ', ':', '=', '-', ',', '.', '(', ')', ';', '>'];
-    let after = after.trim_start_matches(signs);
-    let after = after.strip_prefix("level").unwrap_or(after).trim_start_matches(signs);
-    let mut tagged = after.split(':').map(|it| it.trim_start_matches(signs));
-    tagged.any(|it| it.starts_with(&level.to_string()))
-        || labels.iter().any(|it| after.starts_with(&it.to_lowercase()))
+    plain.match_indices(&name.to_lowercase()).any(|(start, _)| {
+        let after = plain.get(start + name.len()..).unwrap();
+        let signs: &[char] = &[' ', ':', '=', '-', ',', '.', '(', ')', ';', '>'];
+        let after = after.trim_start_matches(signs);
+        let after = after.strip_prefix("level").unwrap_or(after).trim_start_matches(signs);
+        let mut tagged = after.split(':').map(|it| it.trim_start_matches(signs));
+        tagged.any(|it| it.starts_with(&level.to_string()))
+            || labels.iter().any(|it| after.starts_with(&it.to_lowercase()))
+    })
 }
 
 proptest! {

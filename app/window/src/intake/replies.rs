@@ -267,21 +267,17 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordRe
         if waiting > 0 {
             text::muted(ui, &tr!("reply-can-wait", n = waiting));
         }
-        let has_rest = preview.partial().next().is_some();
-        // Closing the page is no default while a reply may mean “no changes”.
-        let is_undecided = n == 0 && preview.answers.responses.iter().any(|it| it.rest > 0);
-        let record = if has_rest || is_undecided {
-            Button::secondary(&label)
-        } else {
-            Button::primary(&label)
-        };
+        let shown = cx.drafts.replies.selected;
+        let has_rest = preview.to_complete(shown).next().is_some();
+        let record = if has_rest { Button::secondary(&label) } else { Button::primary(&label) };
         if record.ignores_enter().why_not(why_not).ui(ui).clicked()
             && !cx.drafts.replies.recording.is_running()
         {
             cx.drafts.replies.recording = cx.run(preview.clone());
         }
         if has_rest && Button::primary(tr!("reply-keep-rest")).ignores_enter().ui(ui).clicked() {
-            for response in preview.partial() {
+            cx.drafts.replies.selected = preview.next_to_read(shown).unwrap_or(shown);
+            for response in preview.to_complete(shown) {
                 let mut edited = response.clone();
                 edited.keep_rest();
                 cx.drafts.replies.replace(response, Some(edited));

@@ -32,7 +32,7 @@ pub(super) struct Entry<'a> {
     contact: Contact,
     pub(super) day: Option<Date>,
     /// Hour, minute and second of the submission.
-    time: Option<[i8; 3]>,
+    pub(super) time: Option<[i8; 3]>,
     /// The name under which the answer is recorded.
     pub(super) person: Option<String>,
     pub(super) words: String,
@@ -144,13 +144,34 @@ impl<'a> EntryReader<'a> {
         Contact { name, address }
     }
 
-    /// Returns whether a submission is left out for its `time`. `3/4/2027` counts if either of its days is in the period.
-    fn predates_review(&self, time: &str) -> bool {
+    /// Returns the days on which each row can have been submitted. An order of day and month has to suit all rows.
+    fn submission_days(&self) -> Vec<BTreeSet<Date>> {
+        let read = |row: &TableRow| {
+            let time = self.cells(row, &ColumnMeaning::Submitted).next().unwrap_or_default();
+            possible_days(time.split([' ', 'T']).next().unwrap_or_default())
+        };
+        let rows: Vec<_> = self.table.rows.iter().map(|(_, row)| read(row)).collect();
+        let is_past = |day: Option<Date>| {
+            day.is_some_and(|day| self.mapping.period.as_ref().is_none_or(|it| day <= *it.end()))
+        };
+        let needs_day_first = rows.iter().any(|&[one, other]| is_past(one) && !is_past(other));
+        let needs_month_first = rows.iter().any(|&[one, other]| is_past(other) && !is_past(one));
+        let choose = |[day_first, month_first]: [Option<Date>; 2]| match (
+            needs_day_first,
+            needs_month_first,
+        ) {
+            (true, false) => BTreeSet::from_iter(day_first),
+            (false, true) => BTreeSet::from_iter(month_first),
+            _ => day_first.into_iter().chain(month_first).collect(),
+        };
+        rows.into_iter().map(choose).collect()
+    }
+
+    /// Returns whether a submission is left out because one of its possible `days` is before the review.
+    fn predates_review(&self, days: &BTreeSet<Date>) -> bool {
         let Some(period) = &self.mapping.period else { return false };
-        let days = possible_days(time.split([' ', 'T']).next().unwrap_or_default());
         !self.mapping.taken.contains(&SkipReason::BeforeReview)
             && days.iter().any(|it| it < period.start())
-            && !days.iter().any(|it| period.contains(it))
     }
 
     /// Reads a table with a row for each person.
@@ -164,7 +185,8 @@ impl<'a> EntryReader<'a> {
         let (columns, mut entries) = (columns.collect::<Vec<_>>(), Vec::new());
         let needs_time = self.mapping.columns_of(&ColumnMeaning::Submitted).next().is_some()
             && !self.mapping.taken.contains(&SkipReason::Unfinished);
-        for (position, (tab, row)) in self.table.rows.iter().enumerate() {
+        let rows = self.table.rows.iter().zip(self.submission_days());
+        for (position, ((tab, row), days)) in rows.enumerate() {
             let (mut contact, time) =
                 (self.contact(*tab, row), self.cells(row, &ColumnMeaning::Submitted).next());
             if contact.name.is_empty() && (self.table.rows.len() > 1 || time.is_some()) {
@@ -179,7 +201,7 @@ impl<'a> EntryReader<'a> {
             }
             let skipped = if is_total(row) {
                 Some(SkipReason::Total)
-            } else if time.is_some_and(|it| self.predates_review(it)) {
+            } else if self.predates_review(&days) {
                 Some(SkipReason::BeforeReview)
             } else {
                 (needs_time && time.is_none()).then_some(SkipReason::Unfinished)
@@ -187,7 +209,7 @@ impl<'a> EntryReader<'a> {
             let base = Entry {
                 place: self.place(*tab, row, &contact.name),
                 contact,
-                day: time.and_then(|it| crate::table::day::parse_day(it.split([' ', 'T']).next()?)),
+                day: days.first().copied().filter(|_| days.len() == 1),
                 time: time.and_then(form::parse_time),
                 skipped,
                 ..Entry::default()

@@ -188,7 +188,8 @@ impl EntryReader<'_> {
         {
             let given = all.iter().filter(|it| !it.entry.words.is_empty()).map(|it| it.entry);
             let order = |it: &&Entry<'_>| {
-                (it.day.filter(|_| all.iter().all(|it| it.entry.day.is_some())), it.cell.0)
+                let are_dated = all.iter().all(|it| it.entry.day.is_some());
+                (are_dated.then_some((it.day, it.time)), it.cell.0)
             };
             let kept = if self.mapping.keeps_first_submission {
                 given.min_by_key(order)

@@ -30,14 +30,14 @@ pub fn parse_day(text: &str) -> Option<Date> {
     Date::new(year, month, day)
 }
 
-/// Returns the day that `text` names, or both days that `3/4/2027` can mean.
-pub(crate) fn possible_days(text: &str) -> Vec<Date> {
-    match (parse_day(text), text.split('/').collect::<Vec<_>>().as_slice()) {
-        (None, [one, other, year]) => {
-            let readings = [format!("{one}.{other}.{year}"), format!("{other}.{one}.{year}")];
-            readings.iter().filter_map(|it| parse_day(it)).collect()
+/// Returns the days that `text` names with the day first, and with the month first. They differ as in `3/4/2027`.
+pub(crate) fn possible_days(text: &str) -> [Option<Date>; 2] {
+    match text.split('/').collect::<Vec<_>>().as_slice() {
+        [one, other, year] if one.len() <= 2 => {
+            [format!("{one}.{other}.{year}"), format!("{other}.{one}.{year}")]
+                .map(|it| parse_day(&it))
         }
-        (day, _) => Vec::from_iter(day),
+        _ => [parse_day(text); 2],
     }
 }
 

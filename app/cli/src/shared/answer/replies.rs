@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use muster_base::names::is_same_name;
 use muster_core::{
-    import::merge::OlderValues,
+    import::merge::{OlderValues, first_day},
     text::{i18n::tr, labels},
 };
 use muster_intake::response::{
@@ -147,7 +147,11 @@ fn assign(
         if response.route == AnswerRoute::Sheet && response.address.is_empty() {
             response.route = guest.source.route;
             response.on = guest.on.unwrap_or(response.on);
-            response.is_dated &= guest.on.is_none();
+            if let Some(day) = guest.on {
+                response.is_dated = false;
+                response.context.predates_review =
+                    Some(day) < first_day(context.workspace(), &context.review);
+            }
         }
     }
     Ok(())

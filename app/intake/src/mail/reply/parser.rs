@@ -54,6 +54,14 @@ struct ClassifiedLine<'a> {
 }
 
 impl ClassifiedLine<'_> {
+    /// Returns whether the line has only one or two capitalised words.
+    fn may_be_signature(&self) -> bool {
+        let mut words = self.source.line.text().typed().split_whitespace().enumerate();
+        words.all(|(index, it)| {
+            index < 2 && it.starts_with(char::is_uppercase) && !it.ends_with('.')
+        })
+    }
+
     fn is_prompt(&self) -> bool {
         matches!(&self.role, LineRole::Named(it) if it.parts.iter().any(|it| it.is_prompt))
     }
@@ -78,7 +86,7 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str) -> ParsedReply {
         wrapped: None,
         note: None,
         found: Vec::new(),
-        empty_prompts: BTreeSet::new(),
+        empty_prompts: BTreeMap::new(),
         levels: BTreeMap::new(),
         reply: ParsedReply::default(),
     };
@@ -162,8 +170,8 @@ struct ReplyParser<'a> {
     /// The text since the last answer.
     note: Option<PendingNote>,
     found: Vec<FoundAnswer>,
-    /// Depths and questions of the prompts without an answer behind them.
-    empty_prompts: BTreeSet<(usize, usize)>,
+    /// Order of the prompts without an answer behind them, by depth and question.
+    empty_prompts: BTreeMap<(usize, usize), usize>,
     /// Lines of levels in the sections, by depth and question.
     levels: BTreeMap<(usize, usize), Vec<LevelLine>>,
     reply: ParsedReply,
@@ -246,7 +254,9 @@ impl ReplyParser<'_> {
             LineRole::Section(question) => self.place = Some(Place::new(*question, line.source)),
             LineRole::Request => self.take_request_line(line, position),
             LineRole::Named(named) => self.take_named(named, line),
-            LineRole::Other if wrapped == Some(line.source.marks) => self.continue_answer(line),
+            LineRole::Other if wrapped == Some(line.source.marks) && !line.may_be_signature() => {
+                self.continue_answer(line);
+            }
             LineRole::Other => self.take_other(line, position),
         }
         if self.found.len() > count {
@@ -328,7 +338,8 @@ impl ReplyParser<'_> {
                 let place = Place::new(part.question, source);
                 self.place = Some(Place { is_prompt: true, is_answered: !is_empty, ..place });
                 if is_empty {
-                    self.empty_prompts.insert((source.depth, part.question));
+                    let position = self.empty_prompts.len();
+                    self.empty_prompts.entry((source.depth, part.question)).or_insert(position);
                     continue;
                 }
             } else if line.is_own {
@@ -337,7 +348,11 @@ impl ReplyParser<'_> {
             let Some(answer) = self.read_part(named, part, line) else { continue };
             is_mixed |= answer.doubt.is_some() && !is_alone;
             // A sentence or signature may merely contain a name: “Building P2”.
-            if named.has_preamble && !part.is_prompt && answer.statement.is_none() {
+            if named.has_preamble
+                && !part.is_prompt
+                && answer.statement.is_none()
+                && !self.has_level_number(&answer)
+            {
                 continue;
             }
             let fills_prompt = part.is_prompt && !line.is_own;
@@ -357,6 +372,14 @@ impl ReplyParser<'_> {
         } else if is_alone && self.found.len() > first && WRAPPED.contains(&whole.chars().count()) {
             self.wrapped = Some(source.marks);
         }
+    }
+
+    fn has_level_number(&self, answer: &ReplyAnswer) -> bool {
+        let Some(AnswerForm::Levels(levels)) = self.asked.get(answer.question).map(|it| &it.form)
+        else {
+            return false;
+        };
+        words_of(&answer.words).split(' ').any(|word| levels.iter().any(|it| it.number == word))
     }
 
     /// Reads the words after the name of a question. Returns `None` for a mere mention in a quoted mail.
@@ -512,9 +535,11 @@ impl ReplyParser<'_> {
 
     /// Reads the items of a list without names as answers to the empty prompts, in their order.
     fn read_list(&mut self) {
-        let newest = self.empty_prompts.first().map(|it| it.0);
-        let prompts = self.empty_prompts.iter().filter(|it| Some(it.0) == newest);
-        let order: Vec<usize> = prompts.map(|it| it.1).collect();
+        let newest = self.empty_prompts.keys().map(|(depth, _)| depth).min();
+        let mut prompts: Vec<_> =
+            self.empty_prompts.iter().filter(|((depth, _), _)| Some(depth) == newest).collect();
+        prompts.sort_by_key(|(_, position)| *position);
+        let order: Vec<usize> = prompts.into_iter().map(|((_, question), _)| *question).collect();
         for mut answer in self.asked.take_list(&mut self.reply.remarks, &order) {
             if self.request_depths.is_empty() {
                 answer.doubt.get_or_insert(AnswerDoubt::ByOrder);
@@ -532,7 +557,7 @@ impl ReplyParser<'_> {
         for found in &mut self.found {
             // If the real prompt is still empty, the facilitator may have added this line.
             let key = (found.depth, found.answer.question);
-            if found.fills_prompt && found.depth > 0 && self.empty_prompts.contains(&key) {
+            if found.fills_prompt && found.depth > 0 && self.empty_prompts.contains_key(&key) {
                 found.answer.doubt = Some(AnswerDoubt::Quoted);
             }
         }

@@ -116,33 +116,25 @@ impl<'a> ShownReply<'a> {
         });
     }
 
-    /// Draws the button that takes older answers, or last time's for a reply without any.
+    /// Draws the button that takes older answers.
     fn draw_offer(self, ui: &mut Ui, edited: &mut ReceivedResponse) {
-        let previewed = self.previewed;
-        let mut offer = |reason: &str, label: &str| {
-            let mut is_pressed = false;
-            let button = |ui: &mut Ui| is_pressed = Button::secondary(label).ui(ui).clicked();
-            let line = |ui: &mut Ui| text::optional(ui, text::small, reason);
-            split_row::draw(
-                ui,
-                RowKind::Plain,
-                |_| {},
-                |ui| split_row::with_controls(ui, line, button),
-            );
-            is_pressed
+        let Some(reason) = describe::outdated(self.previewed)
+            .filter(|_| edited.context.older == OlderValues::List)
+        else {
+            return;
         };
-        if let Some(reason) = describe::outdated(previewed)
-            && edited.context.older == OlderValues::List
-        {
-            if offer(&reason, tr!("reply-take-older")) {
+        let line = |ui: &mut Ui| text::optional(ui, text::small, &reason);
+        let button = |ui: &mut Ui| {
+            if Button::secondary(tr!("reply-take-older")).ui(ui).clicked() {
                 edited.context.older = OlderValues::Take;
             }
-        } else if previewed.rest > 0
-            && !previewed.reports_changes()
-            && offer("", tr!("reply-keep-all"))
-        {
-            edited.keep_rest();
-        }
+        };
+        split_row::draw(
+            ui,
+            RowKind::Plain,
+            |_| {},
+            |ui| split_row::with_controls(ui, line, button),
+        );
     }
 
     fn draw_head(
