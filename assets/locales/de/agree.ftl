@@ -111,3 +111,4 @@ agree-ask-other = Jemand anderen fragen
 agree-concerns = Sorgen: { $n }
 agree-to-concerns = Sorgen lesen
 agree-start-finding = Feststellung anlegen
+agree-stake-severity = entscheidet, ob eine Feststellung kritisch ist

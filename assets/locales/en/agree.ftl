@@ -111,3 +111,4 @@ agree-ask-other = Ask someone else
 agree-concerns = Concerns: { $n }
 agree-to-concerns = Read the concerns
 agree-start-finding = Start a finding
+agree-stake-severity = decides if a finding is critical

@@ -28,6 +28,8 @@ pub enum Stake {
     Unanswered,
     Tier,
     Essential,
+    /// Whether a finding is critical.
+    Severity,
     Finding,
     /// The figure in a headline that names no tier.
     Score,
@@ -111,7 +113,9 @@ impl Review {
         if answers.splits_tier {
             return Some(Stake::Tier);
         }
-        let split = answers.splits_goal?;
+        let Some(split) = answers.splits_goal else {
+            return answers.disputes_critical.then_some(Stake::Severity);
+        };
         let is_among_weakest = self.earlier.builds_on.is_none()
             && !self.is_imported()
             && split.greater_gaps < FIRST_LIST;
@@ -185,6 +189,7 @@ mod tests {
     #[test]
     fn the_effect_counts_and_not_the_distance() {
         assert_eq!(stake("five-dimensions", |it| it.essential, &[1, 2]), Some(Stake::Essential));
+        assert_eq!(stake("five-dimensions", |it| it.essential, &[0, 1]), Some(Stake::Severity));
         assert_eq!(stake("five-dimensions", |it| it.essential, &[2, 4]), None);
         assert_eq!(stake("five-dimensions", |it| !it.essential, &[0, 4]), None);
         assert_eq!(stake("nis2", |it| !it.essential, &[0, 4, 4]), Some(Stake::Score));

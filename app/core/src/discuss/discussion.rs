@@ -121,6 +121,7 @@ pub fn describe_stake(stake: Stake) -> &'static str {
         Stake::WideGap => tr!("agree-stake-gap"),
         Stake::Tier => tr!("compare-splits"),
         Stake::Essential => tr!("agree-stake-essential"),
+        Stake::Severity => tr!("agree-stake-severity"),
         Stake::Finding => tr!("agree-stake-finding"),
         Stake::Score => tr!("agree-stake-score"),
         Stake::Exclusion => tr!("agree-stake-exclusion"),

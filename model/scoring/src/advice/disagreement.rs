@@ -7,7 +7,7 @@ use muster_base::{
 
 use crate::{
     advice::rank_questions,
-    answer::AnswerValue,
+    answer::{AnswerValue, judgement::Severity},
     framework::{Framework, RulePlace, Scale},
     score::{
         ScoringInputs,
@@ -40,6 +40,8 @@ pub struct Disagreement {
     pub splits_tier: bool,
     /// Set if some answers reach the level that is expected, and others fall short of it.
     pub splits_goal: Option<GoalSplit>,
+    /// Whether the rating gives a critical finding, although some answers are higher.
+    pub disputes_critical: bool,
     /// Number of respondents who answered “don't know”; 0 if no level was chosen.
     pub unsure: usize,
     /// Number of respondents who answered “not applicable”; 0 if no level was chosen.
@@ -156,6 +158,7 @@ fn mark_goal_splits(framework: &Framework, inputs: &ScoringInputs, all: &mut [Di
         let goal = standing.goal().and_then(|it| standing.position_of(&it.id));
         let mut is_even = false;
         if let Some(it) = all.iter_mut().find(|it| it.question == standing.question.id) {
+            it.disputes_critical = it.is_any() && standing.severity() == Severity::Critical;
             let short =
                 it.choices.iter().filter(|it| standing.position_of(&it.option) < goal).count();
             if (1..it.choices.len()).contains(&short) {
@@ -264,6 +267,7 @@ fn collect_choices(
         range,
         splits_tier: false,
         splits_goal: None,
+        disputes_critical: false,
         is_exclusion: false,
         unsure,
         not_applicable,

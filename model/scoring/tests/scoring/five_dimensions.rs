@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerValue, evidence::Evidence},
-    framework::{Framework, Node},
+    framework::{Framework, Node, OpenAnswerKind},
     score::{ReviewOutcome, ScoringInputs, score_review},
 };
 
@@ -78,7 +78,7 @@ fn every_question_describes_its_levels_and_next_steps() {
 }
 
 #[test]
-fn every_dimension_has_scored_questions_and_one_open_question() {
+fn every_dimension_has_scored_questions_and_only_the_closing_question_takes_words() {
     let framework = framework();
     let titles: Vec<&str> = framework.dimensions().iter().map(|it| english(&it.text)).collect();
     assert_eq!(titles, ["Leadership", "Staffing", "Processes", "Technology", "Measurement"]);
@@ -86,7 +86,12 @@ fn every_dimension_has_scored_questions_and_one_open_question() {
         let (open, scored): (Vec<&Node>, Vec<&Node>) =
             dimension.children.iter().partition(|it| it.scale.is_none());
         assert!(scored.len() >= 8, "{}: {}", dimension.id, scored.len());
-        assert_eq!(open.len(), 1, "{}", dimension.id);
+        for question in &open {
+            assert_eq!(
+                question.answer == Some(OpenAnswerKind::Text),
+                framework.is_closing_question(&question.id)
+            );
+        }
         assert!(
             open.iter().all(|it| it.tags == ["open"] && it.answer.is_some()),
             "{}",
