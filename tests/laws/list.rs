@@ -89,11 +89,10 @@ pub(crate) fn proposals_are_the_failures(today: &Ledger, rated: &Round) {
                 it.round >= then.round
                     && it.check.as_ref() == today.latest_checks.get(id).map(|it| &it.value)
             });
-            let fails_again = today.findings.values().any(|it| it.number == proposal.number);
             let has_room = fills_up && listed.len() <= 5 && proposal.severity <= Severity::Medium;
             !was_turned_down
                 && count_unfixed(id) == 1
-                && (is_failure(id) || (rated.falls_short(id) && (fails_again || has_room)))
+                && (is_failure(id) || (rated.falls_short(id) && has_room))
         };
         assert!(
             proposal.questions.iter().any(has_reason),

@@ -323,6 +323,20 @@ impl FindingList<'_> {
         self.findings.iter().find(|it| it.id == *id)
     }
 
+    /// Returns whether a finding about `question` was fixed after `review`, which precedes the newest one.
+    pub fn was_fixed_after(&self, review: &Review, question: &NodeId) -> bool {
+        let mut changes = self
+            .findings
+            .iter()
+            .filter(|it| it.questions.contains(question))
+            .filter_map(|it| self.without_proposal(it).change);
+        changes.any(|StateChange { state, occasion, .. }| {
+            state == FindingState::Fixed
+                && (occasion.review == self.newest.id
+                    || (occasion.review == review.id && occasion.is_after_review))
+        })
+    }
+
     /// Returns the finding to which `action` belongs.
     pub fn finding_of(&self, action: &Action) -> Option<&ListedFinding> {
         self.findings.iter().find(|it| it.is_addressed_by(action))

@@ -28,7 +28,7 @@ pub use self::{
 use super::brief::{Brief, BriefFinding, ScoreTable, Statement};
 use crate::{
     charts::scores::ScoreChart,
-    plan::{PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
+    plan::{PlanAction, PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
     text::{day::format_month, i18n::tr, labels::join_filled},
 };
 
@@ -155,7 +155,14 @@ impl BoardSummary {
         };
         let previous = source.previous_name();
         let written_on = workspace.written_summary(review).map(|it| it.day);
-        let done = plan.other_actions.iter().filter(|it| it.progress == Progress::Done);
+        // The fix of a reopened finding isn't both suggested and done, unless its cost is part of the total.
+        let is_suggested = |action: &PlanAction| {
+            plan.findings.iter().flat_map(|it| &it.suggestion).any(|it| it.title == action.title)
+        };
+        let done = plan
+            .other_actions
+            .iter()
+            .filter(|it| it.progress == Progress::Done && (it.cost.is_some() || !is_suggested(it)));
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
         let rated_on = local_time::judged_on(review);
         Self {

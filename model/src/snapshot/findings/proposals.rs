@@ -185,12 +185,12 @@ impl FindingList<'_> {
         })
     }
 
-    /// Proposes to reopen the latest finding about `shortfall`, unless its fix has helped. Returns whether there is one.
+    /// Proposes to reopen the latest finding about `shortfall`, if that is a failure. Returns whether there is one.
     fn propose_reopening(&mut self, shortfall: &Shortfall, occasion: &Occasion) -> bool {
         let fixed =
             self.findings.iter_mut().filter(|it| it.questions.contains(&shortfall.question));
         let Some(finding) = fixed.max_by_key(|it| it.number) else { return false };
-        if shortfall.is_failure || finding.level.as_ref() == Some(&shortfall.level) {
+        if shortfall.is_failure {
             let earlier_actions =
                 self.plan.work().filter(|it| finding.is_addressed_by(it)).map(|it| it.id).collect();
             finding.is_proposed = true;
