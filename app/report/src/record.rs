@@ -41,7 +41,7 @@ pub const VERSION: u32 = 1;
 /// All content of the record. Its serialised form is the body of the JSON file.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub(super) struct RecordFacts {
-    /// Notice that the file is for members only.
+    /// Notice that the file is for your own files.
     pub(super) about: &'static str,
     #[serde(flatten)]
     pub(super) report: ReportFacts,

@@ -92,6 +92,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
         cx.drafts.is_at_end = ending::comes_first(&context);
     }
     let is_at_end = cx.drafts.is_at_end && cx.state.question.is_none();
+    if guest.is_some() && !is_at_end && cx.state.question.is_none() && cx.state.saving > 0 {
+        // The questions that the guest was just given decide where the interview begins.
+        return head::ui(ui, cx, None);
+    }
     let starts_folded =
         cached_page(cx, &context, None).is_some_and(|it| changes::shown(cx.drafts, &it).is_some());
     let current = if starts_folded && cx.state.question.is_none() {

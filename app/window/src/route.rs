@@ -24,6 +24,8 @@ pub enum Route {
     AddPeople,
     /// Writes the email that asks a member for their open questions, or begins their interview.
     Ask(MemberId),
+    /// Shows Collect with the dialog that ends collecting.
+    EndCollecting,
     /// Opens the form for a new action above the page shown.
     NewAction(ActionOrigin),
     /// Opens the form of an action on Plan.

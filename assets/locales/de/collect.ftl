@@ -107,3 +107,4 @@ collect-add-own-area = { $area } und was sonst niemand hat
 collect-add-own-rest = Was sonst niemand hat
 collect-add-own-none = Ich führe nur Interviews
 collect-add-bad-address = „{ $address }“ ist keine E-Mail-Adresse
+collect-add-none-new = Alle in der Liste wurden schon hinzugefügt

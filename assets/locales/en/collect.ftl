@@ -107,3 +107,4 @@ collect-add-own-area = { $area }, and what no one else has
 collect-add-own-rest = What no one else has
 collect-add-own-none = I only interview
 collect-add-bad-address = “{ $address }” isn't an email address
+collect-add-none-new = Everyone in the list was already added

@@ -28,11 +28,12 @@ pub(crate) fn unassigned(workspace: &Workspace, review: &Review) -> Option<Strin
     (!names.is_empty()).then(|| format!("Not assigned, but counted: {}", names.join(", ")))
 }
 
-/// Returns a warning for each title that several open reviews have. That happens if two members open one concurrently.
+/// Returns a warning for each title that several open reviews of one site have. That happens if two members open one concurrently.
 pub(crate) fn same_titles(workspace: &Workspace) -> Vec<String> {
-    let mut ids: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut ids: BTreeMap<_, Vec<String>> = BTreeMap::new();
     for it in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {
-        ids.entry(it.title.to_lowercase()).or_default().push(it.id.short());
+        let site = workspace.assessments.get(&it.assessment).map(|it| (&it.title, &it.scope));
+        ids.entry((site, it.title.to_lowercase())).or_default().push(it.id.short());
     }
     ids.retain(|_, ids| ids.len() > 1);
     let warn = |ids: Vec<String>| {

@@ -44,6 +44,12 @@ pub fn parse_due_day(text: &str, today: Date) -> Option<Date> {
     parse_relative_day(text, today).or_else(|| with_year.find(|it| near.contains(it)))
 }
 
+/// Parses the day of a check as [`parse_relative_day`] does. Within the last five months, it needs no year.
+pub fn parse_past_day(text: &str, today: Date) -> Option<Date> {
+    parse_relative_day(text, today)
+        .or_else(|| parse_due_day(text, today.plus_months(-5)?).filter(|it| *it <= today))
+}
+
 /// Returns both days that a text like `01/03/2027` can mean, the one with the day first before the other.
 pub fn parse_ambiguous_day(text: &str) -> Option<[Date; 2]> {
     let day_first = parse_day(&text.replace('/', "."))?;
@@ -131,10 +137,12 @@ mod tests {
     }
 
     #[test]
-    fn only_a_near_due_date_needs_no_year() {
+    fn only_a_near_day_needs_no_year() {
         let parse = |text| parse_due_day(text, day("2026-12-30"));
         assert_eq!(["31 Jan", "31.1."].map(parse), [Some(day("2027-01-31")); 2]);
         assert_eq!(["20 Dec", "3/4", "May"].map(parse), [None; 3]);
+        let parse = |text| parse_past_day(text, day("2027-01-03"));
+        assert_eq!(["20 Dec", "4 Jan"].map(parse), [Some(day("2026-12-20")), None]);
     }
 
     #[test]

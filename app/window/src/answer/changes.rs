@@ -25,7 +25,8 @@ use crate::{
 /// Share of the title in the width of a row.
 const TITLE_SHARE: f32 = 0.27;
 /// Room at the end of a row for the last answer and the arrow.
-const END_WIDTH: f32 = 110.0;
+const END_WIDTH: f32 = 130.0;
+const ARROW_WIDTH: f32 = 32.0;
 
 /// Returns the rows if they are shown in place of one question after the other.
 pub(super) fn shown<'a>(draft: &AnswerDraft, page: &'a AnswerPage) -> Option<&'a Changes> {
@@ -77,7 +78,8 @@ pub(super) fn ui(
 fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, row: &ChangeRow) {
     let missing = if row.is_required { tr!("answer-mark-open") } else { tr!("answer-optional") };
     let button = layout::row_button(ui, &row.title, false, |ui| {
-        let width = ui.available_width() * TITLE_SHARE;
+        let share = if row.is_required { TITLE_SHARE } else { 0.5 };
+        let width = ui.available_width() * share;
         layout::stack(ui, 0.0, |ui| {
             ui.set_width(width);
             ui.add_space(theme::XS);
@@ -86,7 +88,8 @@ fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, row: &ChangeRow)
         if let Some(number) = row.number {
             level::badge(ui, &number.to_string(), &tr!("labels-level", n = number));
         }
-        let width = ui.available_width() - END_WIDTH;
+        let width = ui.available_width()
+            - if row.was.is_some() || row.was_fixed { END_WIDTH } else { ARROW_WIDTH };
         layout::stack(ui, 2.0, |ui| {
             ui.set_width(width);
             ui.add_space(theme::XS);
@@ -109,6 +112,8 @@ fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, row: &ChangeRow)
 fn draw_last_answer(ui: &mut Ui, row: &ChangeRow) {
     if let Some(was) = &row.was {
         status::pill(ui, &tr!("answer-changes-was", answer = was), theme::colors(ui).selected);
+    } else if row.was_fixed {
+        status::pill(ui, tr!("answer-changes-fixed"), theme::colors(ui).selected);
     }
 }
 
@@ -119,7 +124,9 @@ fn draw_unfolded(
     question: &CurrentQuestion<'_>,
 ) {
     let mut card = question.card.clone();
-    if let Some(kept) = &row.kept {
+    if let Some(kept) = &row.kept
+        && !row.was_fixed
+    {
         card.chosen = (0..)
             .map_while(|it| card.level(it))
             .position(|it| Some(&it.option) == kept.value.option());
@@ -147,7 +154,7 @@ fn draw_unfolded(
         editor::draw_in_row(ui, cx, &CurrentQuestion { card: &card, ..*question });
     });
     if cx.drafts.unfolded.as_ref() != Some(&row.id) {
-        frame.response.scroll_to_me(None);
+        frame.response.scroll_to_me(Some(egui::Align::Center));
     }
 }
 
@@ -176,6 +183,23 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, changes: &Cha
             cx.push_effect(Effect::ShowQuestion(Some(row.id.clone())));
         }
     });
+}
+
+/// Draws the button that ends an interview with last time's answers, if any are left to keep.
+pub(super) fn draw_keep_rest(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    page: &AnswerPage,
+    style: fn(&'static str) -> Button<'static>,
+) {
+    if page.has_answers_to_keep()
+        && style(tr!("answer-changes-keep")).why_not(cx.read_only()).ui(ui).clicked()
+    {
+        let now = ui.input(|it| it.time);
+        super::save_typed(cx, now, |_, _| true);
+        keep_rest(cx, now);
+        ending::finish(cx, now);
+    }
 }
 
 /// Saves the last answer to every question that has none today. A question with unfinished input stays open.

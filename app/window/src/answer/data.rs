@@ -289,6 +289,11 @@ pub struct AnswerPage {
 }
 
 impl AnswerPage {
+    /// Returns whether a question that was answered last time has no answer today.
+    pub fn has_answers_to_keep(&self) -> bool {
+        self.changes.iter().flat_map(|it| &it.rows).any(|it| it.kept.is_some())
+    }
+
     /// Computes the page model. The question `current` is listed, whatever the filter says.
     pub fn new(
         context: &AnswerContext<'_>,

@@ -280,7 +280,9 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     draw_message(ui, &tr!("answer-missing", n = n), tr!("answer-missing-means"));
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().interact_size.y = theme::FIELD;
-        if Button::primary(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
+        super::changes::draw_keep_rest(ui, cx, page, Button::primary);
+        let style = if page.has_answers_to_keep() { Button::secondary } else { Button::primary };
+        if style(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
             cx.drafts.filter = None;
             return_to(cx, page.first_missing());
         }

@@ -196,17 +196,7 @@ fn draw_aside(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Cur
         text::strong(ui, tr!("notes-last-note"));
         text::body(ui, &note);
     }
-    let can_keep = question.page.changes.iter().flat_map(|it| &it.rows).any(|it| it.kept.is_some());
-    if can_keep
-        && Button::secondary(tr!("answer-changes-keep"))
-            .why_not(question.read_only)
-            .ui(ui)
-            .clicked()
-    {
-        super::save_typed(cx, question.now, |_, _| true);
-        super::changes::keep_rest(cx, question.now);
-        super::ending::finish(cx, question.now);
-    }
+    super::changes::draw_keep_rest(ui, cx, question.page, Button::secondary);
     draw_others(ui, cx, shown, node);
     ui.add_space(theme::XS);
     layout::rule(ui);

@@ -88,7 +88,7 @@ pub(super) fn pressed_action(
     }
     let owner =
         if ctx.memory(|it| it.focused().is_some()) { KeyOwner::Widget } else { KeyOwner::Page };
-    ctx.input_mut(|input| {
+    let action = ctx.input_mut(|input| {
         let mut pressed = None;
         input.events.retain(|event| {
             let action = if pressed.is_none() { action_of_key(event, owner, kind) } else { None };
@@ -99,7 +99,14 @@ pub(super) fn pressed_action(
             drop_printed_text(input);
         }
         pressed
-    })
+    });
+    // Enter would otherwise choose the level that has the focus instead.
+    if matches!(action, Some(KeyAction::Level(_) | KeyAction::DontKnow))
+        && let Some(focused) = ctx.memory(egui::Memory::focused)
+    {
+        ctx.memory_mut(|it| it.surrender_focus(focused));
+    }
+    action
 }
 
 /// Receiver of arrow keys and Enter.
@@ -212,6 +219,12 @@ pub(super) fn next_unanswered(
     super::save_typed(cx, question.now, |it, fields| {
         it == question.place && fields.save_trigger != SaveTrigger::FurtherInput
     });
+    if let Some(changes) = super::changes::shown(cx.drafts, question.page) {
+        // Only the button sends the answers that are kept from last time.
+        let next = changes.rows.iter().skip_while(|it| it.id != question.card.id).nth(1);
+        cx.drafts.is_at_end = false;
+        return cx.push_effect(Effect::ShowQuestion(next.map(|it| it.id.clone())));
+    }
     match question.page.next(&question.card.id) {
         Some(next) => go_to_question(cx, Some(next.clone())),
         None => ending::finish(cx, question.now),

@@ -193,6 +193,11 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
     ctx.request_repaint();
 }
 
+pub(crate) fn end_collecting(cx: &mut PageContext<'_, Drafts>) {
+    cx.drafts.page.dialog = CollectDialog::End;
+    cx.effects.extend([Effect::SetFullScreen(false), Effect::Go(Screen::Collect)]);
+}
+
 /// Asks `member` for their open questions, in the way in which they answer.
 pub(crate) fn ask_member(ctx: &Context, cx: &mut PageContext<'_, Drafts>, member: MemberId) {
     let book = cx.drafts.page.requests.book.as_ref();

@@ -200,7 +200,11 @@ fn draw_form(
             Ok(Additions::Guests(guests, preview.doubts))
         }
     });
-    let problem = additions.as_ref().err().map(String::as_str).or(missing_name);
+    let are_all_known = count == 0 && !form.list.people().is_empty();
+    let problem = are_all_known
+        .then_some(tr!("collect-add-none-new"))
+        .or(additions.as_ref().err().map(String::as_str))
+        .or(missing_name);
     // The line keeps its height, so that the button stays in place while the user types.
     ui.horizontal_wrapped(|ui| {
         text::optional(ui, text::muted, problem.filter(|_| count > 0).unwrap_or_default());

@@ -324,7 +324,11 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
         let label = tr!("collect-interview-with", name = &row.name);
         return Some(Offer::new(label, CollectAction::Answer(row.member)));
     }
-    if rows.iter().any(|it| !it.is_me && it.stage.is_missing()) {
+    // A guest who has replied may leave questions out.
+    let awaited = context.workspace.awaited_members(context.review);
+    let is_awaited =
+        |row: &CollectRow| row.route.is_none() || row.member.is_none_or(|it| awaited.contains(&it));
+    if rows.iter().any(|it| !it.is_me && it.stage.is_missing() && is_awaited(it)) {
         return if context.is_overdue() { reminder(rows) } else { None };
     }
     has_answers.then(|| Offer::new(tr!("collect-end"), CollectAction::EndCollecting))

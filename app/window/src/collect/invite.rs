@@ -26,7 +26,7 @@ use muster_intake::{
     mail::{AttachedFile, draft::MailDraft},
 };
 use muster_model::{
-    content::edit::{Contact, Edit},
+    content::edit::Contact,
     intent::Changeset,
     people::{CreateTicket, Invitee, sharing::Share},
     snapshot::Workspace,
@@ -247,7 +247,7 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     match draft.tickets.take() {
         Some(Ok(tickets)) => {
             if let Some(mut step) = draft.undo.take() {
-                step.edits.extend(tickets.iter().map(|it| Edit::RevokeInvite(it.invite_id())));
+                step.add_invitations(&tickets);
                 cx.effects.push(Effect::RecordUndo(step));
             }
             let mut addresses = BTreeMap::new();

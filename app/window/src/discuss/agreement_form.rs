@@ -12,6 +12,7 @@ use muster_core::{
 };
 use muster_model::{
     review::{CommentOnQuestion, WithdrawAgreement, stake::Stake},
+    rights::Permission,
     snapshot::Review,
 };
 use muster_scoring::answer::judgement::Decision;
@@ -355,6 +356,7 @@ fn describe_next_step(
         Some(AgreementChoice::NotApplicable) => tr!("agree-on-not-applicable").to_owned(),
         None if question.awaits_decision() => tr!("agree-record").to_owned(),
         None if next_to_record(question).is_some() => tr!("agree-continue").to_owned(),
+        None if must_end_collecting(cx) => tr!("collect-end").to_owned(),
         None if leads_to_concerns(cx) => tr!("agree-to-concerns").to_owned(),
         None => tr!("agree-to-result").to_owned(),
     }
@@ -374,9 +376,14 @@ fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'
     match next_to_record(question) {
         _ if question.awaits_decision() => {}
         Some(next) => go_to_question(cx, Some(next)),
+        None if must_end_collecting(cx) => cx.route(Route::EndCollecting),
         None if leads_to_concerns(cx) => cx.drafts.page.tab = super::DiscussTab::InWords,
         None => go_to_result(cx),
     }
+}
+
+fn must_end_collecting(cx: &PageContext<'_, Drafts>) -> bool {
+    cx.review().is_some_and(|it| it.is_secret() && cx.why_not(Permission::Reveal(it.id)).is_none())
 }
 
 /// Returns whether people's concerns follow the last question. They don't in full screen, which a whole meeting sees.

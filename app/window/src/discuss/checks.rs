@@ -7,7 +7,7 @@ use muster_base::ids::{NodeId, OptionId, ReviewId};
 use muster_core::{
     plan::RoutineTest,
     result::brief::{BriefCheck, describe_check_reason, listed_checks, method_label},
-    text::{advice::Advice, day::parse_relative_day, i18n::tr, labels, refusal},
+    text::{advice::Advice, day::parse_past_day, i18n::tr, labels, refusal},
 };
 use muster_model::{
     control::ReviewState,
@@ -105,8 +105,8 @@ impl CheckForm {
     ) -> Result<Changeset, String> {
         let (Self { question, level, method, seen, day }, review) = (self.clone(), shown.review.id);
         let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
-        let date = parse_relative_day(&day, local_time::local_day(cx.now))
-            .ok_or(tr!("labels-day-wrong"))?;
+        let date =
+            parse_past_day(&day, local_time::local_day(cx.now)).ok_or(tr!("labels-day-wrong"))?;
         let evidence = RecordCheck::own(shown.workspace, review, &question)
             .map(|it| it.evidence)
             .unwrap_or_default();

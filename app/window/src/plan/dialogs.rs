@@ -8,7 +8,7 @@ use muster_base::{
 use muster_core::{
     plan::PlanFinding,
     result::brief::BriefFinding,
-    text::{day::parse_relative_day, i18n::tr, labels, refusal},
+    text::{day::parse_past_day, i18n::tr, labels, refusal},
 };
 use muster_model::{
     content::finding::FindingState, plan::SetFindingState, rights::refusal::Refusal,
@@ -124,7 +124,7 @@ impl Rows<'_, '_> {
             .clone()
             .ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))
             .and_then(|level| {
-                let date = parse_relative_day(&retest.day, today).ok_or(tr!("labels-day-wrong"))?;
+                let date = parse_past_day(&retest.day, today).ok_or(tr!("labels-day-wrong"))?;
                 row.retest(review, level, seen.clone(), date)
                     .ok_or_else(|| tr!("plan-no-finding").to_owned())
             });

@@ -149,6 +149,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         }
         Route::NewFinding => plan::add_finding(&mut cx.for_plan()),
         Route::AddPeople => collect::add::open(&mut cx.for_collect()),
+        Route::EndCollecting => collect::action::end_collecting(&mut cx.for_collect()),
         Route::Ask(member) => collect::action::ask_member(ctx, &mut cx.for_collect(), member),
         Route::NewAction(origin) => plan::add_action(&mut cx.for_plan(), origin),
         Route::CompleteRoutine(routine) => plan::complete_routine(&mut cx.for_plan(), routine),

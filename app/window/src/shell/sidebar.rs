@@ -135,7 +135,16 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
     };
     let left = |n: usize| (n > 0).then(|| tr!("shell-step-left", n = n));
     if screen == Screen::Answer {
-        count(navigation::own_progress(workspace, review))
+        let own = navigation::own_progress(workspace, review);
+        let last = workspace.review_before(review).and_then(|it| it.lanes.get(&workspace.me?));
+        // Last time's answers stand in until they are sent, so a count would mislead.
+        if review.state == ReviewState::Open
+            && own.answered < own.total
+            && last.is_some_and(|it| it.submitted.is_some())
+        {
+            return Some(tr!("answer-badge-unsent").to_owned());
+        }
+        count(own)
     } else if screen == Screen::Collect && review.state == ReviewState::Open {
         let total = review.lanes.len() + workspace.invited_people(review).len();
         // Nobody awaits the user's answers until the first colleague has joined.

@@ -20,6 +20,7 @@ use muster_scoring::answer::{
     judgement::JudgementKey,
     setting::{ReviewSettings, Setting},
 };
+use muster_sync::format::ticket::Ticket;
 
 /// Edits that undo or repeat a change, with a description of the change.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,6 +41,11 @@ impl UndoStep {
             edits: edits.iter().rev().filter_map(reverse_edit).collect(),
             subject: UndoSubject::People,
         }
+    }
+
+    /// Also withdraws the invitations of `tickets`.
+    pub fn add_invitations(&mut self, tickets: &[Ticket]) {
+        self.edits.extend(tickets.iter().map(|it| Edit::RevokeInvite(it.invite_id())));
     }
 }
 

@@ -10,6 +10,8 @@ use crate::theme;
 
 /// Most characters in a field of several lines.
 const MAX_CHARS: usize = 20_000;
+/// The same for pasted text. The text of an invitation's file includes its framework.
+const MAX_PASTED: usize = 1_000_000;
 
 /// A field of one line.
 pub fn field(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Response {
@@ -51,7 +53,8 @@ pub fn bare_area(
 /// A field of several lines for a list or pasted text. Enter submits the form instead of beginning a line.
 pub fn pasted(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
-        let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(MAX_CHARS);
+        let edit =
+            TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(MAX_PASTED);
         let response = add_wide(ui, label, edit.desired_rows(rows).return_key(None));
         form::track_plain_enter(ui, &response);
         focus::track_typing(response, value)

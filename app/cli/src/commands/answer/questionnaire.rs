@@ -104,7 +104,8 @@ async fn ask(
     } else {
         read_open_answer(context, question)?
     };
-    let takes_note = scale.is_some() && matches!(choice, Choice::Value(_));
+    let takes_note = scale.is_some()
+        && matches!(&choice, Choice::Value(value) if stored.is_some() || last.is_none_or(|it| it.value != *value));
     let value = match choice {
         Choice::Go(next) => return Ok(next),
         Choice::Value(value) => Some(value),

@@ -69,7 +69,10 @@ pub(super) async fn run(
         out.line(format!("{} was already added", person.contact.name))?;
     }
     if people.is_empty() && !listed.is_empty() {
-        return Err(Failure::failed("Nobody was added", tr!("collect-add-returns-remedy")));
+        return Err(Failure::failed(
+            tr!("collect-add-none-new"),
+            tr!("collect-add-returns-remedy"),
+        ));
     }
     known.check_names(&people)?;
     let route = if people.iter().all(|it| it.address.is_empty()) {

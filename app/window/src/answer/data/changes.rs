@@ -33,12 +33,14 @@ pub struct ChangeRow {
     pub is_unchanged: bool,
     /// The last answer, while it stands in for today's.
     pub kept: Option<Answer>,
+    /// Whether a finding about the question was fixed since `kept` was given.
+    pub was_fixed: bool,
 }
 
 impl Changes {
     pub(super) fn new(context: &AnswerContext<'_>, asked: &[&Node]) -> Option<Self> {
         let AnswerContext { workspace, review, framework, .. } = *context;
-        let since = workspace.review_before(review)?.as_of;
+        let before = workspace.review_before(review)?;
         if review.state != ReviewState::Open
             || context.refusal().is_some()
             || context.sealed_note().is_some()
@@ -56,12 +58,16 @@ impl Changes {
         let optional =
             asked.iter().filter(|question| required.iter().all(|it| it.id != question.id));
         rows.extend(optional.map(|it| ChangeRow::new(context, it)));
-        Some(Self { since, rows })
+        let findings = workspace.findings(review);
+        for row in &mut rows {
+            row.was_fixed = row.kept.is_some() && findings.was_fixed_after(before, &row.id);
+        }
+        Some(Self { since: before.as_of, rows })
     }
 
-    /// Returns the required questions that have an answer neither today nor from last time.
+    /// Returns the required questions without an answer, or whose last one is older than a fix.
     pub fn open_rows(&self) -> impl Iterator<Item = &ChangeRow> {
-        self.rows.iter().filter(|it| it.is_required && it.sentence.is_none())
+        self.rows.iter().filter(|it| it.is_required && (it.sentence.is_none() || it.was_fixed))
     }
 }
 
@@ -102,6 +108,7 @@ impl ChangeRow {
                 .filter(|_| !is_unchanged)
                 .map(|it| number_of(it).map_or_else(|| in_words(it), |n| n.to_string())),
             is_unchanged,
+            was_fixed: false,
             kept: last.filter(|_| today.is_none()),
         }
     }
