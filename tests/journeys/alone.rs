@@ -100,5 +100,26 @@ fn colleagues_can_be_asked_after_finishing_without_answering_again() {
     mara.click_each(&["Sign and finish", "Continue with colleagues"]);
     mara.sees("Add people");
     mara.click("My answers");
-    mara.sees("16 of 16");
+    mara.sees("0 changed, 16 as in");
+}
+
+#[test]
+fn the_next_review_asks_again_about_what_was_fixed() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.click("Find out: 16 questions, about 20 minutes");
+    mara.answer_all(2);
+    mara.click_each(&["See the result", "Finish review"]);
+    mara.give_names();
+    mara.click_each(&["Sign and finish", "Plan", "Fixed: Backup and restore"]);
+    mara.sees("1 fixed");
+
+    let mut mara = mara.return_after(190);
+    mara.click_each(&["Start the review: Next security review", "Start review"]);
+    mara.sees("since fixed");
+    mara.follow_blue(&["Next open question"]);
+    mara.choose_level(3);
+    mara.follow_blue(&["See the result", "Finish review", "Sign and finish"]);
+    mara.sees("Start the next review");
+    assert_eq!(mara.plan().count_findings(), "4 open · 1 fixed");
 }

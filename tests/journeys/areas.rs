@@ -58,13 +58,13 @@ fn guests_and_invitees_get_the_same_questions_and_adding_them_can_be_undone() {
             mara.click("Done");
             mara.agree_to_sync();
         }
-        assert_eq!(shares(&mut mara), "Ida Berg 8, Mara Okonjo 32, Tom Hale 12");
+        assert_eq!(shares(&mut mara), "Ida Berg 8, Mara Okonjo 32, Tom Hale 11");
         mara.window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
         assert_eq!(shares(&mut mara), "Mara Okonjo 46");
         mara.click("Add people");
         mara.paste("Tom Hale, HR");
         mara.click_each(&["Email", "Add 1 person"]);
-        assert_eq!(shares(&mut mara), "Mara Okonjo 37, Tom Hale 9");
+        assert_eq!(shares(&mut mara), "Mara Okonjo 39, Tom Hale 7");
     }
     assert_no_warnings();
 }
@@ -84,13 +84,14 @@ fn the_blue_buttons_lead_to_a_result_although_one_does_not_know_and_one_is_silen
     let code = request.split(['[', ']']).nth(1).unwrap();
     let reply = home.path().join("Ida.eml");
     let lines =
-        "L2 3\nL3 3\nL4 3\nL5 3\nP9 don't know\nP10 3\nM2 3\nM4 3\nL10: The side door never locks";
+        "L2 3\nL3 3\nL4 3\nL5 3\nP9 don't know\nL1 3\nM2 3\nL6 3\nL10: The side door never locks";
     std::fs::write(&reply, format!("From: ida@example.com\nSubject: Re: {code}\n\n{lines}\n"))
         .unwrap();
     mara.drop_file(&reply);
     mara.click_each(&["Record 9 answers", "My answers"]);
     mara.answer_all(3);
-    mara.click_each(&["Finish", "End collecting", "End now"]);
+    mara.click_each(&["Finish", "Discuss"]);
+    mara.follow_blue(&["End collecting", "End now"]);
     mara.sees("nobody knew");
     mara.sees("To decide: 9");
     for _ in 0..9 {
@@ -110,4 +111,20 @@ fn the_blue_buttons_lead_to_a_result_although_one_does_not_know_and_one_is_silen
             && !page.contains("Ida"),
         "{page}"
     );
+}
+
+#[test]
+fn someone_else_is_asked_what_nobody_answered() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    add_people(&mut mara, "Interview");
+    mara.click("Interview: Tom Hale");
+    mara.answer_all(3);
+    mara.click_each(&["Finish the interview", "End collecting", "End now"]);
+    mara.sees("To decide: 35");
+    mara.click_each(&["Ask someone else", "Tom Hale"]);
+
+    mara.answer_all(3);
+    mara.click_each(&["Finish the interview", "Discuss"]);
+    mara.sees("To decide: 26");
 }

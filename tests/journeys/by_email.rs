@@ -57,6 +57,7 @@ fn sign(mara: &mut User, level: usize) {
     mara.answer_all(level);
     mara.click("Finish");
     end_collecting(mara);
+    mara.decide_all(level);
     mara.click_each(&["Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
 }
@@ -91,7 +92,7 @@ fn the_second_request_works_like_the_first() {
 
     let request = write_to_ben(start_next(&team), "Ask 1 person");
     let mut ben = open_email(&team, "Ben", &request);
-    ben.sees("Same as last time");
+    ben.sees("What has changed since");
     let answers = reply(ben, 3);
     let mut mara = open_email(&team, "Mara", &answers);
     sign(&mut mara, 3);

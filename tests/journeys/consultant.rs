@@ -31,7 +31,7 @@ fn hold_interviews(mut mara: User) -> User {
     mara.type_into("Paste names and addresses", &PEOPLE.join("\n"));
     mara.give_names();
     mara.click("Interview");
-    mara.sees("No questions are left for you");
+    mara.sees("0 questions");
     mara.click("Add 8 people");
     mara.sees("Take part: Mara");
     for name in PEOPLE {
@@ -44,7 +44,7 @@ fn hold_interviews(mut mara: User) -> User {
             mara.click_each(&["1 Ad hoc: Asked who is accountable for security, employees name different people or don't know.", "Save check"]);
             mara.sees("A check is recorded");
         }
-        assert!((17..=20).contains(&mara.answer_all(2)));
+        assert!((8..=10).contains(&mara.answer_all(2)));
         mara.click("Finish the interview");
     }
     mara
@@ -85,10 +85,22 @@ fn review_again(mut mara: User) {
     mara.click_each(&["Start the review: Next security review", "Start review"]);
     for name in PEOPLE {
         mara.click(&format!("Interview {name}"));
+        if name == PEOPLE[3] {
+            mara.click("Keep the rest as last time");
+            continue;
+        }
         mara.answer_all(4);
         mara.click("Finish the interview");
     }
-    mara.click_each(&["End collecting", "End now", "Finish review", "Sign and finish", "Share"]);
+    mara.click_each(&["End collecting", "End now"]);
+    mara.sees("differs from the last check");
+    mara.follow_blue(&[
+        "Decide on level 3",
+        "See the result",
+        "Finish review",
+        "Sign and finish",
+        "Share",
+    ]);
     let page = board::read_page(&mut mara);
     board::assert_says(
         &page,

@@ -85,7 +85,7 @@ fn run_review(team: &Team, level: usize) -> String {
 /// A colleague who is asked again can still get to the result of the first review.
 fn look_up_the_previous_result(team: &Team) {
     let mut ana = team.start("Ana");
-    ana.sees("Same as last time");
+    ana.sees("What has changed since");
     let first = ana.workspace().reviews.values().min_by_key(|it| it.ordinal).unwrap().title.clone();
     ana.click("Review menu");
     ana.click(&format!("Show {first}"));

@@ -1,5 +1,7 @@
 //! A facilitator gives each person a few questions, leaves one out, and finds the same half a year later.
 
+use muster_model::people::area::Area;
+
 use super::User;
 use crate::{shows_text, two_devices::member_named};
 
@@ -12,15 +14,15 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     mara.type_into("Paste names and addresses", list);
     mara.give_names();
     mara.click("Email");
-    mara.sees("At least two people per question · about 25 minutes each");
-    mara.click_each(&["Add 5 people", "People for Measurement", "Mara Okonjo: Measurement"]);
-    mara.window.key_press(egui::Key::Escape);
+    mara.sees("7 questions · ");
+    mara.click("Add 5 people");
     mara.sees("Measurement · 3 people");
     let workspace = mara.workspace();
-    for (name, dimension) in [("Omar", "technology"), ("Sue", "staffing"), ("Tom", "leadership")] {
+    let framework = workspace.framework_of(workspace.current_review().unwrap()).unwrap();
+    for (name, area) in [("Omar", Area::It), ("Sue", Area::Hr), ("Tom", Area::Management)] {
         let nodes =
             &workspace.current_review().unwrap().assignments[&member_named(workspace, name).id];
-        assert!(nodes.iter().any(|it| it.as_str() == dimension), "{name}: {nodes:?}");
+        assert_eq!(*nodes, area.nodes(framework), "{name}");
     }
 
     // She ticks the wrong question at first.
@@ -34,7 +36,7 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     mara.click("Ask again: Security funding");
     let first = mara.workspace().current_review().unwrap().assignments.clone();
     mara.click("Answer: Mara Okonjo");
-    assert_eq!(mara.answer_all(3), 8);
+    assert_eq!(mara.answer_all(3), 24);
     mara.click_each(&["Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
 

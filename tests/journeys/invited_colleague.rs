@@ -68,7 +68,9 @@ pub(super) fn counted(user: &User, name: &str) -> Vec<AnswerValue> {
 
 pub(super) fn end_collecting(mara: &mut User) {
     mara.click_each(&["End collecting", "End now"]);
-    mara.sees("Finish review");
+    mara.wait("Discuss or Result", |it| {
+        crate::shows_text(it, "To decide") || crate::shows_text(it, "Finish review")
+    });
 }
 
 #[test]

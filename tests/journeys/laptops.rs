@@ -13,6 +13,7 @@ use std::{
     thread,
 };
 
+use muster_base::ids::DeviceId;
 use muster_sync::{
     format::address::NetworkMode,
     node::{
@@ -149,7 +150,7 @@ impl Laptops {
                     .iter()
                     .map(|it| it.workspace.device)
                     .filter(|it| *it != one.workspace.device);
-                others.all(|other| one.sync.peers.get(&other).is_some_and(|it| it.has_everything))
+                others.all(|other| is_up_to_date(one, other))
             })
         });
     }
@@ -175,4 +176,12 @@ fn wait_until(expected: &str, mut condition: impl FnMut() -> bool) {
         thread::sleep(POLL_INTERVAL);
     }
     panic!("this never became true: {expected}");
+}
+
+/// Returns whether `other` has all changes of `one`, and has reported a finished result, which takes a moment longer.
+fn is_up_to_date(one: &SyncedWorkspace, other: DeviceId) -> bool {
+    let Some(peer) = one.sync.peers.get(&other) else { return false };
+    let finished = one.workspace.current_review().filter(|it| !it.can_be_amended());
+    peer.has_everything
+        && finished.is_none_or(|it| peer.fingerprints.get(&it.id) == Some(&it.fingerprint))
 }

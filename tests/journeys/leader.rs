@@ -102,16 +102,16 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.drop_file(replies.path());
     if is_second {
         mara.follow_blue(&["Keep the rest as last time"]);
-        mara.click_each(&["Reply from Uma", "Keep all as last time"]);
+        mara.sees("Nothing new here.");
+        mara.follow_blue(&["Keep the rest as last time"]);
     }
-    mara.click("Record 92 answers");
+    mara.follow_blue(&["Record 47 answers", "Start answering"]);
+    mara.answer_all(level);
+    mara.click("Finish");
     mara.click("End collecting");
-    mara.sees("Done: 6 of 6.");
+    mara.sees("Done: 7 of 7.");
     mara.click("End now");
-    mara.sees("Agree");
-    mara.choose_level(level);
-    mara.window.key_press(egui::Key::Enter);
-    mara.click("See the result");
+    assert!((1..=3).contains(&mara.decide_all(level)));
     (mara, clicks)
 }
 
@@ -160,7 +160,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.click("Assess with others");
     mara.click("Start review");
     mara.click("Add people");
-    mara.type_into("Paste names and addresses", "Ben");
+    mara.type_into("Paste names and addresses", "Ben, Facilities");
     mara.give_names();
     let invitation = invite_ben(&mut mara);
     mara.agree_to_sync();
@@ -172,7 +172,9 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     let mut mara = team.start("Mara");
     mara.sees("Remind: Ben");
     mara.click("Add people");
-    let list = BY_MAIL.map(|it| format!("{it} <{it}@example.com>"));
+    let people = BY_MAIL.iter().zip(["CEO", "Head of IT", "Head of HR", "Head of Legal", "CFO"]);
+    let list: Vec<_> =
+        people.map(|(name, title)| format!("{name}, {title}, {name}@example.com")).collect();
     mara.type_into("Paste names and addresses", &list.join("\n"));
     mara.click("Email");
     mara.click("Add 5 people");
@@ -207,7 +209,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 49);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 52);
     finish_with_fixes(&mut mara);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");

@@ -28,6 +28,12 @@ fn prepare_form(mara: &mut User) -> String {
     fs::read_to_string(mara.save("Save the questions…")).unwrap()
 }
 
+fn answer_own(mara: &mut User) {
+    mara.follow_blue(&["Start answering"]);
+    mara.answer_all(2);
+    mara.click("Finish");
+}
+
 /// Sends the one mail to `n` people from webmail. Returns its addresses and its text.
 fn send(mara: &mut User, n: usize) -> (String, String) {
     mara.click("In the browser");
@@ -83,13 +89,14 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     mara.sees("Asked · 7 days ago");
     mara.drop_file(&file);
     mara.click(&format!("Record {answers} answers"));
+    answer_own(&mut mara);
     mara.click_each(&["End collecting", "End now", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     let inputs = mara.workspace().current_review().unwrap().inputs.as_ref().unwrap();
-    assert_eq!(inputs.answers.values().map(|it| it.len()).collect::<Vec<_>>(), [5; 46]);
+    assert_eq!(inputs.answers.values().filter(|it| it.len() >= 5).count(), 46);
     assert_eq!(mara.tier(), "Early-Stage");
     // Dropping the file is a step too. A mail program saves two clicks.
-    assert_eq!(mara.take_clicks() + 1, 19);
+    assert_eq!(mara.take_clicks() + 1, 21);
     mara.click("Thank everyone…");
     let (_, thanks) = send(&mut mara, 25);
     assert!(thanks.contains(&mara.tier()) && !thanks.contains("Ida"), "{thanks}");
@@ -144,10 +151,11 @@ fn review_again(mut mara: User, file: &Path) {
     mara.sees("Record 24 answers");
     mara.click("Keep the rest as last time");
     mara.follow_blue(&[&format!("Record {} answers", expected.values().sum::<usize>())]);
+    mara.follow_blue(&["Start answering", "Finish"]);
     mara.click_each(&["End collecting", "End now", "Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     assert_eq!(count_answers(&mara), expected);
-    assert_eq!(mara.take_clicks() + 1, 17);
+    assert_eq!(mara.take_clicks() + 1, 19);
 }
 
 #[test]
@@ -185,7 +193,9 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
     let file = home.path().join("responses.csv");
     let first = export(&survey, &request, 0..15, &file);
     mara.drop_file(&file);
-    mara.click_each(&[&format!("Record {first} answers"), "Remind 8 people"]);
+    mara.click(&format!("Record {first} answers"));
+    answer_own(&mut mara);
+    mara.click("Remind 8 people");
     let (addresses, reminder) = send(&mut mara, 8);
     assert!(addresses.contains("Sue.Roth") && !addresses.contains("Tom.Roth"), "{addresses}");
     assert!(reminder.contains("Answers were due on") && reminder.contains(LINK), "{reminder}");

@@ -54,7 +54,7 @@ fn forgotten_people_are_asked_after_collecting_has_ended() {
     mara.type_into("Paste names and addresses", "Pia <pia@example.com>");
     mara.give_names();
     mara.click_each(&["Email", "Add 1 person", "End collecting", "End now"]);
-    mara.sees("Answer questions");
+    mara.sees("To decide: 46");
     mara.click_each(&["Collect", "Add people"]);
     let list = BY_MAIL.map(|it| format!("{it} <{it}@example.com>")).join("\n");
     mara.type_into("Paste names and addresses", &list);

@@ -99,7 +99,7 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
     let mut mara = mara.return_after(150);
     mara.sees("Open Northwind · Brenna");
     mara.click_each(&["Start the review: Next security review", "Start review"]);
-    mara.sees("of 16");
+    mara.sees("16 as in");
     assert_eq!(mara.workspace().current_review().unwrap().assessment, first);
 }
 
@@ -146,8 +146,14 @@ fn an_interviewee_who_is_invited_later_stays_one_person() {
     mara.sees("Interview Ben");
     mara.click("Add people");
     mara.type_into("Paste names and addresses", "Ben");
-    mara.sees("Ben already takes part without Muster");
-    mara.click("Add 1 person");
+    mara.sees("Already added");
+    mara.click_each(&[
+        "Remove Ben from the list",
+        "Cancel",
+        "More for Ben",
+        "Muster",
+        "Create the invitation",
+    ]);
     mara.click("Continue");
     mara.print_code();
     mara.sees("Copy: Ben");

@@ -15,7 +15,7 @@ fn invite(team: &Team) -> [String; 2] {
         "Ben, Head of IT, ben@example.com\nCleo, Head of HR, cleo@example.com",
     );
     mara.give_names();
-    mara.sees("12 questions · 15 min");
+    mara.sees("11 questions · ");
     mara.click("Add 2 people");
     mara.print_code();
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy: {it}")));
@@ -69,7 +69,7 @@ fn report_changes(team: &Team) {
         ben.click(question);
         ben.choose_level(3);
     }
-    ben.sees("2 changed, 10 as in");
+    ben.sees("2 changed, 9 as in");
     ben.follow_blue(&["Send my answers"]);
     // The two levels aren't counted.
     assert_eq!(ben.take_clicks(), 3);
@@ -80,7 +80,7 @@ fn report_changes(team: &Team) {
 #[test]
 fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
     let team = Team::online();
-    for ((name, invitation), share) in COLLEAGUES.into_iter().zip(invite(&team)).zip([12, 9]) {
+    for ((name, invitation), share) in COLLEAGUES.into_iter().zip(invite(&team)).zip([11, 7]) {
         team.shut_down_for(1);
         let mut colleague = team.start(name);
         colleague.click("I was invited");
@@ -150,7 +150,7 @@ fn a_dimension_that_is_left_without_people_is_marked_and_gets_another_person() {
     mara.sees("Measurement · 1 person");
     drop(mara);
     team.work_a_day();
-    assert_eq!(COLLEAGUES.map(|it| answer(&mut team.start(it), 3)), [12, 17]);
+    assert_eq!(COLLEAGUES.map(|it| answer(&mut team.start(it), 3)), [11, 15]);
     sign(&team, Some(3), "Strategic");
 }
 
@@ -172,7 +172,7 @@ fn someone_who_forgets_send_is_noticed_by_both_sides_and_can_still_change_his_mi
 
     let mut mara = team.start("Mara");
     mara.sees("Answered, not sent");
-    mara.sees("12 of 12");
+    mara.sees("11 of 11");
     assert!(super::invited_colleague::lane_of(&mara, "Ben").answers.is_empty());
     drop(mara);
 

@@ -14,7 +14,9 @@ use egui_kittest::{
     Harness, Node,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_core::{plan::PlanView, text::labels};
+use muster_core::{
+    discuss::discussion::agenda, navigation::screen::Screen, plan::PlanView, text::labels,
+};
 use muster_model::snapshot::Workspace;
 use muster_sync::node::clock;
 use muster_system::local_time;
@@ -319,6 +321,23 @@ impl User {
     /// Waits until the window shows `text`.
     pub(super) fn sees(&mut self, text: &str) {
         self.wait(text, |it| shows_text(it, text));
+    }
+
+    /// Gives `level` to each question on Discuss and presses Enter, then goes on to the result. Returns their number.
+    pub(super) fn decide_all(&mut self, level: usize) -> usize {
+        self.wait("Discuss or Result", |it| {
+            matches!(it.state().state().screen, Screen::Discuss | Screen::Result)
+        });
+        let review = self.workspace().current_review().unwrap();
+        let pending = agenda(review).iter().filter(|(_, state)| state.is_pending()).count();
+        for _ in 0..pending {
+            self.choose_level(level);
+            self.window.key_press(Key::Enter);
+        }
+        if pending > 0 {
+            self.follow_blue(&["See the result"]);
+        }
+        pending
     }
 
     /// Chooses `level` wherever there are levels, and presses Next up to the last question. Returns the number of

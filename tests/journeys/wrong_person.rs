@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use muster_base::exact::Exact;
+
 use super::{
     User,
     leader::{BY_MAIL, write_replies},
@@ -36,7 +38,9 @@ fn collect_replies(mara: &mut User) {
     }
     mara.click("Close");
     mara.drop_file(replies.path());
-    mara.click("Record 92 answers");
+    mara.click_each(&["Record 46 answers", "Start answering"]);
+    mara.answer_all(2);
+    mara.click("Finish");
 }
 
 #[test]
@@ -76,13 +80,20 @@ fn the_answers_of_a_wrong_person_are_taken_out_with_the_removal_or_after_it() {
     mara.sees("Answers kept");
     mara.click("End collecting");
     mara.click("End now");
-    mara.sees("2.6 of 5");
+    mara.click("Result");
+    let score = |it: &User| {
+        it.workspace().current_review().unwrap().result.as_ref().unwrap().dimensions[4]
+            .score
+            .clone()
+    };
+    assert!(score(&mara) > Some(Exact::whole(2)));
     mara.click("Collect");
     mara.click("More for Uma (removed)");
     mara.click("Exclude answers");
     mara.sees("Uma’s answers will no longer count");
     mara.click("Exclude answers");
-    mara.click("View result");
+    mara.click("Discuss");
+    mara.decide_all(2);
     mara.sees("2.0");
 
     mara.click("Plan");

@@ -47,6 +47,13 @@ fn open_page(test_review: TestReview) -> (Harness<'static, App>, FakeNode) {
     (window, fake_node)
 }
 
+/// Goes past the unrated questions to the end of the agenda.
+pub(super) fn go_to_last(window: &mut Harness<'_, App>) {
+    for _ in framework().questions() {
+        press_key(window, Key::ArrowDown);
+    }
+}
+
 fn revealed() -> TestReview {
     TestReview::begin(Secrecy::Blind, ReviewState::Revealed)
 }
@@ -112,7 +119,7 @@ fn people_and_their_words_stand_on_the_levels() {
 
 #[test]
 fn with_nothing_left_the_primary_button_leads_to_the_result() {
-    for test_review in [with_agreement(disagreement()), revealed().answer_all(3)] {
+    for test_review in [with_agreement(disagreement().rate_the_rest()), revealed().answer_all(3)] {
         let (mut window, _) = open(test_review.node_state());
         open_workspace_on(&mut window, Screen::Discuss);
         assert!(shows(&window, "To decide: 0"));
@@ -131,14 +138,13 @@ fn the_question_that_was_answered_last_does_not_open_the_discussion() {
 }
 
 #[test]
-fn answers_in_words_are_in_the_menu() {
+fn concerns_have_a_tab_of_their_own() {
     let framework = framework();
     let question = framework.questions().into_iter().find(|it| it.scale.is_none()).unwrap();
     let words = Answer::new(AnswerValue::Text("The night shift is alone".to_owned()));
     let (mut window, _) = open_page(disagreement().answer(JONAS, question.id.as_str(), words));
     assert!(!shows(&window, "Their notes") && !shows(&window, "Checks"));
-    press(&mut window, "More");
-    press(&mut window, "Their notes");
+    press(&mut window, "Concerns: 1");
     assert!(shows_text(&window, "The night shift is alone") && shows(&window, "Jonas Weber"));
 }
 
@@ -285,7 +291,7 @@ fn a_comment_is_saved_with_its_question() {
 
 #[test]
 fn an_unfinished_agreement_is_kept_while_another_question_is_shown() {
-    let (mut window, _) = open_page(TestReview::with_disagreements());
+    let (mut window, _) = open_page(TestReview::with_disagreements().rate_the_rest());
     press_key(&mut window, Key::Num4);
     press_key(&mut window, Key::S);
     assert!(shows(&window, NO_LEVEL_YET));
@@ -312,7 +318,8 @@ fn all_levels_are_visible_on_a_laptop_and_in_full_screen() {
         let note = "We talked about this for a long time. ".repeat(12);
         test_review = test_review.answer(position, QUESTION, Answer { note, ..level(chosen) });
     }
-    let (mut window, _) = open_sized(test_review.node_state(), egui::vec2(1280.0, 720.0));
+    let (mut window, _) =
+        open_sized(test_review.rate_the_rest().node_state(), egui::vec2(1280.0, 720.0));
     open_workspace_on(&mut window, Screen::Discuss);
     for key in [Key::Num3, Key::F] {
         press_key(&mut window, key);
@@ -329,11 +336,11 @@ fn the_list_contains_the_shown_question_and_scrolls_to_it() {
         let row = window.query_all_by_label_contains(&label).next();
         row.is_some_and(|it| window.ctx.content_rect().contains_rect(it.rect()))
     };
-    // A question without answers can't be shown. The first question to decide is shown instead.
+
     let (mut window, _) = open_page(disagreement());
     window.state_mut().state_mut().question = Some(node_id("leadership.plan"));
     window.run();
-    assert!(is_listed(&window, QUESTION));
+    assert!(is_listed(&window, "leadership.plan"));
     let questions = framework.questions().into_iter().filter(|it| it.scale.is_some());
     let ids: Vec<&str> = questions.map(|it| it.id.as_str()).collect();
     let all_differ = ids.iter().fold(revealed().answer_all(2), |it, id| {
@@ -410,7 +417,8 @@ fn the_reason_for_an_exclusion_is_offered_and_recorded_only_with_it() {
         let iso = shipped_framework("iso-27001-2022").unwrap();
         let answer = Answer::new(AnswerValue::NotApplicable { reason: "No premises".to_owned() });
         let test_review = TestReview::begin_with(iso, Secrecy::Blind, ReviewState::Revealed);
-        let (mut window, fake_node) = open_page(test_review.answer(JONAS, "A.7.2", answer));
+        let (mut window, fake_node) =
+            open_page(test_review.answer(JONAS, "A.7.2", answer).rate_the_rest());
         assert!(shows_text(&window, "the report prints the agreed reason"));
         for key in keys {
             press_key(&mut window, *key);

@@ -84,7 +84,11 @@ fn agreed_questions_are_marked_and_listed_last() {
         .filter_map(|it| it.accesskit_node().label())
         .collect();
     assert!(rows.len() == 2 && rows[1].ends_with(", agreed"), "{rows:?}");
-    assert!(shows(&window, "To decide: 1"));
+    assert!(
+        shows(&window, "To decide: 45"),
+        "the other disagreement, and the unanswered questions"
+    );
+    press(&mut window, &rows[0]);
     press(&mut window, "Discuss this question");
     assert!(shows(&window, "Leave undecided"));
 }

@@ -225,7 +225,7 @@ fn the_first_invitation_asks_how_to_sync_and_suggests_the_public_relays() {
         enter_people(&mut window, "Ben");
         press(&mut window, "Add 1 person");
         press(&mut window, "Cancel");
-        let list = window.get_by_role(egui::Role::MultilineTextInput).value();
+        let list = window.get_by_label("Name 1").value();
         assert_eq!(list.as_deref(), Some("Ben"), "the list is kept");
         press(&mut window, "Add 1 person");
         assert_eq!(fake_node.requested(), NO_REQUESTS);

@@ -118,7 +118,7 @@ fn three_disagreements(ranges: [u32; 3]) -> TestReview {
         test_review =
             test_review.answer(MARA, question, level(1)).answer(JONAS, question, level(1 + range));
     }
-    test_review
+    test_review.rate_the_rest()
 }
 
 /// Adds an agreed answer to the first question.

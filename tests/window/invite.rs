@@ -50,6 +50,16 @@ fn open_collect(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
     (window, fake_node)
 }
 
+fn without_invitations(mut node_state: NodeState) -> NodeState {
+    for synced in node_state.workspaces.values_mut() {
+        let mut before = synced.workspace.as_ref().clone();
+        before.invites.clear();
+        Arc::make_mut(synced).workspace =
+            online(before).workspaces[&synced.workspace.id].workspace.clone();
+    }
+    node_state
+}
+
 fn ticket() -> Ticket {
     let sockets = vec!["192.168.1.20:7300".parse().unwrap()];
     let hosts = vec![DeviceAddress { endpoint: [1; 32], sockets, relay: None }];
@@ -104,9 +114,10 @@ pub(super) fn enter_people(window: &mut Harness<'_, App>, list: &str) {
 
 /// Invites Tom, and lets the node reply with `ticket`.
 fn invite_tom(node_state: NodeState, ticket: Ticket) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open_collect(node_state);
+    let (mut window, fake_node) = open_collect(without_invitations(node_state.clone()));
     enter_people(&mut window, "Tom <tom@example.com>");
     press(&mut window, "Add 1 person");
+    fake_node.set_node_state(node_state);
     reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket]));
     (window, fake_node)
 }
@@ -136,7 +147,10 @@ fn each_person_of_a_pasted_list_is_invited_for_their_share() {
     enter_people(&mut window, "Tom Brandt <tom@example.com>; ana.ruiz@example.com");
     press(&mut window, "Add 2 people");
     let [request] = fake_node.requested().try_into().unwrap();
-    assert!(request.contains(r#"[Name("processes"), Name("technology")]"#), "{request}");
+    assert!(
+        request.contains(r#"[Name("processes")]"#) && request.contains(r#"[Name("technology")]"#),
+        "{request}"
+    );
     assert!(
         request.contains("measurement") && request.contains("Ana Ruiz") && !request.contains('@'),
         "{request}"
@@ -144,11 +158,11 @@ fn each_person_of_a_pasted_list_is_invited_for_their_share() {
 }
 
 #[test]
-fn the_button_stays_in_place_while_a_list_is_typed() {
+fn the_button_stays_in_place_while_a_person_is_typed() {
     let (mut window, _) = open_collect(online(workspace()));
-    enter_people(&mut window, " ");
+    enter_people(&mut window, "T");
     let place = window.get_by_label("Add 1 person").rect();
-    for text in ["Tom", ", CFO"] {
+    for text in ["om", ", CFO"] {
         type_into(&mut window, LIST, text);
         assert_eq!(window.get_by_label("Add 1 person").rect(), place);
     }
@@ -161,7 +175,8 @@ fn guests_are_added_with_their_addresses_in_one_transaction() {
     press(&mut window, "Excel");
     press(&mut window, "Add 2 people");
     assert_eq!(fake_node.state().changesets.len(), 1);
-    let [ida, omar, route] = fake_node.requested().try_into().unwrap();
+    let [ida, omar, route, own] = fake_node.requested().try_into().unwrap();
+    assert!(own.contains("measurement"), "{own}");
     assert!(ida.contains("Ida") && omar.contains("Omar"), "{ida} {omar}");
     assert!(route.contains("route: Sheet") && route.contains("ida@example.com"), "{route}");
 }
@@ -326,11 +341,12 @@ fn an_invitation_is_made_by_keyboard_alone() {
 #[test]
 fn inviting_fits_a_small_window() {
     for size in SMALL_SIZES {
-        let (mut window, fake_node) = open_sized(online(with_invitation(|_| {})), size);
+        let (mut window, fake_node) = open_sized(online(workspace()), size);
         open_workspace_on(&mut window, Screen::Collect);
         enter_people(&mut window, "Tom");
         assert_fits(&window);
         press(&mut window, "Add 1 person");
+        fake_node.set_node_state(online(with_invitation(|_| {})));
         reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket()]));
         assert!(shows(&window, "Copy: Tom"));
         assert_fits(&window);

@@ -221,7 +221,8 @@ fn revealed_answers_are_compared_and_agreed_on_with_dissent() {
     press(&mut window, "End now");
     wait_until(&mut window, |it| it.state().state().screen == Screen::Discuss);
     go_to(&mut window, Screen::Collect);
-    press(&mut window, "Discuss 1 question");
+    press(&mut window, "Discuss 46 questions");
+    super::discuss::go_to_last(&mut window);
     // Level 2, against one of two people.
     window.key_press(egui::Key::Num2);
     window.run();
@@ -235,8 +236,7 @@ fn revealed_answers_are_compared_and_agreed_on_with_dissent() {
         !workspace.current_review().unwrap().dossier.agreed.is_empty()
     });
     go_to(&mut window, Screen::Collect);
-    press(&mut window, "View result");
-    assert_eq!(window.state().state().screen, Screen::Result);
+    wait_for(&mut window, "Discuss 45 questions");
     drop(window);
 
     let [workspace] = stored_workspaces(&data_dir).try_into().unwrap();

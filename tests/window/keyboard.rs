@@ -144,22 +144,25 @@ fn assigned_questions() -> Vec<NodeId> {
 #[test]
 fn the_arrow_keys_step_over_a_question_that_is_answered_by_typing() {
     let questions = assigned_questions();
-    let typed = questions.iter().position(|it| *it == node_id("leadership.night")).unwrap();
-    let (mut window, _) = open_question(questions[typed + 1].as_str());
+    let typed = questions.iter().position(|it| *it == node_id("staffing.preparing-share")).unwrap();
+    let (mut window, _) = open_question(questions[typed - 1].as_str());
+    let down = chord(Modifiers::NONE, Key::ArrowDown);
+    send_in_one_frame(&mut window, [down.clone(), down].concat());
+    assert_eq!(window.state().state().question, Some(node_id("leadership.night")));
     let up = chord(Modifiers::NONE, Key::ArrowUp);
     send_in_one_frame(&mut window, [up.clone(), up].concat());
     assert_eq!(window.state().state().question.as_ref(), Some(&questions[typed - 1]));
     send_in_one_frame(&mut window, chord(Modifiers::NONE, Key::ArrowDown));
-    send_in_one_frame(&mut window, keys("quite"));
+    send_in_one_frame(&mut window, keys("15"));
     assert_eq!(
-        field_value(&window, "Your answer"),
-        "quite",
+        field_value(&window, "Your answer in percent"),
+        "15",
         "what is typed still goes into the answer"
     );
 }
 
 #[test]
-fn enter_on_the_last_answer_submits() {
+fn enter_on_the_last_answer_leads_to_the_closing_question_and_then_submits() {
     let questions = assigned_questions();
     let answer = |test_review: TestReview, question: &NodeId| {
         test_review.answer(MARA, question.as_str(), Answer::new(AnswerValue::DontKnow))
@@ -168,6 +171,8 @@ fn enter_on_the_last_answer_submits() {
     let (mut window, fake_node) = open(test_review.node_state());
     open_question_on(&mut window, Screen::Answer, questions.last().map(NodeId::as_str));
     press_key(&mut window, Key::Enter);
+    assert_eq!(window.state().state().question, Some(node_id("leadership.night")));
+    send_in_one_frame(&mut window, chord(Modifiers::CTRL | Modifiers::COMMAND, Key::Enter));
     assert_eq!(window.state().state().screen, Screen::Collect);
     assert!(fake_node.requested()[0].contains("Submit("), "{:?}", fake_node.requested());
 }
@@ -219,4 +224,15 @@ fn an_open_drop_down_closes_when_enter_chooses() {
         .query_all_by_label("Owner: Name an owner")
         .any(|it| it.accesskit_node().is_focused());
     assert!(chosen, "the focus is back on the drop-down");
+}
+
+#[test]
+fn enter_after_a_digit_does_not_choose_the_level_that_had_the_focus() {
+    let (mut window, fake_node) = open_question("leadership.ownership");
+    window.get_all_by_label_contains("Ad hoc").next().unwrap().focus();
+    window.run();
+    press_key(&mut window, Key::Num3);
+    press_key(&mut window, Key::Enter);
+    let [saved] = fake_node.requested().try_into().unwrap();
+    assert!(saved.contains("level3"), "{saved}");
 }

@@ -86,7 +86,7 @@ fn the_report_can_have_another_language_than_the_window() {
     press(&mut window, "Deutsch");
     assert!(is_chosen(&window, "Deutsch"));
     assert!(shows(&window, "Save the report"), "the window stays in English");
-    for button in ["Record, for members only", "JSON"] {
+    for button in ["Record, for your own files", "JSON"] {
         press(&mut window, button);
     }
     assert!(!shows(&window, "Deutsch"), "a format for programs has no language");
@@ -97,7 +97,7 @@ fn only_the_entry_of_the_record_leads_to_answers_with_names() {
     let folder = tempfile::tempdir().unwrap();
     let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
     files::save_into(&window.ctx, folder.path());
-    press(&mut window, "Record, for members only");
+    press(&mut window, "Record, for your own files");
     wait_for(&mut window, "Excel");
     assert!(shows_text(&window, "don't share it") && !shows(&window, "PDF"));
     for button in ["CSV", "Save record"] {

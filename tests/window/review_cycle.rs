@@ -139,7 +139,7 @@ impl Team {
             let (buttons, save) = match *format {
                 "Slides" => (vec!["Slides"], "Save the slides"),
                 "PDF" | "Word" | "Markdown" => (vec!["Report", format], "Save the report"),
-                _ => (vec!["Report", "Record, for members only", format], "Save record"),
+                _ => (vec!["Report", "Record, for your own files", format], "Save record"),
             };
             for button in buttons {
                 press(&mut window, button);
@@ -189,7 +189,8 @@ fn open_first_review(team: &Team) {
 fn agree_on_answers(team: &Team) {
     let mut window = team.open_window("Mara");
     go_to(&mut window, Screen::Collect);
-    press_anywhere(&mut window, "Discuss 1 question");
+    press_anywhere(&mut window, "Discuss 41 questions");
+    super::discuss::go_to_last(&mut window);
     // Level 3, by majority.
     window.key_press(Key::Num3);
     window.run();

@@ -130,7 +130,8 @@ fn every_answer_is_saved_whichever_frames_and_replies_come_between_its_keys() {
     let questions: Vec<String> =
         framework().questions().into_iter().map(|it| it.id.to_string()).collect();
     let is_assigned = |it: &&String| it.starts_with("leadership.") || it.starts_with("staffing.");
-    let questions: Vec<&String> = questions.iter().filter(is_assigned).collect();
+    let mut questions: Vec<&String> = questions.iter().filter(is_assigned).collect();
+    questions.sort_by_key(|it| *it == "leadership.night");
     for case in 0..CASES {
         let mut rng = SeededRng::new(case);
         let mut slow_window = SlowWindow::open(questions[0]);

@@ -75,6 +75,20 @@ pub(super) struct TestReview {
 }
 
 impl TestReview {
+    /// Has Mara choose the highest level wherever no one has answered, so that Discuss lists only disagreements.
+    pub(super) fn rate_the_rest(mut self) -> Self {
+        let framework = Arc::clone(&self.framework);
+        for question in framework.questions() {
+            let is_answered =
+                self.review.lanes.values().any(|it| it.answers.contains_key(&question.id));
+            if !is_answered && let Some(scale) = framework.scale_of(question) {
+                let highest = AnswerValue::Option(scale.levels().last().unwrap().id.clone());
+                self = self.answer(MARA, question.id.as_str(), Answer::new(highest));
+            }
+        }
+        self
+    }
+
     /// Creates a review without answers.
     pub(super) fn begin(secrecy: Secrecy, state: ReviewState) -> Self {
         Self::begin_with(framework(), secrecy, state)

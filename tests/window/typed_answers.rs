@@ -95,7 +95,8 @@ fn enter_in_a_filter_without_a_match_answers_nothing() {
 #[test]
 fn ctrl_enter_is_named_and_leads_from_the_last_answer_to_submit() {
     let framework = framework();
-    let questions = framework.questions();
+    let mut questions = framework.questions();
+    questions.sort_by_key(|it| framework.is_closing_question(&it.id));
     let (last, others) = questions.split_last().unwrap();
     let test_review = others.iter().fold(blind_review(), |test_review, question| {
         test_review.answer(MARA, question.id.as_str(), Answer::new(AnswerValue::DontKnow))

@@ -209,7 +209,7 @@ fn future_dates_of_tests_are_refused_and_past_due_dates_need_a_decision() {
     for args in [
         ["answer", "S2", "4", "--basis", "tested", "--date", "2999-01-01"].as_slice(),
         &["answer", "S2", "--evidence", "https://example.org/log", "--date", "2999-01-01"],
-        &["import", sheet.to_str().unwrap()],
+        &["import", sheet.to_str().unwrap(), "--yes"],
     ] {
         let output = ana.run(args);
         assert!(

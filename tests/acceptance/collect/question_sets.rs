@@ -2,7 +2,10 @@
 
 use std::fs;
 
-use muster_model::review::LeaveOut;
+use muster_model::{
+    people::area::Area,
+    review::{LeaveOut, stake::Stake},
+};
 use muster_scoring::framework::shipped_framework;
 use serde_json::json;
 
@@ -19,21 +22,35 @@ fn people_get_their_shares_and_the_user_keeps_the_rest_and_what_she_has_begun() 
     ana.invite(&["Ben", "--dimensions", "staffing"]);
     assert_eq!(
         ana.dimensions_of("Ana"),
-        json!(["leadership", "measurement", "processes", "technology"])
+        json!([
+            "leadership",
+            "measurement",
+            "processes",
+            "staffing.capacity",
+            "staffing.preparing-share",
+            "staffing.roles",
+            "staffing.skills",
+            "technology"
+        ])
     );
-    ana.ok(&["answer", "L1", "3"]);
+    ana.ok(&["answer", "L7", "3"]);
     ana.ok(&["member", "add", "Omar", "Ida, Head of IT, ida@example.com"]);
-    assert_eq!(ana.dimensions_of("Ida"), json!(["processes", "technology"]));
-    assert_eq!(ana.dimensions_of("Omar"), json!(["leadership", "measurement"]));
-    assert_eq!(ana.dimensions_of("Ana"), json!(["leadership"]));
+    let of_it = json!(Area::It.nodes(&shipped_framework(FRAMEWORK).unwrap()));
+    assert_eq!(ana.dimensions_of("Ida"), of_it);
+    assert_eq!(ana.dimensions_of("Omar"), json!(["leadership"]));
+    let own = ana.dimensions_of("Ana").to_string();
+    assert!(own.contains("leadership.speaking-up") && !own.contains("leadership.backing"), "{own}");
     assert_has(&ana.ok(&["ask", "Ida", "--text"]), "To: ida@example.com");
 
     let edit =
         |name| ana.run(&["member", "edit", "Ida", "--dimensions", "technology", "--name", name]);
     assert_eq!(edit("Omar").code, 1);
-    assert_eq!(ana.dimensions_of("Ida"), json!(["processes", "technology"]));
+    assert_eq!(ana.dimensions_of("Ida"), of_it);
     assert_has(&edit("Ida Berg").out, "Ida Berg");
-    assert_has(&ana.ok(&["status"]), "Nobody is assigned to Processes");
+    ana.ok(&["member", "edit", "Ida", "--dimensions", "IT"]);
+    assert_eq!(ana.dimensions_of("Ida Berg"), of_it);
+    ana.ok(&["member", "edit", "Ana", "--dimensions", "leadership"]);
+    assert_has(&ana.ok(&["status"]), "Nobody is assigned to ");
 }
 
 #[test]
@@ -99,4 +116,33 @@ fn guests_get_guidance_only_where_the_levels_have_no_description() {
         question.anchors.clear();
         assert_eq!(question.guidance_for_guests(), Some(&question.guidance));
     }
+}
+
+#[test]
+fn discuss_lists_the_unknown_then_what_contradicts_the_last_review_then_wide_gaps() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["member", "add", "Ida", "--dimensions", "all"]);
+    for question in ["S1", "S2"] {
+        ana.ok(&["answer", question, "3"]);
+    }
+    ana.ok(&["check", "S1", "3", "--document", "The list of roles"]);
+    ana.ok(&["review", "end", "--yes"]);
+    ana.ok(&["agree", "S2", "4"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "Second"]);
+    for (question, level) in
+        [("S1", "5"), ("S2", "2"), ("S3", "2"), ("S4", "3"), ("S5", "--dont-know")]
+    {
+        ana.ok(&["answer", question, level]);
+    }
+    for question in ["S3", "S4"] {
+        ana.ok(&["answer", question, "5", "--for", "Ida"]);
+    }
+    ana.ok(&["review", "end", "--yes"]);
+    let mut stakes: Vec<Stake> = ana.review().stakes().into_iter().map(|(_, it)| it).collect();
+    stakes.retain(|it| *it != Stake::Unanswered);
+    assert_eq!(
+        stakes,
+        [Stake::Unknown, Stake::EarlierCheck, Stake::EarlierAgreement, Stake::WideGap]
+    );
 }

@@ -6,10 +6,10 @@ use super::{find_files, read_messages, root};
 use crate::support::devices::Device;
 
 /// Beginnings of retired words and phrases, in both languages.
-const RETIRED: &str = "workspace, ticket, reveal, unrevealed, submit, unsubmitted, submission, area, \
+const RETIRED: &str = "workspace, ticket, reveal, unrevealed, submit, unsubmitted, submission, \
     sign off, signs off, signed off, signing off, create an action, bundle, somebody, bündel, \
     revok, admit, admission, revision, coverage, respondents, reply code, abdeckung, \
-    arbeitsbereich, bereich, aufdeck, aufgedeckt, aufzudecken, abgabe, abgeben, abgegeben, abzugeben";
+    arbeitsbereich, aufdeck, aufgedeckt, aufzudecken, abgabe, abgeben, abgegeben, abzugeben";
 
 /// Two file extensions and an option of Cargo.
 const FIXED_NAMES: [&str; 3] = [".muster-ticket", ".muster-bundle", "cargo build --workspace"];

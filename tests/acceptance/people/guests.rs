@@ -96,7 +96,7 @@ fn a_new_guest_answers_a_share_unless_told_otherwise() {
     ana.ok(&["member", "add", "Ida"]);
     ana.ok(&["member", "add", "Jon", "--dimensions", "none"]);
     let assigned = |name| ana.dimensions_of(name);
-    assert_eq!(assigned("Ida"), json!(["leadership", "staffing"]));
+    assert_eq!(assigned("Ida"), json!(["leadership"]));
     assert_eq!(assigned("Jon"), json!([]));
 }
 

@@ -83,7 +83,7 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
     let preview = migrate_answers(&old, &new, team.ana.review().inputs.as_ref().unwrap());
     // Matches, answers last time, and answers offered again.
     for (change, expected) in [
-        (QuestionChange::Same, [46, 1, 1]),
+        (QuestionChange::Same, [43, 1, 1]),
         (QuestionChange::Reworded, [1, 1, 1]),
         (QuestionChange::Split, [1, 1, 1]),
         (QuestionChange::Merged, [1, 4, 2]),
@@ -306,7 +306,7 @@ fn two_frameworks_with_the_same_version_are_told_apart_by_their_hash() {
     pack["nodes"][1]["children"][1]["text"]["en"] = "Is there time?".into();
     fs::write(&path, pack.to_string()).unwrap();
     let output = ana.ok(&["framework", "import", &path]);
-    assert!(output.contains("Give the new one another version, such as 1.2"), "{output}");
+    assert!(output.contains("Give the new one another version, such as 1.3"), "{output}");
 
     ana.create_org("Harbour", "Ana");
     let listed = ana.ok(&["framework", "list"]);

@@ -135,7 +135,7 @@ fn assert_only_in_record(words: &[&str]) {
     for format in [ReportFormat::Xlsx, ReportFormat::Json] {
         let record = sample.report_text(FOUNDER, format);
         assert_has(&record, words);
-        assert_has(&record, &["For members only"]);
+        assert_has(&record, &["For your own files"]);
     }
 }
 
@@ -515,8 +515,8 @@ fn the_format_picks_the_kind_and_a_wrong_pair_is_refused() {
         let output = ana.run(&[command[0], command[1], path.to_str().unwrap()]);
         assert!(output.code != 0 && !path.exists() && output.err.contains(offered), "{output:?}");
     }
-    assert_has(&ana.run(&["export", "-", "--record"]).err, &["For members only"]);
-    assert_lacks(&ana.run(&["report", "-"]).err, &["For members only"]);
+    assert_has(&ana.run(&["export", "-", "--record"]).err, &["For your own files"]);
+    assert_lacks(&ana.run(&["report", "-"]).err, &["For your own files"]);
 }
 
 #[test]
