@@ -195,7 +195,7 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
 
 pub(crate) fn end_collecting(cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.page.dialog = CollectDialog::End;
-    cx.effects.extend([Effect::SetFullScreen(false), Effect::Go(Screen::Collect)]);
+    cx.push_effect(Effect::Go(Screen::Collect));
 }
 
 /// Asks `member` for their open questions, in the way in which they answer.

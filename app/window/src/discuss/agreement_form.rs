@@ -356,9 +356,9 @@ fn describe_next_step(
         Some(AgreementChoice::NotApplicable) => tr!("agree-on-not-applicable").to_owned(),
         None if question.awaits_decision() => tr!("agree-record").to_owned(),
         None if next_to_record(question).is_some() => tr!("agree-continue").to_owned(),
-        None if must_end_collecting(cx) => tr!("collect-end").to_owned(),
+
         None if leads_to_concerns(cx) => tr!("agree-to-concerns").to_owned(),
-        None => tr!("agree-to-result").to_owned(),
+        None => exit_label(cx).to_owned(),
     }
 }
 
@@ -376,9 +376,9 @@ fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'
     match next_to_record(question) {
         _ if question.awaits_decision() => {}
         Some(next) => go_to_question(cx, Some(next)),
-        None if must_end_collecting(cx) => cx.route(Route::EndCollecting),
+
         None if leads_to_concerns(cx) => cx.drafts.page.tab = super::DiscussTab::InWords,
-        None => go_to_result(cx),
+        None => leave(cx),
     }
 }
 
@@ -388,13 +388,24 @@ fn must_end_collecting(cx: &PageContext<'_, Drafts>) -> bool {
 
 /// Returns whether people's concerns follow the last question. They don't in full screen, which a whole meeting sees.
 fn leads_to_concerns(cx: &PageContext<'_, Drafts>) -> bool {
-    !cx.state.is_full_screen()
+    !must_end_collecting(cx)
+        && !cx.state.is_full_screen()
         && cx.shown().is_some_and(|it| !discussion::concerns(it.workspace, it.review).is_empty())
 }
 
-pub(super) fn go_to_result(cx: &mut PageContext<'_, Drafts>) {
+/// Returns the label of the button that calls [`leave`].
+pub(super) fn exit_label(cx: &PageContext<'_, Drafts>) -> &'static str {
+    if must_end_collecting(cx) { tr!("collect-end") } else { tr!("agree-to-result") }
+}
+
+/// Goes to the result, or to the end of collecting while nothing can be decided yet.
+pub(super) fn leave(cx: &mut PageContext<'_, Drafts>) {
     cx.push_effect(Effect::SetFullScreen(false));
-    cx.push_effect(Effect::Go(Screen::Result));
+    if must_end_collecting(cx) {
+        cx.route(Route::EndCollecting);
+    } else {
+        cx.push_effect(Effect::Go(Screen::Result));
+    }
 }
 
 /// Records that the group found no common answer.

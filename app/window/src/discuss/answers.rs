@@ -66,8 +66,8 @@ pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page:
                     cx.push_effect(Effect::SetFullScreen(false));
                     cx.route(Route::NewFinding);
                 }
-                if Button::primary(tr!("agree-to-result")).ui(ui).clicked() {
-                    super::agreement_form::go_to_result(cx);
+                if Button::primary(super::agreement_form::exit_label(cx)).ui(ui).clicked() {
+                    super::agreement_form::leave(cx);
                 }
             });
         },
