@@ -228,6 +228,7 @@ impl Series {
     }
 
     /// Writes `edits`. Returns the id that the first one gives a review, if it opens one.
+    #[track_caller]
     fn write(&mut self, edits: impl IntoIterator<Item = Edit>) -> Option<ReviewId> {
         self.now = self.now.plus_millis(1_000);
         let replica = &mut self.world.device(FACILITATOR).replica;
@@ -510,7 +511,10 @@ impl Series {
                 .answers_of(guest)
                 .into_iter()
                 .chain(open.clone().map(|it| (it.clone(), words.clone())));
-            let answers = answers.map(|(id, it)| (id, Some(it))).collect();
+            let answers: Vec<_> = answers.map(|(id, it)| (id, Some(it))).collect();
+            if answers.is_empty() {
+                continue;
+            }
             let (route, date) = (AnswerRoute::Interview, self.ledger.day);
             self.write([if self.importer == Some(guest) {
                 Edit::Answer { review, answers }

@@ -321,6 +321,10 @@ impl<'a> Transition<'a> {
         self.inputs.roles.clone_from(&self.after.inputs.roles);
         let mut others: BTreeSet<MemberId> = BTreeSet::new();
         for it in &self.shared {
+            // Other people don't move a rating that stays as it was.
+            if let Some(kept) = self.after.inputs.kept_ratings.get(&it.id) {
+                self.inputs.kept_ratings.insert(it.id.clone(), kept.clone());
+            }
             let answers = self.inputs.answers_mut(it.id.clone());
             let mut earlier = std::mem::replace(answers, QuestionAnswers::clone(&it.later_answers));
             others.extend(earlier.keys().filter(|it| !answers.contains_key(it)));
