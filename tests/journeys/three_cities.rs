@@ -1,5 +1,6 @@
 //! A team in three cities, without a folder or a file: from two names to one signed tier on every screen, twice.
 
+use egui_kittest::kittest::Queryable as _;
 use muster_model::control::ReviewState;
 
 use super::{User, assert_no_warnings, team::Team};
@@ -74,7 +75,18 @@ fn report_changes(team: &Team) {
     // The two levels aren't counted.
     assert_eq!(ben.take_clicks(), 3);
     drop(ben);
-    team.start("Cleo").follow_blue(&["Send my answers"]);
+    // Cleo uses the keyboard. A digit on a folded row changes nothing.
+    let mut cleo = team.start("Cleo");
+    cleo.click("Employee training");
+    cleo.sees("Level 4 includes 3");
+    cleo.window.get_by_role_and_label(egui::Role::Button, "Speaking up").focus();
+    cleo.window.run_ok();
+    cleo.window.key_press(egui::Key::Num4);
+    cleo.sees("0 changed, 7 as in");
+    cleo.window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::Enter);
+    cleo.window.run_ok();
+    cleo.window.key_press(egui::Key::Enter);
+    cleo.sees("Change my answers");
 }
 
 #[test]

@@ -116,11 +116,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     let question =
         question.map(|(card, place)| CurrentQuestion { page, card, place, read_only, now });
     update_draft(ui.ctx(), cx, &context, question.as_ref());
+    let has_focus_on_row = std::mem::take(&mut cx.drafts.has_focus_on_row);
     if let Some(question) = &question
         && guest.is_some()
     {
         interview::handle_input(ui.ctx(), cx, question);
-    } else if let Some(question) = &question {
+    } else if let Some(question) = &question
+        && !has_focus_on_row
+    {
         keys::focus_answer_field(ui.ctx(), question, cx);
         if let Some(action) = keys::pressed_action(ui.ctx(), cx.state, &question.card.kind) {
             keys::perform_action(action, question, cx);

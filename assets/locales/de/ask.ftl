@@ -216,3 +216,4 @@ ask-file-damaged = { $name } ist beschädigt. Speichern Sie die E-Mail erneut, o
 ask-result-attached = PS: Die angehängte Datei öffnet das ganze Ergebnis in Muster.
 ask-promise-drafts = Bis Sie Ihre Antworten senden, sehen andere nur deren Anzahl.
 ask-last-level = zuletzt { $level }
+ask-repeat-member = Ihre bisherigen Antworten sind schon eingetragen. Ändern Sie nur, was nicht mehr zutrifft.

@@ -210,3 +210,4 @@ ask-file-damaged = { $name } is damaged. Save the email again, or paste its text
 ask-result-attached = P.S. The attached file opens the full result in Muster.
 ask-promise-drafts = Until you send your answers, others see only how many you have given.
 ask-last-level = last time { $level }
+ask-repeat-member = Your previous answers are filled in. Change only those that no longer hold.

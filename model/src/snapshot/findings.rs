@@ -206,6 +206,23 @@ impl Workspace {
         list
     }
 
+    /// Returns the questions whose findings were fixed since the review before `review`. Their last answers are out of date.
+    pub fn questions_fixed_since_last(&self, review: &Review) -> BTreeSet<NodeId> {
+        let Some((before, plan)) =
+            self.review_before(review).zip(self.plans.get(&self.planned_in(review)))
+        else {
+            return BTreeSet::new();
+        };
+        let is_recent_fix = |StateChange { state, occasion, .. }: &StateChange| {
+            *state == FindingState::Fixed
+                && (occasion.review == review.id
+                    || (occasion.review == before.id && occasion.is_after_review))
+        };
+        let mut findings = self.stored_findings(&self.review_series(review), plan);
+        findings.retain(|it| it.deleted.is_none() && it.change.as_ref().is_some_and(is_recent_fix));
+        findings.into_iter().flat_map(|it| it.current.questions).collect()
+    }
+
     fn stored_findings(&self, series: &[&Review], plan: &ActionPlan) -> Vec<ListedFinding> {
         let mut records = format_3::findings::read_findings(self, series, plan);
         records.extend(plan.finding_records().map(|(id, it)| (id.clone(), it.clone())));
@@ -321,20 +338,6 @@ impl ActionPlan {
 impl FindingList<'_> {
     pub fn get(&self, id: &Name) -> Option<&ListedFinding> {
         self.findings.iter().find(|it| it.id == *id)
-    }
-
-    /// Returns whether a finding about `question` was fixed after `review`, which precedes the newest one.
-    pub fn was_fixed_after(&self, review: &Review, question: &NodeId) -> bool {
-        let mut changes = self
-            .findings
-            .iter()
-            .filter(|it| it.questions.contains(question))
-            .filter_map(|it| self.without_proposal(it).change);
-        changes.any(|StateChange { state, occasion, .. }| {
-            state == FindingState::Fixed
-                && (occasion.review == self.newest.id
-                    || (occasion.review == review.id && occasion.is_after_review))
-        })
     }
 
     /// Returns the finding to which `action` belongs.

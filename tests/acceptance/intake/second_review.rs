@@ -195,3 +195,17 @@ fn a_list_of_levels_follows_the_order_of_the_quoted_request() {
     ana.ok(&["import", &reply(&ana, "", &format!("\n1, 2, 3, 4, 5, 4, 3, 2, 1\n\n> {quoted}"))]);
     assert_eq!(answers::<9>(&ana, "Jana").concat(), "123454321");
 }
+
+#[test]
+fn an_answer_from_before_a_fix_is_not_kept() {
+    let (_folder, ana, code) = second_review();
+    let workspace = &ana.snapshot().workspace;
+    let number = workspace
+        .findings(&ana.review())
+        .get(&"staffing.capacity".parse().unwrap())
+        .unwrap()
+        .number;
+    ana.ok(&["finding", "edit", &number.to_string(), "--state", "fixed"]);
+    ana.ok(&["import", &reply(&ana, &code, "\nNothing new."), "--keep-rest"]);
+    assert_eq!(answers(&ana, "Jana"), ["3", "", "?"]);
+}

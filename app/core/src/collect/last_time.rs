@@ -14,8 +14,8 @@ use muster_scoring::{
     framework::Node,
 };
 
-/// Returns a member’s answers of the previous review to required questions that haven't changed since. Returns none
-/// while the previous review is open or secret.
+/// Returns a member’s answers of the previous review to required questions that were neither changed nor fixed
+/// since. Returns none while the previous review is open or secret.
 pub fn last_answers(
     workspace: &Workspace,
     review: &Review,
@@ -25,9 +25,10 @@ pub fn last_answers(
     let Some(framework) = workspace.framework_of(review).filter(|_| has_ended) else {
         return BTreeMap::new();
     };
+    let fixed = workspace.questions_fixed_since_last(review);
     let answer = |question: &Node| {
         let last = workspace.previous_answer(review, member, &question.id)?;
-        let is_same = last.change == QuestionChange::Same;
+        let is_same = last.change == QuestionChange::Same && !fixed.contains(&question.id);
         let mut answer = last.answer;
         let is_interview = answer.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
         // An interviewer's words go into no mail.

@@ -187,13 +187,16 @@ impl RequestContext<'_> {
         let mut paragraphs = vec![hello, opening, self.time_and_date(respondent)];
         paragraphs.extend(status::request::describe_overdue(self, member.id));
         let closing = format!("{}\n{}", tr!("ask-thanks"), self.sender());
+        let last = last_answers(self.workspace, self.review, member.id);
+        let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         if !member.guest {
-            paragraphs.extend([tr!("ask-member").to_owned(), closing]);
+            paragraphs.push(tr!("ask-member").to_owned());
+            paragraphs.extend(has_last.then(|| tr!("ask-repeat-member").to_owned()));
+            paragraphs.push(closing);
             return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
         }
         paragraphs.push(promise::describe(self.review.current_secrecy()));
-        let last = last_answers(self.workspace, self.review, member.id);
-        let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
+
         let is_short = !self.attaches_sheet(respondent);
         if is_short {
             let lines = answer_lines(self.framework, &respondent.questions, &last);

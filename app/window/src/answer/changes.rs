@@ -19,7 +19,7 @@ use crate::{
     command::Effect,
     page::{PageContext, ShownReview, keys},
     theme::{self, icon},
-    widgets::{Button, layout, level, status, text},
+    widgets::{Button, dialog, layout, level, status, text},
 };
 
 /// Share of the title in the width of a row.
@@ -103,6 +103,7 @@ fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, row: &ChangeRow)
             draw_last_answer(ui, row);
         });
     });
+    cx.drafts.has_focus_on_row |= button.has_focus();
     if button.clicked() {
         button.surrender_focus();
         cx.push_effect(Effect::ShowQuestion(Some(row.id.clone())));
@@ -169,12 +170,15 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, changes: &Cha
             &tr!("answer-changes-count", changed = different, same = same, month = month),
         );
         let style = if open.is_some() { Button::secondary } else { Button::primary };
-        if style(ending::last_step_label(cx))
-            .ignores_enter()
-            .why_not(cx.read_only())
-            .ui(ui)
-            .clicked()
+        let send =
+            style(ending::last_step_label(cx)).ignores_enter().why_not(cx.read_only()).ui(ui);
+        if open.is_none()
+            && ui.input(|it| it.modifiers.command && it.key_pressed(Key::Enter))
+            && !dialog::is_any_open(ui.ctx())
         {
+            send.request_focus();
+        }
+        if send.clicked() {
             ending::finish(cx, ui.input(|it| it.time));
         }
         if let Some(row) = open

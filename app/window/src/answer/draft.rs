@@ -36,6 +36,8 @@ pub struct AnswerDraft {
     pub(super) shows_list: bool,
     /// The row of a later review that was unfolded in the last frame.
     pub(super) unfolded: Option<NodeId>,
+    /// Whether a folded row had the focus in the last frame. Keys then aren't meant for the unfolded one.
+    pub(super) has_focus_on_row: bool,
     /// Whether the user has folded the guidance out.
     pub(super) shows_guidance: bool,
     /// The answer whose note, basis and evidence are folded out.

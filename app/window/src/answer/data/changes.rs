@@ -58,9 +58,9 @@ impl Changes {
         let optional =
             asked.iter().filter(|question| required.iter().all(|it| it.id != question.id));
         rows.extend(optional.map(|it| ChangeRow::new(context, it)));
-        let findings = workspace.findings(review);
+        let fixed = workspace.questions_fixed_since_last(review);
         for row in &mut rows {
-            row.was_fixed = row.kept.is_some() && findings.was_fixed_after(before, &row.id);
+            row.was_fixed = row.kept.is_some() && fixed.contains(&row.id);
         }
         Some(Self { since: before.as_of, rows })
     }
