@@ -116,23 +116,27 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     let question =
         question.map(|(card, place)| CurrentQuestion { page, card, place, read_only, now });
     update_draft(ui.ctx(), cx, &context, question.as_ref());
-    let has_focus_on_row = std::mem::take(&mut cx.drafts.has_focus_on_row);
-    if let Some(question) = &question
-        && guest.is_some()
-    {
-        interview::handle_input(ui.ctx(), cx, question);
-    } else if let Some(question) = &question
-        && !has_focus_on_row
-    {
-        keys::focus_answer_field(ui.ctx(), question, cx);
-        if let Some(action) = keys::pressed_action(ui.ctx(), cx.state, &question.card.kind) {
-            keys::perform_action(action, question, cx);
-        }
-    }
+    handle_keys(ui.ctx(), cx, question.as_ref());
     draw_page(ui, cx, page, question.as_ref());
     save_due_input(ui.ctx(), cx, now);
     if cx.drafts.is_send_requested {
         ending::finish(cx, now);
+    }
+}
+
+fn handle_keys(
+    ctx: &egui::Context,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: Option<&CurrentQuestion<'_>>,
+) {
+    let has_focus_on_row = std::mem::take(&mut cx.drafts.has_focus_on_row);
+    let Some(question) = question.filter(|_| !has_focus_on_row) else { return };
+    if cx.drafts.guest.is_some() {
+        return interview::handle_input(ctx, cx, question);
+    }
+    keys::focus_answer_field(ctx, question, cx);
+    if let Some(action) = keys::pressed_action(ctx, cx.state, &question.card.kind) {
+        keys::perform_action(action, question, cx);
     }
 }
 

@@ -61,6 +61,10 @@ impl Changes {
         let fixed = workspace.questions_fixed_since_last(review);
         for row in &mut rows {
             row.was_fixed = row.kept.is_some() && fixed.contains(&row.id);
+            // Only the respondent can say that a fix has changed nothing.
+            if row.was_fixed && context.guest.is_some() {
+                row.kept = None;
+            }
         }
         Some(Self { since: before.as_of, rows })
     }
