@@ -43,7 +43,6 @@ errors-import-utf16 = die Datei ist in UTF-16 geschrieben
 errors-import-empty = die Datei ist leer
 errors-import-not-utf8 = hier stehen Bytes, die kein UTF-8-Text sind
 errors-import-damaged-workbook = diese Tabelle ist beschädigt
-errors-import-damaged-archive = diese Tabelle ist beschädigt: { $why }
 errors-import-not-workbook = das ist keine Arbeitsmappe: { $why }
 errors-import-unreadable-sheet = Blatt „{ $name }“: { $why }
 errors-import-large-sheet = Blatt „{ $name }“ bringt mehr als zwei Millionen Zellen oder 32 MiB Text

@@ -131,7 +131,7 @@ fn a_hostile_file_gives_one_sentence_and_stores_nothing() {
         aliases.yaml, line 6: the file unfolds to more than this program reads.  One million values and 32 MiB of text are the limit; take a smaller part of the source.
         entities.xml: Muster doesn't read the format XML.  Muster reads its own packs, OSCAL catalogs, NIST CPRT and CISO Assistant libraries as YAML or JSON, and lists as CSV, XLSX, XLS or ODS.
         twice.csv, line 3: “a” is there twice, first in line 2.  Give each node its own id.
-        book.xlsx: This spreadsheet is damaged: invalid Zip archive: Could not find EOCD.  Open it in a spreadsheet and save it again as .xlsx.
+        book.xlsx: This spreadsheet is damaged.  Open it in a spreadsheet and save it again as .xlsx.
         letter.pdf: this is a PDF, which has no structure to read.  Muster reads its own packs, OSCAL catalogs, NIST CPRT and CISO Assistant libraries as YAML or JSON, and lists as CSV, XLSX, XLS or ODS.
         nothing.json: the file is empty.  Choose another one.
     "]].assert_eq(&output);

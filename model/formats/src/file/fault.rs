@@ -21,9 +21,6 @@ pub enum ImportFault {
     /// The file looks like a workbook and can't be read.
     #[error("this spreadsheet is damaged")]
     DamagedWorkbook,
-    /// The workbook can't be unpacked: the reason, in English.
-    #[error("this spreadsheet is damaged: {0}")]
-    DamagedArchive(String),
     /// The ZIP archive isn't a workbook: the reason, in English.
     #[error("this is not an Excel workbook: {0}")]
     NotWorkbook(String),

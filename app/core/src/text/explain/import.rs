@@ -25,7 +25,6 @@ pub fn import_problem(it: &ImportFault) -> String {
         ImportFault::Empty => tr_or!("errors-import-empty", it),
         ImportFault::NotUtf8 => tr_or!("errors-import-not-utf8", it),
         ImportFault::DamagedWorkbook => tr_or!("errors-import-damaged-workbook", it),
-        ImportFault::DamagedArchive(why) => tr_or!("errors-import-damaged-archive", it, why = why),
         ImportFault::NotWorkbook(why) => tr_or!("errors-import-not-workbook", it, why = why),
         ImportFault::UnreadableSheet { name, why } => {
             tr_or!("errors-import-unreadable-sheet", it, name = name, why = why)

@@ -50,8 +50,8 @@ pub(super) struct WorkbookContents {
 
 /// Unpacks and checks every file of the archive, within limits.
 pub(super) fn inspect_workbook(file: &SourceFile<'_>) -> Result<WorkbookContents, ImportError> {
-    let broken = |err: ZipError| {
-        let what = ImportFault::DamagedArchive(err.to_string());
+    let broken = |_cause: ZipError| {
+        let what = ImportFault::DamagedWorkbook;
         ImportError::Broken(ImportProblem::new(file.path, None, what, ImportHint::ResaveAsXlsx))
     };
     let large = |what: ImportFault| {

@@ -289,7 +289,6 @@ fn import_problems_exist_in_both_languages() {
         ImportFault::Empty,
         ImportFault::NotUtf8,
         ImportFault::DamagedWorkbook,
-        ImportFault::DamagedArchive(x()),
         ImportFault::NotWorkbook(x()),
         ImportFault::UnreadableSheet { name: x(), why: x() },
         ImportFault::LargeSheet(x()),
