@@ -258,6 +258,7 @@ fn one_number_a_separator_and_words_are_a_level_and_a_note() {
         ("S1: [JN] 2\nS2: Antwort: 4\nS3: 2/5", "S1=2; S2=4; S3=2"),
         ("S1 3 we have vacancies", "S1=3 (we have vacancies)"),
         ("The only change is S2: 4", "S2=4"),
+        ("S1\n> see S2 and S3\n1", "S1~1"),
         ("Sorry, S2 should be 2 not 1", "S2? Sorry, S2 should be 2 not 1"),
         (
             "S2 Staffing levels: 1, two of our five posts are still empty now\nBen",
@@ -355,7 +356,7 @@ fn states_level(line: &str, name: &str, level: usize, labels: &[&str]) -> bool {
     let plain = line.replace(['–', '—'], "-").to_lowercase().replace("s ", "s");
     plain.match_indices(&name.to_lowercase()).any(|(start, _)| {
         let after = plain.get(start + name.len()..).unwrap();
-        let signs: &[char] = &[' ', ':', '=', '-', ',', '.', '(', ')', ';', '>'];
+        let signs = |it: char| !it.is_alphanumeric();
         let after = after.trim_start_matches(signs);
         let after = after.strip_prefix("level").unwrap_or(after).trim_start_matches(signs);
         let mut tagged = after.split(':').map(|it| it.trim_start_matches(signs));
@@ -379,8 +380,8 @@ proptest! {
                 let Some(Statement::Level(level)) = answer.statement else { continue };
                 let labels: [&[&str]; 5] =
                     [&["Ad hoc"], &["Partial", "Teilweise"], &["Defined", "Definiert"], &["Managed"], &["Optimizing"]];
-                // The answer may be on the next line with text, also behind an empty quoted line.
-                let is_empty = |line: &str| line.trim_start_matches([' ', '>']).is_empty();
+                // The answer may be on the next line with text, also behind a line of signs.
+                let is_empty = |line: &str| !line.contains(char::is_alphanumeric);
                 let lines: Vec<&str> = text.lines().filter(|it| !is_empty(it)).collect();
                 let pairs = lines.iter().zip(lines.iter().skip(1)).map(|it| format!("{} {}", it.0, it.1));
                 let mut places = lines.iter().map(|it| (*it).to_owned()).chain(pairs);

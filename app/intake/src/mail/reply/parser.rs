@@ -342,7 +342,7 @@ impl ReplyParser<'_> {
                     self.empty_prompts.entry((source.depth, part.question)).or_insert(position);
                     continue;
                 }
-            } else if line.is_own {
+            } else if line.is_own || !is_alone {
                 self.place = None;
             }
             let Some(answer) = self.read_part(named, part, line) else { continue };
@@ -534,25 +534,25 @@ impl ReplyParser<'_> {
     }
 
     /// Reads the items of a list without names as answers to the empty prompts, in their order.
-    fn read_list(&mut self) {
+    /// They have a `doubt` unless the request is quoted with its levels.
+    fn read_list(&mut self, doubt: Option<AnswerDoubt>) {
         let newest = self.empty_prompts.keys().map(|(depth, _)| depth).min();
         let mut prompts: Vec<_> =
             self.empty_prompts.iter().filter(|((depth, _), _)| Some(depth) == newest).collect();
         prompts.sort_by_key(|(_, position)| *position);
         let order: Vec<usize> = prompts.into_iter().map(|((_, question), _)| *question).collect();
         for mut answer in self.asked.take_list(&mut self.reply.remarks, &order) {
-            if self.request_depths.is_empty() {
-                answer.doubt.get_or_insert(AnswerDoubt::ByOrder);
-            }
+            answer.doubt = answer.doubt.or(doubt);
             self.found.push(FoundAnswer { answer, depth: 0, fills_prompt: false });
         }
     }
 
     /// Returns the reply, after the decisions that need all of its lines.
     fn finish(mut self) -> ParsedReply {
+        let doubt = self.levels.is_empty().then_some(AnswerDoubt::ByOrder);
         self.read_marked_levels();
         if self.found.is_empty() {
-            self.read_list();
+            self.read_list(doubt);
         }
         for found in &mut self.found {
             // If the real prompt is still empty, the facilitator may have added this line.
