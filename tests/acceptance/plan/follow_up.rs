@@ -40,12 +40,12 @@ fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
 }
 
 #[test]
-fn a_fix_leaves_the_signed_result_alone_and_is_questioned_if_the_answer_stays() {
+fn a_fix_leaves_the_signed_result_alone_and_is_questioned_if_an_essential_still_fails() {
     let Team { ana, .. } = &Team::new(&[]);
-    for question in ["L1", "L2"] {
+    for question in ["T5", "L2", "L3"] {
         ana.ok(&["answer", question, "1"]);
     }
-    ana.ok(&["action", "add", "--finding", "L1", "Name a head", "--cost", "3000 EUR"]);
+    ana.ok(&["action", "add", "--finding", "T5", "Name a head", "--cost", "3000 EUR"]);
     ana.ok(&["review", "finish", "--yes"]);
     let fingerprint = || ana.json(&["result"])["fingerprint"].as_str().unwrap().to_owned();
     let signed = fingerprint();
@@ -54,17 +54,18 @@ fn a_fix_leaves_the_signed_result_alone_and_is_questioned_if_the_answer_stays() 
         "that would be refused"
     );
     ana.ok(&["action", "edit", "Name", "--cost", "4000"]);
-    ana.ok(&["finding", "edit", "L1", "--state", "fixed"]);
+    ana.ok(&["finding", "edit", "T5", "--state", "fixed"]);
+    ana.ok(&["finding", "edit", "L3", "--state", "fixed"]);
     let accept = ["finding", "edit", "L2", "--state", "accepted", "--reason", "Until May"];
     assert!(ana.run(&accept[..5]).err.contains("reason"));
     assert!(ana.ok(&accept).contains("(risk accepted)"));
     assert_eq!(fingerprint(), signed);
 
     ana.ok(&["review", "open", "Next", "--yes"]);
-    for question in ["L1", "L2"] {
+    for question in ["T5", "L2", "L3"] {
         ana.ok(&["answer", question, "1"]);
     }
-    assert_eq!(ana.finding_states(), "1 proposed, 2 accepted");
+    assert_eq!(ana.finding_states(), "1 proposed, 2 accepted, 3 fixed");
 }
 
 #[test]

@@ -356,7 +356,6 @@ fn describe_next_step(
         Some(AgreementChoice::NotApplicable) => tr!("agree-on-not-applicable").to_owned(),
         None if question.awaits_decision() => tr!("agree-record").to_owned(),
         None if next_to_record(question).is_some() => tr!("agree-continue").to_owned(),
-
         None if leads_to_concerns(cx) => tr!("agree-to-concerns").to_owned(),
         None => exit_label(cx).to_owned(),
     }
@@ -376,7 +375,6 @@ fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'
     match next_to_record(question) {
         _ if question.awaits_decision() => {}
         Some(next) => go_to_question(cx, Some(next)),
-
         None if leads_to_concerns(cx) => cx.drafts.page.tab = super::DiscussTab::InWords,
         None => leave(cx),
     }
