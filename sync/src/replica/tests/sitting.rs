@@ -63,7 +63,7 @@ fn invite_as(host: &mut Replica, member: Option<MemberId>, seed: u8) -> Ticket {
         invite: ticket.invite_id(),
         role: Role::Respondent,
         member,
-        dimensions: if member.is_some() { Vec::new() } else { [0, 7, 8, 9].map(question).into() },
+        dimensions: if member.is_some() { Vec::new() } else { [0, 7, 8].map(question).into() },
         expires: Invite::WHILE_COLLECTING,
         name: "Ben".to_owned(),
     };
@@ -143,7 +143,7 @@ fn a_reply_counts_without_its_author_and_its_text_keeps_its_readers_and_erasure(
         let (member, file) = (member_id(&mut ben), pack(&mut ben));
         assert_eq!(
             only_review(&ben.snapshot()).assignments[&member],
-            [0, 7, 8].map(question).into()
+            [0, 7, 8, 9].map(question).into()
         );
         assert!(!ben.state.keys.keyring.contains(&control_key(&it.ana)));
         assert!(open(&it.cleo, &file).unwrap().1.is_none());
