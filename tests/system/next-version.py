@@ -39,9 +39,8 @@ insert_before(
 )
 insert_before(
     "model/src/document/dossier/plan.rs",
-    "ActionPlan { actions, follow_ups,",
-    """let mut actions = actions;
-    for (id, action) in &mut actions {
+    "        plan\n    }",
+    """for (id, action) in &mut plan.actions {
         for effort in self.0.values(&DossierKey::Action(*id, "effort".into()).to_text(), None) {
             action.description = effort.value;
         }
@@ -67,7 +66,7 @@ replace("model/src/control/op.rs", "#[serde(skip)]\n    Newer,", "Newer,")
 replace("model/src/control/fold/rules.rs", "author.and(Err(RejectReason::Newer))", "author.map(drop)")
 insert_before(
     "sync/src/replica/write.rs",
-    "let judged = judged_review(&edit);",
+    "envelopes.extend(it.write_with_similar(",
     "if matches!(edit, Edit::Submit(_)) && !it.is_joining() { it.write_op(Op::Newer, now)?; }",
 )
 
