@@ -300,8 +300,10 @@ def golden_with_changed_rules():
         for review in json.loads(record.read_text("utf-8")):
             if review["result"]["state"] == "closed":
                 shown = device.result("--review", review["title"])
-                for key in ("tier_id", "score", "fingerprint"):
+                for key in ("tier_id", "fingerprint"):
                     expect(shown[key], review["result"][key])
+                # 0.3.0 printed the nearest tenth, and later versions round down.
+                expect(shown["score"], Device(record.stem, THIS).result("--review", review["title"])["score"])
                 expect_text(device.run("result", "--review", review["title"]), "This version of Muster calculates")
 
 
