@@ -5,7 +5,7 @@ use muster_core::charts::trend::{TrendReview, draw_trend};
 use muster_window::{
     theme::{self, icon},
     widgets::{
-        Button, chart, feedback, field, layout, level, people, picker, progress, strip, text, tier,
+        Button, chart, feedback, field, layout, level, people, picker, progress, strip, text,
     },
 };
 
@@ -63,12 +63,8 @@ fn draw_answer_widgets(ui: &mut egui::Ui, typed: &mut String) {
 }
 
 fn draw_result_widgets(ui: &mut egui::Ui) {
-    tier::badge(ui, "Repeatable", 1, 3);
-    ui.horizontal(|ui| {
-        tier::badge(ui, "Partial", 0, 3);
-        tier::badge(ui, "Adaptive", 2, 3);
-        tier::unknown(ui, "Not yet", 3);
-    });
+    level::rise(ui, "2", "3", "From 2 to 3");
+    level::range(ui, egui::vec2(96.0, 28.0), 1..=3, 5, "3 answers, from 2 to 4");
     progress::bar(ui, "Answers", 17, 40);
     let all: Vec<people::PersonBadge<'_>> = NAMES
         .iter()
@@ -121,7 +117,7 @@ fn every_widget_is_drawn_and_named_in_both_themes() {
         let chosen = "3 · Defined · Each system has a restore plan; at least once a year one of them is followed \
              from the first to the last step and the time is written down. · last time";
         harness.get_by_label(chosen);
-        harness.get_by_label("Repeatable, tier 2 of 3");
+        harness.get_by_label("From 2 to 3");
     }
 }
 

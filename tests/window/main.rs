@@ -42,7 +42,7 @@ mod network;
 mod new_review;
 mod pictures;
 mod plan;
-mod result_changes;
+mod result_questions;
 mod result_share;
 mod results;
 mod review_cycle;
@@ -146,7 +146,7 @@ fn open_sync_details(window: &mut Harness<'_, App>) {
     window.run();
 }
 
-/// Goes to Result, and folds out the detail whose link begins with `link`, unless it is folded out.
+/// Goes to Result, and opens the link or the entry of its menu that begins with `link`, unless it is open.
 fn show_detail(window: &mut Harness<'_, App>, link: &str) {
     use egui_kittest::kittest::{NodeT as _, Queryable as _};
     window.state_mut().state_mut().go(Screen::Result);

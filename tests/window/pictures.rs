@@ -15,7 +15,7 @@ use muster_window::{
 use muster_window_tests::Picture;
 
 use super::{
-    DEFAULT_SIZE, devices, fake_node, open_sized, open_workspace_on, plan, press,
+    DEFAULT_SIZE, devices, fake_node, open_sized, open_workspace_on, plan, press, result_questions,
     test_review::{JONAS, MARA, TestReview, level},
 };
 
@@ -94,6 +94,27 @@ fn pages_look_as_in_their_pictures() {
     let mut window = open_page(Screen::Collect, DEFAULT_SIZE, |_| {});
     super::open_sync_dialog(&mut window);
     check_windows(Some(("exchange".to_owned(), window)));
+}
+
+#[test]
+fn the_explanations_of_a_result_look_as_in_their_pictures() {
+    let open = |size, adjust: fn(&mut WindowSettings), button| {
+        let (mut window, _) = open_sized(result_questions::second_review(), size);
+        window.ctx.set_fonts(theme::fonts());
+        adjust(&mut window.state_mut().state_mut().settings);
+        open_workspace_on(&mut window, Screen::Result);
+        super::press_anywhere(&mut window, button);
+        window.run();
+        window
+    };
+    let narrow = vec2(720.0, 640.0);
+    let dark: fn(&mut WindowSettings) = |it| it.appearance = Appearance::Dark;
+    check_windows([
+        ("why".to_owned(), open(DEFAULT_SIZE, |_| {}, "Why this tier")),
+        ("why-narrow-dark".to_owned(), open(narrow, dark, "Why this tier")),
+        ("dimension".to_owned(), open(DEFAULT_SIZE, |_| {}, "Show Leadership")),
+        ("dimension-narrow-dark".to_owned(), open(narrow, dark, "Show Leadership")),
+    ]);
 }
 
 #[test]

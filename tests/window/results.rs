@@ -1,4 +1,4 @@
-//! Tests of the page Results: the tier, its rules, and steps to the next tier.
+//! Tests of the page Result.
 
 use std::sync::Arc;
 
@@ -52,17 +52,6 @@ fn open_due_question(window: &mut Harness<'_, App>) {
 }
 
 #[test]
-fn the_tier_is_shown_with_the_rules_that_made_it() {
-    let window = open_reasons(
-        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).node_state(),
-    );
-    assert!(shows(&window, "Strategic, tier 2 of 3"));
-    assert!(shows_text(&window, "2.6"), "the threshold of the tier");
-    assert!(shows_text(&window, FINGERPRINT));
-    assert!(shows(&window, "stops here"));
-}
-
-#[test]
 fn before_the_reveal_there_is_neither_a_result_nor_a_fingerprint() {
     let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer(
         MARA,
@@ -99,22 +88,8 @@ fn with_all_levels_at_the_maximum_only_evidence_is_missing() {
     let mut window = open_reasons(
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(5).node_state(),
     );
-    wait_until(&mut window, |it| shows_text(it, ": exercise record."));
-}
-
-#[test]
-fn further_ladders_show_their_rung_and_the_possible_range() {
-    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed)
-        .answer_all(3)
-        .clear_answer("leadership.ownership");
-    let mut window = open_reasons(test_review.node_state());
-    press_anywhere(&mut window, "Show: Other tier models: 5");
-    assert!(shows(&window, "Leadership: Dimension tier"));
-    assert!(shows(&window, "Strategic, tier 2 of 3"));
-    let range = window.query_all_by_label_contains("Strategic to ").count()
-        + window.query_all_by_label_contains("can't change").count();
-    assert!(range > 0, "the possible range of a dimension with a missing answer");
-    assert!(shows_text(&window, "Not Optimized yet: "));
+    wait_until(&mut window, |it| shows(it, "Add dated evidence: exercise record"));
+    assert!(shows_text(&window, "Held back by missing evidence for "));
 }
 
 #[test]
@@ -144,7 +119,7 @@ fn results_fit_a_small_window() {
         let (mut window, _) = open_sized(node_state, size);
         window.state_mut().state_mut().open(fake_node::workspace_id(1));
         show_detail(&mut window, "Why this tier");
-        wait_until(&mut window, |it| shows_text(it, "Strategic isn't reached"));
+        wait_until(&mut window, |it| shows_text(it, "To reach Strategic"));
         assert_fits(&window);
     }
 }
@@ -196,9 +171,8 @@ fn with_few_answers_the_result_is_brief() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     let window =
         open_reasons(test_review.answer(MARA, "leadership.ownership", level(4)).node_state());
-    assert!(shows_text(&window, "No result: 1 of") && shows(&window, "More answers are needed."));
-    // Only one of the five dimensions has an answer, and so a possible range.
-    assert_eq!(window.query_all_by_label("Early-Stage to Optimized").count(), 1);
+    assert!(shows_text(&window, "No result: 1 of"));
+    assert!(shows(&window, "45 questions have no rating") && !shows_text(&window, "To reach"));
 }
 
 #[test]

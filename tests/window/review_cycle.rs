@@ -337,8 +337,9 @@ fn three_members_complete_two_reviews_in_their_windows() {
     team.sync();
     team.reveal();
     let mut window = team.open_window("Mara");
-    super::show_detail(&mut window, "What changed");
-    wait_until(&mut window, |it| first_label(it, "Improved: ").is_some());
+    go_to(&mut window, Screen::Result);
+    press_anywhere(&mut window, "Show Leadership");
+    wait_for(&mut window, "Since last time");
     drop(window);
     team.sign_off([("Mara", "better"), ("Jonas", "agreed")]);
     let second_reports = team.data_folders.path().join("after");

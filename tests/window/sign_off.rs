@@ -81,9 +81,10 @@ fn finishing_signs_without_a_warning_and_saves_the_decision() {
     wait_until(&mut window, |it| sign_off(it).is_some());
     let me: MemberId = workspace(&window).unwrap().me.unwrap();
     assert_eq!(sign_off(&window).unwrap().asked.keys().copied().collect::<Vec<_>>(), [me]);
+    assert!(!shows(&window, "Sign this review"));
+    press(&mut window, "Close");
     assert!(shows(&window, "Waiting for 1 signature"));
 
-    assert!(!shows(&window, "Sign this review"));
     press_anywhere(&mut window, "Finish review");
     assert!(!shows(&window, "Take a look"));
     type_into(&mut window, "Decision requested", "Fund the post.");

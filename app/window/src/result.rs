@@ -1,21 +1,17 @@
-//! Result: tier, summary, scores and findings, details that fold out below it, and the dialogs that share the
+//! Result: the tier with its reasons, the summary, the dimensions with their questions, and the findings. Its dialogs share the
 //! result and finish the review.
 
 mod banner;
 mod cards;
-pub mod changes;
 pub mod crosswalk_reading;
-mod details;
-mod dimensions;
-mod notices;
-
 pub mod editor;
-
 mod finish;
-mod ladders;
-mod reasons;
+mod more;
+mod notices;
+mod questions;
 pub mod share;
 pub mod sign_off;
+mod why;
 
 use std::sync::Arc;
 
@@ -25,7 +21,7 @@ use muster_core::{
     navigation::screen::Screen,
     result::{
         brief::{Brief, Statement},
-        details::{ResultsPage, ReviewResult, SealNotice},
+        details::{ResultsPage, SealNotice},
         page::BoardSummary,
         remarks,
     },
@@ -39,10 +35,10 @@ use crate::{
     page::{PageContext, ShownReview, answer_check, memo::PageMemo, rights},
     route::Route,
     theme::{self, icon},
-    widgets::{Button, layout, table::RowOrder, text},
+    widgets::{Button, layout, text},
 };
 
-pub use self::details::Detail;
+pub use self::more::ResultDialog;
 
 /// State of Result, and of the pages and dialogs that belong to it.
 #[derive(Debug, Default)]
@@ -51,25 +47,21 @@ pub struct Drafts {
     pub page: ResultDraft,
     /// The dialog Share.
     pub share: share::ShareDraft,
-    /// On Result, under “What changed”.
-    pub changes: changes::ChangesDraft,
 }
 
 /// Expanded sections, input and caches of Result.
 #[derive(Debug, Default)]
 pub struct ResultDraft {
-    /// The detail that is folded out.
-    detail: Option<Detail>,
-    /// Whether the page has yet to scroll to that detail.
-    scrolls_to_detail: bool,
+    /// Whether “Why this tier” is folded out.
+    shows_reasons: bool,
+    questions: questions::QuestionsDraft,
+    dialog: Option<ResultDialog>,
     /// The summary that is being written.
     pub(crate) editors: editor::Editors,
     /// Whether Discuss has an unsaved check for the review shown. The shell sets it.
     pub(crate) has_unsaved_check: bool,
     finish: Option<finish::FinishDialog>,
     author: finish::AuthorOffer,
-    /// Order of the dimensions.
-    order: RowOrder<dimensions::DimensionColumn>,
     /// Input for signing the result.
     sign_off: sign_off::SignOffDraft,
     /// Another framework that the result is mapped to.
@@ -78,13 +70,15 @@ pub struct ResultDraft {
 }
 
 impl ResultDraft {
-    /// Folds `detail` out, and scrolls to it.
-    pub fn show_detail(&mut self, detail: Detail) {
-        (self.detail, self.scrolls_to_detail) = (Some(detail), true);
+    /// Opens `dialog` once Result is shown.
+    pub fn open(&mut self, dialog: ResultDialog) {
+        self.dialog = Some(dialog);
     }
 
-    fn toggle_detail(&mut self, detail: Detail) {
-        if self.detail == Some(detail) { self.detail = None } else { self.show_detail(detail) }
+    /// Closes the dialog and folds the notes, because another page is shown.
+    pub fn leave(&mut self) {
+        self.dialog = None;
+        self.questions.hide_notes();
     }
 }
 
@@ -93,8 +87,8 @@ impl ResultDraft {
 struct ResultPage {
     view: BoardSummary,
     brief: Brief,
-    /// Rules and calculations behind the brief.
-    result: ReviewResult,
+    /// Whether the list of findings follows this review's ratings, and not those of a later one.
+    is_source_of_findings: bool,
     /// Review, scope and framework.
     subject: String,
     sealed_notice: Option<SealNotice>,
@@ -106,25 +100,19 @@ impl ResultPage {
     /// Returns `None` while there are no answers.
     fn new(shown: ShownReview<'_>, today: Date) -> Option<Self> {
         let ShownReview { workspace, review, framework } = shown;
-        let ResultsPage { subtitle, sealed_notice, result, .. } =
+        let ResultsPage { subtitle, sealed_notice, .. } =
             ResultsPage::new(workspace, review, framework);
-        let (brief, mut result) = (Brief::current(workspace, review)?, result?);
-        // A score has the same digits in the chart and in the table.
-        for dimension in &mut result.dimensions {
-            let row = brief.scores.rows.iter().find(|it| it.title == dimension.title);
-            if let Some(row) = row.filter(|it| !it.texts[0].is_empty()) {
-                dimension.score.clone_from(&row.texts[0]);
-            }
-        }
+        let brief = Brief::current(workspace, review)?;
+        let rated = workspace.rated_review(workspace.newest_review(review));
         // A new review begins with the decisions of the previous one. By themselves they are no result.
         let is_new = review.state == ReviewState::Open && workspace.review_before(review).is_some();
         let has_answers = review.is_imported()
             || !review.respondents().is_empty()
-            || (result.answered.0 > 0 && !is_new);
+            || (review.result.as_ref()?.coverage.answered > 0 && !is_new);
         has_answers.then_some(Self {
             view: BoardSummary::new(workspace, review, &brief, today),
             brief,
-            result,
+            is_source_of_findings: rated.is_some_and(|it| it.id == review.id),
             subject: subtitle,
             corrections: remarks::describe_corrections(workspace, review),
             sealed_notice,
@@ -156,7 +144,7 @@ pub fn ui(
     let Some(shown) = cx.shown() else {
         return layout::column(ui, theme::WIDE, |ui| draw_without_review(ui, cx));
     };
-    let ShownReview { workspace, review, .. } = shown;
+    let ShownReview { workspace, review, framework } = shown;
 
     let is_hidden = workspace.reading(review).is_err();
     let page = visible_page(cx, shown);
@@ -166,12 +154,13 @@ pub fn ui(
             draw_head(ui, cx, shown, page);
             notices::ui(ui, cx, shown, page);
             banner::ui(ui, cx, shown, page);
-            cards::ui(ui, &page.view);
+            let unfolded = &mut cx.drafts.page.questions;
+            unfolded.follow(shown);
+            cards::ui(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
+            questions::ui(ui, cx, shown, page);
             ui.add_space(theme::XS);
             draw_findings(ui, cx);
-            text::optional(ui, text::strong, &page.view.steps.heading);
-            cards::draw_entries(ui, &page.view.steps.entries);
-            details::ui(ui, cx, shown, page);
+            more::draw_footer(ui, cx, shown, page);
             return;
         }
         layout::title_with_controls(ui, Screen::Result.title(), |ui| {
@@ -194,9 +183,12 @@ pub fn ui(
         if let (true, Some((_, screen))) = (is_pressed, next) {
             cx.push_effect(Effect::Go(screen));
         }
-        details::draw_without_result(ui, cx);
+        more::draw_without_result(ui, cx);
     });
 
+    if page.is_some() {
+        more::draw_dialog(ui, cx, shown);
+    }
     finish::ui(ui, cx, shown);
     sign_off::draw_dialog(ui, cx, shown);
 }
@@ -208,7 +200,7 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     } else {
         rights::draw_no_review(ui, cx, icon::SHIELD_CHECK, tr!("results-no-review"));
     }
-    details::draw_without_result(ui, cx);
+    more::draw_without_result(ui, cx);
 }
 
 /// Draws the title with the state of the signatures, and the buttons.
@@ -222,7 +214,7 @@ fn draw_head(
     let title = assessment.map(|it| it.title.as_str()).filter(|it| !it.is_empty());
     layout::title_with_controls(ui, title.unwrap_or(Screen::Result.title()), |ui| {
         text::optional(ui, text::muted, &notices::describe_state(shown));
-        details::draw_menu(ui, cx, shown, page);
+        more::draw_menu(ui, cx, shown);
         draw_actions(ui, cx, shown, &page.brief);
     });
 }
@@ -243,10 +235,13 @@ fn draw_actions(
     // A report has no result while other people's answers are hidden, so the next step is to end collecting.
     let is_early = workspace.reading(review) == Ok(Reading::Early);
     let may_finish = workspace.may(Permission::CloseReview(review.id)).is_ok();
-    let needs_answers = matches!(brief.headline, Statement::NoResult(_))
-        && review.state == ReviewState::Open
-        && workspace.may(Permission::Answer(review.id, None)).is_ok();
-    let needs_review = review.is_imported() && details::may_start_next(cx, shown);
+    let deciding = brief.explanation.unrated.iter().find(|it| it.decides_tier);
+    let to_rate = why::rating_page(shown).zip(deciding);
+    let needs_answers = to_rate.is_some()
+        || (matches!(brief.headline, Statement::NoResult(_))
+            && review.state == ReviewState::Open
+            && workspace.may(Permission::Answer(review.id, None)).is_ok());
+    let needs_review = review.is_imported() && more::may_start_next(cx, shown);
     let style = if may_finish || needs_answers || needs_review {
         Button::secondary
     } else {
@@ -266,7 +261,12 @@ fn draw_actions(
         if needs_answers { Button::secondary } else { Button::primary },
         why_not,
     );
-    if needs_answers
+    if let Some((screen, essential)) = to_rate {
+        let name = tr!("why-rate");
+        if Button::primary(name).hint(&essential.title).ignores_enter().ui(ui).clicked() {
+            why::go_to(cx, screen, &essential.question);
+        }
+    } else if needs_answers
         && Button::primary(tr!("results-answer-questions")).ignores_enter().ui(ui).clicked()
     {
         cx.push_effect(Effect::Go(Screen::Answer));

@@ -30,7 +30,6 @@ pub mod status;
 pub mod strip;
 pub mod table;
 pub mod text;
-pub mod tier;
 pub mod toast;
 
 pub use button::Button;

@@ -19,8 +19,6 @@ board-n-critical = { $n ->
 board-score-same = unverändert seit { $last }
 board-score-up = gestiegen von { $before }
 board-score-down = gesunken von { $before }
-board-tier-from = ab { $min }
-board-tier-below = unter { $min }
 board-essentials = Kernthemen
 board-essentials-met = Kernthemen: { $n } von { $of } erfüllt
 board-unrated = { $title }: nicht bewertet
@@ -73,7 +71,6 @@ board-count-critical = { $n } kritische { $n ->
     [one] Feststellung
    *[other] Feststellungen
 }
-board-typical = Typisch für diese Stufe: { $text }
 board-too-long = Auf die Seite passen etwa { $n } Wörter. Der Bericht zeigt alles.
 board-met = Erfüllt
 board-not-met = Nicht erfüllt

@@ -8,9 +8,6 @@ results-collect = Weiter zu „Sammeln“
 results-edit-summary = Zusammenfassung bearbeiten
 results-write-summary = Zusammenfassung schreiben
 results-why = Warum dieses Ergebnis
-results-conditions = Bedingungen der Stufen
-results-changes = Was sich geändert hat
-results-tier-in-general = So beschreibt das Rahmenwerk diese Stufe
 results-more = Weitere Angaben…
 results-signatures = Freigaben
 results-findings-add = Feststellung hinzufügen
@@ -35,43 +32,13 @@ results-share-dialog = Ergebnis teilen
 results-share-back = Zurück zur Vorschau
 results-share-close = Fertig
 results-why-tier = Warum diese Stufe
-results-tier = Stufe
-results-unknown = Noch nicht bestimmt
 results-too-few = Es fehlen noch Antworten.
-results-agreed = { $n ->
-    [one] { $n } vereinbarte Antwort zählt statt der einzelnen Antworten
-   *[other] { $n } vereinbarte Antworten zählen statt der einzelnen Antworten
-}
 results-fingerprint = Fingerabdruck
 results-fingerprint-means = Wer diesen Code sieht, hat dieselben Antworten, Ziele und Feststellungen, dieselbe Zusammenfassung und dasselbe Ergebnis.
 results-copy-fingerprint = Fingerabdruck kopieren
 results-the-fingerprint = Der Fingerabdruck
-results-dimensions = Dimensionen
-results-over-reviews = Entwicklung über die Durchgänge
-results-dimension = Dimension
-results-score = Wert
-results-answered = Antworten
-results-people = Pers.
-results-score-range = { $score }, { $range }, solange Antworten fehlen
 results-of = { $n } / { $of }
-results-reached = erreicht
-results-stops = endet hier
-results-no-conditions = keine Bedingungen: Dies ist die Einstiegsstufe
-results-condition = Bedingung
-results-value = Wert
-results-limit = Schwelle
-results-margin = Abstand
-results-missing = Was fehlt: { $n }
 results-go-to = Zur Frage { $question }
-results-figures = So werden die Werte berechnet
-results-figures-about = Die Regel, ihre Eingangswerte und was aus welchem Grund nicht einfließt.
-results-used = Verwendet: { $used }
-results-left-out = Nicht verwendet: { $name }; Grund: { $why }
-
-results-reach-hint = Schlechteste und beste Stufe je nach den fehlenden Antworten
-results-ladders = Weitere Stufenmodelle: { $n }
-results-ladders-about =
-    Das Ergebnis jedes Teils, wie fehlende Antworten es ändern könnten und was den nächsten Schritt verhindert.
 
 results-holds = erfüllt
 results-holds-not = nicht erfüllt
@@ -118,8 +85,6 @@ results-is = { $condition } (ist { $value })
 results-is-margin = { $condition } (ist { $value }, Abstand { $margin })
 
 results-no-result = kein Ergebnis
-
-results-peers-about = Vergleichswerte zeigen, was üblich ist, nicht, was ausreicht.
 
 results-sign = Freigeben…
 results-sign-name = Diesen Durchgang freigeben
@@ -173,11 +138,6 @@ results-lack-key = einige der freigegebenen Antworten sind auf diesem Gerät nic
 results-lack-framework = das Rahmenwerk ist hier nicht angekommen
 
 results-days = { $n } Tage
-
-results-unscored = { $n ->
-    [one] Dazu kommt { $n } Frage ohne Skala. Sie wird nicht bewertet.
-   *[other] Dazu kommen { $n } Fragen ohne Skala. Sie werden nicht bewertet.
-}
 
 results-as = Lesen als…
 results-as-about = Welche Antworten die Anforderungen eines anderen Rahmenwerks berühren, etwa von ISO/IEC 27001, und wie.

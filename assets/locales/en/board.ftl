@@ -19,8 +19,6 @@ board-n-critical = { $n ->
 board-score-same = same as in { $last }
 board-score-up = up from { $before }
 board-score-down = down from { $before }
-board-tier-from = from { $min }
-board-tier-below = below { $min }
 board-essentials = Essentials
 board-essentials-met = Essentials: { $n } of { $of } met
 board-unrated = { $title }: not rated
@@ -73,7 +71,6 @@ board-count-critical = { $n } critical { $n ->
     [one] finding
    *[other] findings
 }
-board-typical = Typical of this tier: { $text }
 board-too-long = The page has room for about { $n } words. The report shows all.
 board-met = Met
 board-not-met = Not met

@@ -8,9 +8,6 @@ results-collect = Go to Collect
 results-edit-summary = Edit the summary
 results-write-summary = Write a summary
 results-why = Why this result
-results-conditions = Tier requirements
-results-changes = What changed
-results-tier-in-general = How the framework describes this tier
 results-more = More details…
 results-signatures = Signatures
 results-findings-add = Add a finding
@@ -35,42 +32,13 @@ results-share-dialog = Share the result
 results-share-back = Back to the preview
 results-share-close = Done
 results-why-tier = Why this tier
-results-tier = Tier
-results-unknown = Not determined yet
 results-too-few = More answers are needed.
-results-agreed = { $n ->
-    [one] { $n } agreed answer counts in place of the individual answers
-   *[other] { $n } agreed answers count in place of the individual answers
-}
 results-fingerprint = Fingerprint
 results-fingerprint-means = Everyone who sees this code has the same answers, targets, summary, findings and result.
 results-copy-fingerprint = Copy the fingerprint
 results-the-fingerprint = The fingerprint
-results-dimensions = Dimensions
-results-over-reviews = Across reviews
-results-dimension = Dimension
-results-score = Score
-results-answered = Answered
-results-people = People
-results-score-range = { $score }, { $range } while answers are missing
 results-of = { $n } of { $of }
-results-reached = reached
-results-stops = stops here
-results-no-conditions = no conditions: this is the starting tier
-results-condition = Condition
-results-value = Value
-results-limit = Threshold
-results-margin = Margin
-results-missing = What is missing: { $n }
 results-go-to = Go to { $question }
-results-figures = How each figure is calculated
-results-figures-about = The rule, its inputs, and what was left out and why.
-results-used = Used: { $used }
-results-left-out = Left out: { $name }, because { $why }
-
-results-reach-hint = Worst and best possible tier, given the missing answers
-results-ladders = Other tier models: { $n }
-results-ladders-about = Each part's result, how missing answers could change it, and what blocks its next step.
 
 results-holds = met
 results-holds-not = not met
@@ -116,8 +84,6 @@ results-is = { $condition } (is { $value })
 results-is-margin = { $condition } (is { $value }, margin { $margin })
 
 results-no-result = no result
-
-results-peers-about = Peer figures show what is common, not what is sufficient.
 
 results-sign = Sign…
 results-sign-name = Sign this review
@@ -171,11 +137,6 @@ results-lack-key = some of the answers that were signed can't be read on this de
 results-lack-framework = the framework has not arrived here
 
 results-days = { $n } days
-
-results-unscored = { $n ->
-    [one] { $n } question without levels is also asked. It isn't scored.
-   *[other] { $n } questions without levels are also asked. They aren't scored.
-}
 
 results-as = Read as…
 results-as-about = Which answers relate to the requirements of another framework, such as ISO/IEC 27001, and how.

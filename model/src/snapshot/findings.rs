@@ -439,6 +439,11 @@ impl FindingList<'_> {
         ListedFinding::new(finding.id.clone(), stored, &self.plan).current
     }
 
+    /// Returns whether the rating or the latest check of `question` is below its goal.
+    pub fn falls_short(&self, question: &NodeId) -> bool {
+        self.shortfalls.iter().any(|it| it.question == *question)
+    }
+
     /// Returns a record for a new finding about `questions`, with the severity that Muster suggests.
     pub(crate) fn new_record(&self, questions: Vec<NodeId>, now: Occasion) -> FindingRecord {
         let mut record = FindingRecord::new(self.free_number(), now, questions);

@@ -5,7 +5,9 @@
 
 mod change;
 mod context;
+mod dimension;
 mod examination;
+mod explanation;
 mod findings;
 mod firmness;
 mod fix_title;
@@ -34,10 +36,15 @@ use serde::Serialize;
 pub use self::{
     change::{MovedSubject, TrendPoint, cause_label, describe_causes, name_causes},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
+    dimension::{
+        DimensionRatings, PublishedFigures, QuestionRating, Spread, finding_about, notes_on,
+        own_dimension,
+    },
     examination::{
         BriefCheck, Essential, describe_check_reason, describe_standing_judgement, listed_checks,
         method_label,
     },
+    explanation::{ChecklistItem, Explanation, Step, UnratedQuestion},
     findings::{GapAdvice, Strength, describe_done_actions},
     headline::{describe_headline, preview_headline},
     overall::OverallScore,
@@ -104,6 +111,8 @@ pub struct Brief {
     pub firmness: Vec<Statement>,
     /// Sentences about the tier that was reached, then about the next one.
     pub reasons: Vec<String>,
+    /// The way to the next tier.
+    pub explanation: Explanation,
     /// Barriers that apply.
     pub barriers: Vec<BarrierText>,
     /// Answers to the open questions that the framework features.
@@ -215,6 +224,7 @@ impl Brief {
             checks: examination::describe_checks(&source),
             firmness: firmness::describe_firmness(now),
             reasons: reasons::describe_reasons(now),
+            explanation: Explanation::new(now, &ranked),
             barriers: context::applying_barriers(now, &ranked),
             featured: context::featured_answers(&source),
             peers,

@@ -25,7 +25,7 @@ pub use self::{
     open::OpenItem,
     standing::{Standing, TierStep},
 };
-use super::brief::{Brief, BriefFinding, ScoreTable, Statement};
+use super::brief::{Brief, BriefFinding, Essential, ScoreTable, Statement};
 use crate::{
     charts::scores::ScoreChart,
     plan::{PlanAction, PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
@@ -99,6 +99,9 @@ pub struct PageEntry {
     pub is_unchecked: bool,
     /// The cost of finished work, with its first value.
     pub cost: String,
+    /// The question of an essential.
+    #[serde(skip)]
+    pub question: Option<NodeId>,
 }
 
 impl PageEntry {
@@ -242,6 +245,22 @@ impl BoardSummary {
         chart
     }
 
+    /// Counts the essentials that are met. On a scale of maturity, it names the level that they need.
+    pub fn count_essentials(&self, framework: &Framework) -> String {
+        let met = self.essentials.iter().filter(|it| it.is_met == Some(true)).count();
+        let level = || {
+            let question = framework.node(self.essentials.first()?.question.as_ref()?)?;
+            let scale = framework.scale_of(question)?;
+            let (number, level) = scale.numbered_levels().nth(scale.sufficient_position())?;
+            level.met.is_none().then_some(number)
+        };
+        let of = self.essentials.len();
+        match level() {
+            Some(level) => tr!("why-essentials-reach", n = met, of = of, level = level),
+            None => tr!("results-of", n = met, of = of),
+        }
+    }
+
     /// Returns the items of `open` that are open findings.
     pub fn open_findings(&self) -> impl Iterator<Item = &OpenItem> + Clone {
         self.open.iter().filter(|it| it.state == Some(FindingState::Open))
@@ -293,7 +312,7 @@ impl PageSource<'_> {
             text: text.to_owned(),
             is_met,
             is_unchecked: self.has_checks && check.is_none(),
-            cost: String::new(),
+            ..PageEntry::default()
         }
     }
 
@@ -325,7 +344,7 @@ impl PageSource<'_> {
     }
 
     fn essentials(&self) -> Vec<PageEntry> {
-        let entries = self.brief.essentials.iter().map(|it| match it.is_met {
+        let describe = |it: &Essential| match it.is_met {
             // Once the rating is out of date, neither a cross nor a tick is true.
             Some(false) if self.is_fixed(&it.question) => {
                 PageEntry::plain(tr!("board-fixed-later", title = &it.title))
@@ -335,8 +354,11 @@ impl PageSource<'_> {
             }
             Some(_) => self.entry(&it.title, it.is_met, self.review.check_of(&it.question)),
             None => PageEntry::plain(tr!("board-unrated", title = &it.title)),
-        });
-        let mut entries: Vec<_> = entries.collect();
+        };
+        let essentials = self.brief.essentials.iter();
+        let mut entries: Vec<_> = essentials
+            .map(|it| PageEntry { question: Some(it.question.clone()), ..describe(it) })
+            .collect();
         entries.sort_by_key(|it| Reverse(it.is_met));
         entries
     }
@@ -345,17 +367,16 @@ impl PageSource<'_> {
         if self.open_findings().next().is_some() {
             return PageList::default();
         }
-        let overall = &self.brief.overall;
-        let heading = match overall.rank.and_then(|it| overall.tiers.get(it + 1)) {
-            Some((tier, _)) => tr!("board-steps-towards", tier = tier),
+        let explanation = &self.brief.explanation;
+        let mut steps: Vec<_> = explanation.steps.iter().collect();
+        // A subject whose finding was just closed is still rated as it was.
+        steps.retain(|it| self.brief.finding_state(&it.question).is_none());
+        let heading = match &explanation.next_tier {
+            Some(tier) => tr!("board-steps-towards", tier = tier),
             None => tr!("board-steps").to_owned(),
         };
-        let mut gaps: Vec<_> = self.brief.gaps.iter().collect();
-        // A subject whose finding was just closed is still rated as it was.
-        gaps.retain(|gap| !self.findings.iter().any(|it| it.questions.contains(&gap.question)));
-        gaps.sort_by_key(|it| !overall.blocking.contains(&it.question));
-        let steps = gaps.into_iter().take(STEPS).map(|it| match it.advice.as_str() {
-            "" => tr!("brief-close-gap", subject = &it.subject),
+        let steps = steps.into_iter().take(STEPS).map(|it| match it.advice.as_str() {
+            "" => tr!("brief-close-gap", subject = &it.title),
             advice => advice.to_owned(),
         });
         PageList::new(heading, steps.map(PageEntry::plain))

@@ -1,4 +1,4 @@
-//! The top of Result: tier and score, the tiers as steps, and the summary.
+//! The top of Result: tier and score, the tiers as steps, the summary, and the reasons that fold out below it.
 
 use egui::{
     Align, Align2, Color32, CornerRadius, FontId, Frame, Label, Margin, Painter, Rect, Response,
@@ -6,21 +6,21 @@ use egui::{
 };
 use muster_core::{
     result::{
-        brief::Statement,
+        brief::{Brief, Statement},
         page::{BoardSummary, TierStep},
     },
     text::{i18n::tr, labels},
 };
 use muster_scoring::answer::judgement::Severity;
 
-use super::{Detail, Drafts, ResultPage, ShownReview, editor};
+use super::{Drafts, ResultPage, ShownReview, editor, why};
 use crate::{
     page::PageContext,
     theme::{
         self,
         banner::{CRITICAL, GROUND, REACHED, STEP},
     },
-    widgets::{Button, card, layout, status},
+    widgets::{card, layout, status},
 };
 
 /// Width from which the steps stand beside the tier, and their share of it.
@@ -62,10 +62,24 @@ pub(super) fn ui(
             );
         }
         let bottom = CornerRadius { sw: corner, se: corner, ..CornerRadius::ZERO };
-        let strip = Frame::new().fill(theme::colors(ui).selected.fill).corner_radius(bottom);
-        strip
-            .inner_margin(Margin::symmetric(20, 7))
-            .show(ui, |ui| draw_summary(ui, cx, shown, page));
+        let colors = theme::colors(ui);
+        let shows_reasons = cx.drafts.page.shows_reasons;
+        let strip = Frame::new()
+            .fill(colors.selected.fill)
+            .corner_radius(if shows_reasons { CornerRadius::ZERO } else { bottom })
+            .inner_margin(Margin::symmetric(20, 7));
+        strip.show(ui, |ui| draw_summary(ui, cx, shown, page));
+        if shows_reasons {
+            let reasons = Frame::new()
+                .fill(colors.card)
+                .stroke(Stroke::new(1.0, colors.line))
+                .corner_radius(bottom)
+                .inner_margin(Margin::symmetric(27, 16));
+            reasons.show(ui, |ui| {
+                ui.set_width(ui.available_width());
+                layout::stack(ui, theme::S, |ui| why::ui(ui, cx, shown, page));
+            });
+        }
     });
     if is_edited {
         card(ui, |ui| editor::draw_if_open(ui, cx, shown, &page.brief));
@@ -103,34 +117,26 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
             status::pill(ui, &tr!("board-count-critical", n = critical), CRITICAL);
         }
     });
-    let sentence = describe_result(page);
-    if !sentence.is_empty() {
-        label(ui, &sentence, FontId::proportional(14.0), STEP.ink);
+    let brief = &page.brief;
+    let held_back = &brief.explanation.held_back;
+    let remark = if held_back.is_empty() { &brief.note } else { held_back };
+    if !remark.is_empty() {
+        label(ui, remark, FontId::proportional(15.5), Color32::WHITE);
+    }
+    if let Some(doubt) = find_doubt(brief) {
+        label(ui, &doubt.to_string(), FontId::proportional(14.0), STEP.ink);
     }
 }
 
-/// Returns the most important remark: on missing answers, a reservation, or else the meaning of the tier.
-fn describe_result(page: &ResultPage) -> String {
-    let brief = &page.brief;
+/// Returns the remark on missing answers, if there are any.
+fn find_doubt(brief: &Brief) -> Option<&Statement> {
+    if matches!(brief.headline, Statement::NoResult(_)) {
+        return None;
+    }
     let is_incomplete =
         |it: &&Statement| matches!(it, Statement::Coverage(it) if it.unanswered > 0);
     let doubt = brief.firmness.iter().find(|it| matches!(it, Statement::MissingAnswers { .. }));
-    let coverage = brief
-        .coverage
-        .iter()
-        .find(is_incomplete)
-        .filter(|_| !matches!(brief.headline, Statement::NoResult(_)));
-    let meaning = page
-        .result
-        .sentence
-        .split_inclusive(". ")
-        .next()
-        .filter(|_| !page.view.standing.tier.is_empty());
-    match (doubt.or(coverage), meaning) {
-        (Some(it), _) => it.to_string(),
-        (None, Some(it)) if brief.note.is_empty() => tr!("board-typical", text = it.trim_end()),
-        (None, _) => brief.note.clone(),
-    }
+    doubt.or_else(|| brief.coverage.iter().find(is_incomplete))
 }
 
 /// Draws the tiers as steps that fill `area`, with a mark above those of now and last time.
@@ -179,18 +185,7 @@ fn draw_step(painter: &Painter, step: Rect, tier: &TierStep) {
     painter.rect_filled(step, CornerRadius { nw: 8, ne: 8, ..CornerRadius::ZERO }, colors.fill);
     let mut name = LayoutJob::simple(tier.name.clone(), font, colors.ink, step.width());
     (name.halign, name.wrap.max_rows) = (Align::Center, 2);
-    let (name, top) = (painter.layout_job(name), step.center_top() + vec2(0.0, 7.0));
-    let below = top + vec2(0.0, name.size().y);
-    painter.galley(top, name, colors.ink);
-    if below.y + 14.0 < step.bottom() {
-        painter.text(
-            below,
-            Align2::CENTER_TOP,
-            &tier.limit,
-            FontId::proportional(12.0),
-            colors.ink,
-        );
-    }
+    painter.galley(step.center_top() + vec2(0.0, 12.0), painter.layout_job(name), colors.ink);
 }
 
 /// Draws the summary, which a click edits, and the link to the reasons.
@@ -226,9 +221,7 @@ fn draw_summary(
             }
         });
         layout::at_right(ui, |ui| {
-            if Button::link(why).ui(ui).clicked() {
-                cx.drafts.page.show_detail(Detail::Reasons);
-            }
+            layout::fold_link(ui, why, &mut cx.drafts.page.shows_reasons);
         });
     });
 }

@@ -1,32 +1,44 @@
-//! The cards of Result with the dimensions and the essentials.
+//! The cards of Result with the dimensions and the essentials. A click on one of them unfolds its questions.
 
-use egui::{Frame, Margin, Stroke, Ui};
+use egui::{Frame, Margin, Rect, Stroke, Ui};
 use muster_core::{
     charts::scores,
-    result::page::{BoardSummary, PageEntry},
-    text::i18n::tr,
+    result::page::BoardSummary,
+    text::{i18n::tr, labels},
 };
+use muster_scoring::framework::Framework;
 
+use super::questions::QuestionsDraft;
 use crate::{
     theme::{self, ColorPair, icon},
     widgets::{chart, layout, status, text},
 };
 
-/// Width from which the cards share a row, and the share of the essentials.
-const MIN_TWO_COLUMN_WIDTH: f32 = 760.0;
+/// Width from which two parts of Result share a row.
+pub(super) const MIN_TWO_COLUMN_WIDTH: f32 = 760.0;
+/// Share of the essentials in that row.
 const SIDE_SHARE: f32 = 0.31;
 
-pub(super) fn ui(ui: &mut Ui, view: &BoardSummary) {
-    let (has_chart, has_side) = (!view.scores.rows.is_empty(), !view.essentials.is_empty());
+/// The content of the cards, and the choice of what is unfolded.
+pub(super) struct Cards<'a> {
+    pub(super) view: &'a BoardSummary,
+    pub(super) framework: &'a Framework,
+    pub(super) unfolded: &'a mut QuestionsDraft,
+}
+
+pub(super) fn ui(ui: &mut Ui, cards: &mut Cards<'_>) {
+    let has_chart = !cards.view.scores.rows.is_empty();
+    let has_side = !cards.view.essentials.is_empty();
     if has_chart && has_side && ui.available_width() > MIN_TWO_COLUMN_WIDTH {
         ui.add_space(theme::XS);
-        return draw_side_by_side(ui, view);
+        return draw_side_by_side(ui, cards);
+    }
+    // The chart comes last, so that its questions unfold right below it.
+    if has_side {
+        compact_card(ui, |ui| draw_essentials(ui, cards));
     }
     if has_chart {
-        compact_card(ui, |ui| draw_chart(ui, view));
-    }
-    if has_side {
-        compact_card(ui, |ui| draw_essentials(ui, view));
+        compact_card(ui, |ui| draw_chart(ui, cards));
     }
 }
 
@@ -45,7 +57,7 @@ pub(super) fn compact_card(ui: &mut Ui, content: impl FnOnce(&mut Ui)) {
 }
 
 /// Draws both cards with the same height.
-fn draw_side_by_side(ui: &mut Ui, view: &BoardSummary) {
+fn draw_side_by_side(ui: &mut Ui, cards: &mut Cards<'_>) {
     let id = ui.make_persistent_id("cards");
     let last_height: f32 = ui.data(|it| it.get_temp(id)).unwrap_or_default();
     let side = ui.available_width() * SIDE_SHARE;
@@ -58,7 +70,7 @@ fn draw_side_by_side(ui: &mut Ui, view: &BoardSummary) {
                 ui.set_width(width);
                 compact_card(ui, |ui| {
                     ui.set_min_height(last_height);
-                    height = height.max(ui.vertical(|ui| draw(ui, view)).response.rect.height());
+                    height = height.max(ui.vertical(|ui| draw(ui, cards)).response.rect.height());
                 });
             });
         }
@@ -69,8 +81,8 @@ fn draw_side_by_side(ui: &mut Ui, view: &BoardSummary) {
     }
 }
 
-fn draw_chart(ui: &mut Ui, view: &BoardSummary) {
-    let content = view.chart();
+fn draw_chart(ui: &mut Ui, cards: &mut Cards<'_>) {
+    let content = cards.view.chart();
     ui.horizontal(|ui| {
         text::heading(ui, &content.title);
         let legend = scores::draw_legend(&content);
@@ -78,34 +90,62 @@ fn draw_chart(ui: &mut Ui, view: &BoardSummary) {
             layout::at_right(ui, |ui| drop(chart::show(ui, &legend)));
         }
     });
-    chart::show(ui, &scores::draw_rows(&content, ui.available_width(), 0.0).0);
+    let (scene, middles) =
+        scores::draw_rows(&content, ui.available_width() - chart::ARROW_WIDTH, 0.0);
+    let drawn = ui.horizontal(|ui| {
+        ui.add_space(chart::ARROW_WIDTH);
+        chart::show(ui, &scene).rect
+    });
+    let area = drawn.inner;
+    // Rows differ in height, and only the end of the last one is known.
+    let mut rects = Vec::new();
+    let mut bottom = area.bottom();
+    for middle in middles.iter().rev() {
+        let top = 2.0 * (area.top() + middle) - bottom;
+        let left = area.left() - chart::ARROW_WIDTH;
+        rects.push(Rect::from_x_y_ranges(left..=area.right(), top..=bottom));
+        bottom = top;
+    }
+    for (row, rect) in cards.view.scores.rows.iter().zip(rects.into_iter().rev()) {
+        let name = tr!("why-show", title = &row.title);
+        if chart::fold_button(ui, rect, &name, cards.unfolded.is_unfolded(&row.id)).clicked() {
+            cards.unfolded.toggle(&row.id);
+        }
+    }
 }
 
-fn draw_essentials(ui: &mut Ui, view: &BoardSummary) {
-    let met = view.essentials.iter().filter(|it| it.is_met == Some(true)).count();
+fn draw_essentials(ui: &mut Ui, cards: &mut Cards<'_>) {
     ui.horizontal(|ui| {
         text::heading(ui, tr!("board-essentials"));
         layout::at_right(ui, |ui| {
-            drop(text::small(ui, &tr!("results-of", n = met, of = view.essentials.len())));
+            drop(text::small(ui, &cards.view.count_essentials(cards.framework)));
         });
     });
-    draw_entries(ui, &view.essentials);
-}
-
-/// Draws each entry after its tick or cross.
-pub(super) fn draw_entries(ui: &mut Ui, entries: &[PageEntry]) {
-    let colors = theme::colors(ui);
-    for entry in entries {
-        let (icon, name, pair) = match entry.is_met {
-            Some(true) => (icon::CHECK, tr!("board-met"), colors.good),
-            Some(false) => (icon::X, tr!("board-not-met"), colors.bad),
-            None => {
-                (icon::MINUS, tr!("board-open"), ColorPair { fill: colors.well, ink: colors.muted })
-            }
-        };
-        ui.horizontal(|ui| {
-            status::disc(ui, icon, name, pair);
+    ui.spacing_mut().item_spacing.y = 0.0;
+    for entry in &cards.view.essentials {
+        let name = tr!("why-show-essential", title = &entry.text);
+        let button = layout::row_button(ui, &name, false, |ui| {
+            draw_tick(ui, entry.is_met);
             text::body(ui, &entry.text);
         });
+        if button.clicked()
+            && let Some(question) = &entry.question
+            && let Some((_, dimension)) = labels::dimension_of(cards.framework, question)
+        {
+            cards.unfolded.unfold(&dimension.id, Some(question));
+        }
     }
+}
+
+/// Draws a tick, a cross, or a dash for neither.
+pub(super) fn draw_tick(ui: &mut Ui, is_met: Option<bool>) {
+    let colors = theme::colors(ui);
+    let (icon, name, pair) = match is_met {
+        Some(true) => (icon::CHECK, tr!("board-met"), colors.good),
+        Some(false) => (icon::X, tr!("board-not-met"), colors.bad),
+        None => {
+            (icon::MINUS, tr!("board-open"), ColorPair { fill: colors.well, ink: colors.muted })
+        }
+    };
+    status::disc(ui, icon, name, pair);
 }

@@ -1,4 +1,4 @@
-//! Section of Result that lists the answers by the categories of another framework.
+//! Dialog of Result that lists the answers by the categories of another framework.
 //!
 //! Such a list is a *reading* of the review. It is based on crosswalks, which state which questions of two frameworks are
 //! related. A category is *touched* if at least one answer is related to it.
@@ -20,7 +20,7 @@ use crate::{
     command::Effect,
     page::{PageContext, memo::PageMemo},
     theme::{self, icon},
-    widgets::{Button, feedback, layout, picker, text},
+    widgets::{Button, dialog, feedback, layout, picker, text},
 };
 
 /// The chosen framework, and the reading.
@@ -42,7 +42,7 @@ struct CrosswalkKey {
     crosswalks: Vec<Arc<Crosswalk>>,
 }
 
-/// Content of the section.
+/// Content of the dialog.
 #[derive(Debug)]
 struct CrosswalkPage {
     /// Frameworks to choose from.
@@ -50,9 +50,9 @@ struct CrosswalkPage {
     reading: Option<CrosswalkReading>,
 }
 
-/// Draws the section.
+/// Draws the content of the dialog.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    text::muted(ui, tr!("results-as-about"));
+    dialog::head(ui, tr!("results-as"), tr!("results-as-about"));
     let Some(workspace) = cx.synced_workspace() else { return };
     let packs = &mut cx.shared.packs;
     packs.update(ui.ctx(), cx.state.library_folders());
@@ -88,7 +88,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
     }
     draw_framework_choice(ui, &page.frameworks, &mut draft.chosen);
     if let Some(reading) = &page.reading {
-        draw_reading(ui, cx, reading);
+        dialog::scrolled(ui, |ui| draw_reading(ui, cx, reading));
     }
 }
 

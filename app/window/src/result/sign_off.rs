@@ -14,9 +14,10 @@ use muster_model::{
 
 use super::{Drafts, ShownReview};
 use crate::{
+    command::Effect,
     page::{PageContext, cautions},
     theme::{self, icon},
-    widgets::{Button, card, dialog, field, layout, people, prose, text},
+    widgets::{Button, dialog, field, layout, people, prose, text},
 };
 use data::{SignOffPanel, SignatoryRow};
 
@@ -42,20 +43,22 @@ pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
     let why_not = cx.why_not(Permission::SignOff(shown.review.id));
     let button = Button::secondary(tr!("results-sign")).name(tr!("results-sign-name"));
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {
+        cx.drafts.page.dialog = None;
         cx.drafts.page.sign_off.signing = Some(SignOff::suggested(shown.workspace, shown.review));
     }
     text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
 }
 
-/// Draws the section.
+/// Draws the content of the dialog Signatures.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let panel = SignOffPanel::new(shown.workspace, shown.review);
     let (review, read_only) = (shown.review.id, cx.read_only());
     let is_choosing = cx.drafts.page.sign_off.is_choosing;
-    card(ui, |ui| {
+    dialog::head(ui, tr!("results-signatures"), "");
+    dialog::scrolled(ui, |ui| {
         draw_headline(ui, &panel);
         ui.horizontal_wrapped(|ui| {
-            // A member who is asked has the button beside the headline.
+            // A member who is asked has the button on the page.
             if !shown.review.can_be_amended() && !is_awaited(shown) {
                 draw_button(ui, cx, shown);
             }
@@ -74,6 +77,20 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
         }
         for line in &panel.earlier {
             text::small(ui, line);
+        }
+        draw_fingerprint(ui, cx, shown.review.shared_fingerprint().unwrap_or_default());
+    });
+}
+
+fn draw_fingerprint(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, code: &str) {
+    if code.is_empty() {
+        return;
+    }
+    ui.horizontal_wrapped(|ui| {
+        text::small(ui, tr!("results-fingerprint")).on_hover_text(tr!("results-fingerprint-means"));
+        text::small(ui, code).on_hover_text(tr!("results-fingerprint-means"));
+        if Button::icon_only(icon::COPY, tr!("results-copy-fingerprint")).ui(ui).clicked() {
+            cx.push_effect(Effect::Copy(code.to_owned(), tr!("results-the-fingerprint")));
         }
     });
 }

@@ -59,6 +59,9 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     if screen != Screen::Plan {
         cx.drafts.plan.page.leave();
     }
+    if screen != Screen::Result {
+        cx.drafts.result.page.leave();
+    }
     if !matches!(screen, Screen::Plan | Screen::Result) {
         plan::save_open_cells(&mut cx.for_plan());
     }

@@ -29,8 +29,8 @@ const MIN_QUERY_LENGTH: usize = 2;
 #[derive(Debug, Clone)]
 enum SearchTarget {
     Command(WindowCommand),
-    /// A detail that folds out on Result.
-    ResultDetail(result::Detail),
+    /// The dialog of Result with the answers by another framework's categories.
+    ReadAs,
     /// The dialog Share on Result.
     Share,
     RenameWorkspace,
@@ -78,7 +78,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
             is_command: matches!(
                 it.target,
                 SearchTarget::Command(_)
-                    | SearchTarget::ResultDetail(_)
+                    | SearchTarget::ReadAs
                     | SearchTarget::Share
                     | SearchTarget::RenameWorkspace
                     | SearchTarget::EditReview
@@ -210,12 +210,9 @@ fn workspace_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
 }
 
 /// Returns the parts of Result that aren't visible at first.
-fn result_items() -> [SearchItem; 3] {
-    let [read_as, history] =
-        [result::Detail::ReadAs, result::Detail::History].map(SearchTarget::ResultDetail);
+fn result_items() -> [SearchItem; 2] {
     [
-        (read_as, tr!("shell-find-read-as"), tr!("shell-find-read-as-synonyms")),
-        (history, tr!("command-go-history"), tr!("command-find-history")),
+        (SearchTarget::ReadAs, tr!("shell-find-read-as"), tr!("shell-find-read-as-synonyms")),
         (SearchTarget::Share, tr!("command-go-report"), tr!("command-find-report")),
     ]
     .map(|(target, title, synonyms)| SearchItem {
@@ -258,8 +255,8 @@ fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
             cx.drafts.result.share.open();
             cx.push_effect(Effect::Go(Screen::Result));
         }
-        SearchTarget::ResultDetail(detail) => {
-            cx.drafts.result.page.show_detail(detail);
+        SearchTarget::ReadAs => {
+            cx.drafts.result.page.open(result::ResultDialog::ReadAs);
             cx.push_effect(Effect::Go(Screen::Result));
         }
         SearchTarget::RenameWorkspace => {

@@ -5,7 +5,11 @@ use egui::{
 };
 use muster_core::charts::{ChartInk, ChartMark, ChartPoint, ChartScene, scene::TextAnchor};
 
-use crate::theme::{self, ThemeColors};
+use super::paint;
+use crate::theme::{self, ThemeColors, icon};
+
+/// Room for the arrow before a row that unfolds.
+pub const ARROW_WIDTH: f32 = 20.0;
 
 /// Draws `scene`. Screen readers get its description.
 pub fn show(ui: &mut Ui, scene: &ChartScene) -> Response {
@@ -21,6 +25,25 @@ pub fn show(ui: &mut Ui, scene: &ChartScene) -> Response {
         Some(label) => response.on_hover_text_at_pointer(label),
         None => response,
     }
+}
+
+/// Makes `rect`, a row of a chart with [`ARROW_WIDTH`] before it, a button that unfolds something.
+pub fn fold_button(ui: &Ui, rect: egui::Rect, name: &str, is_unfolded: bool) -> Response {
+    let colors = theme::colors(ui);
+    let area = rect.expand2(Vec2::new(theme::XS, 0.0));
+    let response = ui.interact(area, ui.make_persistent_id(name), Sense::click());
+    let arrow = if is_unfolded { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
+    let at = rect.left_center() + Vec2::new(6.0, 0.0);
+    paint::icon(ui.painter(), at, arrow, 14.0, colors.muted);
+    if is_unfolded || response.hovered() {
+        let ink = if is_unfolded { colors.accent } else { colors.edge };
+        let stroke = Stroke::new(1.5, ink);
+        ui.painter().rect_stroke(area, paint::corner(), stroke, egui::StrokeKind::Inside);
+    }
+    paint::focus(ui, &response, colors);
+    response.widget_info(|| WidgetInfo::labeled(Role::Button, true, name));
+    ui.ctx().accesskit_node_builder(response.id, |it| it.set_expanded(is_unfolded));
+    response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
 struct ChartPainter<'a> {

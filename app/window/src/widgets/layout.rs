@@ -387,21 +387,6 @@ pub fn stack(ui: &mut Ui, gap: f32, lines: impl FnOnce(&mut Ui)) {
     });
 }
 
-/// A [`section`] that shows only the sentence `about` until the user unfolds it.
-pub fn folded_section(ui: &mut Ui, title: &str, about: &str, content: impl FnOnce(&mut Ui)) {
-    let id = ui.make_persistent_id(title);
-    let is_open: bool = ui.data(|it| it.get_temp(id)).unwrap_or_default();
-    let label = if is_open { tr!("widgets-hide") } else { tr!("widgets-show") };
-    let toggle = |ui: &mut Ui| {
-        if Button::ghost(label).name(&format!("{label}: {title}")).ui(ui).clicked() {
-            ui.data_mut(|it| it.insert_temp(id, !is_open));
-        }
-    };
-    section_with_actions(ui, title, toggle, |ui| {
-        if is_open { content(ui) } else { drop(text::muted(ui, about)) }
-    });
-}
-
 /// A row with `controls` from its right end, and `content` in the room that they leave.
 pub fn row_with_controls<R>(
     ui: &mut Ui,

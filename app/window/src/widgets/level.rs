@@ -166,3 +166,47 @@ pub fn cell(
     // A heat map has thousands of cells. Only the hovered one needs a tooltip.
     if response.hovered() { response.on_hover_text(name) } else { response }
 }
+
+/// Two levels on grey squares, with an arrow between them. Screen readers say `name`.
+pub fn rise(ui: &mut Ui, from: &str, to: &str, name: &str) {
+    let colors = theme::colors(ui);
+    let (rect, response) = ui.allocate_exact_size(Vec2::new(80.0, 26.0), Sense::hover());
+    let painter = ui.painter();
+    for (number, left) in [(from, rect.left()), (to, rect.right() - 30.0)] {
+        let square = egui::Rect::from_min_size(egui::pos2(left, rect.top()), Vec2::splat(26.0));
+        painter.rect_filled(square, paint::corner(), colors.well);
+        paint::centred(painter, square.center(), number, theme::strong_font(14.0), colors.ink);
+    }
+    let middle = rect.center() - Vec2::new(2.0, 0.0);
+    paint::centred(painter, middle, "→", egui::FontId::proportional(13.0), colors.muted);
+    response.widget_info(|| WidgetInfo::labeled(Role::Label, true, name));
+}
+
+/// A bar over the `chosen` positions, on a scale with a tick for each of its `levels`. `name` is for screen readers and the
+/// tooltip.
+pub fn range(
+    ui: &mut Ui,
+    size: Vec2,
+    chosen: std::ops::RangeInclusive<usize>,
+    levels: usize,
+    name: &str,
+) {
+    const RADIUS: f32 = 4.0;
+    let colors = theme::colors(ui);
+    let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
+    let number = |it: usize| f32::from(u16::try_from(it).unwrap_or(u16::MAX));
+    let point = |position: usize| {
+        let share = number(position) / number(levels.saturating_sub(1).max(1));
+        egui::pos2(egui::lerp(rect.left() + RADIUS..=rect.right() - RADIUS, share), rect.center().y)
+    };
+    let painter = ui.painter();
+    let stroke = Stroke::new(1.0, theme::faded(colors.edge, theme::SOFT));
+    painter.line_segment([point(0), point(levels.saturating_sub(1))], stroke);
+    for tick in (0..levels).map(point) {
+        painter.vline(tick.x, tick.y - 3.0..=tick.y + 3.0, stroke);
+    }
+    let bar = egui::Rect::from_min_max(point(*chosen.start()), point(*chosen.end()));
+    painter.rect_filled(bar.expand(RADIUS), RADIUS, colors.accent);
+    response.widget_info(|| WidgetInfo::labeled(Role::Image, true, name));
+    response.on_hover_text(name);
+}

@@ -65,7 +65,11 @@ pub fn offer_copy(response: &Response, text: &str) {
 
 /// Text that stands out.
 pub fn strong(ui: &mut Ui, text: &str) -> Response {
-    let ink = theme::colors(ui).ink;
+    strong_in(ui, text, theme::colors(ui).ink)
+}
+
+/// Text that stands out, in the colour `ink`.
+pub fn strong_in(ui: &mut Ui, text: &str, ink: egui::Color32) -> Response {
     ui.add(
         Label::new(RichText::new(text).text_style(theme::strong()).color(ink))
             .wrap()

@@ -296,12 +296,7 @@ impl<'a> FlatFramework<'a> {
 
     /// Returns whether `filter` selects the node at `node_index`.
     pub(crate) fn is_selected(&self, filter: &InputFilter, node_index: usize) -> bool {
-        let Some(node) = self.node(node_index) else { return false };
-        filter.level.is_none_or(|it| node.level == Some(it))
-            && filter.level_max.is_none_or(|it| node.level.is_some_and(|level| level <= it))
-            && filter.tag.as_ref().is_none_or(|it| node.tags.contains(it))
-            && filter.not_tag.as_ref().is_none_or(|it| !node.tags.contains(it))
-            && (filter.ids.is_empty() || filter.ids.contains(&node.id))
+        self.node(node_index).is_some_and(|it| filter.selects(it))
     }
 
     /// Returns the questions at or below `node_index` that `filter` selects.

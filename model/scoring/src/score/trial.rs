@@ -1,4 +1,4 @@
-//! Tries other answers on a review, and tells which rung of the main ladder they reach.
+//! Tries other answers on a review, and tells which rung of a ladder they reach.
 //!
 //! Only the values above changed questions are computed again. If one answer decides whether other questions are asked,
 //! its change affects more than that, and the review is scored from scratch.
@@ -14,7 +14,7 @@ use super::{
     respondents::{self, QuestionItem, QuestionState},
     what_if::with_changes,
 };
-use crate::framework::{Framework, Ladder, ScaleOption, flat::FlatFramework};
+use crate::framework::{Condition, Framework, Ladder, ScaleOption, flat::FlatFramework};
 
 /// Changes by the position of their question among the scored questions.
 pub(super) type TrialChanges = BTreeMap<usize, AnswerChange>;
@@ -24,9 +24,10 @@ pub(super) struct Trial<'a> {
     framework: &'a Framework,
     inputs: &'a ScoringInputs,
     live: LiveScoring<'a>,
-    /// The main ladder.
     ladder: &'a Ladder,
     ladder_position: usize,
+    /// Node index of the place at which the ladder is read.
+    place: usize,
     /// Changes that `live` has.
     applied: TrialChanges,
 }
@@ -55,12 +56,27 @@ impl TrialQuestion<'_> {
 }
 
 impl<'a> Trial<'a> {
-    /// Starts without changes. Returns `None` if the framework has no main ladder.
+    /// Starts without changes, on the main ladder. Returns `None` if the framework has none.
     pub(super) fn new(framework: &'a Framework, inputs: &'a ScoringInputs) -> Option<Self> {
+        Self::at(framework, inputs, None)
+    }
+
+    /// Starts without changes, on the first ladder at `node`, or at the root for `None`.
+    pub(super) fn at(
+        framework: &'a Framework,
+        inputs: &'a ScoringInputs,
+        node: Option<&NodeId>,
+    ) -> Option<Self> {
         let scheme = ScoringScheme::new(framework.pack(), inputs);
-        let (ladder_position, ladder) = scheme.flat.main_ladder()?;
+        let place = match node {
+            Some(id) => scheme.flat.node_index(id)?,
+            None => scheme.flat.root(),
+        };
+        let mut ladders = framework.pack().ladders.iter().enumerate();
+        let (ladder_position, ladder) = ladders.find(|(_, it)| scheme.flat.is_at(&it.at, place))?;
         let live = LiveScoring::new(scheme, inputs);
-        Some(Self { framework, inputs, live, ladder, ladder_position, applied: BTreeMap::new() })
+        let applied = BTreeMap::new();
+        Some(Self { framework, inputs, live, ladder, ladder_position, place, applied })
     }
 
     fn flat(&self) -> &FlatFramework<'a> {
@@ -70,7 +86,10 @@ impl<'a> Trial<'a> {
     /// Returns the questions that apply or may come to apply, in the order of the framework. Call it before a change.
     pub(super) fn questions(&self) -> Vec<TrialQuestion<'a>> {
         let items = self.live.evaluation.items.iter().enumerate();
-        let changeable = items.filter(|(_, it)| it.applies() || it.awaits_dependency);
+        let below_place = self.flat().question_range(self.place);
+        let changeable = items.filter(|(position, it)| {
+            below_place.contains(position) && (it.applies() || it.awaits_dependency)
+        });
         changeable.filter_map(|(position, it)| self.question(position, it)).collect()
     }
 
@@ -135,11 +154,16 @@ impl<'a> Trial<'a> {
 
     /// Returns the tier reached; `None` if it isn't determined.
     pub(super) fn tier(&self) -> Option<Tier> {
-        let root = self.flat().root();
-        self.tier_at(self.live.evaluation.ladder_at(self.ladder_position, root)?.reached?)
+        self.tier_at(self.live.evaluation.ladder_at(self.ladder_position, self.place)?.reached?)
     }
 
-    /// Returns the rung at position `rank` of the main ladder.
+    /// Returns whether the rung at position `rank` allows some places to stay below a limit.
+    pub(super) fn has_exceptions(&self, rank: usize) -> bool {
+        let mut conditions = self.ladder.rungs.get(rank).into_iter().flat_map(|it| &it.require);
+        conditions.any(|it| matches!(it, Condition::Each(each) if each.except > 0))
+    }
+
+    /// Returns the rung at position `rank` of the ladder.
     fn tier_at(&self, rank: usize) -> Option<Tier> {
         ladder::tier_at(self.flat(), self.ladder, rank)
     }

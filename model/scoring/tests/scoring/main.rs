@@ -16,4 +16,5 @@ mod packs;
 mod reviews;
 mod shipped;
 mod shipped_scores;
+mod steps;
 mod stored;

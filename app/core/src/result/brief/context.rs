@@ -160,7 +160,7 @@ pub fn quotable_answers<'a>(
 }
 
 /// Returns the median of the answers to an open question that takes a number, with its unit.
-fn open_figure(outcome: &ReviewOutcome, question: &Node) -> Option<String> {
+pub(super) fn open_figure(outcome: &ReviewOutcome, question: &Node) -> Option<String> {
     let QuestionValue::Value { value, .. } = &outcome.questions.get(&question.id)?.value else {
         return None;
     };
@@ -184,7 +184,7 @@ pub(super) fn compare_with_peers(
     let mut comparisons: Vec<PeerComparison> = Vec::new();
     for it in &now.framework.pack().benchmarks {
         let Some((subject, own)) = own_value(now, ranked, it) else { continue };
-        let source = format!("{}, {}", it.source, it.date.split('-').next().unwrap_or_default());
+        let source = name_source(it);
         let index = sources.iter().position(|it| *it == source).unwrap_or(sources.len());
         sources.extend((index == sources.len()).then_some(source));
         let (text, value) = (now.framework.localized(&it.text), details::peer_value(it));
@@ -195,6 +195,11 @@ pub(super) fn compare_with_peers(
         }
     }
     (comparisons, sources)
+}
+
+/// Returns the publication that states `figure`, with its year.
+pub(super) fn name_source(figure: &BenchmarkFigure) -> String {
+    format!("{}, {}", figure.source, figure.date.split('-').next().unwrap_or_default())
 }
 
 /// Returns the subject of a published figure, and the own value for it.

@@ -39,7 +39,7 @@ pub(super) fn title_from(advice: &str) -> String {
 }
 
 /// Returns the first sentence of `text`, without its full stop. Abbreviations such as “Dr.” or “e.g.” don't end it.
-fn first_sentence(text: &str) -> &str {
+pub(super) fn first_sentence(text: &str) -> &str {
     let line = text.lines().next().unwrap_or_default();
     let is_end = |(before, after): &(&str, &str)| {
         let word = before.rsplit([' ', '.']).next().unwrap_or_default();

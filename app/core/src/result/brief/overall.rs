@@ -1,7 +1,7 @@
 //! The overall score among the tiers.
 
-use muster_base::{exact::Exact, ids::NodeId};
-use muster_scoring::{advice::gaps, framework::HeadlineField};
+use muster_base::exact::Exact;
+use muster_scoring::framework::HeadlineField;
 
 use super::{BriefSource, ScoredReview, headline, reasons};
 use crate::text::labels;
@@ -15,8 +15,6 @@ pub struct OverallScore {
     pub tiers: Vec<(String, Option<Exact>)>,
     /// Position in `tiers` of the one that is reached.
     pub rank: Option<usize>,
-    /// Questions that keep the result or a dimension from its next tier.
-    pub blocking: Vec<NodeId>,
     /// Whether the headline states the score.
     pub is_in_headline: bool,
     value: Option<Exact>,
@@ -25,7 +23,7 @@ pub struct OverallScore {
 
 impl OverallScore {
     pub(super) fn new(source: &BriefSource<'_>) -> Self {
-        let ScoredReview { framework, inputs, outcome, .. } = source.now;
+        let ScoredReview { framework, outcome, .. } = source.now;
         let mut overall = Self::default();
         if !headline::has_result(source.now) {
             return overall;
@@ -37,8 +35,6 @@ impl OverallScore {
             overall.tiers = ladder.rungs.iter().map(|it| it.name.clone()).zip(limits).collect();
             overall.rank = outcome.tier.as_ref().map(|it| it.rank);
         }
-        let next = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
-        overall.blocking = next.into_iter().flat_map(|it| it.questions).collect();
         let value = outcome.overall().and_then(|it| it.value.as_ref());
         let Some((value, format)) = value.zip(headline::overall_format(framework, outcome)) else {
             return overall;

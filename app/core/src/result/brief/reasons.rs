@@ -176,7 +176,7 @@ fn describe_unmet(framework: &Framework, it: &ConditionOutcome) -> String {
 }
 
 /// Returns the short titles of the dimensions or groups that are below the limit of a condition.
-fn titles_below<'a>(framework: &'a Framework, it: &'a ConditionOutcome) -> Vec<&'a str> {
+pub(super) fn titles_below<'a>(framework: &'a Framework, it: &'a ConditionOutcome) -> Vec<&'a str> {
     let nodes = framework.nodes();
     let title = |place: &'a str| {
         let node = nodes.iter().find(|it| it.reference == place || it.id.as_str() == place);

@@ -23,8 +23,6 @@ pub struct Standing {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TierStep {
     pub name: String,
-    /// The score that it needs: `from 2.6`; may be empty.
-    pub limit: String,
     pub is_reached: bool,
     /// Whether the previous review reached it.
     pub was_reached: bool,
@@ -35,16 +33,8 @@ impl Standing {
     pub(super) fn new(brief: &Brief, previous: &str) -> Self {
         let overall = &brief.overall;
         let earlier = brief.trend.iter().rev().nth(1).and_then(|it| it.tier.as_ref());
-        let limit = |rank: usize| overall.tiers.get(rank)?.1.as_ref().map(labels::format_figure);
         let tiers = overall.tiers.iter().enumerate().map(|(rank, (name, _))| TierStep {
             name: name.clone(),
-            limit: match (limit(rank), limit(1)) {
-                (Some(min), _) => tr!("board-tier-from", min = min),
-                (None, Some(min)) if rank == 0 && overall.scale().is_some() => {
-                    tr!("board-tier-below", min = min)
-                }
-                (None, _) => String::new(),
-            },
             is_reached: overall.rank == Some(rank),
             was_reached: earlier == Some(name),
         });

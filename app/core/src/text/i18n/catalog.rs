@@ -87,6 +87,7 @@ const AREAS: &[MessageArea] = &[
     area!("targets"),
     area!("versions"),
     area!("welcome"),
+    area!("why"),
     area!("widgets"),
 ];
 

@@ -13,7 +13,7 @@ use muster_base::{
 use serde::{Deserialize, Serialize};
 
 use super::RulePlace;
-use crate::framework::LocalizedText;
+use crate::framework::{LocalizedText, Node};
 
 word_enum!(
     /// Calculation of a measure.
@@ -123,7 +123,7 @@ pub enum MeasureSource {
 
 impl MeasureSource {
     /// Returns whether it is `items`: all questions below.
-    pub(crate) fn is_items(&self) -> bool {
+    pub fn is_items(&self) -> bool {
         matches!(self, Self::One(name) if name.as_str() == "items")
     }
 
@@ -158,6 +158,17 @@ pub struct InputFilter {
     /// Only these nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ids: Vec<NodeId>,
+}
+
+impl InputFilter {
+    /// Returns whether `node` passes the filter.
+    pub fn selects(&self, node: &Node) -> bool {
+        self.level.is_none_or(|it| node.level == Some(it))
+            && self.level_max.is_none_or(|it| node.level.is_some_and(|level| level <= it))
+            && self.tag.as_ref().is_none_or(|it| node.tags.contains(it))
+            && self.not_tag.as_ref().is_none_or(|it| !node.tags.contains(it))
+            && (self.ids.is_empty() || self.ids.contains(&node.id))
+    }
 }
 
 /// A number computed from answers or other measures.

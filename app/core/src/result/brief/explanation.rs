@@ -1,0 +1,338 @@
+//! The way from a result to the next tier: its conditions as a checklist, and steps that would meet them.
+//!
+//! A result without a tier has the count of its ratings instead, and the steps of the questions that fall short.
+
+mod conditions;
+
+use std::cmp::Reverse;
+
+use muster_base::{exact::Exact, ids::NodeId};
+use muster_scoring::{
+    advice::{QuestionStanding, find_standing, gaps},
+    framework::{Framework, HeadlineField, Node},
+    score::{AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, steps_to_rung, what_if},
+};
+use serde::Serialize;
+
+pub use self::conditions::ChecklistItem;
+use super::{
+    PublishedFigures, ScoredReview, dimension, findings, fix_title, format_score, headline, reasons,
+};
+use crate::text::{i18n::tr, labels};
+
+/// Maximum number of subjects that are named as holding the tier back.
+const MAX_NAMED: usize = 3;
+
+/// The reasons for a result. Texts and lists are empty where there is nothing to say.
+#[derive(Debug, Clone, Default, PartialEq, Serialize)]
+pub struct Explanation {
+    /// The subjects that keep the result from the next tier, in a sentence without a full stop.
+    pub held_back: String,
+    pub checklist_heading: String,
+    pub checklist: Vec<ChecklistItem>,
+    /// The tier that all `steps` together reach. Without one, they are advice.
+    pub next_tier: Option<String>,
+    pub steps_heading: String,
+    /// The most important first.
+    pub steps: Vec<Step>,
+    /// The score that `steps` raise, before and after.
+    pub effect: String,
+    /// The questions to rate while there is no result, the essentials first.
+    pub unrated: Vec<UnratedQuestion>,
+    /// Published figures for the overall score.
+    pub figures: Vec<PublishedFigures>,
+}
+
+/// A higher level for one question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Step {
+    pub question: NodeId,
+    /// Short title of the question.
+    pub title: String,
+    /// Numbers or names of the levels. `from` is empty for an unrated question.
+    pub from: String,
+    pub to: String,
+    /// The work to do, in a few words.
+    pub fix: String,
+    /// The same in full.
+    pub advice: String,
+    #[serde(skip)]
+    pub change: AnswerChange,
+}
+
+/// A question that is asked and applies, and has no rating.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct UnratedQuestion {
+    pub question: NodeId,
+    pub title: String,
+    /// Whether it is an essential, and all else is known.
+    pub decides_tier: bool,
+}
+
+impl Explanation {
+    pub(super) fn new(now: ScoredReview<'_>, ranked: &[QuestionStanding<'_>]) -> Self {
+        let explainer = Explainer { now, ranked };
+        if !headline::has_result(now) {
+            return explainer.without_result();
+        }
+        let ladder = reasons::main_ladder(now).filter(|_| now.framework.has_tier_headline());
+        let explanation = match ladder {
+            _ if headline::has_field(now, HeadlineField::Levels) => explainer.by_dimensions(),
+            Some(ladder) if now.outcome.tier.is_some() => explainer.by_tier(ladder),
+            Some(_) | None => explainer.without_tier(),
+        };
+        Self { figures: dimension::list_figures(now, None), ..explanation }
+    }
+}
+
+struct Explainer<'a> {
+    now: ScoredReview<'a>,
+    ranked: &'a [QuestionStanding<'a>],
+}
+
+impl Explainer<'_> {
+    fn without_result(&self) -> Explanation {
+        let ScoredReview { framework, outcome, .. } = self.now;
+        let is_nearly_known = framework.has_tier_headline()
+            && self.now.counts().suffices(framework)
+            && outcome.overall().is_some_and(|it| it.value.is_some());
+        let mut questions = framework.questions();
+        questions.retain(|it| it.scale.is_some() && self.is_unrated(it));
+        questions.sort_by_key(|it| !it.essential);
+        let describe = |question: &Node| UnratedQuestion {
+            question: question.id.clone(),
+            title: framework.short_title(question).to_owned(),
+            decides_tier: is_nearly_known && question.essential,
+        };
+        let unrated: Vec<_> = questions.into_iter().map(describe).collect();
+        let deciding: Vec<&str> =
+            unrated.iter().filter(|it| it.decides_tier).map(|it| it.title.as_str()).collect();
+        Explanation {
+            held_back: match deciding.len() {
+                0 => String::new(),
+                n => tr!("why-needs-rating", names = name_some(&deciding), n = n),
+            },
+            checklist_heading: tr!("why-ratings").to_owned(),
+            checklist: conditions::count_ratings(self.now, self.ranked),
+            steps_heading: tr!("why-unrated", n = unrated.len()),
+            unrated,
+            ..Explanation::default()
+        }
+    }
+
+    fn is_unrated(&self, question: &Node) -> bool {
+        let outcome = self.now.outcome.questions.get(&question.id);
+        outcome.is_some_and(|it| it.value == QuestionValue::Blank)
+    }
+
+    fn without_tier(&self) -> Explanation {
+        Explanation {
+            checklist_heading: tr!("why-ratings").to_owned(),
+            checklist: conditions::count_ratings(self.now, self.ranked),
+            ..self.with_advice()
+        }
+    }
+
+    /// Returns the next step of each question that falls short.
+    fn with_advice(&self) -> Explanation {
+        let change = |standing: &QuestionStanding<'_>| {
+            let to = standing.next_level()?.id.clone();
+            Some(AnswerChange { question: standing.question.id.clone(), to, proven: false })
+        };
+        let changes = self.ranked.iter().filter(|it| it.falls_short()).filter_map(change);
+        let steps: Vec<_> = changes.filter_map(|it| self.describe_step(it)).collect();
+        Explanation {
+            steps_heading: tr!("why-falling-short", n = steps.len()),
+            steps,
+            ..Explanation::default()
+        }
+    }
+
+    fn by_tier(&self, ladder: &LadderOutcome) -> Explanation {
+        let ScoredReview { framework, inputs, outcome, .. } = self.now;
+        let rank = outcome.tier.as_ref().map_or(0, |it| it.rank);
+        let Some(next) = ladder.rungs.get(rank + 1) else {
+            return Explanation {
+                checklist_heading: tr!("why-reached", tier = labels::tier(outcome.tier.as_ref())),
+                checklist: conditions::list_conditions(self.now, ladder, rank),
+                ..self.with_advice()
+            };
+        };
+        let changes = steps_to_rung(framework, inputs, outcome, None, rank + 1);
+        let explanation = self.with_steps(&next.name, changes.unwrap_or_default());
+        Explanation {
+            held_back: self.describe_held_back(&next.conditions, &explanation.steps),
+            checklist_heading: tr!("why-to-reach", tier = &next.name),
+            checklist: conditions::list_conditions(self.now, ladder, rank + 1),
+            ..explanation
+        }
+    }
+
+    /// Explains a result that is a level for each dimension. Its next tier is the level that the weakest ones lack.
+    fn by_dimensions(&self) -> Explanation {
+        let ScoredReview { framework, inputs, outcome, .. } = self.now;
+        let mut ladders = Vec::new();
+        for dimension in framework.dimensions() {
+            if let Some(ladder) = outcome.ladder_of(&dimension.id)
+                && let Some(reached) = &ladder.reached
+                && outcome.dimensions.iter().any(|it| it.id == dimension.id && it.applicable > 0)
+            {
+                ladders.push((dimension, ladder, reached.rank));
+            }
+        }
+        let Some(&(_, weakest, lowest)) = ladders.iter().min_by_key(|(_, _, rank)| *rank) else {
+            return self.without_tier();
+        };
+        let Some(next) = weakest.rungs.get(lowest + 1) else { return self.without_tier() };
+        let lagging = ladders.iter().filter(|(_, _, rank)| *rank == lowest);
+        let lagging: Vec<&Node> = lagging.map(|(dimension, ..)| *dimension).collect();
+        let changes = lagging
+            .iter()
+            .map(|it| steps_to_rung(framework, inputs, outcome, Some(&it.id), lowest + 1))
+            .collect::<Option<Vec<_>>>();
+        let names: Vec<&str> = lagging.iter().map(|it| framework.short_title(it)).collect();
+        let items = ladders.iter().filter_map(|(dimension, ladder, _)| {
+            let title = framework.short_title(dimension);
+            Some(ChecklistItem::of_dimension(title, ladder.rungs.get(lowest + 1)?))
+        });
+        Explanation {
+            held_back: tr!("why-held-back", names = name_some(&names)),
+            checklist_heading: tr!("why-to-reach-everywhere", tier = &next.name),
+            checklist: items.collect(),
+            effect: String::new(),
+            ..self.with_steps(&next.name, changes.unwrap_or_default().concat())
+        }
+    }
+
+    /// Describes the `changes` that reach `tier`. Without any, it gives advice.
+    fn with_steps(&self, tier: &str, changes: Vec<AnswerChange>) -> Explanation {
+        if changes.is_empty() {
+            return self.with_advice();
+        }
+        Explanation {
+            next_tier: Some(tier.to_owned()),
+            steps_heading: tr!("why-steps", n = changes.len()),
+            effect: self.describe_effect(&changes).unwrap_or_default(),
+            steps: changes.into_iter().filter_map(|it| self.describe_step(it)).collect(),
+            ..Explanation::default()
+        }
+    }
+
+    fn describe_step(&self, change: AnswerChange) -> Option<Step> {
+        let framework = self.now.framework;
+        let question = framework.node(&change.question)?;
+        let level = find_standing(self.ranked, &question.id).and_then(QuestionStanding::level);
+        let number = Exact::count(framework.scale_of(question)?.level_number(&change.to)?);
+        let advice = match level {
+            None => tr!("why-step-rate").to_owned(),
+            Some(level) if level.id == change.to => match &question.evidence {
+                Some(rule) => tr!("why-step-record", kind = labels::evidence_kind(&rule.kind)),
+                None => tr!("why-step-prove").to_owned(),
+            },
+            Some(level) => findings::advice_at(framework, question, &level.id).unwrap_or_default(),
+        };
+        let short_title = level
+            .filter(|it| it.id != change.to)
+            .and_then(|it| fix_title::short_title(framework, &question.id, &it.id));
+        let mut fix = short_title.unwrap_or_else(|| fix_title::first_sentence(&advice).to_owned());
+        if change.proven && level.is_some_and(|it| it.id != change.to) {
+            fix = labels::join_filled(&[&fix, tr!("why-step-with-evidence")], ", ");
+        }
+        Some(Step {
+            question: question.id.clone(),
+            title: framework.short_title(question).to_owned(),
+            from: format_rating(self.now, question).unwrap_or_default(),
+            to: labels::format_level(framework, question, &number),
+            fix: labels::capitalize(&fix),
+            advice,
+            change,
+        })
+    }
+
+    /// States how `changes` move the score of their dimension, or the overall one if they are in several.
+    fn describe_effect(&self, changes: &[AnswerChange]) -> Option<String> {
+        let ScoredReview { framework, inputs, outcome, .. } = self.now;
+        let dimensions = dimensions_of(framework, changes.iter().map(|it| &it.question));
+        let only = if let [only] = dimensions.as_slice() { Some(*only) } else { None };
+        let node = only.map(|it| it.id.clone());
+        let before = outcome.measures.iter().find(|it| it.node == node)?;
+        let changed = what_if(framework, inputs, changes);
+        let after = changed.measures.iter().find(|it| it.node == node)?;
+        let title = only.map_or(before.title.as_str(), |it| framework.short_title(it));
+        let from = format_score(framework, before)?;
+        let to = format_score(framework, after)?;
+        (from != to).then(|| tr!("why-effect", title = title, from = from, to = to))
+    }
+
+    /// Names the questions and dimensions that `conditions` find too low. If they name none, those of the steps stand in.
+    fn describe_held_back(&self, conditions: &[ConditionOutcome], steps: &[Step]) -> String {
+        let ScoredReview { framework, inputs, outcome, .. } = self.now;
+        let next_rungs = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
+        let required = next_rungs.iter().filter(|it| it.node.is_none());
+        let required: Vec<&NodeId> = required.flat_map(|it| &it.questions).collect();
+        let mut subjects: Vec<&Node> =
+            required.iter().filter_map(|it| framework.node(it)).collect();
+        subjects.retain(|it| !self.is_unrated(it));
+        if subjects.len() > MAX_NAMED {
+            subjects = dimensions_of(framework, subjects.iter().map(|it| &it.id));
+        }
+        let mut names: Vec<&str> = subjects.iter().map(|it| framework.short_title(it)).collect();
+        let unmet = conditions.iter().filter(|it| it.holds != Some(true));
+        for title in unmet.flat_map(|it| reasons::titles_below(framework, it)) {
+            if !names.contains(&title) {
+                names.push(title);
+            }
+        }
+        if names.is_empty() {
+            let raised = steps.iter().filter(|it| it.from != it.to).map(|it| &it.question);
+            names.extend(
+                dimensions_of(framework, raised).iter().map(|it| framework.short_title(it)),
+            );
+        }
+        if !names.is_empty() {
+            return tr!("why-held-back", names = name_some(&names));
+        }
+        match steps.iter().map(|it| it.title.as_str()).collect::<Vec<_>>().as_slice() {
+            [] => String::new(),
+            titles => tr!("why-held-back-evidence", names = name_some(titles)),
+        }
+    }
+}
+
+/// Returns the rating of `question` as the number or name of its level; `None` if it has none.
+pub(super) fn format_rating(scored: ScoredReview<'_>, question: &Node) -> Option<String> {
+    let scale = scored.framework.scale_of(question)?;
+    let outcome = scored.outcome.questions.get(&question.id)?;
+    let QuestionValue::Value { value, .. } = &outcome.value else { return None };
+    let option = scale.options.get(outcome.option?)?;
+    let between = value.as_ref().filter(|_| *value != option.value);
+    let number = match between.and_then(|it| scale.number_of_value(it)) {
+        Some(number) => number,
+        None => Exact::count(scale.level_number(&option.id)?),
+    };
+    Some(labels::format_level(scored.framework, question, &number))
+}
+
+/// Returns the dimensions of `questions`, the one with most of them first.
+fn dimensions_of<'a, 'q>(
+    framework: &'a Framework,
+    questions: impl Iterator<Item = &'q NodeId>,
+) -> Vec<&'a Node> {
+    let mut counts: Vec<(&Node, usize)> = Vec::new();
+    for (_, dimension) in questions.filter_map(|it| labels::dimension_of(framework, it)) {
+        match counts.iter_mut().find(|(known, _)| known.id == dimension.id) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((dimension, 1)),
+        }
+    }
+    counts.sort_by_key(|(_, count)| Reverse(*count));
+    counts.into_iter().map(|(dimension, _)| dimension).collect()
+}
+
+/// Joins `names`, and counts those for which there is no room.
+fn name_some(names: &[&str]) -> String {
+    match names.split_at_checked(MAX_NAMED - 1).filter(|_| names.len() > MAX_NAMED) {
+        Some((first, rest)) => tr!("why-and-more", names = first.join(", "), n = rest.len()),
+        None => labels::join_names(names),
+    }
+}

@@ -1,0 +1,192 @@
+//! The conditions of a tier as a checklist.
+
+use std::cmp::Reverse;
+
+use muster_base::{exact::Exact, ids::MeasureId};
+use muster_scoring::{
+    advice::QuestionStanding,
+    framework::{Condition, ConditionLimit, EachCondition, Operator},
+    score::{
+        ConditionOutcome, LadderOutcome, MeasureOutcome, RungOutcome,
+        explanation::{Clause, ConditionText},
+    },
+};
+use serde::Serialize;
+
+use crate::{
+    result::brief::{ScoredReview, findings, format_score, reasons},
+    text::{
+        explain,
+        i18n::tr,
+        labels::{self, capitalize, format_figure},
+    },
+};
+
+/// A line of a checklist.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ChecklistItem {
+    pub text: String,
+    /// A tick or a cross; `None` for neither.
+    pub is_met: Option<bool>,
+    /// The figure that decides it; may be empty.
+    pub figure: String,
+}
+
+impl ChecklistItem {
+    /// Says whether the dimension called `title` meets the conditions of `rung`.
+    pub(super) fn of_dimension(title: &str, rung: &RungOutcome) -> Self {
+        let counts = rung.conditions.iter().find_map(count_met);
+        Self {
+            text: title.to_owned(),
+            is_met: rung.holds,
+            figure: counts.map(|(n, of)| tr!("results-of", n = n, of = of)).unwrap_or_default(),
+        }
+    }
+}
+
+/// Lists the conditions of the rung at `rank`, those that aren't met first.
+pub(super) fn list_conditions(
+    now: ScoredReview<'_>,
+    ladder: &LadderOutcome,
+    rank: usize,
+) -> Vec<ChecklistItem> {
+    let rules = now.framework.pack().ladders.iter().find(|it| it.id == ladder.ladder);
+    let rules = rules.and_then(|it| it.rungs.get(rank)).into_iter().flat_map(|it| &it.require);
+    let outcomes = ladder.rungs.get(rank).into_iter().flat_map(|it| &it.conditions);
+    let describe = |(rule, outcome): (&Condition, &ConditionOutcome)| {
+        let (text, figure) = describe_condition(now, rule, outcome).unwrap_or_else(|| {
+            let figure = outcome.value.as_ref().map(labels::format_rounded_down);
+            (explain::describe_condition(&outcome.text), figure.unwrap_or_default())
+        });
+        ChecklistItem { text: capitalize(&text), is_met: outcome.holds, figure }
+    };
+    let mut items: Vec<_> = rules.zip(outcomes).map(describe).collect();
+    items.sort_by_key(|it| it.is_met == Some(true));
+    items
+}
+
+/// Returns the text of a common kind of condition, and its figure.
+fn describe_condition(
+    now: ScoredReview<'_>,
+    rule: &Condition,
+    outcome: &ConditionOutcome,
+) -> Option<(String, String)> {
+    match (rule, &outcome.text) {
+        (Condition::Measure(rule), _) if rule.below.is_none() => {
+            let ConditionLimit::Number(min) = rule.min.as_ref()? else { return None };
+            describe_minimum(now, &rule.measure, min)
+        }
+        (Condition::Each(rule), _) => describe_each(now, rule),
+        (_, ConditionText::RungEverywhere { rung, .. }) => {
+            let below = reasons::titles_below(now.framework, outcome).len();
+            let figure = if below > 0 { tr!("why-n-below", n = below) } else { String::new() };
+            Some((tr!("why-every-dimension-reaches", tier = rung), figure))
+        }
+        (_, ConditionText::Share { min, .. }) => {
+            let (met, of) = count_met(outcome)?;
+            let text = if *min == Exact::one() {
+                tr!("why-all-met").to_owned()
+            } else {
+                tr!("why-share-met", percent = format_figure(&(min * &Exact::whole(100))))
+            };
+            Some((text, tr!("results-of", n = met, of = of)))
+        }
+        (_, ConditionText::UnmetLimit { .. }) => {
+            Some((tr!("why-only-deferrable").to_owned(), String::new()))
+        }
+        (_, ConditionText::Evidence { .. }) => {
+            let day = outcome.detail.0.iter().find_map(|it| {
+                let (Clause::RecordsFound(_, day) | Clause::RecordAge(day, _)) = it else {
+                    return None;
+                };
+                Some(labels::format_day(*day))
+            });
+            let figure = day.unwrap_or_else(|| tr!("why-no-evidence").to_owned());
+            Some((explain::describe_condition(&outcome.text), figure))
+        }
+        _ => None,
+    }
+}
+
+fn describe_minimum(
+    now: ScoredReview<'_>,
+    id: &MeasureId,
+    min: &Exact,
+) -> Option<(String, String)> {
+    let measure = now.outcome.measures.iter().find(|it| it.node.is_none() && it.measure == *id)?;
+    let limit = format_figure(min);
+    if is_lowest_essential(now, id) {
+        let lowest = measure.value.as_ref().map(labels::format_rounded_down);
+        let figure = lowest.map(|it| tr!("why-lowest", value = it)).unwrap_or_default();
+        return Some((tr!("why-every-essential", min = limit), figure));
+    }
+    // A figure that can only be missing or complete says no more than the tick.
+    if measure.range == Some((Exact::zero(), Exact::one())) && *min == Exact::one() {
+        return Some((measure.title.clone(), String::new()));
+    }
+    let figure = format_score(now.framework, measure).unwrap_or_default();
+    Some((tr!("why-at-least", title = &measure.title, min = limit), figure))
+}
+
+/// Returns whether the measure `id` is the lowest rating of the essentials.
+fn is_lowest_essential(now: ScoredReview<'_>, id: &MeasureId) -> bool {
+    let Some(measure) = now.framework.pack().measures.iter().find(|it| it.id == *id) else {
+        return false;
+    };
+    let Some(filter) = &measure.filter else { return false };
+    measure.op == Operator::Min
+        && measure.of.is_items()
+        && now.framework.questions().iter().all(|it| it.essential == filter.selects(it))
+}
+
+/// Describes a limit for the score of each dimension; `None` if it is for other places.
+fn describe_each(now: ScoredReview<'_>, rule: &EachCondition) -> Option<(String, String)> {
+    let measures = now.outcome.measures.iter().filter(|it| it.measure == rule.measure);
+    let scored: Vec<&MeasureOutcome> =
+        measures.map(AsRef::as_ref).filter(|it| it.value.is_some()).collect();
+    let dimensions = now.framework.dimensions();
+    if !scored.iter().all(|it| dimensions.iter().any(|node| it.node.as_ref() == Some(&node.id))) {
+        return None;
+    }
+    let min = format_figure(&rule.min);
+    if rule.except == 0 {
+        let lowest = format_score(now.framework, scored.iter().min_by_key(|it| &it.value)?)?;
+        return Some((tr!("why-every-dimension", min = min), tr!("why-lowest", value = lowest)));
+    }
+    let needed = scored.len().saturating_sub(usize::try_from(rule.except).ok()?);
+    let count = scored.iter().filter(|it| it.value.as_ref() >= Some(&rule.min)).count();
+    let figure = if count < needed { tr!("why-only", n = count) } else { count.to_string() };
+    Some((tr!("why-some-dimensions", n = needed, min = min), figure))
+}
+
+/// Returns the number of met questions among those that `condition` asks for, and the number of those.
+fn count_met(condition: &ConditionOutcome) -> Option<(usize, usize)> {
+    condition.detail.0.iter().find_map(|it| {
+        let Clause::Met { n, of } = it else { return None };
+        Some((*n, *of))
+    })
+}
+
+/// Counts the questions at each level, the highest first, and then those without one.
+pub(super) fn count_ratings(
+    now: ScoredReview<'_>,
+    ranked: &[QuestionStanding<'_>],
+) -> Vec<ChecklistItem> {
+    let mut sorted: Vec<_> = ranked.iter().collect();
+    sorted.sort_by_cached_key(|it| Reverse(it.height()));
+    let mut counts: Vec<(String, Option<bool>, usize)> = Vec::new();
+    for standing in sorted {
+        let label = findings::level_label(now.framework, standing, standing.level());
+        match counts.iter_mut().find(|(known, ..)| *known == label) {
+            Some((.., count)) => *count += 1,
+            None => counts.push((label, Some(!standing.is_low()), 1)),
+        }
+    }
+    let others = now.counts();
+    counts.push((tr!("why-not-rated").to_owned(), None, others.unanswered));
+    counts.push((tr!("agree-not-applicable").to_owned(), None, others.not_applicable));
+    let describe = |(text, is_met, count): (String, Option<bool>, usize)| {
+        (count > 0).then(|| ChecklistItem { text, is_met, figure: count.to_string() })
+    };
+    counts.into_iter().filter_map(describe).collect()
+}

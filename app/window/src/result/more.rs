@@ -1,0 +1,134 @@
+//! The rarely needed parts of Result: its menu with two dialogs, the links to further steps, and the footer.
+
+use egui::Ui;
+use muster_core::text::i18n::tr;
+use muster_model::{control::ReviewState, rights::Permission};
+
+use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, sign_off};
+use crate::{
+    page::{PageContext, remedies, rights},
+    route::{Remedy, Route},
+    theme::{self, icon},
+    widgets::{Button, dialog, layout, picker, popup, text},
+};
+
+/// A dialog from the menu of Result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ResultDialog {
+    Signatures,
+    /// The answers by the categories of another framework.
+    ReadAs,
+}
+
+impl ResultDialog {
+    fn title(self) -> &'static str {
+        match self {
+            Self::Signatures => tr!("results-signatures"),
+            Self::ReadAs => tr!("results-as"),
+        }
+    }
+}
+
+/// Draws the links to further steps, and what the result rests on.
+pub(super) fn draw_footer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    page: &ResultPage,
+) {
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing.x = theme::L;
+        for (label, route) in offered_routes(cx, shown) {
+            if Button::link(&label).ui(ui).clicked() {
+                cx.route(route);
+            }
+        }
+    });
+    ui.add_space(theme::S);
+    layout::rule(ui);
+    text::small(ui, &format!("{} · {}", page.brief.basis, page.subject));
+}
+
+/// Draws the button that opens the menu.
+pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+    popup::show(&Button::icon_only(icon::ELLIPSIS, tr!("results-more")).ui(ui), |ui| {
+        for dialog in [ResultDialog::Signatures, ResultDialog::ReadAs] {
+            if picker::list_entry(ui, false, dialog.title()).clicked() {
+                cx.drafts.page.open(dialog);
+                ui.close();
+            }
+        }
+        // For a user who works alone, Discuss isn't in the sidebar.
+        if shown.workspace.is_alone()
+            && picker::list_entry(ui, false, tr!("agree-checks")).clicked()
+        {
+            cx.route(Route::Checks);
+            ui.close();
+        }
+    });
+}
+
+/// Draws the dialog from the menu, while it is open.
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+    let Some(open) = cx.drafts.page.dialog else { return };
+    let result = dialog::show(ui, open.title(), 620.0, |ui| {
+        match open {
+            ResultDialog::Signatures => sign_off::ui(ui, cx, shown),
+            ResultDialog::ReadAs => crosswalk_reading::ui(ui, cx, shown),
+        }
+        dialog::only_button(ui, Button::secondary(tr!("shell-close")))
+    });
+    if result != dialog::DialogResult::Open {
+        cx.drafts.page.dialog = None;
+    }
+}
+
+/// Returns the steps that may follow a result.
+fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(String, Route)> {
+    let ShownReview { workspace, review, .. } = shown;
+    let may = |permission| cx.why_not(permission).is_none();
+    let has_guests =
+        muster_intake::ask::people_to_thank(workspace, review).is_ok_and(|it| !it.is_empty());
+    let routes = [
+        (has_guests && may(Permission::ImportReplies), tr!("ask-result-offer"), Route::Thank),
+        (may_import_earlier(cx), tr!("tables-title"), Route::ChooseEarlierReview(None)),
+        (
+            may_start_next(cx, shown) && !review.is_imported(),
+            tr!("new-review-next"),
+            Route::NextReview,
+        ),
+    ];
+    let correct = remedies::offers(cx)
+        .into_iter()
+        .filter(|it| it.remedy == Remedy::Correct && it.why_not.is_none());
+    let offered =
+        routes.into_iter().filter(|it| it.0).map(|(_, label, route)| (label.to_owned(), route));
+    offered.chain(correct.map(|it| (it.label, Route::Remedy(it.remedy, it.review)))).collect()
+}
+
+pub(super) fn may_start_next(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
+    let ShownReview { workspace, review, .. } = shown;
+    review.state == ReviewState::Closed
+        && workspace.current_reviews().iter().any(|it| it.id == review.id)
+        && cx.why_not(Permission::OpenReview).is_none()
+}
+
+fn may_import_earlier(cx: &PageContext<'_, Drafts>) -> bool {
+    let is_first = cx.shown().is_none_or(|it| {
+        it.workspace.review_before(it.review).is_none() && !it.review.is_imported()
+    });
+    is_first && rights::may_import_review(cx)
+}
+
+/// Offers to import an earlier review, on a page without a result.
+pub(super) fn draw_without_result(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    if cx.workspace().is_none() || !may_import_earlier(cx) {
+        return;
+    }
+    ui.add_space(theme::L);
+    ui.vertical_centered(|ui| {
+        if Button::ghost(tr!("tables-title")).ui(ui).clicked() {
+            cx.route(Route::ChooseEarlierReview(None));
+        }
+    });
+}

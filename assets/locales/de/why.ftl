@@ -1,0 +1,78 @@
+# Result: why this tier, and the questions of a dimension.
+why-held-back = Gebremst durch { $names }
+why-held-back-evidence = Gebremst durch fehlende Nachweise für { $names }
+why-needs-rating = { $names } { $n ->
+    [one] braucht
+   *[other] brauchen
+} noch eine Bewertung
+why-and-more = { $names } und { $n } weitere
+why-to-reach = Für { $tier } nötig
+why-to-reach-everywhere = Für { $tier } in allen Dimensionen nötig
+why-reached = { $tier } ist erreicht
+why-ratings = Bewertungen
+why-at-least = { $title } mindestens { $min }
+why-every-dimension = Jede Dimension mindestens { $min }
+why-some-dimensions = { $n ->
+    [one] Eine Dimension
+   *[other] { $n } Dimensionen
+} mindestens { $min }
+why-every-dimension-reaches = Jede Dimension auf { $tier }
+why-every-essential = Jedes Kernthema mindestens Reifegrad { $min }
+why-all-met = Alle Anforderungen der Stufe erfüllt
+why-share-met = { $percent } % der Anforderungen erfüllt
+why-only-deferrable = Nichts offen, was keinen Aufschub erlaubt
+why-lowest = Minimum { $value }
+why-only = { $n ->
+    [0] keine
+   *[other] nur { $n }
+}
+why-n-below = { $n } darunter
+why-no-evidence = fehlt
+why-not-rated = Nicht bewertet
+why-steps = { $n ->
+    [one] Ein Schritt führt
+   *[other] { $n } Schritte führen
+} dorthin
+why-falling-short = { $n ->
+    [0] Keine Bewertung ist zu niedrig
+    [one] Eine Bewertung ist zu niedrig
+   *[other] { $n } Bewertungen sind zu niedrig
+}
+why-unrated = { $n ->
+    [one] Eine Frage ist
+   *[other] { $n } Fragen sind
+} nicht bewertet
+why-effect = { $title } von { $from } auf { $to }
+why-from-to = Von { $from } auf { $to }
+why-step-rate = Den Stand ermitteln.
+why-step-record = Einen datierten Nachweis ergänzen: { $kind }.
+why-step-prove = Einen Nachweis ergänzen.
+why-step-with-evidence = mit Nachweis
+why-rate = Bewerten
+why-rate-named = Bewerten: { $title }
+why-add-finding = Feststellung hinzufügen: { $title }
+why-finding-added = Feststellung hinzugefügt
+why-in-plan = Im Plan
+why-essentials-reach = { $n } von { $of } ab Reifegrad { $level }
+why-show = { $title } anzeigen
+why-show-essential = Kernthema anzeigen: { $title }
+why-rating = Bewertung
+why-answers = Antworten
+why-answers-at = { $n ->
+    [one] Eine Antwort
+   *[other] { $n } Antworten
+}: { $level }
+why-answers-between = { $n } Antworten, von { $low } bis { $high }
+why-agreed = Auf diese Bewertung hat sich das Team geeinigt.
+why-barrier = Hindernis
+why-figures = { $n ->
+    [one] Veröffentlichte Zahl
+   *[other] Veröffentlichte Zahlen
+}
+why-notes = Notizen · nur für die Moderation
+why-show-notes = { $n ->
+    [one] 1 Notiz anzeigen
+   *[other] { $n } Notizen anzeigen
+}
+why-hide-notes = Notizen ausblenden
+why-close = { $title } schließen
