@@ -57,6 +57,21 @@ measures:
     weight: none
     blank: block
     na: block
+  # Strengths elsewhere can't make up for a missing essential, so the tier also depends on the lowest of them.
+  - id: essentials
+    title: {en: "Essentials", de: "Kernthemen"}
+    at: root
+    of: items
+    where:
+      ids:
+        - processes.emergency-communication
+        - processes.incident-response
+        - technology.notification
+        - technology.backup
+        - technology.sign-in
+    op: min
+    blank: block
+    na: block
 
 ladders:
   - id: tier
@@ -78,6 +93,7 @@ ladders:
           - {measure: overall, min: "2.6"}
           - each: {measure: dimension, min: "2.6", except: 1}
           - each: {measure: dimension, min: "1.6"}
+          - {measure: essentials, min: "2"}
       - id: optimized
         name: {en: "Optimized", de: "Optimiert"}
         text:
@@ -87,6 +103,7 @@ ladders:
           - {measure: overall, min: "4.0"}
           - each: {measure: dimension, min: "2.6"}
           - evidence: {kind: exercise-record, max_age_days: 365}
+          - {measure: essentials, min: "3"}
   - id: dimension-tier
     title: {en: "Dimension tier", de: "Stufe der Dimension"}
     at: dimension
