@@ -204,7 +204,7 @@ pub(super) fn mixed_review(position: usize) -> NodeState {
         TestReview::begin_with(Arc::clone(&framework), Secrecy::Open, ReviewState::Revealed);
     for (nth, question) in framework.questions().into_iter().enumerate() {
         let Some(scale) = framework.scale_of(question) else { continue };
-        let level = scale.levels().cycle().nth(nth).unwrap().id.clone();
+        let level = scale.levels().nth(nth % scale.levels().count()).unwrap().id.clone();
         review = review.answer(MARA, question.id.as_str(), Answer::new(AnswerValue::Option(level)));
     }
     review.node_state()

@@ -1,6 +1,10 @@
 # Result: why this tier, and the questions of a dimension.
 why-held-back = Gebremst durch { $names }
 why-held-back-evidence = Gebremst durch fehlende Nachweise für { $names }
+why-held-back-most = Vor allem gebremst durch { $names }
+why-held-back-score = Gebremst durch den Gesamtwert
+why-unknown = Unbekannt
+why-not-applicable = entfällt
 why-needs-rating = { $names } { $n ->
     [one] braucht
    *[other] brauchen

@@ -1,6 +1,10 @@
 # Result: why this tier, and the questions of a dimension.
 why-held-back = Held back by { $names }
 why-held-back-evidence = Held back by missing evidence for { $names }
+why-held-back-most = Held back most by { $names }
+why-held-back-score = Held back by the overall score
+why-unknown = Not known
+why-not-applicable = n/a
 why-needs-rating = { $names } { $n ->
     [one] needs
    *[other] need

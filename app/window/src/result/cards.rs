@@ -121,6 +121,12 @@ fn draw_essentials(ui: &mut Ui, cards: &mut Cards<'_>) {
             drop(text::small(ui, &cards.view.count_essentials(cards.framework)));
         });
     });
+    // The ticks line up with the heading, so the buttons around them reach into the card's margin.
+    let overhang = Margin::symmetric(-8, 0);
+    Frame::new().outer_margin(overhang).show(ui, |ui| draw_essential_rows(ui, cards));
+}
+
+fn draw_essential_rows(ui: &mut Ui, cards: &mut Cards<'_>) {
     ui.spacing_mut().item_spacing.y = 0.0;
     for entry in &cards.view.essentials {
         let name = tr!("why-show-essential", title = &entry.text);

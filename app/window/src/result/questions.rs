@@ -179,8 +179,8 @@ fn draw_card(
 fn draw_headings(ui: &mut Ui, ratings: &DimensionRatings, columns: &Columns, previous: &str) {
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
-        table::line_cell(ui, columns.title + theme::S, |ui| {
-            ui.style_mut().wrap_mode = Some(egui::TextWrapMode::Truncate);
+        ui.add_space(theme::S);
+        table::line_cell(ui, columns.title, |ui| {
             text::strong_line(ui, &labels::join_filled(&[&ratings.title, &ratings.score], " · "));
         });
         let headings = [
@@ -209,7 +209,8 @@ fn draw_row(
             draw(ui, &row.title);
         });
         table::line_cell(ui, columns.rating, |ui| match row.rating.as_str() {
-            "" => drop(text::small_line(ui, &row.level)),
+            "" if row.is_unrated => drop(text::small_line(ui, &row.level)),
+            "" => drop(text::small_line(ui, tr!("why-not-applicable"))),
             rating if columns.has_numbers && rating.chars().count() <= 3 => {
                 level::badge(ui, rating, &format!("{}: {rating}", tr!("why-rating")));
             }

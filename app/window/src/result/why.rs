@@ -22,9 +22,6 @@ use crate::{
 const CHECKLIST_SHARE: f32 = 0.42;
 /// Number of steps that are listed at first.
 const FIRST_STEPS: usize = 4;
-/// Room for a figure or a link at the end of a row.
-const FIGURE_WIDTH: f32 = 84.0;
-const LINK_WIDTH: f32 = 170.0;
 /// Length up to which a level is drawn on a square.
 const BADGE_CHARACTERS: usize = 3;
 
@@ -63,7 +60,7 @@ fn draw_column(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui)) {
 }
 
 fn draw_checklist(ui: &mut Ui, explanation: &Explanation) {
-    text::heading(ui, &explanation.checklist_heading);
+    ui.horizontal_wrapped(|ui| text::heading(ui, &explanation.checklist_heading));
     for (nth, item) in explanation.checklist.iter().enumerate() {
         ui.push_id(nth, |ui| draw_item(ui, item));
     }
@@ -71,20 +68,17 @@ fn draw_checklist(ui: &mut Ui, explanation: &Explanation) {
 }
 
 fn draw_item(ui: &mut Ui, item: &ChecklistItem) {
-    ui.horizontal(|ui| {
-        ui.set_min_height(theme::ROW);
+    let draw_figure = |ui: &mut Ui| {
+        if item.is_met == Some(false) && !item.figure.is_empty() {
+            text::strong_in(ui, &item.figure, theme::colors(ui).bad.ink);
+        } else {
+            text::optional(ui, text::muted, &item.figure);
+        }
+    };
+    ui.spacing_mut().interact_size.y = theme::FIELD;
+    layout::row_with_controls(ui, draw_figure, |ui| {
         cards::draw_tick(ui, item.is_met);
-        ui.scope(|ui| {
-            ui.set_max_width(ui.available_width() - FIGURE_WIDTH);
-            text::body(ui, &item.text);
-        });
-        layout::at_right(ui, |ui| {
-            if item.is_met == Some(false) && !item.figure.is_empty() {
-                text::strong_in(ui, &item.figure, theme::colors(ui).bad.ink);
-            } else {
-                text::optional(ui, text::muted, &item.figure);
-            }
-        });
+        text::body(ui, &item.text);
     });
 }
 
@@ -111,33 +105,26 @@ fn draw_steps(
     });
     list::shortened(ui, steps_heading, unrated, FIRST_STEPS, |ui, unrated| {
         let UnratedQuestion { question, title, .. } = unrated;
-        ui.horizontal(|ui| {
-            ui.scope(|ui| {
-                ui.set_max_width(ui.available_width() - FIGURE_WIDTH);
-                text::body(ui, title);
-            });
-            layout::at_right(ui, |ui| draw_rate_link(ui, cx, shown, question, title));
-        });
+        let draw_link = |ui: &mut Ui| draw_rate_link(ui, cx, shown, question, title);
+        layout::row_with_controls(ui, draw_link, |ui| text::body(ui, title));
     });
 }
 
 fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) {
     let from = if step.from.is_empty() { "–" } else { &step.from };
     let has_numbers = [from, &step.to].iter().all(|it| it.chars().count() <= BADGE_CHARACTERS);
-    ui.horizontal(|ui| {
-        ui.set_min_height(theme::TOP_BAR - theme::XS);
+    ui.spacing_mut().interact_size.y = theme::FIELD + theme::XS;
+    layout::row_with_controls(ui, draw_link, |ui| {
         if has_numbers {
             level::rise(ui, from, &step.to, &tr!("why-from-to", from = from, to = &step.to));
         }
         layout::stack(ui, 0.0, |ui| {
-            ui.set_max_width(ui.available_width() - LINK_WIDTH);
             ui.spacing_mut().interact_size.y = 0.0;
             text::strong(ui, &step.title);
             let levels =
                 if has_numbers { String::new() } else { format!("{from} → {}", step.to) };
             text::optional(ui, text::muted, &labels::join_filled(&[&levels, &step.fix], " · "));
         });
-        layout::at_right(ui, draw_link);
     });
 }
 

@@ -6,7 +6,6 @@ use egui::{
     Align, CornerRadius, Frame, Id, InnerResponse, Key, Layout, Margin, Modifiers, Response, Role,
     ScrollArea, Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo,
 };
-use muster_core::text::i18n::tr;
 
 use super::{Button, ToggleState, dialog, paint, text};
 use crate::theme::{self, icon::Icon};

@@ -173,7 +173,7 @@ pub fn rise(ui: &mut Ui, from: &str, to: &str, name: &str) {
     let (rect, response) = ui.allocate_exact_size(Vec2::new(80.0, 26.0), Sense::hover());
     let painter = ui.painter();
     for (number, left) in [(from, rect.left()), (to, rect.right() - 30.0)] {
-        let square = egui::Rect::from_min_size(egui::pos2(left, rect.top()), Vec2::splat(26.0));
+        let square = Rect::from_min_size(egui::pos2(left, rect.top()), Vec2::splat(26.0));
         painter.rect_filled(square, paint::corner(), colors.well);
         paint::centred(painter, square.center(), number, theme::strong_font(14.0), colors.ink);
     }
@@ -205,7 +205,7 @@ pub fn range(
     for tick in (0..levels).map(point) {
         painter.vline(tick.x, tick.y - 3.0..=tick.y + 3.0, stroke);
     }
-    let bar = egui::Rect::from_min_max(point(*chosen.start()), point(*chosen.end()));
+    let bar = Rect::from_min_max(point(*chosen.start()), point(*chosen.end()));
     painter.rect_filled(bar.expand(RADIUS), RADIUS, colors.accent);
     response.widget_info(|| WidgetInfo::labeled(Role::Image, true, name));
     response.on_hover_text(name);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use muster_base::{
     exact::Exact,
-    ids::{Name, NodeId},
+    ids::{Name, NodeId, OptionId},
 };
 use muster_model::{
     content::finding::{FindingEntry, FindingState},
@@ -161,6 +161,7 @@ impl Describer<'_> {
         let meaning = anchor.unwrap_or_else(|| framework.localized(&question.text));
         let applies =
             outcome.questions.get(id).is_none_or(|it| it.value != QuestionValue::NotApplicable);
+        let is_unknown = outcome.questions.get(id).is_some_and(|it| it.dont_know > 0);
         let moved = self.brief.moved.iter().find(|it| it.question == *id);
         Some(QuestionRating {
             question: id.clone(),
@@ -172,6 +173,7 @@ impl Describer<'_> {
                     labels::capitalize(&labels::describe_statement(framework, question, &value))
                 }
                 (None, Some(figure)) => figure.clone(),
+                (None, None) if applies && is_unknown => tr!("why-unknown").to_owned(),
                 (None, None) if applies => tr!("why-not-rated").to_owned(),
                 (None, None) => tr!("agree-not-applicable").to_owned(),
             },
@@ -206,7 +208,7 @@ impl Describer<'_> {
         let framework = self.now.framework;
         let levels: Vec<_> = framework.scale_of(question)?.numbered_levels().collect();
         let chosen = self.now.review.chosen_levels(&question.id);
-        let position = |id| levels.iter().position(|(_, level)| level.id == *id);
+        let position = |id: &OptionId| levels.iter().position(|(_, level)| level.id == *id);
         let positions: Vec<usize> = chosen.values().flatten().filter_map(position).collect();
         let lowest = *positions.iter().min()?;
         let highest = *positions.iter().max()?;

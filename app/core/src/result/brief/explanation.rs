@@ -10,7 +10,10 @@ use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing, gaps},
     framework::{Framework, HeadlineField, Node},
-    score::{AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, steps_to_rung, what_if},
+    score::{
+        AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, explanation::ConditionText,
+        steps_to_rung, what_if,
+    },
 };
 use serde::Serialize;
 
@@ -264,9 +267,16 @@ impl Explainer<'_> {
         (from != to).then(|| tr!("why-effect", title = title, from = from, to = to))
     }
 
-    /// Names the questions and dimensions that `conditions` find too low. If they name none, those of the steps stand in.
+    /// Names the questions and dimensions that `conditions` find too low. If they name none, evidence is missing.
     fn describe_held_back(&self, conditions: &[ConditionOutcome], steps: &[Step]) -> String {
         let ScoredReview { framework, inputs, outcome, .. } = self.now;
+        let lacks_score = |condition: &ConditionOutcome| {
+            let ConditionText::Figure { title, .. } = &condition.text else { return false };
+            condition.holds == Some(false) && outcome.overall().is_some_and(|it| it.title == *title)
+        };
+        if conditions.iter().any(lacks_score) {
+            return self.describe_weakest();
+        }
         let next_rungs = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
         let required = next_rungs.iter().filter(|it| it.node.is_none());
         let required: Vec<&NodeId> = required.flat_map(|it| &it.questions).collect();
@@ -283,18 +293,35 @@ impl Explainer<'_> {
                 names.push(title);
             }
         }
-        if names.is_empty() {
-            let raised = steps.iter().filter(|it| it.from != it.to).map(|it| &it.question);
-            names.extend(
-                dimensions_of(framework, raised).iter().map(|it| framework.short_title(it)),
-            );
-        }
         if !names.is_empty() {
             return tr!("why-held-back", names = name_some(&names));
         }
-        match steps.iter().map(|it| it.title.as_str()).collect::<Vec<_>>().as_slice() {
-            [] => String::new(),
+        let unproven = steps.iter().filter(|it| it.change.proven);
+        match unproven.map(|it| it.title.as_str()).collect::<Vec<_>>().as_slice() {
+            [] => self.describe_weakest(),
             titles => tr!("why-held-back-evidence", names = name_some(titles)),
+        }
+    }
+
+    /// Names the lowest dimensions, for a score that all of them contribute to.
+    fn describe_weakest(&self) -> String {
+        let ScoredReview { framework, outcome, .. } = self.now;
+        let mut shares = Vec::new();
+        for (node, dimension) in framework.dimensions().iter().zip(&outcome.dimensions) {
+            if let Some((score, (low, high))) =
+                dimension.score.as_ref().zip(dimension.range.as_ref())
+                && let Some(share) = (score - low).checked_div(&(high - low))
+            {
+                shares.push((share, framework.short_title(node)));
+            }
+        }
+        shares.sort_by(|(one, _), (other, _)| one.cmp(other));
+        // A dimension is named only if the first one that isn't named is better.
+        let limit = shares.get(MAX_NAMED - 1).or(shares.last()).map(|(share, _)| share);
+        let weakest = shares.iter().filter(|(share, _)| Some(share) < limit);
+        match weakest.map(|(_, title)| *title).collect::<Vec<_>>().as_slice() {
+            [] => tr!("why-held-back-score").to_owned(),
+            names => tr!("why-held-back-most", names = labels::join_names(names)),
         }
     }
 }

@@ -14,7 +14,7 @@ use muster_scoring::{
 use serde::Serialize;
 
 use crate::{
-    result::brief::{ScoredReview, findings, format_score, reasons},
+    result::brief::{ScoreFormat, ScoredReview, findings, format_score, reasons},
     text::{
         explain,
         i18n::tr,
@@ -114,18 +114,26 @@ fn describe_minimum(
     min: &Exact,
 ) -> Option<(String, String)> {
     let measure = now.outcome.measures.iter().find(|it| it.node.is_none() && it.measure == *id)?;
-    let limit = format_figure(min);
     if is_lowest_essential(now, id) {
         let lowest = measure.value.as_ref().map(labels::format_rounded_down);
         let figure = lowest.map(|it| tr!("why-lowest", value = it)).unwrap_or_default();
-        return Some((tr!("why-every-essential", min = limit), figure));
+        return Some((tr!("why-every-essential", min = format_figure(min)), figure));
     }
     // A figure that can only be missing or complete says no more than the tick.
     if measure.range == Some((Exact::zero(), Exact::one())) && *min == Exact::one() {
         return Some((measure.title.clone(), String::new()));
     }
     let figure = format_score(now.framework, measure).unwrap_or_default();
-    Some((tr!("why-at-least", title = &measure.title, min = limit), figure))
+    Some((
+        tr!("why-at-least", title = &measure.title, min = format_limit(now, measure, min)),
+        figure,
+    ))
+}
+
+/// Formats `limit` like the scores of `measure`, unless that would round it.
+fn format_limit(now: ScoredReview<'_>, measure: &MeasureOutcome, limit: &Exact) -> String {
+    let format = ScoreFormat::new(now.framework, &measure.measure, measure.range.as_ref());
+    if format.rounded(limit) == *limit { format.with_unit(limit) } else { format_figure(limit) }
 }
 
 /// Returns whether the measure `id` is the lowest rating of the essentials.
@@ -148,7 +156,7 @@ fn describe_each(now: ScoredReview<'_>, rule: &EachCondition) -> Option<(String,
     if !scored.iter().all(|it| dimensions.iter().any(|node| it.node.as_ref() == Some(&node.id))) {
         return None;
     }
-    let min = format_figure(&rule.min);
+    let min = format_limit(now, scored.first()?, &rule.min);
     if rule.except == 0 {
         let lowest = format_score(now.framework, scored.iter().min_by_key(|it| &it.value)?)?;
         return Some((tr!("why-every-dimension", min = min), tr!("why-lowest", value = lowest)));
