@@ -469,3 +469,6 @@ impl AnswerMigrator<'_> {
 
 /// Prefix of the id that the import of a list gives to a question without one. A hash of its text and headings follows.
 pub const GENERATED_ID_PREFIX: &str = "q-";
+
+#[cfg(test)]
+mod tests;

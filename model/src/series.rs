@@ -4,7 +4,6 @@ mod assessment;
 pub mod carry_over;
 pub mod causes;
 mod change_settings;
-pub mod compare;
 pub mod crosswalk;
 pub mod retrospect;
 

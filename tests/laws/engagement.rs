@@ -142,7 +142,7 @@ fn day_of_retests(nora: &mut Consultant) {
         "30 hours",
     ]);
     let files = nora.files();
-    for text in [files.page, files.report, files.slides, files.record.to_string()] {
+    for text in [files.page, files.report, files.slides] {
         assert!(
             text.contains("£172,000, was £165,000") && text.contains("Fixed since January: 1 of 8"),
             "{text}"

@@ -99,7 +99,14 @@ impl Files {
         assert_has(&self.page, &covered.total());
         self.check_report(covered);
         self.check_slides(covered);
-        assert_eq!(self.record["page"], json!(page), "law 4");
+        let findings = self.record["findings"].as_array().unwrap();
+        for finding in covered.findings.values() {
+            let recorded = findings.iter().find(|it| it["number"] == finding.number).unwrap();
+            assert_eq!(recorded["state"], json!(finding.state), "law 4");
+        }
+        if !page.standing.tier.is_empty() {
+            assert_eq!(self.record["result"]["tier"], page.standing.tier, "law 4");
+        }
         let actions = self.record["actions"].as_array().unwrap();
         assert_eq!(actions.len(), covered.today.tasks.len(), "law 4");
         for task in &covered.today.tasks {

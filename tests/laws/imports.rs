@@ -7,10 +7,7 @@ use muster_base::{
     ids::{AssessmentId, NodeId},
     time::Date,
 };
-use muster_core::result::{
-    brief::{Brief, Statement},
-    gaps,
-};
+use muster_core::result::brief::{Brief, Statement};
 use muster_model::{
     content::{
         edit::{Edit, ImportedContent},
@@ -20,6 +17,7 @@ use muster_model::{
     review::{ImportReview, ReviewedAssessment},
 };
 use muster_scoring::{
+    advice::gaps::find_gaps,
     answer::imported::SourceNumbers,
     framework::{Framework, Node, shipped_framework, shipped_frameworks},
 };
@@ -62,7 +60,9 @@ fn import(framework: &Arc<Framework>, tables: Vec<ImportedContent>) -> (Brief, u
     }
     let workspace = world.snapshot(FACILITATOR);
     let review = workspace.reviews.values().max_by_key(|it| it.ordinal).unwrap();
-    let gaps = gaps(framework, review);
+    let inputs = review.inputs.as_ref().unwrap();
+    let gaps =
+        find_gaps(framework, inputs, &review.settings.targets(), review.result.as_ref().unwrap());
     (Brief::new(&workspace, review).unwrap(), gaps.questions.len() + gaps.needed_by_later_rungs)
 }
 

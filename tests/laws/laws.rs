@@ -6,13 +6,9 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::result::{
-    brief::{Brief, EarlierSource, ObservationSource, Statement, Trend},
-    comparison::{ComparedReview, ComparisonPage, ReviewPair},
-};
+use muster_core::result::brief::{Brief, EarlierSource, ObservationSource, Statement, Trend};
 use muster_model::{
     content::retrospect::{Cause, Causes},
-    series::compare::Movement,
     snapshot::Workspace,
 };
 
@@ -35,7 +31,7 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
         a_change_has_its_cause(now, before, causes);
         only_progress_is_called_progress(now, before, causes);
         worse_needs_a_whole_level_and_like_with_like(now, before);
-        a_question_that_moved_shows_both_ratings(workspace, now, before);
+        a_question_that_moved_shows_both_ratings(now);
     }
     the_page_does_not_contradict_itself(now);
     no_one_is_told_what_no_one_said(now);
@@ -46,14 +42,9 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
     no_deliverable_says_who_answered_what(workspace, now, before);
 }
 
-fn a_question_that_moved_shows_both_ratings(workspace: &Workspace, now: &Round, before: &Round) {
-    let [before, after] = [before, now]
-        .map(|it| ComparedReview::new(workspace, &workspace.reviews[&it.review]).unwrap());
-    let page = ComparisonPage::new(&ReviewPair { before, after });
-    for row in page.groups.iter().flat_map(|it| &it.1) {
-        if matches!(row.movement, Movement::Improved | Movement::Regressed) {
-            assert!(row.texts.iter().all(|it| !it.is_empty() && it != "–"), "{row:?}");
-        }
+fn a_question_that_moved_shows_both_ratings(now: &Round) {
+    for it in &now.brief.moved {
+        assert!(!it.before.is_empty() && !it.after.is_empty(), "{it:?}");
     }
 }
 

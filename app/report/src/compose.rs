@@ -3,6 +3,7 @@
 mod actions;
 mod appendix;
 mod applicability;
+mod calculation;
 mod context;
 mod findings;
 mod gaps;
@@ -17,17 +18,15 @@ mod slides;
 use muster_model::control::ReviewState;
 
 pub(super) use self::{
-    actions::{describe_action_origin, describe_action_status},
-    appendix::describe_level,
-    applicability::recorded_applicability,
-    findings::check_table,
-    method::recorded_method_facts,
-    people::people_table,
+    appendix::describe_level, method::recorded_method_facts, people::people_table,
     slides::compose_slides,
 };
-use muster_core::text::{
-    i18n::tr,
-    labels::{self, join_filled, lower_first},
+use muster_core::{
+    result::brief::Brief,
+    text::{
+        i18n::tr,
+        labels::{self, join_filled, lower_first},
+    },
 };
 
 use super::{
@@ -89,7 +88,7 @@ fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
     }
 }
 
-pub(super) fn title(facts: &ReportFacts) -> String {
+fn title(facts: &ReportFacts) -> String {
     let title = &facts.assessment.title;
     if title.is_empty() { facts.framework.title.clone() } else { title.clone() }
 }
@@ -99,7 +98,7 @@ fn subtitle(facts: &ReportFacts) -> String {
 }
 
 /// Returns the notice that the report is a draft; `None` once all requested signatures are there.
-pub(super) fn draft_notice(facts: &ReportFacts) -> Option<String> {
+fn draft_notice(facts: &ReportFacts) -> Option<String> {
     let sign_off = &facts.sign_off;
     let superseded = facts.review.superseded.clone();
     if sign_off.complete {
@@ -123,7 +122,7 @@ fn footer(facts: &ReportFacts) -> String {
     format!("{} · {} · {}{code}", facts.workspace, title(facts), facts.review.title)
 }
 
-pub(super) fn first_page_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(String, String)> {
+fn first_page_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(String, String)> {
     let review = &facts.review;
     let framework = tr!(
         "reports-framework-version",
@@ -182,6 +181,6 @@ pub(super) fn question_title(question: &QuestionFacts) -> String {
 
 /// Says who assessed how many questions of which part of the framework; `None` without a result.
 fn describe_basis(facts: &ReportFacts) -> Option<String> {
-    let (basis, selection) = (&facts.brief.as_ref()?.basis, &facts.results_page.selection);
+    let Brief { basis, selection, .. } = facts.brief.as_ref()?;
     Some(if selection.is_empty() { basis.to_string() } else { format!("{basis} ({selection})") })
 }

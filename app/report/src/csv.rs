@@ -1,6 +1,9 @@
 //! All answers as a CSV sheet, which Muster can import again.
 
-use muster_core::text::i18n::{self, tr};
+use muster_core::{
+    collect::recording,
+    text::i18n::{self, tr},
+};
 use muster_formats::answers::sheet::{
     self, COLUMNS, INFO_COLUMNS, REMARK, RESPONDENT, SheetLanguage,
 };
@@ -43,7 +46,7 @@ fn answer_row(
     respondent_answer: Option<&RespondentAnswer>,
 ) -> Vec<String> {
     let answer = respondent_answer.and_then(|it| it.counted.as_ref()).map(to_answer);
-    let mut cells = sheet::cells_of(&record.report.full_framework, &question.id, answer.as_ref());
+    let mut cells = sheet::cells_of(&record.full_framework, &question.id, answer.as_ref());
     cells.push(question.dimension.clone());
     cells.push(question.title.clone());
     cells.push(respondent_answer.map(describe_remarks).unwrap_or_default());
@@ -61,9 +64,9 @@ fn to_answer(it: &StatedAnswer) -> Answer {
     }
 }
 
-/// Returns remarks about an answer: a marked device, changes after the reveal, and different answers of the same
-/// person's other devices.
-pub(super) fn describe_remarks(answer: &RespondentAnswer) -> String {
+/// Returns remarks about an answer: the member who recorded it for a guest, a marked device, changes after the reveal, and
+/// different answers of the same person's other devices.
+fn describe_remarks(answer: &RespondentAnswer) -> String {
     let describe = |it: Option<&StatedAnswer>| match it {
         Some(it) if it.note.is_empty() => it.text.clone(),
         Some(it) => format!("{}: {}", it.text, it.note),
@@ -78,5 +81,11 @@ pub(super) fn describe_remarks(answer: &RespondentAnswer) -> String {
     let conflicting =
         conflicting.map(|it| tr!("reports-remark-conflict", what = describe(it.as_ref())));
     let marked_device = answer.counted.as_ref().and_then(|it| it.marked_device.clone());
-    marked_device.into_iter().chain(late).chain(conflicting).collect::<Vec<_>>().join("; ")
+    let mut remarks = Vec::new();
+    if let Some(it) = answer.counted.as_ref().and_then(|it| it.recording.as_ref()) {
+        remarks.push(recording::describe(it.route, &it.by, it.date));
+        remarks.extend(it.changed_by.as_deref().map(recording::describe_change));
+    }
+    remarks.extend(marked_device.into_iter().chain(late).chain(conflicting));
+    remarks.join("; ")
 }

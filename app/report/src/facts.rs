@@ -15,9 +15,9 @@ use muster_core::{
     plan::PlanView,
     result::{
         brief::{Brief, BriefCheck, with_signed_targets},
-        details,
         page::BoardSummary,
         remarks,
+        seal::SealNotice,
         site_comparison::SiteComparison,
     },
     text::{i18n::tr, labels},
@@ -26,72 +26,42 @@ use muster_model::{
     control::{ReviewState, op::Secrecy},
     snapshot::{Review, Workspace},
 };
-use muster_scoring::{
-    answer::judgement::JudgementKey,
-    framework::Framework,
-    score::{Coverage, DimensionOutcome},
-};
+use muster_scoring::{answer::judgement::JudgementKey, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;
 
-pub(super) use self::values::{CountedValue, ValueState, state_and_value};
+pub(super) use self::values::{CountedValue, ValueState, gather_values, state_and_value};
 use self::{participants::Participant, signers::Signers};
 use super::ReportSource;
 
-/// All content of a deliverable. The fields that are serialised are part of the record as JSON, which has fuller forms of
-/// the others.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+/// All content of a deliverable: the brief and the plan, with the facts about the review that surround them.
+#[derive(Debug, Clone, PartialEq)]
 pub(super) struct ReportFacts {
     pub(super) workspace: String,
     pub(super) assessment: AssessmentFacts,
     pub(super) framework: FrameworkFacts,
-    #[serde(skip)]
     pub(super) review: ReviewFacts,
     /// The result; `None` while there is none or it may not be shown yet.
-    #[serde(skip)]
-    pub(super) result: Option<ResultFacts>,
-    /// The result as a board reads it; `None` in the same cases as `result`.
     pub(super) brief: Option<Brief>,
     /// The brief with the plan.
     pub(super) page: Option<BoardSummary>,
     /// The other sites as they are now, whatever was signed.
-    #[serde(skip)]
     pub(super) sites: Option<SiteComparison>,
-    #[serde(skip)]
     pub(super) values: Vec<CountedValue>,
-    #[serde(skip)]
     pub(super) participants: Vec<Participant>,
     /// Sentences on how the ratings came about.
-    #[serde(skip)]
     pub(super) basis: Vec<String>,
     /// Sentences that count late and excluded answers and marked devices, for the appendix.
-    #[serde(skip)]
     pub(super) irregularities: Vec<String>,
     /// Sentence about targets that were changed after the review was closed.
-    #[serde(skip)]
     pub(super) later_targets: Option<String>,
     /// The findings with their actions, on the day of the report.
-    #[serde(skip)]
     pub(super) plan: PlanView,
-    #[serde(skip)]
     pub(super) later_checks: Vec<BriefCheck>,
-    #[serde(skip)]
     pub(super) sign_off: Signers,
-    /// Rules and notices of Result that the report shows too.
-    #[serde(skip)]
-    pub(super) results_page: details::ResultsPage,
+    pub(super) seal_notice: Option<SealNotice>,
     /// The framework with its questions and scales. `framework` only identifies it.
-    #[serde(skip)]
     pub(super) full_framework: Arc<Framework>,
-}
-
-/// The overall figures of a result.
-#[derive(Debug, Clone, PartialEq)]
-pub(super) struct ResultFacts {
-    pub(super) dimensions: Vec<DimensionOutcome>,
-    pub(super) coverage: Coverage,
-    /// Whether only whole groups were rated, so that no question has an answer.
-    pub(super) rates_groups: bool,
 }
 
 /// The assessment.
@@ -143,6 +113,9 @@ pub(super) struct ReviewFacts {
     pub(super) sealed: bool,
     /// Whether the answers come from a table of another tool.
     pub(super) imported: bool,
+    /// Whether only whole groups were rated, so that no question has an answer.
+    #[serde(skip)]
+    pub(super) rates_groups: bool,
     /// Name of the workspace from which the review was copied.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) copied_from: Option<String>,
@@ -172,22 +145,15 @@ impl ReportFacts {
         let source = ReportSource { review: &signed, ..source };
         let ReportSource { workspace, review, framework } = source;
         let brief = Brief::new(workspace, review);
-        let result = review.result.as_deref();
-        let results_page = details::ResultsPage::new(workspace, review, framework);
         Self {
             workspace: workspace.name.clone(),
             assessment: assessment_facts(workspace, review),
             framework: framework_facts(framework),
             review: review_facts(workspace, review),
-            result: result.map(|it| ResultFacts {
-                dimensions: it.dimensions.clone(),
-                coverage: it.coverage,
-                rates_groups: review.rates_groups(),
-            }),
             page: brief.as_ref().map(|it| BoardSummary::new(workspace, review, it, today)),
             brief,
             sites: SiteComparison::new(workspace, review),
-            values: result.map(|it| values::gather_values(source, it)).unwrap_or_default(),
+            values: gather_values(source),
             participants: participants::list_participants(source),
             basis: basis::describe_basis(source),
             irregularities: participants::count_irregularities(source),
@@ -195,7 +161,7 @@ impl ReportFacts {
             plan: PlanView::new(workspace, review, today),
             later_checks: later_checks(source),
             sign_off: signers::gather_signers(source),
-            results_page,
+            seal_notice: SealNotice::new(workspace, review),
             full_framework: workspace
                 .framework_of(review)
                 .map_or_else(|| Arc::new(framework.clone()), Arc::clone),
@@ -219,7 +185,7 @@ pub(super) fn later_checks(source: ReportSource<'_>) -> Vec<BriefCheck> {
         .collect()
 }
 
-fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
+pub(super) fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
     let is_conclusive = !review.sealed;
     let judged = |key| review.settings.judged_text(&key).unwrap_or_default();
     let late = local_time::late_answer_day(review)
@@ -240,6 +206,7 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         hides_answers: workspace.reading(review).is_err(),
         sealed: review.sealed,
         imported: review.is_imported(),
+        rates_groups: review.rates_groups(),
         copied_from: review.origin().map(|it| it.workspace.clone()),
         origin: remarks::describe_origin(workspace, review),
         replaced_fingerprint: replaced_fingerprint(workspace, review).unwrap_or_default(),
@@ -270,7 +237,7 @@ fn secrecy_text(review: &Review) -> &'static str {
     }
 }
 
-fn framework_facts(framework: &Framework) -> FrameworkFacts {
+pub(super) fn framework_facts(framework: &Framework) -> FrameworkFacts {
     let pack = framework.pack();
     FrameworkFacts {
         id: pack.id.to_string(),
@@ -284,7 +251,7 @@ fn framework_facts(framework: &Framework) -> FrameworkFacts {
     }
 }
 
-fn assessment_facts(workspace: &Workspace, review: &Review) -> AssessmentFacts {
+pub(super) fn assessment_facts(workspace: &Workspace, review: &Review) -> AssessmentFacts {
     let found = workspace.assessments.get(&review.assessment);
     AssessmentFacts {
         title: found.map_or_else(String::new, |it| it.title.clone()),

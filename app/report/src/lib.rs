@@ -1,7 +1,7 @@
 //! Reports about a review, as files in seven formats.
 //!
 //! The board summary, the slides and the report are *deliverables*. They are made from `facts`, which don't contain
-//! who answered what. The *record* has everything with names, and is made from `record`. `compose` builds a [`Document`]
+//! who answered what. The *record* holds the data, with names, and is made from `record`. `compose` builds a [`Document`]
 //! for PDF, Word and Markdown, and a deck of slides. Excel, CSV and JSON are forms of the record. `SENTENCES.md` lists
 //! the printed sentences with their tests.
 //!

@@ -1,8 +1,10 @@
-//! The content of the record: that of a deliverable, and all entries of people with their names. It is for members.
+//! The content of the record: the figures of the result, the plan in today's state, and all entries of people with their
+//! names. It is for members. Explanations and advice are left to the report.
 //!
 //! **Invariant:** every field that a person can fill in is included.
 
 mod actions;
+mod findings;
 mod people;
 mod questions;
 mod settings;
@@ -13,16 +15,20 @@ use std::sync::Arc;
 use muster_base::time::Date;
 use muster_core::{
     collect::{late::DecisionFormatter, promise},
-    plan::PlanAction,
-    result::{remarks, result_json},
+    plan::{PlanAction, PlanView},
+    result::{
+        brief::{Brief, BriefCheck, Calculation, describe_recalculation, with_signed_targets},
+        remarks,
+    },
     text::{i18n::tr, labels},
 };
 use muster_model::snapshot::LaneView;
-use muster_scoring::score::ReviewOutcome;
-use serde::{Serialize, Serializer};
+use muster_scoring::framework::Framework;
+use serde::Serialize;
 
 pub(super) use self::{
     actions::RecordedAction,
+    findings::RecordedFinding,
     people::{InvitationFacts, PersonFacts},
     questions::{CommentFacts, LateAnswer, QuestionFacts, RespondentAnswer, StatedAnswer},
     settings::{SettingFact, SettingFacts, StatedSetting},
@@ -30,7 +36,7 @@ pub(super) use self::{
 };
 use super::{
     ReportSource,
-    facts::{ReportFacts, ReviewFacts},
+    facts::{self, AssessmentFacts, FrameworkFacts, ReviewFacts},
 };
 
 /// Name of the JSON format.
@@ -43,65 +49,72 @@ pub const VERSION: u32 = 1;
 pub(super) struct RecordFacts {
     /// Notice that the file is for your own files.
     pub(super) about: &'static str,
-    #[serde(flatten)]
-    pub(super) report: ReportFacts,
+    pub(super) workspace: String,
+    pub(super) assessment: AssessmentFacts,
+    pub(super) framework: FrameworkFacts,
     pub(super) review: RecordedReview,
     /// The result; `None` while there is none or it may not be shown yet.
-    #[serde(serialize_with = "serialize_result")]
-    pub(super) result: Option<Arc<ReviewOutcome>>,
+    pub(super) result: Option<Calculation>,
+    /// The facilitator's own words.
+    pub(super) summary: String,
+    /// The checks that count, and then those that were made since.
+    pub(super) checks: Vec<BriefCheck>,
     pub(super) people: Vec<PersonFacts>,
     pub(super) invitations: Vec<InvitationFacts>,
     pub(super) settings: SettingFacts,
     pub(super) questions: Vec<QuestionFacts>,
     /// Sentences about agreed answers and settings that came too late to count.
     pub(super) late_decisions: Vec<String>,
+    pub(super) findings: Vec<RecordedFinding>,
     /// Actions of the current plan, in its order.
     pub(super) actions: Vec<RecordedAction>,
     /// Routines, including those that were stopped.
     pub(super) routines: Vec<RecordedAction>,
-    /// Sentences about completed routines, later checks, findings that were closed, and the decision that updates ask for.
+    /// Sentences about completed routines, and the decision that updates ask for.
     pub(super) follow_ups: Vec<String>,
     /// Day as of which they are shown.
     pub(super) plan_day: Date,
     /// Requests to sign, and signatures.
     pub(super) sign_off: SignOffFacts,
-}
-
-#[expect(clippy::ref_option, reason = "serde hands out references")]
-fn serialize_result<S: Serializer>(
-    result: &Option<Arc<ReviewOutcome>>,
-    to: S,
-) -> Result<S::Ok, S::Error> {
-    result.as_deref().map(result_json::outcome_json).serialize(to)
+    /// The framework with its questions and scales. `framework` only identifies it.
+    #[serde(skip)]
+    pub(super) full_framework: Arc<Framework>,
 }
 
 /// The review, with remarks that name people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(super) struct RecordedReview {
     #[serde(flatten)]
-    facts: ReviewFacts,
+    pub(super) facts: ReviewFacts,
     /// Sentence about the members who could read answers before the reveal.
     pub(super) secrecy_text: String,
-    /// Sentences about accepted late submissions, excluded answers, marked devices, changed titles and similar names.
+    /// Sentences about accepted late submissions, excluded answers, marked devices, changed titles, similar names, and
+    /// a result that this version calculates differently.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) remarks: Vec<String>,
 }
 
 impl RecordFacts {
     pub(super) fn new(source: ReportSource<'_>, plan_day: Date) -> Self {
-        let ReportSource { review, framework, .. } = source;
-
-        let report = ReportFacts::new(source, plan_day);
-        let result = review.result.clone();
+        let ReportSource { workspace, review, framework } = source;
+        let brief = Brief::new(workspace, review);
+        let plan = PlanView::new(workspace, review, plan_day);
         let name = |it| source.name_of(it);
         let formatter = DecisionFormatter { framework, name: &name };
-
+        let mut checks = brief.as_ref().map(|it| it.checks.clone()).unwrap_or_default();
+        checks.extend(facts::later_checks(source));
+        let mut recorded = recorded_review(source);
+        recorded.remarks.extend(describe_recalculation(workspace, review));
         Self {
             plan_day,
             about: tr!("reports-record-notice"),
-            review: recorded_review(source, &report.review),
-            report,
-            result,
+            workspace: workspace.name.clone(),
+            assessment: facts::assessment_facts(workspace, review),
+            framework: facts::framework_facts(framework),
+            review: recorded,
+            summary: brief.as_ref().map(|it| it.summary.clone()).unwrap_or_default(),
+            result: brief.map(|it| it.calculation),
+            checks,
             people: people::gather_people(source),
             invitations: people::gather_invitations(source),
             settings: settings::gather_settings(source),
@@ -112,14 +125,18 @@ impl RecordFacts {
                 .iter()
                 .map(|it| formatter.describe_late(it))
                 .collect(),
+            findings: plan.all_findings().map(RecordedFinding::new).collect(),
             actions: source
                 .current_actions(plan_day)
                 .into_iter()
                 .map(|it| RecordedAction::new(source, it, plan_day))
                 .collect(),
             routines: actions::gather_routines(source, plan_day),
-            follow_ups: actions::describe_follow_ups(source, plan_day),
+            follow_ups: actions::describe_follow_ups(source, &plan),
             sign_off: sign_off::gather_signatures(source),
+            full_framework: workspace
+                .framework_of(review)
+                .map_or_else(|| Arc::new(framework.clone()), Arc::clone),
         }
     }
 
@@ -134,14 +151,12 @@ impl RecordFacts {
     }
 }
 
-fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedReview {
+fn recorded_review(source: ReportSource<'_>) -> RecordedReview {
     let ReportSource { workspace, review, .. } = source;
+    let facts = facts::review_facts(workspace, &with_signed_targets(workspace, review));
     if review.is_imported() {
-        return RecordedReview {
-            facts: facts.clone(),
-            secrecy_text: String::new(),
-            remarks: facts.later_changes.iter().chain(&facts.origin).cloned().collect(),
-        };
+        let remarks = facts.later_changes.iter().chain(&facts.origin).cloned().collect();
+        return RecordedReview { facts, secrecy_text: String::new(), remarks };
     }
     let readers: Vec<&str> =
         workspace.early_readers(review).iter().map(|it| it.name.as_str()).collect();
@@ -160,5 +175,5 @@ fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedRev
         .map(|it| labels::capitalize(it))
         .chain(omitted.map(|it| it.trim_end_matches('.').to_owned()))
         .collect();
-    RecordedReview { facts: facts.clone(), secrecy_text, remarks }
+    RecordedReview { facts, secrecy_text, remarks }
 }

@@ -1,20 +1,16 @@
 //! The record and plans as Excel workbooks: one table for each sheet, with a filter, and with figures as numbers.
 //!
-//! A chart refers to the cells beside it, so it updates when a user changes them.
-//!
-//! **Invariant:** no cell holds a formula. The last sheets of the record can be imported again.
+//! **Invariant:** no cell holds a formula. The record's sheets of answers and actions can be imported again.
 
 mod record_sheets;
-mod sheets;
 
 use std::borrow::Cow;
 
 use muster_base::{exact::Exact, time::Date};
-use muster_core::text::i18n::tr;
+use muster_core::text::{i18n::tr, labels};
 use muster_formats::answers::sheet;
 use rust_xlsxwriter::{
-    Chart, ChartType, DocProperties, ExcelDateTime, Format, FormatAlign, Workbook, Worksheet,
-    XlsxError,
+    DocProperties, ExcelDateTime, Format, FormatAlign, Workbook, Worksheet, XlsxError,
 };
 
 use super::{ReportCounts, ReportError, record::RecordFacts};
@@ -29,6 +25,8 @@ const NARROW_WIDTH: u32 = 26;
 const PAGE_WIDTH: u32 = 160;
 /// Rows that decide the widths of columns. Later rows rarely widen them, and measuring a long list takes time.
 const MEASURED_ROWS: usize = 500;
+/// First year that Excel can store as a date.
+const FIRST_YEAR: u16 = 1900;
 /// Number of the paper size A4 in Excel.
 const A4: u8 = 9;
 /// Height of a line of text, in points.
@@ -58,6 +56,14 @@ impl SheetCell {
         value.and_then(to_number).map_or_else(|| Self::text(""), Self::Number)
     }
 
+    /// Creates a cell with a date, or an empty cell.
+    fn day(day: Option<Date>) -> Self {
+        match day {
+            Some(day) if day.parts().0 >= FIRST_YEAR => Self::Day(day),
+            other => Self::text(other.map(labels::format_day).unwrap_or_default()),
+        }
+    }
+
     fn width(&self) -> usize {
         match self {
             Self::Text(text) => text.lines().map(|it| it.chars().count()).max().unwrap_or(0),
@@ -78,8 +84,6 @@ pub(super) struct WorkbookSheet {
     name: String,
     header: Vec<String>,
     rows: Vec<Vec<SheetCell>>,
-    /// Columns that a bar chart beside the table shows; none for no chart. The first column has the names of the bars.
-    charted_columns: Vec<u16>,
 }
 
 impl WorkbookSheet {
@@ -88,14 +92,14 @@ impl WorkbookSheet {
         let mut rows = rows.into_iter();
         let header = rows.next().unwrap_or_default();
         let rows = rows.map(|row| row.into_iter().map(SheetCell::Text).collect()).collect();
-        Self { name: name.to_owned(), header, rows, charted_columns: Vec::new() }
+        Self { name: name.to_owned(), header, rows }
     }
 }
 
 /// Writes the workbook of the record.
 pub(super) fn write_record(record: &RecordFacts) -> Result<(Vec<u8>, ReportCounts), ReportError> {
     let sheets = record_sheets::record_sheets(record);
-    let title = tr!("reports-record-title", title = &record.report.assessment.title);
+    let title = tr!("reports-record-title", title = &record.assessment.title);
     let counts = ReportCounts { parts: Some(sheets.len()), ..ReportCounts::of_rows(record) };
     Ok((write_sheets(&title, &sheets)?, counts))
 }
@@ -158,29 +162,8 @@ fn fill_sheet(worksheet: &mut Worksheet, sheet: &WorkbookSheet) -> Result<(), Xl
     let (rows, columns) = (sheet.rows.len(), sheet.header.len());
     if let (Ok(rows @ 1..), Ok(columns @ 1..)) = (u32::try_from(rows), u16::try_from(columns)) {
         worksheet.autofilter(0, 0, rows, columns - 1)?;
-        if !sheet.charted_columns.is_empty() {
-            worksheet.insert_chart(1, columns + 1, &draw_chart(sheet, rows))?;
-        }
     }
     Ok(())
-}
-
-/// Returns a bar chart of the first `rows` rows.
-fn draw_chart(sheet: &WorkbookSheet, rows: u32) -> Chart {
-    let name = sheet.name.as_str();
-    let mut chart = Chart::new(ChartType::Bar);
-    for column in &sheet.charted_columns {
-        chart
-            .add_series()
-            .set_categories((name, 1, 0, rows, 0))
-            .set_values((name, 1, *column, rows, *column))
-            .set_name((name, 0, *column));
-    }
-    chart.title().set_name(name);
-    // Otherwise Excel draws the first row at the bottom.
-    chart.y_axis().set_reverse();
-    chart.set_width(720).set_height((rows.min(30) * 40).max(240) + 120);
-    chart
 }
 
 /// Shortens `text` to the maximum length of a cell, with a remark.

@@ -48,7 +48,6 @@ brief-finding = Feststellung
 brief-observed = Beobachtung
 brief-next-step = Nächster Schritt
 brief-subject = Frage
-brief-next-level = Nächster Reifegrad
 brief-close-gap = Verbessern: { $subject }
 brief-next-level-means = Den nächsten Reifegrad anstreben: { $text }
 brief-planned = Geplant: { $names }
@@ -74,8 +73,6 @@ brief-firm-missing = { $n ->
    *[other] { $n } fehlende Antworten könnten zur Stufe { $tier } führen.
 }
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
-brief-way-higher = Höher
-brief-way-lower = Niedriger
 
 # Reasons.
 brief-why-reached = { $tier } ist erreicht. { $reasons }

@@ -38,7 +38,6 @@ plan-done-on = Erledigt am
 plan-figure-hint = Optional; wird gezeigt, aber nie bewertet
 plan-figure-unreadable = Geben Sie nur die Zahl ein, ohne Tausendertrennzeichen
 plan-use-as-test = Als Test übernehmen
-plan-currency = Währung
 plan-between-reviews = Zwischen den Durchgängen
 plan-requested-on = { $day }: erbetene Entscheidung: { $text }
 plan-move-to = Zu „{ $title }“ verschieben
@@ -118,7 +117,6 @@ plan-field-asked = Stand erfragt
 plan-field-heard = Stand erhalten
 plan-field-routine = Wiederholung
 plan-field-status = Status
-
 
 plan-take-back = Löschen
 plan-what = Was zu tun ist

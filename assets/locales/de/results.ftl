@@ -37,7 +37,6 @@ results-share-close = Fertig
 results-why-tier = Warum diese Stufe
 results-tier = Stufe
 results-unknown = Noch nicht bestimmt
-results-too-few = Es fehlen noch Antworten.
 results-agreed = { $n ->
     [one] { $n } vereinbarte Antwort zählt statt der einzelnen Antworten
    *[other] { $n } vereinbarte Antworten zählen statt der einzelnen Antworten
@@ -89,23 +88,6 @@ results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie
 results-finish-result-moved = Das Ergebnis hat sich mit dem Ende des Sammelns geändert, daher ist der Durchgang noch nicht abgeschlossen.
 results-finish-open-check = Sie bearbeiten noch eine Prüfung
 results-seal-early-headline = Noch nicht für alle sichtbar
-results-coverage = { $answered } der { $of } gestellten und zutreffenden, von { $n } { $n ->
-    [one] Person
-   *[other] Personen
-}
-results-no-value-yet = Es gibt noch keinen Wert
-results-band-stays = { $n ->
-    [one] Vorläufig, doch { $n } fehlende Antwort ändert nichts: Es bleibt bei { $tier }
-   *[other] Vorläufig, doch { $n } fehlende Antworten ändern nichts: Es bleibt bei { $tier }
-}
-results-band = { $n ->
-    [one] Vorläufig: { $n } fehlende Antwort entscheidet zwischen { $worst } und { $best }
-   *[other] Vorläufig: { $n } fehlende Antworten entscheiden zwischen { $worst } und { $best }
-}
-results-band-most = { $n ->
-    [one] Vorläufig: { $n } fehlende Antwort entscheidet zwischen { $worst } und höchstens { $best }
-   *[other] Vorläufig: { $n } fehlende Antworten entscheiden zwischen { $worst } und höchstens { $best }
-}
 results-no-value = kein Wert
 results-range = { $worst } bis { $best }
 results-narrowed = { $names }: { $n } von { $of } Fragen
@@ -113,11 +95,7 @@ results-narrowed = { $names }: { $n } von { $of } Fragen
 results-not-determined = nicht bestimmt
 results-reach-fixed = ändert sich nicht mehr
 results-range-most = { $worst } bis höchstens { $best }
-results-next = Noch nicht { $rung }: { $why }
 results-is = { $condition } (ist { $value })
-results-is-margin = { $condition } (ist { $value }, Abstand { $margin })
-
-results-no-result = kein Ergebnis
 
 results-peers-about = Vergleichswerte zeigen, was üblich ist, nicht, was ausreicht.
 
@@ -207,7 +185,6 @@ results-hide-strength = Ausblenden: { $title }
 results-show-hidden = Ausgeblendetes zurückholen
 results-findings-consequence = Folge
 results-findings-response = Stellungnahme des Managements
-results-coverage-imported = { $answered } der { $of } zutreffenden, in einem importierten Durchgang
 results-findings-summary-hint = Wo Sie stehen, in ein oder zwei Sätzen
 results-summary-placeholder = Eigene Zusammenfassung ergänzen…
 results-finish-recovered = Jetzt ausreichend eingestuft. Als behoben markieren:

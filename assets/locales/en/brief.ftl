@@ -48,7 +48,6 @@ brief-finding = Finding
 brief-observed = Observed
 brief-next-step = Next step
 brief-subject = Question
-brief-next-level = Next level
 brief-close-gap = Improve: { $subject }
 brief-next-level-means = Aim for the next level: { $text }
 brief-planned = Planned: { $names }
@@ -77,8 +76,6 @@ brief-firm-claims = { $n } of { $of } ratings { $n ->
     [one] is
    *[other] are
 } without evidence or a recorded check.
-brief-way-higher = Higher
-brief-way-lower = Lower
 
 # Reasons.
 brief-why-reached = { $tier } is reached. { $reasons }

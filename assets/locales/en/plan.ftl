@@ -38,7 +38,6 @@ plan-done-on = Done on
 plan-figure-hint = Optional; shown, but never scored
 plan-figure-unreadable = Enter only the number, without a thousands separator
 plan-use-as-test = Use this as the test
-plan-currency = Currency
 plan-between-reviews = Between reviews
 plan-requested-on = { $day }: decision requested: { $text }
 plan-move-to = Move to “{ $title }”
@@ -118,7 +117,6 @@ plan-field-asked = Status requested
 plan-field-heard = Status received
 plan-field-routine = Repeats
 plan-field-status = Status
-
 
 plan-take-back = Delete
 plan-what = What to do

@@ -37,7 +37,6 @@ results-share-close = Done
 results-why-tier = Why this tier
 results-tier = Tier
 results-unknown = Not determined yet
-results-too-few = More answers are needed.
 results-agreed = { $n ->
     [one] { $n } agreed answer counts in place of the individual answers
    *[other] { $n } agreed answers count in place of the individual answers
@@ -87,23 +86,6 @@ results-seal-early = As a facilitator you see answers early. Keep them confident
 results-finish-result-moved = The result changed when collecting ended, so the review isn't finished yet.
 results-finish-open-check = You are still editing a check
 results-seal-early-headline = Not shown to all yet
-results-coverage = { $answered } of the { $of } that are asked and apply, by { $n } { $n ->
-    [one] person
-   *[other] people
-}
-results-no-value-yet = There is no value yet
-results-band-stays = { $n ->
-    [one] Provisional, but { $n } missing answer can't change it: it stays { $tier }
-   *[other] Provisional, but { $n } missing answers can't change it: it stays { $tier }
-}
-results-band = { $n ->
-    [one] Provisional: { $n } missing answer decides between { $worst } and { $best }
-   *[other] Provisional: { $n } missing answers decide between { $worst } and { $best }
-}
-results-band-most = { $n ->
-    [one] Provisional: { $n } missing answer decides between { $worst } and { $best } at most
-   *[other] Provisional: { $n } missing answers decide between { $worst } and { $best } at most
-}
 results-no-value = no value
 results-range = { $worst } to { $best }
 results-narrowed = { $names }: { $n } of { $of } questions
@@ -111,11 +93,7 @@ results-narrowed = { $names }: { $n } of { $of } questions
 results-not-determined = not determined
 results-reach-fixed = can't change
 results-range-most = { $worst } to { $best } at most
-results-next = Not { $rung } yet: { $why }
 results-is = { $condition } (is { $value })
-results-is-margin = { $condition } (is { $value }, margin { $margin })
-
-results-no-result = no result
 
 results-peers-about = Peer figures show what is common, not what is sufficient.
 
@@ -201,7 +179,6 @@ results-hide-strength = Hide: { $title }
 results-show-hidden = Show hidden items
 results-findings-consequence = Consequence
 results-findings-response = Management's response
-results-coverage-imported = { $answered } of the { $of } that apply, in an imported review
 results-findings-summary-hint = Where you stand, in one or two sentences
 results-summary-placeholder = Add your own summary…
 results-finish-recovered = Rated well enough now. Mark as fixed:

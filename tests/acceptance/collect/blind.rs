@@ -277,10 +277,7 @@ fn a_review_that_is_still_collecting_stays_out_of_files_and_the_next_review() {
 
     ana.ok(&["review", "open", "Next", "--open"]);
     let confirm = || ana.json(&["answer", "--confirm", "--for", "Gus"])["confirmed"].clone();
-    let trend = || {
-        let report = ana.ok(&["export", "-", "--record"]);
-        report.contains("\"Blind\"")
-    };
+    let trend = || ana.json(&["result"])["brief"]["trend"].to_string().contains("\"Blind\"");
     assert_eq!((confirm(), trend()), (json!(0), false));
     ana.ok(&["--review", "Blind", "review", "end", "--yes"]);
     assert_eq!((confirm(), trend()), (json!(1), true));

@@ -175,7 +175,7 @@ fn a_facilitators_corrected_answers_count_until_the_review_is_finished() {
     let counted_value = || {
         let result = ana.json(&["result"]);
         assert_eq!(result["coverage"]["answered"], json!(1), "what was taken back is gone");
-        result["explanation"]["questions"]["staffing.capacity"]["value"].to_string()
+        result["ratings"]["staffing.capacity"].to_string()
     };
     let corrected = counted_value();
     assert!(corrected.contains('5'), "{corrected}");

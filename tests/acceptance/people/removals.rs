@@ -27,7 +27,7 @@ fn submit_answer(device: &Device, level: &str) {
 /// Returns the combined level of [`QUESTION`] in the result, as text.
 fn counted_value(device: &Device) -> Value {
     let result = device.json(&["--offline", "result", "--early"]);
-    result["explanation"]["questions"][QUESTION]["value"]["value"]["value"].clone()
+    result["ratings"][QUESTION]["value"]["value"].clone()
 }
 
 #[test]

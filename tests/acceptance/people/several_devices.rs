@@ -17,7 +17,7 @@ fn answer_all(device: &Device, answers: &[(&str, &str)]) {
 fn counted_values(device: &Device) -> [Value; 3] {
     let result = device.json(&["--offline", "result", "--early"]);
     ["staffing.roles", "staffing.capacity", "staffing.skills"]
-        .map(|it| result["explanation"]["questions"][it]["value"]["value"]["value"].clone())
+        .map(|it| result["ratings"][it]["value"]["value"].clone())
 }
 
 /// Synchronises each of `devices` with `other`, twice: after the first time, devices distribute keys by themselves, and

@@ -1,12 +1,11 @@
 //! Targets, gaps and facts by command line, also on several devices.
 //!
-//! A *fact* is a number that a framework's rules use but no question asks for, such as days lost. In the JSON of
-//! `gaps`, a *gate* is the next rung of a ladder, with the questions that still fall short of it.
+//! A *fact* is a number that a framework's rules use but no question asks for, such as days lost.
 
 use serde_json::{Value, json};
 
 use crate::{
-    setup::frameworks::{answer_by_sheet, start_review_in},
+    setup::frameworks::{answer_by_sheet, next_rungs, start_review_in},
     support::devices::{Device, Team},
 };
 
@@ -18,42 +17,27 @@ fn a_current_profile_is_compared_with_a_target_profile() {
     ana.ok(&["review", "edit", "--target", "all=3"]);
     ana.ok(&["review", "edit", "--target", "Govern=adaptive"]);
     ana.ok(&["review", "edit", "--target", "GV.RM-02=partial"]);
-    let gaps = ana.json(&["result", "--explain"])["gaps"].take();
-    let govern = gaps["dimensions"].as_array().unwrap().iter().find(|it| it["id"] == "GV").unwrap();
-    assert_eq!(govern["target"], json!("3.5"), "the mean of five categories at 4 and one at 1");
-    let questions = gaps["questions"].as_array().unwrap();
-    assert!(questions.iter().all(|it| it["id"] != "GV.RM-02"), "it is above its target");
-    let ids = |all: &Value, key: &str| -> Vec<Value> {
-        all.as_array().unwrap().iter().map(|it| it[key].clone()).collect()
-    };
-    let (below_target, mut advised) =
-        (ids(&gaps["questions"], "id"), ids(&ana.json(&["result"])["brief"]["gaps"], "question"));
-    advised.retain(|it| below_target.contains(it));
-    assert!(!advised.is_empty() && below_target.starts_with(&advised), "they follow the advice");
+    let brief = ana.json(&["result"])["brief"].take();
+    let govern = &brief["scores"]["rows"][0];
+    assert_eq!(govern["values"][2], json!("3.5"), "the mean of five categories at 4 and one at 1");
+    let gaps = brief["gaps"].as_array().unwrap();
+    assert!(gaps.iter().any(|it| it["target"].as_str().unwrap().contains("daptive")), "{gaps:?}");
+    assert!(gaps.iter().all(|it| it["question"] != "GV.RM-02"), "it is above its target");
     ana.ok(&["review", "edit", "--target", "Govern=none"]);
     assert!(ana.targets()["GV"].is_null());
 }
 
 #[test]
-fn gaps_list_the_questions_of_the_next_rung_only() {
+fn the_next_rung_lists_its_own_questions_only() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = start_review_in(&temp_dir, "c2m2-2", None);
     ana.ok(&["review", "edit", "--target", "ASSET=mil3"]);
-    let gaps = ana.json(&["result", "--explain"])["gaps"].take();
-    let gate = &gaps["next_rungs"][0];
-    assert_eq!(
-        (gate["name"].as_str(), gaps["dimensions"][0]["rungs"].as_u64()),
-        (Some("MIL1"), Some(3))
-    );
-    let level_one = gate["questions"].as_array().unwrap();
-    assert_eq!(level_one.len(), 5);
-    for question in level_one {
-        ana.ok(&["answer", question.as_str().unwrap(), "FI"]);
+    let first = next_rungs(&ana).remove(0);
+    assert_eq!((first.name.as_str(), first.questions.len()), ("MIL1", 5));
+    for question in &first.questions {
+        ana.ok(&["answer", question.as_str(), "FI"]);
     }
-    assert_eq!(
-        ana.json(&["result", "--explain"])["gaps"].take()["next_rungs"][0]["name"],
-        json!("MIL2")
-    );
+    assert_eq!(next_rungs(&ana)[0].name, "MIL2");
     let refused = ana.run(&["review", "edit", "--target", "ASSET=mil9"]);
     assert_eq!(refused.code, 2);
     assert!(refused.err.contains("MIL0, MIL1, MIL2, MIL3"), "{}", refused.err);

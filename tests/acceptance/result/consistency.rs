@@ -1,11 +1,16 @@
 //! Results of a review: lists, reports and the X-ray agree, and their advice has the promised effect. Texts of invalid
 //! length are refused.
 
-use std::{fmt::Write as _, fs};
+use std::{collections::BTreeSet, fmt::Write as _, fs};
 
+use muster_formats::answers::sheet;
+use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::support::devices::Device;
+use crate::{
+    result::reports::deliverables::{assert_has, sections},
+    support::devices::Device,
+};
 
 /// Returns a review in which Ana answered all questions with level 4, except S2 with 3. Jana, a guest, answered S2 with
 /// 2.
@@ -40,7 +45,7 @@ fn reports_and_the_command_line_list_gaps_in_the_same_order() {
     let gaps = ana.json(&["result"]);
     let gaps = gaps["brief"]["gaps"].as_array().unwrap();
     assert_eq!(gaps.len(), 2, "S2 and T3: {gaps:?}");
-    let listed = ana.record_json()["brief"]["gaps"].to_string();
+    let listed = ana.report();
     let texts = gaps.iter().map(|it| &it["advice"]);
     let positions: Vec<usize> =
         texts.map(|it| listed.find(it.as_str().unwrap()).unwrap()).collect();
@@ -123,12 +128,63 @@ fn the_latest_two_reviews_are_compared_by_default() {
     ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all"]);
     ana.ok(&["import", &sheet]);
     ana.ok(&["answer", "staffing.capacity", "4"]);
-    let output = ana.json(&["result", "--explain"]);
-    let compared_questions = output["comparison"]["questions"].as_array().unwrap();
-    let improved: Vec<&str> = compared_questions
-        .iter()
-        .filter(|it| it["movement"] == "improved")
-        .filter_map(|it| it["id"].as_str())
-        .collect();
-    assert_eq!(improved, ["staffing.capacity"]);
+    let output = ana.json(&["result"]);
+    let moved = output["brief"]["moved"].as_array().unwrap();
+    let ratings: Vec<_> =
+        moved.iter().map(|it| [&it["question"], &it["before"], &it["after"]]).collect();
+    assert_eq!(ratings, [["staffing.capacity", "2", "4"]]);
+}
+
+#[test]
+fn json_terminal_and_report_give_the_same_calculation() {
+    let (_temp_dir, ana) = answered_review();
+    ana.ok(&["answer", "L2", "3"]);
+    let result = ana.json(&["result"]);
+    assert_eq!(result, ana.json(&["result", "--explain"]));
+    assert_eq!(result["ratings"]["staffing.capacity"]["value"]["value"], "2.5");
+    let measures = result["measures"].as_array().unwrap();
+    assert_eq!([&measures[0]["value"], &measures[0]["text"]], ["35/9", "3.8"]);
+    assert_eq!(ana.record_json()["result"]["measures"], result["measures"]);
+
+    let terminal = ana.ok(&["result", "--explain"]);
+    let report = sections(&ana.report(), &["Appendix: Basis and method"]);
+    let text = |it: &Value, key: &str| it[key].as_str().unwrap().to_owned();
+    for it in measures {
+        let [title, rule, value] = ["title", "rule", "text"].map(|key| text(it, key));
+        assert_has(&terminal, &[&format!("{title}: {value}\n  {rule}")]);
+        assert_has(&report, &[&format!("| {title} | {rule} | {value} |")]);
+    }
+    let mut states = BTreeSet::new();
+    for rung in result["ladders"][0]["rungs"].as_array().unwrap() {
+        for it in rung["conditions"].as_array().unwrap() {
+            let state = if it["holds"] == true { "met" } else { "not met" };
+            let condition = text(it, "text");
+            assert_has(&terminal, &[&format!("  {state}: {condition}")]);
+            assert_has(&report, &[&format!("| {} | {condition} | {state} |", text(rung, "name"))]);
+            states.insert(state);
+        }
+    }
+    assert_eq!(states.len(), 2, "the highest tier lacks its exercise");
+}
+
+#[test]
+fn the_record_has_each_kind_of_data_once_and_no_report() {
+    let (temp_dir, ana) = answered_review();
+    ana.ok(&["review", "edit", "--summary", "We need a guard.", "--target", "all=4"]);
+    ana.ok(&["check", "T5", "1", "--tested", "No restore worked"]);
+    ana.ok(&["action", "add", "Hire", "--due", "2020-01-01"]);
+    let path = temp_dir.path().join("record.xlsx");
+    ana.ok(&["export", "--record", path.to_str().unwrap()]);
+    let sheets = sheet::count_rows(&fs::read(path).unwrap()).unwrap();
+    assert_eq!(
+        Vec::from_iter(sheets.into_keys()).join(", "),
+        "Actions, Answers, Findings, Meta, People, Questions, Record, Scores, Targets, What was examined"
+    );
+    let record = ana.record_json();
+    assert!(record.get("brief").is_none() && record.get("page").is_none());
+    assert_eq!(record["findings"][0]["questions"][0], record["checks"][0]["question"]);
+    assert!(record["actions"][0]["progress"]["overdue"].is_number(), "{record}");
+    for text in [ana.record(), record.to_string()] {
+        assert_has(&text, &["We need a guard.", "No restore worked"]);
+    }
 }

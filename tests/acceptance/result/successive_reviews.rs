@@ -55,8 +55,8 @@ fn previous_answers_count_only_once_they_are_confirmed_and_a_regression_lowers_t
     answer_all(&ana, 1);
     let second = ana.json(&["result"]);
     assert_eq!(second["tier"], json!("Early-Stage"), "lower answers must lower the tier");
-    let compared = ana.json(&["result", "--explain"]);
-    assert_eq!(compared["comparison"]["movement"], json!("regressed"), "{compared}");
+    let change = second["brief"]["change"][0].as_str().unwrap();
+    assert!(change.contains("has fallen"), "{change}");
 }
 
 #[test]

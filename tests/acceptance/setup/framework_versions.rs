@@ -3,7 +3,6 @@
 
 use std::{fs, path::Path};
 
-use muster_core::result::comparison::{ComparedReview, ComparisonPage, ReviewPair};
 use muster_model::{
     editions::{QuestionChange, migrate_answers},
     series::{Migrate, carry_over::carry_over},
@@ -111,13 +110,11 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
     let confirmed = team.ben.json(&["answer", "S3b"]);
     assert_eq!(confirmed["values"][0]["answer"]["note"], "as in May");
 
-    let compared = team.ben.json(&["result", "--explain"]);
-    let movement = |id: &str| {
-        let questions = compared["comparison"]["questions"].as_array().unwrap();
-        questions.iter().find(|it| it["id"] == id).unwrap()["movement"].clone()
-    };
-    assert_eq!(movement("staffing.roles"), "unchanged");
-    assert_eq!(movement("measurement.control-tests"), "removed");
+    let result = team.ben.json(&["result"]);
+    assert!(result["ratings"]["staffing.roles"]["value"].is_object(), "{result}");
+    assert!(result["ratings"].get("measurement.control-tests").is_none());
+    let moved = result["brief"]["moved"].as_array().unwrap();
+    assert!(moved.iter().all(|it| it["question"] != "staffing.roles"), "{moved:?}");
     let after = team.ana.json(&["result", "--review", "2026 H2"]);
     assert_same_result(before, after);
     check_rename(&team.ana, &team.ben);
@@ -182,7 +179,7 @@ fn questions_of_a_renamed_framework_are_matched_by_their_text() {
         assert_eq!(answer["values"][0]["answer"]["value"]["option"], level, "{answer}");
     }
     assert_eq!(ana.run(&["answer", "B1", "--confirm"]).code, 2, "nobody was asked that before");
-    assert!(ana.json(&["result", "--explain"])["comparison"].is_object());
+    assert_eq!(ana.json(&["result"])["brief"]["trend"][0]["review"], "2026");
     let before = ana.json(&["answer", "A3", "--review", "2026"]);
     assert_eq!(
         before["values"][0]["answer"]["value"]["option"], "not-met",
@@ -283,17 +280,6 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     let report =
         crate::result::reports::deliverables::sections(&ana.report(), &["Since last time"]);
     assert!(report.contains("| 2026 H2 | Now |") && report.contains("| 3 | 4 |"), "{report}");
-    let workspace = &ana.snapshot().workspace;
-    let [before, after] = ["2026 H2", "2027 H1"].map(|title| {
-        ComparedReview::new(
-            workspace,
-            workspace.reviews.values().find(|it| it.title == title).unwrap(),
-        )
-        .unwrap()
-    });
-    let mut rows =
-        ComparisonPage::new(&ReviewPair { before, after }).groups.into_iter().flat_map(|it| it.1);
-    assert!(rows.any(|it| it.title.starts_with("M3 ")), "what was removed keeps its name");
 }
 
 #[test]

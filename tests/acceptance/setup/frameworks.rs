@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use expect_test::expect;
+use muster_scoring::advice::gaps::{NextRung, find_gaps};
 use muster_world::run_in_parallel;
 use serde_json::json;
 
@@ -70,6 +71,15 @@ pub(crate) fn answer_by_sheet(device: &Device, framework: &str) {
     device.ok(&["import", path]);
 }
 
+/// Returns the next rung of each ladder of the current review, with the questions that it needs.
+pub(crate) fn next_rungs(device: &Device) -> Vec<NextRung> {
+    let review = device.review();
+    let snapshot = device.snapshot();
+    let framework = snapshot.workspace.framework_of(&review).unwrap();
+    let inputs = review.inputs.as_ref().unwrap();
+    find_gaps(framework, inputs, &[].into(), review.result.as_ref().unwrap()).next_rungs
+}
+
 /// Assesses a framework by command line, and describes the result in one line: tier, answered questions, steps to
 /// the next tier, and gates. A gate is a rung that comes next, with the questions that still fall short of
 /// it.
@@ -89,12 +99,11 @@ fn assess(temp_dir: &tempfile::TempDir, framework: &str) -> String {
         screen.lines().count() <= 28 && screen.lines().all(|it| it.chars().count() <= 80),
         "{screen}"
     );
-    let gaps = device.json(&["result", "--explain"])["gaps"].take();
     let headline = result["brief"]["headline"].as_str().unwrap();
     assert!(!headline.contains('{'), "{framework}: {headline}");
     let coverage = &result["coverage"];
-    let gates = gaps["next_rungs"].as_array().unwrap();
-    let asked: usize = gates.iter().map(|it| it["questions"].as_array().unwrap().len()).sum();
+    let gates = next_rungs(&device);
+    let asked: usize = gates.iter().map(|it| it.questions.len()).sum();
     format!(
         "{framework}: {} · {} of {} · {} gates, {asked} questions\n",
         result["tier"].as_str().unwrap_or("-"),

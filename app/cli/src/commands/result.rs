@@ -2,22 +2,24 @@
 
 mod text;
 
-use muster_core::result::{
-    self,
-    comparison::{ComparedReview, ReviewPair},
-    details,
-    figures::ResultView,
-    question::QuestionResult,
-    result_json::{ComparisonJson, GapsJson, comparison_json, gaps_json},
+use muster_base::{
+    ids::{FrameworkHash, ReviewId},
+    time::Date,
 };
-use muster_model::content::retrospect::Causes;
+use muster_core::result::{
+    brief::{Brief, Calculation},
+    page::BoardSummary,
+    question::QuestionResult,
+    seal::{self, SealNotice},
+};
+use muster_model::control::ReviewState;
 use muster_system::local_time;
 use serde::Serialize;
 
 use crate::{
     arguments::find,
     output::{CliOutput, failure::Failure},
-    session::{CliSession, ReviewContext},
+    session::CliSession,
 };
 
 /// See the result: tier, scores and open findings
@@ -39,26 +41,54 @@ pub(crate) struct Args {
     early: bool,
 }
 
-/// The views that `--explain` shows.
+/// The brief and its first page, with all that identifies the review.
 #[derive(Serialize)]
-struct Explanation<'a> {
+struct Output<'a> {
+    page: BoardSummary,
+    brief: &'a Brief,
     #[serde(flatten)]
-    result: &'a ResultView<'a>,
-    gaps: GapsJson<'a>,
-    comparison: Option<ComparisonJson<'a>>,
-    causes: Option<Causes>,
+    calculation: &'a Calculation,
+    framework: FrameworkName<'a>,
+    review: ReviewName<'a>,
+    /// Devices with equal fingerprints have the same result.
+    fingerprint: &'a str,
+    inputs_hash: &'a str,
+    /// Whether this device can't read some answers, so that its result may differ from that of others.
+    sealed: bool,
+    /// Alarms, corrections and other irregularities.
+    remarks: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct FrameworkName<'a> {
+    id: &'a str,
+    version: &'a str,
+    hash: FrameworkHash,
+    licence: &'a str,
+}
+
+#[derive(Serialize)]
+struct ReviewName<'a> {
+    id: ReviewId,
+    title: &'a str,
+    state: ReviewState,
+    as_of: Date,
 }
 
 pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let context = session.context()?.with_all_answers(args.early.into())?;
-    let (workspace, review) = (context.workspace(), &context.review);
-    let view = ResultView::new(workspace, review, local_time::today()).ok_or_else(|| {
+    let workspace = context.workspace();
+    let review = &context.review;
+    let brief = Brief::current(workspace, review).ok_or_else(|| {
         Failure::failed("There is no result yet", "Sync first: part of the review is not here")
     })?;
-    details::partial_result(workspace, review).iter().try_for_each(|it| out.line(it))?;
+    let sealed = seal::is_partial(workspace, review);
+    if sealed && let Some(notice) = SealNotice::new(workspace, review) {
+        out.line(format!("{}. {}", notice.headline, notice.sentence))?;
+    }
     if let Some(wanted) = &args.question {
         let question = find::question(&context.framework, wanted)?;
-        let rating = QuestionResult::new(&context.framework, review, &view.brief, question);
+        let rating = QuestionResult::new(&context.framework, review, &brief, question);
         out.line(&rating.title)?;
         rating
             .facts()
@@ -66,28 +96,31 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
             .try_for_each(|(label, value)| out.line(format!("  {label}: {value}")))?;
         return out.json(rating);
     }
-    text::print_screen(&context, &view, out)?;
-    if args.explain { explain(&context, &view, out) } else { out.json(view) }
-}
-
-fn explain(
-    context: &ReviewContext,
-    view: &ResultView<'_>,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let (workspace, review) = (context.workspace(), &context.review);
-    text::print_explanation(context, &view.brief, out)?;
-    let gaps = result::marked_gaps(workspace, &context.framework, review);
-    let before =
-        workspace.previous_result(review).and_then(|it| ComparedReview::new(workspace, it));
-    let pair = before
-        .zip(ComparedReview::new(workspace, review))
-        .map(|(before, after)| ReviewPair { before, after });
-    let comparison = pair.as_ref().map(ReviewPair::compare);
-    out.json(Explanation {
-        result: view,
-        gaps: gaps_json(&gaps),
-        comparison: comparison.as_ref().map(comparison_json),
-        causes: pair.as_ref().map(ReviewPair::causes),
-    })
+    let pack = context.framework.pack();
+    let output = Output {
+        page: BoardSummary::new(workspace, review, &brief, local_time::today()),
+        brief: &brief,
+        calculation: &brief.calculation,
+        framework: FrameworkName {
+            id: pack.id.as_str(),
+            version: &pack.version,
+            hash: context.framework.hash(),
+            licence: &pack.licence,
+        },
+        review: ReviewName {
+            id: review.id,
+            title: &review.title,
+            state: review.state,
+            as_of: local_time::judged_on(review),
+        },
+        fingerprint: &review.fingerprint,
+        inputs_hash: &review.inputs_hash,
+        sealed,
+        remarks: text::list_remarks(workspace, review),
+    };
+    text::print_screen(&context, &output, out)?;
+    if args.explain {
+        text::print_explanation(&context, &brief, out)?;
+    }
+    out.json(output)
 }

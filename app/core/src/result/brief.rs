@@ -1,8 +1,10 @@
-//! The brief: the rating of a review with its findings, reasons and causes. [`super::page`] joins it with the plan of a day.
+//! The brief: the one view of a result, with its findings, reasons, causes and exact figures. The window, the terminal,
+//! JSON and all reports are made from it. [`super::page`] lays it out with the plan of a day.
 //!
 //! **Invariant:** it never says who answered what, and has no words of a respondent but those that a facilitator picked.
 //! Each of Muster's sentences about the result is a [`Statement`].
 
+mod calculation;
 mod change;
 mod context;
 mod examination;
@@ -18,6 +20,7 @@ mod wording;
 
 mod scores;
 mod statement;
+mod subject;
 
 use std::{borrow::Cow, sync::Arc};
 
@@ -32,7 +35,8 @@ use muster_scoring::{
 use serde::Serialize;
 
 pub use self::{
-    change::{MovedSubject, TrendPoint, cause_label, describe_causes, name_causes},
+    calculation::{Calculation, Figure, RungRules, TierCondition, TierRules, holds_label},
+    change::{MovedSubject, TrendPoint, cause_label},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
     examination::{
         BriefCheck, Essential, describe_check_reason, describe_standing_judgement, listed_checks,
@@ -48,7 +52,7 @@ pub use self::{
     wording::{BriefFinding, ObservationSource},
 };
 pub(crate) use self::{
-    scores::{ScoreFormat, format_past_score, format_score},
+    scores::format_score,
     statement::{join_counts, list_some},
     wording::describe_findings,
 };
@@ -64,6 +68,11 @@ pub fn is_short_title(title: &str) -> bool {
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Brief {
+    /// Review, scope and framework in a line.
+    #[serde(skip)]
+    pub subtitle: String,
+    /// The part of the framework that was asked, such as its short form; empty if all of it was.
+    pub selection: String,
     /// The result in a sentence, without a full stop.
     pub headline: Statement,
     /// The change since last time, that of the tier first.
@@ -114,6 +123,9 @@ pub struct Brief {
     pub peer_sources: Vec<String>,
     /// Every gap with its advice, the most important first.
     pub gaps: Vec<GapAdvice>,
+    /// The exact figures, and the rules behind them. JSON has them beside the sentences.
+    #[serde(skip)]
+    pub calculation: Calculation,
 }
 
 /// A review with its result.
@@ -195,6 +207,8 @@ impl Brief {
                 .join(" ");
         let (peers, peer_sources) = context::compare_with_peers(now, &ranked);
         Some(Self {
+            subtitle: subject::describe_subject(workspace, now),
+            selection: subject::name_selection(now),
             headline: headline::qualified_headline(now),
             change: change::describe_change(&source),
             coverage: examination::describe_coverage(now),
@@ -220,7 +234,7 @@ impl Brief {
             peers,
             peer_sources,
             gaps: findings::describe_gaps(&source, &review.ranked_questions(framework)),
-
+            calculation: Calculation::new(now),
             findings,
         })
     }

@@ -1,5 +1,5 @@
-//! The one view of a result: the rating of a review, with the plan of a given day. Result, `muster result`, the board
-//! summary, the report and the slides all show it.
+//! The first page of a result: a selection from its brief and from the plan of a given day. Result, `muster result`, the
+//! board summary, the report and the slides all begin with it.
 //!
 //! It answers five questions. Where do we stand? Is it getting better? What is open, and who fixes it by when? What was fixed?
 //! What must we decide?

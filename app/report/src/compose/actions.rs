@@ -5,7 +5,7 @@ use muster_core::{
     plan::{PlanAction, PlanView},
     text::{i18n::tr, labels, money::format_money},
 };
-use muster_model::content::action::{ActionOrigin, ActionState};
+use muster_model::content::action::ActionState;
 
 use super::{ReportFacts, cells, columns, join_filled, table};
 use crate::document::{Block, CellAlign, DocumentCell};
@@ -79,16 +79,7 @@ fn count_actions(actions: &[PlanAction], day: Date) -> String {
     }
 }
 
-pub(crate) fn describe_action_origin(action: &PlanAction) -> String {
-    match &action.origin {
-        None => String::new(),
-        Some(ActionOrigin::Gap(_)) => tr!("reports-origin-gap").to_owned(),
-        Some(ActionOrigin::Disagreement(_)) => tr!("reports-origin-disagreement").to_owned(),
-        Some(ActionOrigin::Finding(text)) => tr!("reports-origin-finding", text = text),
-    }
-}
-
-pub(crate) fn describe_action_status(action: &PlanAction) -> String {
+fn describe_action_status(action: &PlanAction) -> String {
     let label = labels::capitalize(labels::status(action.status));
     if action.is_overdue() { tr!("reports-action-overdue", status = label) } else { label }
 }

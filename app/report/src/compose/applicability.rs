@@ -1,9 +1,8 @@
 //! The Statement of Applicability: every control, whether it applies, the justification and its status.
 
 use muster_core::text::{i18n::tr, labels::join_filled};
-use muster_scoring::answer::AnswerValue;
 
-use super::{QuestionFacts, RecordFacts, ReportFacts, cells, columns, describe_level};
+use super::{ReportFacts, cells, columns, describe_level};
 use crate::{
     document::{Block, CellAlign, DocumentCell, Table},
     facts::{CountedValue, ValueState},
@@ -14,21 +13,8 @@ pub(super) fn compose_applicability(facts: &ReportFacts) -> Vec<Block> {
     vec![Block::Aside(tr!("reports-justifications").to_owned()), Block::Table(table)]
 }
 
-/// Returns the statement of a deliverable. It has no words of a respondent.
+/// Returns the statement, which has no words of a respondent; `None` if the framework has none, or there is no result.
 pub(super) fn applicability_table(facts: &ReportFacts) -> Option<Table> {
-    statement(facts, |it| it.justification.clone())
-}
-
-/// Returns the statement of the record. The respondents' words fill in where the facilitator gave no justification.
-pub(crate) fn recorded_applicability(record: &RecordFacts) -> Option<Table> {
-    statement(&record.report, |value| match record.questions.iter().find(|it| it.id == value.id) {
-        Some(question) if value.justification.is_empty() => respondents_reasons(question),
-        Some(_) | None => value.justification.clone(),
-    })
-}
-
-/// Returns the statement; `None` if the framework has none, or there is no result.
-fn statement(facts: &ReportFacts, justify: impl Fn(&CountedValue) -> String) -> Option<Table> {
     let framework = &facts.full_framework;
     let is_group = |it: &CountedValue| framework.node(&it.id).is_some_and(|it| !it.is_question());
     if !framework.pack().statement_of_applicability || facts.values.iter().any(is_group) {
@@ -40,7 +26,7 @@ fn statement(facts: &ReportFacts, justify: impl Fn(&CountedValue) -> String) -> 
         (tr!("brief-justification"), 40, CellAlign::Start),
         (tr!("reports-status"), 24, CellAlign::Start),
     ]);
-    let row = |value: &CountedValue| match justify(value) {
+    let row = |value: &CountedValue| match value.justification.clone() {
         reason if reason.is_empty() => control_row(value, describe_basis(facts, value).to_owned()),
         reason => control_row(value, reason),
     };
@@ -75,25 +61,4 @@ fn control_row(value: &CountedValue, justification: String) -> Vec<DocumentCell>
     let mut row = cells([value.subject.clone(), applies.to_owned(), justification]);
     row.push(DocumentCell { text: status, position: value.position });
     row
-}
-
-/// Returns the reasons or notes of the answers that agree with the result.
-fn respondents_reasons(question: &QuestionFacts) -> String {
-    let is_excluded = question.state == ValueState::NotApplicable;
-    let mut reasons: Vec<&str> = Vec::new();
-    for answer in question.answers.iter().filter_map(|it| it.counted.as_ref()) {
-        let reason = match &answer.value {
-            AnswerValue::NotApplicable { reason } if is_excluded => reason,
-            AnswerValue::Option(_) if !is_excluded => &answer.note,
-            AnswerValue::NotApplicable { .. }
-            | AnswerValue::Option(_)
-            | AnswerValue::DontKnow
-            | AnswerValue::Text(_)
-            | AnswerValue::Number(_) => continue,
-        };
-        if !reason.is_empty() && !reasons.contains(&reason.as_str()) {
-            reasons.push(reason);
-        }
-    }
-    reasons.join("\n")
 }

@@ -101,7 +101,7 @@ pub(super) fn compose_checks(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the table of the checks; `None` if there are none.
-pub(crate) fn check_table(facts: &ReportFacts) -> Option<Table> {
+fn check_table(facts: &ReportFacts) -> Option<Table> {
     let checks = [facts.brief.as_ref()?.checks.as_slice(), &facts.later_checks].concat();
     checks.first()?;
     let columns = columns(&[

@@ -5,9 +5,10 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 
-use super::{RecordFacts, ReportFacts, first_page_facts, pair};
+use super::{RecordFacts, ReportFacts, calculation::compose_calculation, first_page_facts, pair};
 use crate::{
     document::Block,
+    facts::{FrameworkFacts, ReviewFacts},
     record::{SettingFact, StatedSetting},
 };
 
@@ -20,17 +21,21 @@ pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
         .filter(|it| !matches!(it, Statement::Coverage(_)));
     let basis = [to_lines(coverage), facts.basis.clone()].concat();
     let mut out = Vec::from_iter((!basis.is_empty()).then_some(Block::List(basis)));
-    let (mut method, stated) =
-        (method_facts(facts, &facts.review.secrecy_text), first_page_facts(facts, &[]));
+    let mut method = method_facts(&facts.framework, &facts.review, &facts.review.secrecy_text);
+    let stated = first_page_facts(facts, &[]);
     method.retain(|it| !stated.contains(it));
     out.extend((!method.is_empty()).then_some(Block::Facts(method)));
     out.push(Block::Text(tr!("reports-method").to_owned()));
+    out.extend(compose_calculation(facts));
     out
 }
 
 /// Returns the origin of the framework, and the conditions under which it was answered.
-fn method_facts(facts: &ReportFacts, secrecy: &str) -> Vec<(String, String)> {
-    let framework = &facts.framework;
+fn method_facts(
+    framework: &FrameworkFacts,
+    review: &ReviewFacts,
+    secrecy: &str,
+) -> Vec<(String, String)> {
     let title =
         tr!("reports-framework-version", title = &framework.title, version = &framework.version);
     let mut all = vec![
@@ -40,18 +45,31 @@ fn method_facts(facts: &ReportFacts, secrecy: &str) -> Vec<(String, String)> {
         pair(tr!("reports-copyright"), &framework.copyright),
         pair(tr!("reports-source"), &framework.source),
         pair(tr!("reports-secrecy"), secrecy),
-        pair(tr!("reports-fingerprint"), &facts.review.fingerprint),
+        pair(tr!("reports-fingerprint"), &review.fingerprint),
     ];
     all.retain(|(_, value)| !value.is_empty());
     all
 }
 
-/// Returns the same for the record, with hashes, dates and settings.
+/// Returns the same for the record, with titles, the facilitator's texts, hashes, dates and settings.
 pub(crate) fn recorded_method_facts(record: &RecordFacts) -> Vec<(String, String)> {
-    let ReportFacts { assessment, framework, review, .. } = &record.report;
+    let RecordFacts { assessment, framework, .. } = record;
+    let review = &record.review.facts;
     let due = review.due.map_or_else(String::new, labels::format_day);
     let created = assessment.created.map_or_else(String::new, labels::format_day);
-    let mut all = method_facts(&record.report, &record.review.secrecy_text);
+    let mut all = vec![
+        pair(tr!("reports-title"), &assessment.title),
+        pair(tr!("reports-scope"), &assessment.scope),
+        pair(tr!("reports-review"), &review.title),
+        pair(tr!("reports-as-of"), &labels::format_day(review.as_of)),
+        pair(tr!("reports-plan-day"), &labels::format_day(record.plan_day)),
+        pair(tr!("brief-prepared-by"), &review.prepared_by),
+        pair(tr!("brief-marking"), &review.marking),
+        pair(tr!("report-section-summary"), &record.summary),
+    ];
+    let strengths = record.questions.iter().filter_map(|it| it.strength.as_deref());
+    all.extend(strengths.map(|it| pair(tr!("brief-strengths"), it)));
+    all.extend(method_facts(framework, review, &record.review.secrecy_text));
     all.extend([
         pair(tr!("reports-inputs-hash"), &review.inputs_hash),
         pair(tr!("reports-framework-hash"), &format!("{} ({})", framework.hash, framework.id)),

@@ -16,7 +16,7 @@ use crate::{
 const MAX_SIGNERS: usize = 3;
 
 pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> PrintedPage {
-    let sealed = facts.results_page.sealed_notice.as_ref().map_or("", |it| &it.headline);
+    let sealed = facts.seal_notice.as_ref().map_or("", |it| &it.headline);
     let recalculation = facts.brief.as_ref().map_or("", |it| &it.recalculation);
     let subject = if facts.assessment.scope.is_empty() {
         &facts.assessment.title

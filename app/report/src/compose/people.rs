@@ -10,7 +10,7 @@ use crate::{
 
 /// Returns the members with their part in the review; `None` for an imported review.
 pub(crate) fn people_table(record: &RecordFacts) -> Option<Table> {
-    if record.report.review.imported {
+    if record.review.facts.imported {
         return None;
     }
     let header = columns(&[

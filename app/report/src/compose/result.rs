@@ -2,7 +2,7 @@
 
 use muster_core::{
     charts::{scores, trend},
-    result::brief::{Brief, ScoreRow, ScoreTable, Statement, TrendPoint, cause_label, to_lines},
+    result::brief::{Brief, ScoreRow, Statement, TrendPoint, cause_label, to_lines},
     text::i18n::tr,
 };
 use muster_model::content::retrospect::Cause;
@@ -18,7 +18,7 @@ pub(super) fn compose_result(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
     let mut out: Vec<Block> = brief.reasons.iter().cloned().map(Block::Text).collect();
     if !brief.scores.rows.is_empty() {
-        out.push(score_table(facts, &brief.scores));
+        out.push(score_table(facts, brief));
     }
     out.extend(explain_blanks(brief).map(Block::Aside));
     if !brief.firmness.is_empty() {
@@ -46,7 +46,8 @@ fn explain_blanks(brief: &Brief) -> Option<String> {
 }
 
 /// Returns the table of the dimensions, without the columns that would be empty.
-fn score_table(facts: &ReportFacts, scores: &ScoreTable) -> Block {
+fn score_table(facts: &ReportFacts, brief: &Brief) -> Block {
+    let scores = &brief.scores;
     let mut header = columns(&[
         (tr!("reports-dimension"), 36, CellAlign::Start),
         (tr!("reports-tier"), 22, CellAlign::Start),
@@ -55,13 +56,11 @@ fn score_table(facts: &ReportFacts, scores: &ScoreTable) -> Block {
         (tr!("reports-target"), 12, CellAlign::End),
         (tr!("reports-answered"), 16, CellAlign::End),
     ]);
-    let dimensions = facts.result.iter().flat_map(|it| &it.dimensions);
-    let rates_groups = facts.result.as_ref().is_some_and(|it| it.rates_groups);
     let row = |row: &ScoreRow| {
-        let it = dimensions.clone().find(|it| it.id == row.id)?;
+        let it = brief.calculation.dimensions.iter().find(|it| it.id == row.id)?;
         let tier = it.tier.as_ref().filter(|_| facts.full_framework.has_tier_headline());
         let tier = tier.map_or(&row.tier, |it| &it.name).clone();
-        let answered = if rates_groups {
+        let answered = if facts.review.rates_groups {
             String::new()
         } else {
             tr!("reports-n-of", n = it.answered, of = it.applicable)

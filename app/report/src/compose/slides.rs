@@ -117,7 +117,7 @@ fn explain_asterisk<'a>(mut texts: impl Iterator<Item = &'a String>) -> String {
 
 /// States the result. The notes have the reasons for the tier.
 fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide {
-    let sealed = facts.results_page.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
+    let sealed = facts.seal_notice.as_ref().map(|it| format!("{}.", it.headline));
     let mut chart = page.chart();
     let mut notes = [
         vec![brief.lead(), page.footnote.clone()],

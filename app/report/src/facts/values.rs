@@ -10,7 +10,7 @@ use muster_model::snapshot::Review;
 use muster_scoring::{
     answer::AnswerValue,
     framework::Node,
-    score::{QuestionOutcome, QuestionValue, ReviewOutcome},
+    score::{QuestionOutcome, QuestionValue},
 };
 use serde::Serialize;
 
@@ -61,9 +61,10 @@ pub(crate) fn state_and_value(outcome: Option<&QuestionOutcome>) -> (ValueState,
     }
 }
 
-/// Collects the values in the order of the framework.
-pub(super) fn gather_values(source: ReportSource<'_>, result: &ReviewOutcome) -> Vec<CountedValue> {
+/// Collects the values in the order of the framework; none without a result.
+pub(crate) fn gather_values(source: ReportSource<'_>) -> Vec<CountedValue> {
     let ReportSource { review, framework, .. } = source;
+    let Some(result) = review.result.as_deref() else { return Vec::new() };
     let has_statement = framework.pack().statement_of_applicability;
     let left_out = LeftOut::of(framework, review);
     let counted_value = |dimension: &Node, node: &Node| {

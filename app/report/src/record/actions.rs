@@ -5,10 +5,7 @@ use std::collections::BTreeMap;
 use muster_base::time::{Date, Timestamp};
 use muster_core::{
     plan::{PlanAction, PlanView, RoutineRun},
-    text::{
-        i18n::tr,
-        labels::{self, join_filled},
-    },
+    text::{i18n::tr, labels},
 };
 use muster_model::content::action::{
     Action, ActionComment, ActionEntry, ActionField, ActionStep, AuthoredEntry,
@@ -16,7 +13,7 @@ use muster_model::content::action::{
 use serde::Serialize;
 
 use super::CommentFacts;
-use crate::{ReportSource, facts::later_checks};
+use crate::ReportSource;
 
 /// An action with its history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -87,31 +84,14 @@ pub(super) fn gather_routines(source: ReportSource<'_>, day: Date) -> Vec<Record
     routines.map(|it| RecordedAction::new(source, it, day)).collect()
 }
 
-pub(super) fn describe_follow_ups(source: ReportSource<'_>, day: Date) -> Vec<String> {
+pub(super) fn describe_follow_ups(source: ReportSource<'_>, view: &PlanView) -> Vec<String> {
     let Some(plan) = source.workspace.plans.get(&source.review.assessment) else {
         return Vec::new();
     };
-    let view = PlanView::new(source.workspace, source.review, day);
     let mut lines = Vec::new();
-    for row in view.all_findings() {
-        if let Some(change) = &row.listed.change
-            && !change.state.is_open()
-        {
-            lines.push(join_filled(
-                &[&labels::format_day(change.occasion.day), &row.finding.heading(), &change.note],
-                ": ",
-            ));
-        }
+    if let Some(it) = &view.request {
+        lines.push(tr!("plan-requested-on", day = labels::format_day(it.day), text = &it.text));
     }
-    lines.extend(
-        later_checks(source)
-            .iter()
-            .map(|it| format!("{}: {}. {}", it.subject, it.level, it.describe())),
-    );
-    lines.extend(
-        view.request
-            .map(|it| tr!("plan-requested-on", day = labels::format_day(it.day), text = it.text)),
-    );
     for action in plan.actions.values() {
         lines.extend(
             RoutineRun::all(plan, action)

@@ -17,7 +17,7 @@ use muster_scoring::{
     advice::disagreement::Disagreement,
     answer::{
         Answer, AnswerBasis, AnswerRoute, AnswerValue, AnswerVersion, Recording,
-        judgement::Decision,
+        judgement::{Decision, JudgementKey},
     },
     framework::{Framework, Node},
 };
@@ -25,7 +25,8 @@ use serde::Serialize;
 
 use crate::{
     ReportSource,
-    facts::{ValueState, state_and_value},
+    compose::describe_level,
+    facts::{ValueState, gather_values, state_and_value},
 };
 
 /// A question with its answers, agreed answers and comments.
@@ -40,12 +41,20 @@ pub(crate) struct QuestionFacts {
     /// Value of the question in the result.
     pub value: Option<Exact>,
     pub state: ValueState,
+    /// The level reached, the score in an imported file, or the reason why there is neither.
+    pub rating: String,
     /// Explanation of the value.
     pub explanation: String,
     pub disagreement: Option<AnswerSpread>,
     pub answers: Vec<RespondentAnswer>,
     pub agreed: Vec<AgreedAnswer>,
     pub comments: Vec<CommentFacts>,
+    /// The facilitator's wording of the question as a strength.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub strength: Option<String>,
+    /// The answers that a facilitator picked for the report.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub quotations: Vec<String>,
 }
 
 /// Spread of the answers.
@@ -193,6 +202,7 @@ pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
 /// Collects the facts about questions.
 struct QuestionReader<'a> {
     source: ReportSource<'a>,
+    ratings: BTreeMap<NodeId, String>,
     spreads: BTreeMap<&'a NodeId, AnswerSpread>,
     /// Lanes in the order of the report.
     lanes: Vec<(MemberId, &'a LaneView)>,
@@ -215,7 +225,9 @@ impl<'a> QuestionReader<'a> {
             let (at, text) = (*at, text.clone());
             comments.entry(question).or_default().push(CommentFacts { by, at, text });
         }
+        let values = gather_values(source);
         Self {
+            ratings: values.iter().map(|it| (it.id.clone(), describe_level(it))).collect(),
             spreads: spreads.map(|(rank, it)| (&it.question, answer_spread(rank, it))).collect(),
             source,
             lanes,
@@ -236,6 +248,7 @@ impl<'a> QuestionReader<'a> {
             .collect();
         let title = |it: &Node| framework.localized(&it.text).to_owned();
         let scale = node.and_then(|it| framework.scale_of(it));
+        let strength = review.settings.judged_text(&JudgementKey::Strength(id.clone()));
         QuestionFacts {
             id: id.clone(),
             reference: node.map_or_else(String::new, |it| it.reference.clone()),
@@ -244,12 +257,15 @@ impl<'a> QuestionReader<'a> {
             levels: scale.map_or(0, |it| it.numbered_levels().count()),
             value,
             state,
+            rating: self.ratings.get(id).cloned().unwrap_or_default(),
             explanation: outcome
                 .map_or_else(String::new, |it| explain::describe_value_explanation(&it.how)),
             disagreement: self.spreads.get(id).cloned(),
             answers,
             agreed: self.agreed_answers(id),
             comments: self.comments.get(id).cloned().unwrap_or_default(),
+            strength: strength.map(str::to_owned),
+            quotations: review.settings.quotations(id).to_vec(),
         }
     }
 

@@ -1,68 +1,66 @@
-//! The sheets of the record: answers, agreed answers, comments and people, with names.
+//! The sheets of the record. Each holds one kind of data, and none repeats another.
 
 use muster_core::{
-    collect::recording,
+    result::brief::{Figure, method_label},
     text::{i18n::tr, labels},
 };
+use muster_formats::answers::sheet::find_option;
 use muster_system::local_time;
 
-use super::{
-    SheetCell, WorkbookSheet,
-    sheets::{action_sheet, method_sheet, result_sheets, sheet, table_sheet},
-};
+use super::{SheetCell, WorkbookSheet};
 use crate::{
     actions, compose, csv,
-    record::{QuestionFacts, RecordFacts, RespondentAnswer, StatedAnswer},
+    record::{QuestionFacts, RecordFacts},
 };
 
 /// Returns the sheets that have rows, after one that says that the file is for members.
 pub(super) fn record_sheets(record: &RecordFacts) -> Vec<WorkbookSheet> {
-    let mut sheets = result_sheets(&record.report);
-    sheets.extend([
-        table_sheet(tr!("reports-sheet-applicability"), compose::recorded_applicability(record)),
-        answer_sheet(record),
+    let mut sheets = vec![
+        score_sheet(record),
         question_sheet(record),
+        answer_sheet(record),
         agreed_sheet(record),
-        late_decision_sheet(record),
+        check_sheet(record),
         target_sheet(record),
-        action_sheet(&record.action_facts()),
+        finding_sheet(record),
+        action_sheet(record),
         follow_up_sheet(record),
         comment_sheet(record),
-        table_sheet(tr!("reports-sheet-people"), compose::people_table(record)),
+        people_sheet(record),
         sign_off_sheet(record),
-        method_sheet(compose::recorded_method_facts(record)),
-        action_import_sheet(record),
-        WorkbookSheet::of_text(tr!("reports-sheet-import"), csv::answer_rows(record)),
-    ]);
+        meta_sheet(record),
+    ];
     sheets.retain(|it| !it.rows.is_empty());
     sheets.insert(0, notice_sheet(record));
     sheets
 }
 
-/// Returns the remarks on the review, on marked devices, and on answers that are missing from the file.
+fn sheet<const N: usize>(
+    name: &str,
+    header: [&str; N],
+    rows: Vec<[SheetCell; N]>,
+) -> WorkbookSheet {
+    WorkbookSheet {
+        name: name.to_owned(),
+        header: header.map(str::to_owned).to_vec(),
+        rows: rows.into_iter().map(Vec::from).collect(),
+    }
+}
+
+/// Returns the remarks on the review, on marked devices, on late decisions, and on answers that are missing from the file.
 fn notice_sheet(record: &RecordFacts) -> WorkbookSheet {
     let mut remarks = record.review.remarks.clone();
     remarks.extend(record.people.iter().flat_map(|it| &it.marked_devices).cloned());
-    if record.report.review.hides_answers {
+    let late = record.late_decisions.iter();
+    remarks.extend(late.map(|it| tr!("overview-late-decision", what = it)));
+    if record.review.facts.hides_answers {
         remarks.push(tr!("reports-answers-hidden").to_owned());
-    } else if record.report.review.sealed {
+    } else if record.review.facts.sealed {
         let sealed = record.people.iter().filter(|it| it.sealed).count();
         remarks.push(tr!("reports-sealed", n = sealed.max(1)));
     }
     let rows = remarks.into_iter().map(|it| [SheetCell::Text(it)]).collect();
     sheet(tr!("reports-sheet-record"), [record.about], rows)
-}
-
-/// Returns the remarks on an answer, beginning with the member who recorded it for a guest.
-fn describe_remarks(answer: &RespondentAnswer) -> String {
-    let mut remarks = Vec::new();
-    if let Some(it) = answer.counted.as_ref().and_then(|it| it.recording.as_ref()) {
-        remarks.push(recording::describe(it.route, &it.by, it.date));
-        remarks.extend(it.changed_by.as_deref().map(recording::describe_change));
-    }
-    remarks.push(csv::describe_remarks(answer));
-    remarks.retain(|it| !it.is_empty());
-    remarks.join("; ")
 }
 
 /// Returns the cell with the number of a level.
@@ -80,64 +78,39 @@ fn question_cells(question: &QuestionFacts) -> [SheetCell; 3] {
     ]
 }
 
-fn answer_sheet(record: &RecordFacts) -> WorkbookSheet {
+/// Returns every score, and then every tier.
+fn score_sheet(record: &RecordFacts) -> WorkbookSheet {
     let mut rows = Vec::new();
-    for question in &record.questions {
-        let row = |answer: Option<&StatedAnswer>, by: &str, remark: String| {
-            let [reference, title, dimension] = question_cells(question);
-            let basis = answer.map(|it| labels::describe_basis(it.basis, &it.evidence));
-            let evidence = answer.map_or_else(String::new, |it| it.evidence.join("; "));
-            [
-                reference,
-                title,
-                dimension,
-                level_cell(answer.and_then(|it| it.level)),
-                SheetCell::text(answer.map_or("", |it| &it.text)),
-                SheetCell::text(by),
-                SheetCell::text(answer.map_or("", |it| &it.note)),
-                SheetCell::text(basis.unwrap_or_default()),
-                SheetCell::text(evidence),
-                SheetCell::text(remark),
-            ]
-        };
-        if question.answers.is_empty() {
-            rows.push(row(None, "", String::new()));
+    if let Some(result) = &record.result {
+        let score = |it: &Figure| [SheetCell::text(&it.title), SheetCell::score(it.value.as_ref())];
+        rows.extend(result.measures.iter().map(score));
+        for ladder in &result.ladders {
+            let title = labels::join_filled(&[&ladder.part, &ladder.title], ": ");
+            let tier = ladder.reached.as_ref().map_or("", |it| &it.name);
+            rows.push([SheetCell::Text(title), SheetCell::text(tier)]);
         }
-        let answers = question.answers.iter();
-        rows.extend(answers.map(|it| row(it.counted.as_ref(), &it.by, describe_remarks(it))));
     }
-    let header = [
-        tr!("reports-number"),
-        tr!("reports-question-text"),
-        tr!("reports-dimension"),
-        tr!("reports-level"),
-        tr!("reports-answer"),
-        tr!("reports-person"),
-        tr!("reports-comment"),
-        tr!("reports-basis"),
-        tr!("reports-evidence-head"),
-        tr!("reports-remark"),
-    ];
-    sheet(tr!("reports-sheet-answers"), header, rows)
+    sheet(tr!("reports-sheet-scores"), [tr!("reports-figure"), tr!("reports-value")], rows)
 }
 
 fn question_sheet(record: &RecordFacts) -> WorkbookSheet {
-    let listed =
-        record.questions.iter().filter(|it| it.value.is_some() || it.disagreement.is_some());
+    let listed = record
+        .questions
+        .iter()
+        .filter(|it| !it.rating.is_empty() || it.value.is_some() || it.disagreement.is_some());
     let rows = listed.map(|it| {
         let [reference, title, dimension] = question_cells(it);
         let spread = it.disagreement.as_ref();
         let range = spread.and_then(|it| it.range.as_ref());
         let splits = spread.is_some_and(|it| it.splits_tier);
-        let value = it
-            .value
-            .as_ref()
-            .map(|value| record.report.full_framework.as_level_number(&it.id, value));
+        let value =
+            it.value.as_ref().map(|value| record.full_framework.as_level_number(&it.id, value));
         [
             reference,
             title,
             dimension,
             SheetCell::score(value.as_ref()),
+            SheetCell::text(&it.rating),
             SheetCell::count(it.answers.len()),
             SheetCell::score(range.map(|it| &it.0)),
             SheetCell::score(range.map(|it| &it.1)),
@@ -150,6 +123,7 @@ fn question_sheet(record: &RecordFacts) -> WorkbookSheet {
         tr!("reports-question-text"),
         tr!("reports-dimension"),
         tr!("reports-score"),
+        tr!("reports-level-reached"),
         tr!("reports-people"),
         tr!("reports-lowest"),
         tr!("reports-highest"),
@@ -157,6 +131,28 @@ fn question_sheet(record: &RecordFacts) -> WorkbookSheet {
         tr!("reports-how"),
     ];
     sheet(tr!("reports-sheet-questions"), header, rows.collect())
+}
+
+/// Returns the answers in the form that can be imported again, with the numbers of levels instead of their ids.
+fn answer_sheet(record: &RecordFacts) -> WorkbookSheet {
+    let framework = &record.full_framework;
+    let number = |question: &str, level: &str| {
+        let node = framework.node(&question.parse().ok()?)?;
+        let number = labels::level_number(framework, node, &level.parse().ok()?)?;
+        // In some scales, the import can't tell a level by its number alone.
+        let imported = find_option(framework.scale_of(node)?, &number.to_string())?;
+        (imported.id.as_str() == level).then_some(number)
+    };
+    let mut sheet = WorkbookSheet::of_text(tr!("reports-sheet-answers"), csv::answer_rows(record));
+    for row in &mut sheet.rows {
+        if let [SheetCell::Text(question), level, ..] = row.as_mut_slice()
+            && let SheetCell::Text(id) = level
+            && let Some(number) = number(question, id)
+        {
+            *level = SheetCell::count(number);
+        }
+    }
+    sheet
 }
 
 fn agreed_sheet(record: &RecordFacts) -> WorkbookSheet {
@@ -199,9 +195,67 @@ fn agreed_sheet(record: &RecordFacts) -> WorkbookSheet {
     sheet(tr!("report-section-agreed"), header, rows.collect())
 }
 
-fn late_decision_sheet(record: &RecordFacts) -> WorkbookSheet {
-    let rows = record.late_decisions.iter().map(|it| [SheetCell::text(it)]).collect();
-    sheet(tr!("reports-late-decisions"), [tr!("reports-what")], rows)
+fn check_sheet(record: &RecordFacts) -> WorkbookSheet {
+    let rows = record.checks.iter().map(|it| {
+        [
+            SheetCell::text(&it.subject),
+            SheetCell::text(labels::capitalize(&it.level)),
+            SheetCell::text(method_label(it.method)),
+            SheetCell::day(Some(it.date)),
+            SheetCell::text(&it.by),
+            SheetCell::text(&it.seen),
+            SheetCell::text(it.evidence.join("; ")),
+        ]
+    });
+    let header = [
+        tr!("reports-question"),
+        tr!("reports-level"),
+        tr!("reports-basis"),
+        tr!("reports-date"),
+        tr!("reports-by"),
+        tr!("brief-seen"),
+        tr!("reports-evidence-head"),
+    ];
+    sheet(tr!("report-section-checks"), header, rows.collect())
+}
+
+fn finding_sheet(record: &RecordFacts) -> WorkbookSheet {
+    let rows = record.findings.iter().map(|row| {
+        let it = &row.facts;
+        let actions = record.actions.iter().filter(|action| row.actions.contains(&action.facts.id));
+        let titles: Vec<&str> = actions.map(|action| action.facts.title.as_str()).collect();
+        let state =
+            if it.is_proposed { tr!("reports-proposed") } else { labels::finding_state(it.state) };
+        [
+            SheetCell::count(it.number),
+            SheetCell::text(&it.title),
+            SheetCell::text(labels::severity(it.severity)),
+            SheetCell::text(labels::capitalize(state)),
+            SheetCell::day(row.closed_on),
+            SheetCell::text(&it.note),
+            SheetCell::text(&it.observation),
+            SheetCell::text(&it.consequence),
+            SheetCell::text(&it.next_step),
+            SheetCell::text(&it.response),
+            SheetCell::text(it.subjects.join("\n")),
+            SheetCell::text(titles.join("\n")),
+        ]
+    });
+    let header = [
+        tr!("reports-number"),
+        tr!("brief-finding"),
+        tr!("brief-severity"),
+        tr!("reports-state"),
+        tr!("reports-closed-on"),
+        tr!("reports-note"),
+        tr!("brief-observed"),
+        tr!("results-findings-consequence"),
+        tr!("brief-next-step"),
+        tr!("results-findings-response"),
+        tr!("reports-sheet-questions"),
+        tr!("reports-sheet-actions"),
+    ];
+    sheet(tr!("report-section-findings"), header, rows.collect())
 }
 
 fn target_sheet(record: &RecordFacts) -> WorkbookSheet {
@@ -217,10 +271,10 @@ fn target_sheet(record: &RecordFacts) -> WorkbookSheet {
 }
 
 /// Returns the actions with their ids, in the language of the report. They can be imported again.
-fn action_import_sheet(record: &RecordFacts) -> WorkbookSheet {
+fn action_sheet(record: &RecordFacts) -> WorkbookSheet {
     let mut rows = actions::table_rows(&record.action_facts());
     csv::sheet_language().translate_actions(&mut rows);
-    WorkbookSheet::of_text(tr!("reports-sheet-actions-import"), rows)
+    WorkbookSheet::of_text(tr!("reports-sheet-actions"), rows)
 }
 
 fn follow_up_sheet(record: &RecordFacts) -> WorkbookSheet {
@@ -243,6 +297,21 @@ fn comment_sheet(record: &RecordFacts) -> WorkbookSheet {
     let header =
         [tr!("reports-where"), tr!("reports-comment"), tr!("reports-by"), tr!("reports-when")];
     sheet(tr!("report-section-comments"), header, rows.collect())
+}
+
+fn people_sheet(record: &RecordFacts) -> WorkbookSheet {
+    let mut rows = Vec::new();
+    if let Some(table) = compose::people_table(record) {
+        rows.push(table.columns.into_iter().map(|it| it.title).collect());
+        rows.extend(table.rows.into_iter().map(|row| row.into_iter().map(|it| it.text).collect()));
+    }
+    WorkbookSheet::of_text(tr!("reports-sheet-people"), rows)
+}
+
+fn meta_sheet(record: &RecordFacts) -> WorkbookSheet {
+    let facts = compose::recorded_method_facts(record).into_iter();
+    let rows = facts.map(|(label, value)| [label, value].map(SheetCell::Text)).collect();
+    sheet(tr!("reports-sheet-meta"), [tr!("reports-what"), tr!("reports-which")], rows)
 }
 
 fn sign_off_sheet(record: &RecordFacts) -> WorkbookSheet {

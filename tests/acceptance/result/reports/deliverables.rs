@@ -55,7 +55,7 @@ fn page_and_slides(device: &Device) -> String {
 }
 
 #[track_caller]
-pub(super) fn assert_has(text: &str, needles: &[&str]) {
+pub(crate) fn assert_has(text: &str, needles: &[&str]) {
     for needle in needles {
         assert!(text.contains(needle), "“{needle}” is missing: {text}");
     }

@@ -1,4 +1,4 @@
-//! Reports as slides for the board of directors: their content, notes and charts. Workbooks have the same charts.
+//! Reports as slides for the board of directors: their content, notes and charts.
 
 use std::collections::BTreeMap;
 
@@ -85,12 +85,6 @@ fn charts_of_a_later_review_compare_it_with_the_previous_one() {
     let files = presentation(&mut sample, &ReportOptions::default());
     let (chart, _) = slide_with(&files, "Where we stand");
     assert!(chart.contains(">Staffing<") && chart.contains(">now<"), "{chart}");
-
-    let snapshot = sample.snapshot(FOUNDER);
-    let options = ReportOptions::record();
-    let book = make_report(&snapshot, sample.review, &options, ReportFormat::Xlsx);
-    let book = archive_files(&book.bytes);
-    assert_eq!(book["xl/charts/chart1.xml"].matches("<c:ser>").count(), 2);
 }
 
 #[test]

@@ -4,19 +4,20 @@ use muster_core::{
     charts::scores::ScoreChartRow,
     collect::late,
     result::{
-        brief::{Brief, GapAdvice, to_lines},
-        details::{FigureTrace, ResultsPage, ReviewResult, RungResult, TierBadge},
-        figures::ResultView,
+        brief::{Brief, Figure, GapAdvice, TierRules, holds_label, to_lines},
         page::{BoardSummary, OpenItem},
         remarks, sign_off,
     },
     text::{
+        explain::describe_alarm,
         i18n::tr,
         labels::{self, join_filled},
     },
 };
+use muster_model::snapshot::{Review, Workspace};
 use unicode_width::UnicodeWidthStr as _;
 
+use super::Output;
 use crate::{
     output::{COLUMNS, CliOutput, cut_to_width, failure::Failure, wrap},
     session::ReviewContext,
@@ -32,7 +33,7 @@ const MAX_STEPS: usize = 10;
 /// Prints tier, score, dimensions, open findings and fingerprint. Only irregularities make it longer than a screen.
 pub(super) fn print_screen(
     context: &ReviewContext,
-    view: &ResultView<'_>,
+    view: &Output<'_>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let (workspace, review, page) = (context.workspace(), &context.review, &view.page);
@@ -58,19 +59,24 @@ pub(super) fn print_screen(
         .iter()
         .take(1)
         .try_for_each(|it| out.line(shorten(&it.to_string(), COLUMNS)))?;
-    for it in &view.alarms {
-        let kind = if it.is_tampering { "ALARM" } else { "Note" };
-        let whose = tr!("results-pin-lane", name = labels::member_name(workspace, it.member));
-        out.line(format!("{kind}, {whose}: {}", it.text))?;
-    }
-    remarks::describe_corrections(workspace, review)
-        .iter()
-        .try_for_each(|it| out.line(wrap(it)))?;
-    let late = late::late_decisions(workspace, review)
-        .into_iter()
-        .map(|it| tr!("overview-late-decision", what = it));
-    late.chain(remarks::review_remarks(workspace, review)).try_for_each(|it| out.line(it))?;
+    view.remarks.iter().try_for_each(|it| out.line(it))?;
     if view.sealed { Ok(()) } else { out.line(format!("Fingerprint: {}", view.fingerprint)) }
+}
+
+/// Returns a line for each irregularity. These name members, so they aren't part of the brief.
+pub(super) fn list_remarks(workspace: &Workspace, review: &Review) -> Vec<String> {
+    let mut lines = Vec::new();
+    for lane in review.lanes.values() {
+        let Some(alarm) = lane.alarm else { continue };
+        let kind = if alarm.is_tampering() { "ALARM" } else { "Note" };
+        let whose = tr!("results-pin-lane", name = labels::member_name(workspace, lane.member));
+        lines.push(format!("{kind}, {whose}: {}", describe_alarm(alarm)));
+    }
+    lines.extend(remarks::describe_corrections(workspace, review));
+    let late = late::late_decisions(workspace, review);
+    lines.extend(late.into_iter().map(|it| tr!("overview-late-decision", what = it)));
+    lines.extend(remarks::review_remarks(workspace, review));
+    lines
 }
 
 fn dimension_row(row: &ScoreChartRow) -> Vec<String> {
@@ -121,80 +127,58 @@ pub(super) fn print_explanation(
     brief: &Brief,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (workspace, framework, review) = (context.workspace(), &context.framework, &context.review);
-    let Some(result) = ResultsPage::new(workspace, review, framework).result else { return Ok(()) };
-    let mut reasons = brief.reasons.clone();
-    if framework.has_tier_headline() {
-        reasons.extend(result.undetermined.iter().chain(&result.tier_range).cloned());
-    }
     let moved = brief
         .moved
         .iter()
         .map(|it| format!("{}: {} → {} ({})", it.subject, it.before, it.after, it.causes));
     let doubts = to_lines([&brief.basis].into_iter().chain(&brief.coverage).chain(&brief.firmness));
+    let later_targets = labels::later_targets(&context.framework, &context.review);
     let steps = brief.gaps.iter().take(MAX_STEPS).map(describe_step);
     for (heading, lines) in [
-        (tr!("results-why"), reasons),
+        (tr!("results-why"), brief.reasons.clone()),
         (
             tr!("brief-since"),
             [to_lines(brief.change.iter().chain(&brief.since)), moved.collect()].concat(),
         ),
         (tr!("brief-firmness"), doubts),
-        (
-            tr!("board-steps"),
-            labels::later_targets(framework, review).into_iter().chain(steps).collect(),
-        ),
+        (tr!("board-steps"), later_targets.into_iter().chain(steps).collect()),
     ] {
         if !lines.is_empty() {
             out.line(format!("\n{heading}\n  {}", lines.join("\n  ")))?;
         }
     }
-    print_rules(&result, out)
+    brief.calculation.ladders.iter().try_for_each(|it| print_ladder(it, out))?;
+    brief.calculation.measures.iter().try_for_each(|it| print_figure(it, out))
 }
 
 fn describe_step(gap: &GapAdvice) -> String {
     join_filled(&[&format!("{}: {} → {}", gap.subject, gap.now, gap.next), &gap.advice], "\n    ")
 }
 
-fn print_rules(result: &ReviewResult, out: &mut CliOutput) -> Result<(), Failure> {
-    if result.has_tiers {
-        out.line(format!("\nTier: {}", tier_name(result.tier.as_ref())))?;
-
-        print_rungs(&result.rungs, out)?;
+fn print_ladder(ladder: &TierRules, out: &mut CliOutput) -> Result<(), Failure> {
+    out.line(format!("\n{}", ladder.heading()))?;
+    if let Some(why) = &ladder.undetermined {
+        out.line(format!("  {why}"))?;
     }
-    for ladder in &result.ladders {
-        out.line(format!("\n{}: {}", ladder.title, tier_name(ladder.reached.as_ref())))?;
-        if ladder.reached.is_none() && !ladder.next.is_empty() {
-            out.line(format!("  {}", ladder.next))?;
-        }
-        if !ladder.possible_tiers.is_empty() {
-            out.line(format!("  provisional: {}", ladder.possible_tiers))?;
-        }
-        print_rungs(&ladder.rungs, out)?;
+    if let Some(range) = ladder.describe_range() {
+        out.line(format!("  provisional: {range}"))?;
     }
-
-    result.figures.iter().try_for_each(|it| print_figure(it, out))
-}
-
-/// Returns the name of a tier, or “not determined”.
-fn tier_name(tier: Option<&TierBadge>) -> &str {
-    tier.map_or(tr!("results-not-determined"), |it| &it.name)
-}
-
-fn print_rungs(rungs: &[RungResult], out: &mut CliOutput) -> Result<(), Failure> {
-    for rung in rungs {
-        out.line(format!("  {}: {}", rung.name, rung.holds.label()))?;
+    for rung in &ladder.rungs {
+        out.line(format!("  {}: {}", rung.name, holds_label(rung.holds)))?;
         for it in &rung.conditions {
-            out.line(format!("    {}: {}", it.holds.label(), it.describe()))?;
+            out.line(format!("    {}: {}", holds_label(it.holds), it.describe()))?;
         }
     }
     Ok(())
 }
 
-fn print_figure(figure: &FigureTrace, out: &mut CliOutput) -> Result<(), Failure> {
-    out.line(format!("\n{}: {}", figure.title, figure.value))?;
+fn print_figure(figure: &Figure, out: &mut CliOutput) -> Result<(), Failure> {
+    out.line(format!("\n{}: {}", figure.title, figure.text))?;
     out.line(format!("  {}", figure.rule))?;
-    let used = figure.used.iter().map(|(name, value)| format!("{name} {value}"));
+    let used = figure
+        .used
+        .iter()
+        .map(|(name, value)| format!("{name} {}", labels::format_rounded_down(value)));
     let excluded = figure.excluded.iter().map(|(name, why)| format!("{name} ({why})"));
     let lists: [(&str, Vec<String>); 3] = [
         ("used", used.collect()),

@@ -62,7 +62,7 @@ pub fn cause_label(cause: Cause) -> &'static str {
 }
 
 /// Names the causes that moved a question.
-pub fn name_causes(moved: &MovedQuestion) -> String {
+fn name_causes(moved: &MovedQuestion) -> String {
     moved.parts.keys().map(|it| cause_label(*it)).collect::<Vec<_>>().join("; ")
 }
 
@@ -139,7 +139,7 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
 
 /// States each of `causes` with its part of the change from `before` to `outcome`. The printed parts add up to the
 /// difference of the printed scores.
-pub fn describe_causes(
+fn describe_causes(
     framework: &Framework,
     outcome: &ReviewOutcome,
     before: &PastResult,

@@ -13,10 +13,7 @@ use muster_scoring::{
 use serde::Serialize;
 
 use super::{BriefSource, ScoredReview, findings};
-use crate::{
-    result::details,
-    text::{i18n::tr, labels},
-};
+use crate::text::{i18n::tr, labels};
 
 /// A barrier that applies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -187,7 +184,7 @@ pub(super) fn compare_with_peers(
         let source = format!("{}, {}", it.source, it.date.split('-').next().unwrap_or_default());
         let index = sources.iter().position(|it| *it == source).unwrap_or(sources.len());
         sources.extend((index == sources.len()).then_some(source));
-        let (text, value) = (now.framework.localized(&it.text), details::peer_value(it));
+        let (text, value) = (now.framework.localized(&it.text), peer_value(it));
         let figure = format!("{text}: {value} [{}]", index + 1).replace(" %", "\u{a0}%");
         match comparisons.iter_mut().find(|it| it.subject == subject) {
             Some(comparison) => comparison.figures.push(figure),
@@ -195,6 +192,18 @@ pub(super) fn compare_with_peers(
         }
     }
     (comparisons, sources)
+}
+
+/// Returns a published figure with its unit.
+pub(super) fn peer_value(it: &BenchmarkFigure) -> String {
+    let value = labels::format_figure(&it.figure);
+    // Not translated: units of framework packs.
+    match it.unit.as_str() {
+        "percent" => format!("{value} %"),
+        "" | "score" => value,
+        "days" => tr!("results-days", n = value),
+        other => format!("{value} {other}"),
+    }
 }
 
 /// Returns the subject of a published figure, and the own value for it.

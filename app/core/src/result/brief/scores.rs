@@ -6,7 +6,6 @@ use muster_base::{
     exact::Exact,
     ids::{MeasureId, NodeId, RungId},
 };
-use muster_model::content::retrospect::PastResult;
 use muster_scoring::{
     advice::gaps,
     answer::setting::TargetLevel,
@@ -62,12 +61,6 @@ pub struct ScoreRow {
     range: Option<(Exact, Exact)>,
 }
 
-/// Formats the overall score of `result` as the brief does; `None` if it has none.
-pub(crate) fn format_past_score(framework: &Framework, result: &PastResult) -> Option<String> {
-    let (measure, score) = result.score.as_ref()?;
-    Some(ScoreFormat::new(framework, measure, result.range.as_ref()).with_unit(score))
-}
-
 /// Formats the value of `measure` as the brief does; `None` if it has none.
 pub(crate) fn format_score(framework: &Framework, measure: &MeasureOutcome) -> Option<String> {
     let format = ScoreFormat::new(framework, &measure.measure, measure.range.as_ref());
@@ -75,14 +68,14 @@ pub(crate) fn format_score(framework: &Framework, measure: &MeasureOutcome) -> O
 }
 
 /// Notation of the scores of one measure.
-pub(crate) struct ScoreFormat<'a> {
+pub(super) struct ScoreFormat<'a> {
     range: Option<&'a (Exact, Exact)>,
     /// Decimal places: those of the framework's own rounding, or else one. A wide scale such as percent has none.
     digits: u32,
 }
 
 impl<'a> ScoreFormat<'a> {
-    pub(crate) fn new(
+    pub(super) fn new(
         framework: &Framework,
         measure: &MeasureId,
         range: Option<&'a (Exact, Exact)>,
@@ -98,7 +91,7 @@ impl<'a> ScoreFormat<'a> {
     }
 
     /// Rounds `value` down, so that it never seems to reach a limit that it misses.
-    pub(crate) fn rounded(&self, value: &Exact) -> Exact {
+    pub(super) fn rounded(&self, value: &Exact) -> Exact {
         value.rounded_down(self.digits)
     }
 

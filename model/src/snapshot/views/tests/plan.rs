@@ -4,12 +4,10 @@
 
 use expect_test::expect;
 use muster_base::ids::ActionId;
-use muster_scoring::advice::gaps;
 
 use super::*;
 use crate::{
     content::action::{ActionAssignee, ActionEntry, ActionField, ActionState},
-    plan::link_gaps,
     snapshot::snapshot_diff::SnapshotDiff,
 };
 
@@ -212,32 +210,4 @@ fn a_plan_changes_no_result_and_no_fingerprint() {
     assert_eq!(before.reviews[&review_id("q")], after.reviews[&review_id("q")]);
     let gain = SnapshotDiff::between(&before, &after);
     assert_eq!(gain.decisions, 1);
-}
-
-#[test]
-fn an_action_is_linked_to_its_gap() {
-    let mut world = World::from_story(TEAM);
-    world.answers("ben q restore=2 doors=2 joiners=2");
-    for question in ["restore", "doors", "joiners"] {
-        world.sets("fay", Some("q"), settings::target(question, "4"));
-    }
-    world.plans("fay", 1, title("Test the backups")).plans(
-        "fay",
-        1,
-        ActionEntry::Node(Some(node("systems"))),
-    );
-    world.plans("fay", 2, title("Greet joiners")).plans(
-        "fay",
-        2,
-        ActionEntry::Node(Some(node("joiners"))),
-    );
-    let workspace = world.views("ben").snapshot(&has_every_key);
-    let review = &workspace.reviews[&review_id("q")];
-    let (inputs, result) = (review.inputs.as_ref().unwrap(), review.result.as_ref().unwrap());
-    let pack = pack();
-    let mut gaps = gaps::find_gaps(&pack, inputs, &review.settings.targets(), result);
-    let plan = &workspace.plans[&assessment_id()];
-    link_gaps(&mut gaps, plan);
-    let joiners = gaps.questions.iter().find(|it| it.id.as_str() == "joiners").unwrap();
-    assert_eq!(joiners.planned, Some(action_id(2)));
 }

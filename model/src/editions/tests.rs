@@ -1,19 +1,15 @@
-//! Tests of comparisons: of two results, and of two versions of a framework.
+//! Tests of matching the questions and answers of two versions of a framework.
 
 mod matching;
 
-use std::{fmt::Write as _, sync::Arc};
+use std::fmt::Write as _;
 
 use expect_test::expect;
-use muster_base::ids::{MemberId, Name};
-use muster_scoring::{
-    answer::{Answer, AnswerValue},
-    score::{ScoringInputs, score_review},
-};
+use muster_base::{exact::Exact, ids::Name};
+use muster_scoring::score::score_review;
 use proptest::prelude::*;
 
 use super::*;
-use crate::editions::{match_questions, migrate_answers};
 
 const PACK: &str = r#"
 muster_pack: 1
@@ -111,105 +107,6 @@ fn inputs(script: &str) -> ScoringInputs {
         }
     }
     inputs
-}
-
-/// Compares the results of two packs with answers, and formats the differences.
-fn compare_packs(before: (&str, &str), after: (&str, &str)) -> String {
-    let frameworks = [framework(before.0), framework(after.0)];
-    let outcomes = [
-        score_review(&frameworks[0], &inputs(before.1)),
-        score_review(&frameworks[1], &inputs(after.1)),
-    ];
-    let side = |it: usize| ComparedResult { framework: &frameworks[it], outcome: &outcomes[it] };
-    let comparison = compare_results(side(0), side(1));
-    let tier = |it: &Option<Tier>| it.as_ref().map_or("-".to_owned(), |it| it.name.clone());
-    let mut out = String::new();
-    let (was, is) = (tier(&comparison.tier.0), tier(&comparison.tier.1));
-    writeln!(out, "{was} to {is}: {:?}", comparison.movement).unwrap();
-    for it in &comparison.flipped {
-        let holds = |it: &Option<ConditionOutcome>| it.as_ref().map(|it| it.holds);
-        let text = it.after.as_ref().or(it.before.as_ref()).map(|it| format!("{:?}", it.text));
-        let decided = if it.decided { " decided" } else { "" };
-        writeln!(
-            out,
-            "  {}: {} {:?} to {:?}{decided}",
-            it.name,
-            text.unwrap(),
-            holds(&it.before),
-            holds(&it.after)
-        )
-        .unwrap();
-    }
-    for it in comparison.dimensions.iter().chain(&comparison.questions) {
-        let figure = |it: &Option<Exact>| it.as_ref().map_or("-".to_owned(), ToString::to_string);
-        let was = it.was.as_ref().map_or(String::new(), |it| format!(" (was {it})"));
-        writeln!(
-            out,
-            "{}{was}: {:?} {} {}",
-            it.id,
-            it.movement,
-            figure(&it.before),
-            figure(&it.after)
-        )
-        .unwrap();
-    }
-    out
-}
-
-#[test]
-fn a_comparison_lists_changed_figures_and_conditions() {
-    expect![[r#"
-        Low to Mid: Improved
-          Mid: Figure { title: "whole", min: Some(Number(Exact(Small(2, 1)))), below: None } Some(Some(false)) to Some(Some(true)) decided
-        a: Improved 1.5 2
-        b: Improved 2 2.5
-        a1: Improved 1 3
-        a2: Regressed 2 1
-        b1: NotReconfirmed 2 -
-        b2: Unchanged 2 2
-        b3: New - 3
-    "#]]
-    .assert_eq(&compare_packs((PACK, "a1=1 a2=2 b1=2 b2=2 b3=na"), (PACK, "a1=3 a2=1 b2=2 b3=3")));
-    expect![[r#"
-        Top to -: NotReconfirmed
-          Mid: Figure { title: "whole", min: Some(Number(Exact(Small(2, 1)))), below: None } Some(Some(true)) to Some(None) decided
-          Mid: Everywhere { title: "part", min: Exact(Small(3, 2)), except: 0 } Some(Some(true)) to Some(None) decided
-          Top: Figure { title: "whole", min: Some(Number(Exact(Small(3, 1)))), below: None } Some(Some(true)) to Some(None) decided
-        a: Unchanged 3 3
-        b: NotReconfirmed 3 -
-        a1: Unchanged 3 3
-        a2: NotReconfirmed 3 -
-        b1: NotReconfirmed 3 -
-    "#]]
-    .assert_eq(&compare_packs((PACK, "a1=3 a2=3 b1=3"), (PACK, "a1=3")));
-    expect![[r"
-        Mid to Mid: Unchanged
-        a: Unchanged 2 2
-        b: Unchanged 2 2
-        a1: Unchanged 2 2
-        b1: NoLongerApplies 2 -
-        b2: New - 2
-    "]]
-    .assert_eq(&compare_packs((PACK, "a1=2 b1=2"), (PACK, "a1=2 b1=na b2=2")));
-}
-
-#[test]
-fn results_of_two_versions_are_compared_question_by_question() {
-    expect![[r"
-        Low to Low: Unchanged
-        a: Improved 1.5 5/3
-        b: Regressed 7/3 2
-        a1: Improved 1 2
-        a2: Unchanged 2 2
-        a3 (was a2): Regressed 2 1
-        b4 (was b1): Improved 2 3
-        b5: New - 1
-        b3: Removed 3 -
-    "]]
-    .assert_eq(&compare_packs(
-        (PACK, "a1=1 a2=2 b1=2 b2=2 b3=3"),
-        (&later_pack(), "a1=2 a2=2 a3=1 b4=3 b5=1"),
-    ));
 }
 
 #[test]
@@ -332,14 +229,4 @@ proptest! {
         prop_assert_eq!(score_review(&framework, &found.inputs), score_review(&framework, &given));
     }
 
-    #[test]
-    fn a_reversed_comparison_has_the_opposite_movements(one in random_inputs(), other in random_inputs()) {
-        let framework = framework(PACK);
-        let outcomes = [score_review(&framework, &one), score_review(&framework, &other)];
-        let side = |it: usize| ComparedResult { framework: &framework, outcome: &outcomes[it] };
-        let (there, back) = (compare_results(side(0), side(1)), compare_results(side(1), side(0)));
-        prop_assert_eq!(there.count_questions(Movement::Improved), back.count_questions(Movement::Regressed));
-        prop_assert_eq!(there.count_questions(Movement::Unchanged), back.count_questions(Movement::Unchanged));
-        prop_assert_eq!(there.flipped.len(), back.flipped.len());
-    }
 }
