@@ -22,12 +22,17 @@ scales:
   level:
     na: allow
     range: ["1", "5"]
-    options:
+    options: &levels
       - {id: level1, label: {en: "Ad hoc", de: "Ad hoc"}, value: "1"}
       - {id: level2, label: {en: "Partial", de: "Teilweise"}, value: "2"}
       - {id: level3, label: {en: "Defined", de: "Definiert"}, value: "3"}
       - {id: level4, label: {en: "Managed", de: "Gesteuert"}, value: "4"}
       - {id: level5, label: {en: "Optimizing", de: "Optimiert"}, value: "5"}
+  # The same levels for the essentials, which apply to every organisation and can't be left out.
+  essential:
+    na: deny
+    range: ["1", "5"]
+    options: *levels
 
 respondents:
   combine: median
@@ -59,7 +64,7 @@ measures:
     na: block
   # Strengths elsewhere can't make up for a missing essential, so the tier also depends on the lowest of them.
   - id: essentials
-    title: {en: "Essentials", de: "Kernthemen"}
+    title: {en: "Lowest essential", de: "Schwächstes Kernthema"}
     at: root
     of: items
     where:
@@ -1372,7 +1377,7 @@ nodes:
         ref: P4
         assessable: true
         essential: true
-        scale: level
+        scale: essential
         tags: [short]
         title: {en: "Emergency communication", de: "Notfallkommunikation"}
         text:
@@ -1456,7 +1461,7 @@ nodes:
         ref: P6
         assessable: true
         essential: true
-        scale: level
+        scale: essential
         tags: [short]
         title: {en: "Incident response plan", de: "Plan für Sicherheitsvorfälle"}
         text:
@@ -1755,7 +1760,7 @@ nodes:
         ref: T3
         assessable: true
         essential: true
-        scale: level
+        scale: essential
         tags: [short]
         title: {en: "Reaching people in danger", de: "Alarmierung von Betroffenen"}
         text:
@@ -1839,7 +1844,7 @@ nodes:
         ref: T5
         assessable: true
         essential: true
-        scale: level
+        scale: essential
         tags: [short]
         title: {en: "Backup and restore", de: "Backup und Wiederherstellung"}
         text:
@@ -1964,7 +1969,7 @@ nodes:
         ref: T8
         assessable: true
         essential: true
-        scale: level
+        scale: essential
         tags: [short]
         title: {en: "Second factor and access rights", de: "Zweiter Faktor und Zugriffsrechte"}
         text:

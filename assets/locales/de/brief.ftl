@@ -82,6 +82,16 @@ brief-why-reached = { $tier } ist erreicht. { $reasons }
 brief-why-enough = { $title } liegt bei mindestens { $min }.
 brief-why-too-low = { $title } liegt unter { $min }.
 brief-why-none-below = Keine Dimension liegt unter { $min }.
+brief-why-essentials-met = Jedes Kernthema erreicht mindestens Reifegrad { $min }.
+brief-why-essentials-below = { $n ->
+    [one] Ein Kernthema liegt
+   *[other] { $n } Kernthemen liegen
+} unter Reifegrad { $min }: { $names }.
+brief-why-essentials-unrated = { $n ->
+    [one] Ein Kernthema ist
+   *[other] { $n } Kernthemen sind
+} noch nicht bewertet: { $names }.
+brief-why-tier-open = Die Stufe hängt von den Kernthemen ab. { $reasons }
 brief-why-excused = { $names } { $n ->
     [one] liegt
    *[other] liegen

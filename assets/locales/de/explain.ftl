@@ -35,6 +35,7 @@ explain-below = { $title } unter { $below }
 explain-between = { $title } mindestens { $min } und unter { $below }
 explain-times-figure = { $times } mal { $title }
 explain-everywhere = { $title } überall mindestens { $min }
+explain-essentials = jedes Kernthema mindestens auf Reifegrad { $min }
 explain-everywhere-but = { $n ->
     [one] { $title } überall mindestens { $min }, mit einer Ausnahme
    *[other] { $title } überall mindestens { $min }, mit { $n } Ausnahmen

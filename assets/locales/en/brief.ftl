@@ -85,6 +85,16 @@ brief-why-reached = { $tier } is reached. { $reasons }
 brief-why-enough = { $title } is at least { $min }.
 brief-why-too-low = { $title } is below { $min }.
 brief-why-none-below = No dimension is below { $min }.
+brief-why-essentials-met = Every essential is at level { $min } or higher.
+brief-why-essentials-below = { $n ->
+    [one] One essential is
+   *[other] { $n } essentials are
+} below level { $min }: { $names }.
+brief-why-essentials-unrated = { $n ->
+    [one] One essential isn't
+   *[other] { $n } essentials aren't
+} rated yet: { $names }.
+brief-why-tier-open = The tier depends on the essentials. { $reasons }
 brief-why-excused = { $names } { $n ->
     [one] is
    *[other] are

@@ -35,6 +35,7 @@ explain-below = { $title } below { $below }
 explain-between = { $title } at least { $min } and below { $below }
 explain-times-figure = { $times } times { $title }
 explain-everywhere = { $title } at least { $min } everywhere
+explain-essentials = every essential at level { $min } or higher
 explain-everywhere-but = { $n ->
     [one] { $title } at least { $min } in all parts but one
    *[other] { $title } at least { $min } in all parts but { $n }

@@ -8,7 +8,7 @@ use muster_scoring::{
         judgement::{JudgementKey, JudgementValue},
         setting::{ReviewSettings, Setting, supported::SettingError},
     },
-    framework::{self, Framework, NaPolicy},
+    framework::{Framework, NaPolicy},
 };
 
 use crate::{
@@ -43,11 +43,7 @@ impl LeaveOut {
     ) -> Result<(), SettingError> {
         let questions = framework.assigned_questions(ids);
         for question in &questions {
-            if framework.scale_of(question).is_some_and(|it| it.na == framework::Permission::Deny) {
-                return Err(SettingError::Indispensable(
-                    framework.short_title(question).to_owned(),
-                ));
-            }
+            framework.check_dispensable(question)?;
         }
         if framework.pack().measures.iter().all(|it| it.na != Some(NaPolicy::Block)) {
             return Ok(());

@@ -41,8 +41,11 @@ pub(super) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
             out.line(format!("  {}  {}{}", it.reference, it.text, open.unwrap_or_default()))?;
         }
     }
-    for scale in framework.pack().scales.values() {
-        out.line(format!("\nLevels: {}", sheet::levels_in_words(&framework, scale)))?;
+    let scales = framework.pack().scales.values();
+    let mut legends: Vec<_> = scales.map(|it| sheet::levels_in_words(&framework, it)).collect();
+    legends.dedup();
+    for legend in legends {
+        out.line(format!("\nLevels: {legend}"))?;
     }
     out.json(json!({ "questions": questions }))
 }

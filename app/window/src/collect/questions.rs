@@ -93,6 +93,7 @@ fn draw_ticks(ui: &mut Ui, framework: &Framework, review: &Review, form: &mut Le
         let mut questions = review.settings.asked_among(framework, questions_below(dimension));
         questions.retain(|it| {
             it.scale.is_some()
+                && framework.check_dispensable(it).is_ok()
                 && words.are_in([
                     title,
                     &it.reference,

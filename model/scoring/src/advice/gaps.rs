@@ -25,8 +25,8 @@ use crate::{
     },
     score::{
         self, AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome,
-        ScoringInputs, Tier, ladder, live::LiveScoring, measure_inputs::ScoringScheme,
-        respondents::QuestionState,
+        ScoringInputs, Tier, explanation::ConditionText, ladder, live::LiveScoring,
+        measure_inputs::ScoringScheme, respondents::QuestionState,
     },
 };
 
@@ -518,7 +518,7 @@ impl<'a> GapFinder<'a> {
     /// Returns whether a gap is listed.
     ///
     /// It is listed if a next rung requires its question. Otherwise it is hidden if a next rung at a node above the
-    /// question requires other questions, because those come first.
+    /// question requires other questions, because those come first. Essentials come first without hiding any.
     fn is_listed(&self, gap: &QuestionGap, next_rungs: &[NextRung]) -> bool {
         if next_rungs.iter().any(|it| it.questions.contains(&gap.id)) {
             return true;
@@ -529,7 +529,11 @@ impl<'a> GapFinder<'a> {
                 Some(top) => self.flat().nodes_below(top).contains(&node_index),
                 None => it.node.is_none(),
             };
-        !next_rungs.iter().any(|it| !it.questions.is_empty() && is_above(it))
+        let hides_others = |rung: &NextRung| {
+            !rung.questions.is_empty()
+                && !rung.conditions.iter().any(|it| matches!(it.text, ConditionText::Essentials(_)))
+        };
+        !next_rungs.iter().any(|it| hides_others(it) && is_above(it))
     }
 }
 

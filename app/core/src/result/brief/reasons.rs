@@ -37,19 +37,26 @@ pub(super) fn lacks_one_condition(now: ScoredReview<'_>) -> bool {
     main_ladder(now).and_then(next_rung).is_some_and(|it| unmet(it).count() == 1)
 }
 
-/// Says why the next tier isn't reached, if the score would make a reader expect it.
+/// Says why the next tier isn't reached or decided, if the score would make a reader expect it.
 pub(super) fn describe_held_back(now: ScoredReview<'_>) -> Option<String> {
     let ladder = main_ladder(now).filter(|_| now.framework.has_tier_headline());
-    let ladder = ladder.filter(|_| headline::has_result(now))?;
-    next_rung(ladder).filter(|it| is_score_enough(it)).map(|it| describe_next(now.framework, it))
+    let next = next_rung(ladder?)?;
+    if headline::has_result(now) {
+        return is_score_enough(next).then(|| describe_next(now.framework, next));
+    }
+    let [only] = unmet(next).collect::<Vec<_>>()[..] else { return None };
+    let is_open = only.holds.is_none() && now.counts().in_groups == 0;
+    (is_open && matches!(only.text, ConditionText::Essentials(_)))
+        .then(|| tr!("brief-why-tier-open", reasons = describe_unmet(now.framework, only)))
 }
 
-/// Returns whether `rung` lacks only evidence, or has its overall score and is held back by single dimensions.
+/// Returns whether `rung` lacks only evidence or essentials, or has its overall score and is held back by single
+/// dimensions.
 fn is_score_enough(rung: &RungOutcome) -> bool {
     let has_score =
         rung.conditions.iter().any(|it| matches!(it.text, ConditionText::Figure { .. }));
     unmet(rung).all(|it| {
-        matches!(it.text, ConditionText::Evidence { .. })
+        matches!(it.text, ConditionText::Evidence { .. } | ConditionText::Essentials(_))
             || (has_score && !places_below(it).is_empty())
     })
 }
@@ -123,6 +130,9 @@ fn describe_met(framework: &Framework, it: &ConditionOutcome) -> Option<String> 
             min = labels::format_figure(min)
         ));
     }
+    if let ConditionText::Essentials(min) = &it.text {
+        return Some(tr!("brief-why-essentials-met", min = labels::format_figure(min)));
+    }
     let ConditionText::Everywhere { min, except, .. } = &it.text else { return None };
     let (min, below) = (labels::format_figure(min), titles_below(framework, it));
     Some(if below.is_empty() {
@@ -151,6 +161,20 @@ fn describe_unmet(framework: &Framework, it: &ConditionOutcome) -> String {
             let min = labels::format_figure(min);
             tr!("brief-why-below", names = names, n = n, min = min, except = *except)
         }
+        (ConditionText::Essentials(min), _) if n > 0 => {
+            let names = list_some(&below, "; ", MAX_NAMED);
+            tr!(
+                "brief-why-essentials-below",
+                names = names,
+                n = n,
+                min = labels::format_figure(min)
+            )
+        }
+        (ConditionText::Essentials(_), _) => {
+            let unrated = unanswered(it);
+            let names = list_some(unrated, "; ", MAX_NAMED);
+            tr!("brief-why-essentials-unrated", names = names, n = unrated.len())
+        }
         (ConditionText::RungEverywhere { rung, .. }, _) if n > 0 => {
             tr!("brief-why-below", names = names, n = n, min = rung, except = 0)
         }
@@ -172,6 +196,14 @@ fn describe_unmet(framework: &Framework, it: &ConditionOutcome) -> String {
         (ConditionText::UnmetLimit { .. }, _) => tr!("brief-why-not-deferrable").to_owned(),
         (ConditionText::Share { .. }, Some((met, of))) => tr!("brief-why-share", n = met, of = of),
         (text, _) => tr!("brief-why-needs", condition = explain::describe_condition(text)),
+    }
+}
+
+/// Returns the names of the questions whose answers a condition waits for.
+fn unanswered(condition: &ConditionOutcome) -> &[String] {
+    match condition.detail.0.first() {
+        Some(Clause::NotAnswered(names)) => &names.first,
+        Some(_) | None => &[],
     }
 }
 

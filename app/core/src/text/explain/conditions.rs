@@ -25,6 +25,7 @@ pub fn describe_condition(it: &ConditionText) -> String {
                 n => tr!("explain-everywhere-but", title = title, min = min, n = *n),
             }
         }
+        ConditionText::Essentials(min) => tr!("explain-essentials", min = format_exact(min)),
         ConditionText::Share { of, min } => describe_share(of, min),
         ConditionText::UnmetLimit { max_points, excused, always_required } => {
             describe_unmet_limit(max_points, excused, always_required)

@@ -192,6 +192,7 @@ fn rare_conditions() -> Vec<ConditionText> {
         figure.clone(),
         ConditionText::Everywhere { title: title.clone(), min: exact("2"), except: 1 },
         ConditionText::Everywhere { title: title.clone(), min: exact("2"), except: 2 },
+        ConditionText::Essentials(exact("2")),
         ConditionText::Share { of: Box::new(of.clone()), min: exact("1") },
         ConditionText::Share { of: Box::new(of), min: exact("0.5") },
         ConditionText::UnmetLimit {

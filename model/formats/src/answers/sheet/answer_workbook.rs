@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use muster_base::ids::{NodeId, ScaleId};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
-    framework::{Framework, Node, Scale, ScaleOption},
+    framework::{Framework, Node, Permission, Scale, ScaleOption},
 };
 use rust_xlsxwriter::{
     DataValidation, DocProperties, ExcelDateTime, Format, FormatAlign, Formula, Workbook,
@@ -162,7 +162,7 @@ pub(super) struct LevelLists<'a> {
     framework: &'a Framework,
     /// Scales of the questions, in the order of their columns.
     scales: BTreeMap<&'a ScaleId, &'a Scale>,
-    /// Extra entries at the end of every list, such as “don’t know”.
+    /// Extra entries at the end of the lists: “don’t know”, and “not applicable” where the scale allows it.
     last_choices: &'a [&'a str],
 }
 
@@ -174,6 +174,11 @@ impl<'a> LevelLists<'a> {
     ) -> Self {
         let scale = |it: &&'a Node| Some((it.scale.as_ref()?, framework.scale_of(it)?));
         Self { framework, scales: questions.iter().filter_map(scale).collect(), last_choices }
+    }
+
+    fn last_choices_of(&self, scale: &Scale) -> impl Iterator<Item = &str> {
+        let count = if scale.na == Permission::Allow { self.last_choices.len() } else { 1 };
+        self.last_choices.iter().copied().take(count)
     }
 
     /// Adds the list for `question` to a cell. A question without a scale has none.
@@ -189,7 +194,7 @@ impl<'a> LevelLists<'a> {
         let Some((scale_column, (_, scale))) = found else { return Ok(()) };
         let letter = column_number_to_name(scale_column);
         // The first row is the heading.
-        let last_row = 1 + scale.options.len() + self.last_choices.len();
+        let last_row = 1 + scale.options.len() + self.last_choices_of(scale).count();
         let rule = DataValidation::new()
             .allow_list_formula(Formula::new(format!("={LEVELS}!${letter}$2:${letter}${last_row}")))
             .set_error_title("No such level")?
@@ -214,7 +219,7 @@ impl<'a> LevelLists<'a> {
             let levels =
                 levels.map(|it| level_text(scale, it, self.framework.localized(&it.label)));
             for (line, text) in
-                (1..).zip(levels.chain(self.last_choices.iter().map(|it| (*it).to_owned())))
+                (1..).zip(levels.chain(self.last_choices_of(scale).map(str::to_owned)))
             {
                 sheet.write_string(line, column, text)?;
             }

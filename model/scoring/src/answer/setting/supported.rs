@@ -8,8 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{Name, NodeId, OptionId, ReviewId};
 
 use super::{Setting, TargetLevel};
-use crate::framework::{
-    Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption,
+use crate::{
+    answer::judgement::JudgementKey,
+    framework::{
+        Condition, Framework, Measure, NaPolicy, Node, Permission, RulePlace, Rung, Scale,
+        ScaleOption,
+    },
 };
 
 /// Maximum number of characters of a fact.
@@ -223,8 +227,23 @@ impl Framework {
                 }
                 if review.is_some() { Ok(()) } else { Err(SettingError::NoReview(id.clone())) }
             }
+            Setting::Judgement { key: JudgementKey::LeftOut(id), value: Some(_) } => {
+                self.node(id).map_or(Ok(()), |it| self.check_dispensable(it))
+            }
             Setting::Judgement { .. } => Ok(()),
         }
+    }
+
+    /// Checks that `question` may be left out of a review, which it may if it can be “not applicable”.
+    ///
+    /// # Errors
+    ///
+    /// [`SettingError::Indispensable`] otherwise.
+    pub fn check_dispensable(&self, question: &Node) -> Result<(), SettingError> {
+        if self.scale_of(question).is_some_and(|it| it.na == Permission::Deny) {
+            return Err(SettingError::Indispensable(self.short_title(question).to_owned()));
+        }
+        Ok(())
     }
 
     fn check_target(

@@ -25,6 +25,8 @@ pub enum ConditionText {
         /// Number of nodes that may stay below `min`.
         except: u32,
     },
+    /// Every essential question reaches this level.
+    Essentials(Exact),
     /// A share of the selected questions is met. A share of 1 means all of them.
     Share {
         /// Filter that selects the questions.

@@ -9,6 +9,7 @@
 //! - It fails for now, such as a mean that further answers may raise: `Some(false)` with `may_still_hold`.
 //! - It fails for good: `Some(false)` without `may_still_hold`.
 
+mod essentials;
 mod questions;
 
 use muster_base::{
@@ -153,7 +154,9 @@ impl<'a> ConditionEvaluator<'a> {
 
     fn evaluate_condition(&self, condition: &Condition) -> EvaluatedCondition {
         let evaluated = match condition {
-            Condition::Measure(it) => self.evaluate_measure(it),
+            Condition::Measure(it) => {
+                self.evaluate_essentials(it).unwrap_or_else(|| self.evaluate_measure(it))
+            }
             Condition::Each(it) => self.evaluate_each(it),
             Condition::AllMet(it) => self.evaluate_share(&it.filter, it.blank, &Exact::one()),
             Condition::ShareMet(it) => self.evaluate_share(&it.filter, it.blank, &it.min),
@@ -494,14 +497,20 @@ impl RequiredRung<'_> {
 /// Returns whether all conditions hold; `None` if one is undetermined and none fails for good.
 ///
 /// So a condition that only fails for now doesn't fail a rung that is undetermined anyway. Otherwise missing answers
-/// would look like a low tier.
+/// would look like a low tier. An unrated essential only matters if all other conditions hold.
 fn all_hold(conditions: &[EvaluatedCondition]) -> Option<bool> {
-    if conditions.iter().any(EvaluatedCondition::fails_for_good) {
+    let lacks_figure = |it: &EvaluatedCondition| {
+        it.holds.is_none() && !matches!(it.text, ConditionText::Essentials(_))
+    };
+    let fails = conditions.iter().any(|it| it.holds == Some(false));
+    if conditions.iter().any(EvaluatedCondition::fails_for_good)
+        || (fails && !conditions.iter().any(lacks_figure))
+    {
         Some(false)
     } else if conditions.iter().any(|it| it.holds.is_none()) {
         None
     } else {
-        Some(conditions.iter().all(|it| it.holds == Some(true)))
+        Some(true)
     }
 }
 
