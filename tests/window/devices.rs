@@ -205,3 +205,12 @@ fn a_lead_with_an_older_muster_is_not_called_offline() {
         assert!(!shows_text(&window, "offline") && !shows_text(&window, "You're done"));
     }
 }
+
+#[test]
+fn half_a_laptop_screen_says_in_words_whether_the_devices_of_the_demo_agree() {
+    let test = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
+    let (mut window, _) = open_sized(online(test, |_| {}), egui::vec2(683.0, 688.0));
+    window.state_mut().state_mut().demo = Some(muster_demo::DemoWindow::Colleague);
+    open_workspace_on(&mut window, Screen::Result);
+    assert!(shows(&window, "You are Mara Okafor. Same result on 2 of 4 devices."));
+}

@@ -14,6 +14,7 @@ shell-out = Dieses Gerät gehört nicht mehr zur Organisation. { $why }.
 shell-removed = { $device } meldet, dass dieses Gerät aus der Organisation entfernt wurde. Ihre Änderungen erreichen die anderen nicht mehr.
 shell-demo-first = Sie sind { $name }. Klicken Sie unten links auf die Personen, um deren Fenster zu öffnen.
 shell-demo-colleague = Hier sind Sie { $name }.
+shell-demo-status = Sie sind { $name }. { $status }.
 shell-demo-offline = { $name } ist offline. Ändern Sie in beiden Fenstern etwas, und gehen Sie dann online.
 shell-demo-go-offline = Offline gehen
 shell-demo-go-online = Online gehen

@@ -14,6 +14,7 @@ shell-out = This device is no longer in the organisation. { $why }.
 shell-removed = { $device } reports that this device was removed from the organisation. What you write here no longer reaches others.
 shell-demo-first = You are { $name }. Click the people at the bottom left to open their windows.
 shell-demo-colleague = Here you are { $name }.
+shell-demo-status = You are { $name }. { $status }.
 shell-demo-offline = { $name } is offline. Edit in both windows, then go online.
 shell-demo-go-offline = Go offline
 shell-demo-go-online = Go online

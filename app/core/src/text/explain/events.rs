@@ -169,6 +169,9 @@ fn describe_reply(who: &str, name: &str, review: &str) -> String {
 }
 
 fn describe_acceptance(who: &str, name: &str, review: &str) -> String {
+    if who == name {
+        return tr!("explain-changed-answers", who = who, review = review);
+    }
     tr!("explain-accepted-late", who = who, name = name, review = review)
 }
 

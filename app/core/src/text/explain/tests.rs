@@ -294,6 +294,7 @@ fn event_kinds() -> Vec<EventKind> {
         EventKind::OpenedReview(text("H2")),
         EventKind::PassedKey(text("Ben"), review.clone()),
         EventKind::AcceptedLate(text("Ben"), review.clone()),
+        EventKind::AcceptedLate(text("Ana"), review.clone()),
         EventKind::ExcludedAnswers(text("Ben"), review.clone()),
         EventKind::SetKey,
         EventKind::ChangedKey,
