@@ -177,7 +177,11 @@ impl Workspace {
             }
             Permission::CloseReview(id) => {
                 at_least(Role::Facilitator)?;
-                self.check_fully_known(self.unclosed_review(id)?)
+                let review = self.unclosed_review(id)?;
+                if self.is_first_estimate(review) {
+                    return Err(Refusal::EstimateToSign);
+                }
+                self.check_fully_known(review)
             }
             Permission::Assign(id) | Permission::SetDue(id) => {
                 at_least(Role::Facilitator).and(self.unclosed_review(id).map(drop))

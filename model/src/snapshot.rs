@@ -15,6 +15,7 @@ pub mod continuation;
 pub mod corrections;
 pub mod decisions;
 pub mod drafts;
+pub mod estimate;
 pub mod findings;
 pub mod fixed_names;
 mod format_3;

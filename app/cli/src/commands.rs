@@ -156,7 +156,7 @@ impl DataCommand {
     /// Returns the command's place on the path of a review; `None` if it names no next step.
     #[expect(clippy::wildcard_enum_match_arm, reason = "most commands are off the path")]
     pub(crate) fn step(&self) -> Option<LastStep> {
-        use review::Command::{End, Finish, Open, Sign};
+        use review::Command::{Edit, End, Finish, Open, Sign};
         Some(match self {
             Self::Init(_)
             | Self::Join(_)
@@ -165,6 +165,7 @@ impl DataCommand {
             | Self::Import(_)
             | Self::Restore(_)
             | Self::Review(Open(_) | End(_)) => LastStep::Other,
+            Self::Review(Edit(args)) if args.changes_questions() => LastStep::Other,
             Self::Invite(args) if !args.withdraws() => LastStep::Invited,
             Self::Member(member::Command::Add(_)) => LastStep::AddedGuest,
             Self::Ask(args) if args.writes_form() => LastStep::WroteForm,

@@ -190,6 +190,7 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPag
         && let Err(refused) = synced.workspace.may(Permission::CloseReview(review.id))
     {
         text::muted(ui, &format!("{}.", refusal::headline(&refused)));
+        remedies::draw_links(ui, cx, &[Remedy::AllQuestions]);
     }
     if synced.workspace.is_facilitating()
         && let Some(sentence) = folder::unconfirmed_key(&synced.workspace, &synced.sync)

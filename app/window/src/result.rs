@@ -228,7 +228,7 @@ fn draw_head(
 }
 
 /// Draws the buttons beside the title. The primary one is the next step: answering, finishing or sharing, or a new
-/// review after an imported one.
+/// review after an imported one. A first estimate is only shared.
 fn draw_actions(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,

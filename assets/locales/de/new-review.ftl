@@ -6,6 +6,7 @@ new-review-less = Weniger
 new-review-other-framework = Anderes Rahmenwerk wählen
 new-review-newer = Neuere Ausgabe
 new-review-newer-note = Zu diesem Rahmenwerk gibt es eine neuere Ausgabe. Unter „Mehr“ können Sie wechseln.
+new-review-next-edition = Ab diesem Durchgang hängt die Stufe auch von den Kernthemen ab.
 new-review-due-on = Frist: { $day }
 new-review-cant = Hier können Sie keinen Durchgang starten
 new-review-is-open = { $title } ist gestartet

@@ -6,6 +6,7 @@ new-review-less = Less
 new-review-other-framework = Choose another framework
 new-review-newer = Newer edition
 new-review-newer-note = This framework has a newer edition. You can switch to it under “More”.
+new-review-next-edition = From this review on, the tier also depends on the essentials.
 new-review-due-on = due { $day }
 new-review-cant = You can't start a review here
 new-review-is-open = { $title } has started

@@ -221,8 +221,6 @@ pub enum Edit {
     ExtendReview {
         /// An [`Edit::OpenReview`].
         open: Box<Self>,
-        /// Settings that it doesn't inherit from the previous review.
-        settings: Vec<Setting>,
     },
     /// Signs a closed review.
     SignOff {

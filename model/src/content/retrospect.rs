@@ -69,7 +69,7 @@ pub enum Cause {
     Judgement,
     /// One of the reviews was imported, so that nothing is known of its people.
     Source,
-    /// One of the reviews was signed with figures that today's rules don't give.
+    /// One of the reviews was signed with figures that today's rules don't give, or another edition has other tiers.
     Rules,
     /// Causes that aren't progress, taken together.
     Other,

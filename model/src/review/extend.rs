@@ -1,9 +1,6 @@
-//! Going on after a review that was finished early, with more questions or more people.
-
-use std::collections::BTreeSet;
+//! Going on after a review that was finished early, with more people.
 
 use muster_base::time::Date;
-use muster_scoring::answer::setting::Setting;
 
 use super::OpenReview;
 use crate::{
@@ -26,16 +23,12 @@ const RECENT_DAYS: i64 = 30;
 pub struct ExtendReview {
     /// The successor of a review that [can be extended](Workspace::can_extend).
     pub open: OpenReview,
-    /// Whether it goes from a short form to all questions.
-    pub all_questions: bool,
 }
 
 impl Intent for ExtendReview {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let open = Box::new(self.open.checked_edit(context)?);
-        let settings =
-            Vec::from_iter(self.all_questions.then(|| Setting::Baselines(BTreeSet::new())));
-        Ok(Changeset::new(context, vec![Edit::ExtendReview { open, settings }]))
+        Ok(Changeset::new(context, vec![Edit::ExtendReview { open }]))
     }
 }
 

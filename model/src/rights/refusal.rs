@@ -94,6 +94,8 @@ pub enum Refusal {
     /// The target of a migration isn't a version of the assessment's framework.
     OtherFramework,
     NothingToSign,
+    /// A first estimate is shared, not signed.
+    EstimateToSign,
     ResultMoved {
         fingerprint: String,
     },

@@ -87,7 +87,8 @@ impl Causes {
             causes.of_tier.insert(Cause::Rules);
         }
         if moves_tier || !amount.is_zero() {
-            causes.parts.insert(Cause::Rules, amount);
+            let part = causes.parts.entry(Cause::Rules).or_insert_with(Exact::zero);
+            *part = &*part + &amount;
         }
         causes
     }
@@ -100,7 +101,10 @@ impl Causes {
             path.record(Cause::Source);
             return path.causes;
         }
-        path.record(Cause::Questions);
+        // With the same questions, only the rules of another edition can move the result.
+        let has_other_rules = !path.causes.parts.contains_key(&Cause::Questions)
+            && before.framework.pack().ladders != after.framework.pack().ladders;
+        path.record(if has_other_rules { Cause::Rules } else { Cause::Questions });
         let is_imported = before.is_imported || after.is_imported;
         if !is_imported {
             path.renew_evidence();

@@ -294,7 +294,8 @@ impl Workspace {
         self.earlier_results(review).pop()
     }
 
-    /// Returns such reviews, oldest first. One that holds only what was carried over was abandoned, and is left out.
+    /// Returns such reviews, oldest first. It leaves out a first estimate, and an abandoned review that holds only what
+    /// was carried over.
     pub(crate) fn earlier_results<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {
         let mut all = self.review_series(review);
         all.retain(|it| {
@@ -302,6 +303,7 @@ impl Workspace {
                 && !it.hides_answers()
                 && it.has_complete_result()
                 && it.has_own_ratings()
+                && !self.is_first_estimate(it)
         });
         all
     }

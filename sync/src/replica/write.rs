@@ -242,7 +242,7 @@ impl Replica {
             Edit::OpenReview { .. } | Edit::OpenFirstReview { .. } => {
                 self.write_opening(edit, None, now)
             }
-            Edit::ExtendReview { open, settings } => self.extend_review(*open, &settings, now),
+            Edit::ExtendReview { open } => self.extend_review(*open, now),
             Edit::OpenPastReview { open, day, imported } => {
                 self.open_past_review(*open, day, imported, now)
             }

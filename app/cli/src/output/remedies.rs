@@ -27,6 +27,9 @@ pub(crate) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::NotRevealed | Refusal::AgreedBeforeReveal => {
             "`muster review end` shows the answers to all"
         }
+        Refusal::EstimateToSign => {
+            "`muster report FILE.pdf` writes it; `muster review edit --questions all` continues with all questions"
+        }
         Refusal::RetestNoBetter => "Use --state open to record the retest",
         Refusal::NeedsRetest => "Add --retest LEVEL --seen TEXT, or report its action as done",
         Refusal::AcceptedWithoutResponse => "Add --reason TEXT",

@@ -6,11 +6,7 @@
 use std::path::Path;
 
 use muster_base::ids::MemberId;
-use muster_core::{
-    discuss::discussion::agenda,
-    setup::{defaults, folder::shared_folder},
-    text::labels,
-};
+use muster_core::{discuss::discussion::agenda, setup::folder::shared_folder, text::labels};
 use muster_model::{
     control::ReviewState,
     rights::Permission,
@@ -204,16 +200,18 @@ fn after_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep
     let leads = context.workspace().may(Permission::OpenReview).is_ok();
     let first = agenda(review).into_iter().find(|it| leads && it.1.is_pending());
     let pending = first.and_then(|it| context.framework.node(it.0));
+    let is_estimate = context.workspace().is_first_estimate(review);
     Some(match (last, pending) {
         (LastStep::SawResult | LastStep::Reported, _) if !leads => return None,
+        (LastStep::SawResult, _) if is_estimate => {
+            step("report FILE.pdf", "writes the board summary; FILE.pptx writes slides")
+        }
+        (LastStep::Reported, _) if is_estimate => step(
+            "review edit --questions all",
+            "continues with all questions; the answers so far stay",
+        ),
         (LastStep::SawResult | LastStep::Reported, _) => {
-            let mut effect = "signs the result and finishes the review".to_owned();
-            if defaults::is_short_form(&review.settings.baselines()) {
-                effect.push_str(
-                    "; `muster review edit --questions all` continues with all questions",
-                );
-            }
-            step("review finish", effect)
+            step("review finish", "signs the result and finishes the review")
         }
         (LastStep::Discussed, Some(question)) => {
             let name = quote_for_shell(Path::new(&labels::short_name(question)));

@@ -12,17 +12,15 @@ use muster_model::{
     editions::is_version_of,
     review::{ChangeFramework, ExtendReview, OpenReview, ReviewedAssessment},
     series::{CreateAssessment, Migrate},
-    snapshot::{Review, Workspace},
+    snapshot::{Review, Workspace, estimate::SHORT_FORM},
 };
-use muster_scoring::framework::{Framework, shipped_framework};
+use muster_scoring::framework::{Framework, shipped_edition, shipped_framework};
 
 use crate::text::i18n::tr;
 
-// Not translated: ids.
+// Not translated: an id.
 /// Id of the framework that is recommended for a first review.
 pub const FRAMEWORK: &str = "five-dimensions";
-/// Id of the baseline that is a framework's short form.
-const SHORT_FORM: &str = "short";
 
 /// The questions of a framework that a review asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -41,14 +39,35 @@ impl QuestionSet {
     }
 }
 
-/// Returns whether `baselines` select the short form.
-pub fn is_short_form(baselines: &BTreeSet<Name>) -> bool {
-    baselines.iter().any(|it| it.as_str() == SHORT_FORM)
-}
-
 /// Returns the framework that is recommended for a first review.
 pub fn framework() -> Option<Arc<Framework>> {
     shipped_framework(FRAMEWORK)
+}
+
+/// Returns the framework of the review after one with `used`: today's edition if Muster shipped `used`. A team's own
+/// variant stays.
+pub fn next_edition(used: &Arc<Framework>) -> Arc<Framework> {
+    let id = used.pack().id.as_str();
+    let newest = shipped_edition(id, used.hash()).and_then(|_| shipped_framework(id));
+    newest.filter(|it| it.hash() != used.hash()).unwrap_or_else(|| Arc::clone(used))
+}
+
+/// Returns the assessment of the next review of `site`, with the [next edition](next_edition) of its framework.
+pub fn next_assessment(workspace: &Workspace, site: &Assessment) -> ReviewedAssessment {
+    match workspace.frameworks.get(&site.framework) {
+        Some(used) => with_edition(site, next_edition(used)),
+        None => ReviewedAssessment::Existing(site.id),
+    }
+}
+
+/// Returns a remark if the review of `assessment` is the first with the [next edition](next_edition).
+pub fn describe_next_edition(
+    workspace: &Workspace,
+    assessment: &ReviewedAssessment,
+) -> Option<&'static str> {
+    let ReviewedAssessment::Migrated(Migrate { from, to }) = assessment else { return None };
+    let used = workspace.frameworks.get(&workspace.assessments.get(from)?.framework)?;
+    (next_edition(used).hash() == to.hash()).then_some(tr!("new-review-next-edition"))
 }
 
 /// Returns a title that no assessment has: “Security programme” for the first one, then that of the framework.
@@ -152,7 +171,7 @@ pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date
 /// Returns the review that goes on from the `finished` one; `None` if that can't be extended.
 pub fn extension(workspace: &Workspace, finished: &Review, today: Date) -> Option<ExtendReview> {
     let open = review(workspace, ReviewedAssessment::Existing(finished.assessment), today);
-    workspace.can_extend(finished, today).then_some(ExtendReview { open, all_questions: false })
+    workspace.can_extend(finished, today).then_some(ExtendReview { open })
 }
 
 /// Returns the framework of `assessment`, if it is on this device.

@@ -68,6 +68,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::BadPack { problems, first } => return describe_invalid_pack(*problems, first),
         Refusal::OtherFramework => tr!("explain-refusal-other-framework"),
         Refusal::NothingToSign => tr!("explain-refusal-nothing-to-sign"),
+        Refusal::EstimateToSign => tr!("explain-refusal-estimate-to-sign"),
         Refusal::ResultMoved { fingerprint } => return describe_moved_result(fingerprint),
         Refusal::NoKey => tr!("explain-refusal-no-key"),
         Refusal::LastOwner => tr!("explain-refusal-last-owner"),

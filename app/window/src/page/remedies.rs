@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_base::ids::ReviewId;
-use muster_core::{setup::defaults, text::i18n::tr};
+use muster_core::text::i18n::tr;
 use muster_model::rights::Permission;
 use muster_system::local_time;
 
@@ -42,7 +42,7 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
             offer(Remedy::DiscardCorrection, id, tr!("correct-discard"), Permission::OpenReview);
         }
         let is_current = workspace.current_reviews().iter().any(|it| it.id == id);
-        if is_current && defaults::is_short_form(&review.settings.baselines()) {
+        if is_current && review.is_short_form() {
             let needed = if review.can_be_amended() {
                 Permission::SetBaselines(Some(id))
             } else {
@@ -50,7 +50,10 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
             };
             offer(Remedy::AllQuestions, id, tr!("correct-full"), needed);
         }
-        if workspace.can_extend(review, local_time::local_day(cx.now)) {
+        if workspace.is_first_estimate(review) && workspace.is_alone() {
+            let label = tr!("correct-ask-others");
+            offer(Remedy::AskOthers, id, label, Permission::SetBaselines(Some(id)));
+        } else if workspace.can_extend(review, local_time::local_day(cx.now)) {
             let label =
                 if is_own_review(cx) { tr!("correct-ask-others") } else { tr!("correct-ask-more") };
             offer(Remedy::AskOthers, id, label, Permission::OpenReview);

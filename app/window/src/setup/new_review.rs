@@ -42,7 +42,7 @@ use crate::{
     },
 };
 use data::{
-    NewReviewForm, NewReviewPage, ReviewSubject,
+    NewReviewForm, NewReviewPage,
     migration::{MigrationKey, MigrationPreview},
 };
 
@@ -124,21 +124,17 @@ pub fn begin_next(cx: &mut PageContext<'_, Drafts>) {
     if let Some(site) = site.map(|it| workspace.latest_in_series(it))
         && workspace.latest_assessments().len() > 1
     {
-        let form = cx.drafts.new_review.form(workspace);
-        (form.framework, form.baselines) = (Some(site.framework), None);
-        form.subject = Some(ReviewSubject::Existing(site.id));
+        cx.drafts.new_review.form(workspace).choose_site(workspace, site);
     }
     cx.push_effect(Effect::Go(Screen::NewReview));
 }
 
 /// Shows the page with all questions chosen for the review after the one shown.
 pub fn begin_with_all_questions(cx: &mut PageContext<'_, Drafts>) {
-    let Some(shown) = cx.shown() else { return };
-    let form = cx.drafts.new_review.form(shown.workspace);
-    form.choose_framework(shown.framework);
-    form.subject = Some(ReviewSubject::Existing(shown.review.assessment));
-    form.baselines = Some(BTreeSet::new());
-    cx.push_effect(Effect::Go(Screen::NewReview));
+    begin_next(cx);
+    if let Some(workspace) = cx.workspace() {
+        cx.drafts.new_review.form(workspace).baselines = Some(BTreeSet::new());
+    }
 }
 
 /// Draws New review.

@@ -9,6 +9,8 @@
 
 use std::sync::{Arc, OnceLock};
 
+use muster_base::ids::FrameworkHash;
+
 use super::Framework;
 
 /// A pack shipped with the program.
@@ -50,6 +52,10 @@ static PACKS: [ShippedPack; 13] = [
     pack!("cmm-staged", "cmm-staged.yaml"),
 ];
 
+/// The default framework of 0.3.0. Its invitations name it without including it, and its teams move on from it.
+static EARLIER_DEFAULT: ShippedPack =
+    pack!("five-dimensions", "../editions/five-dimensions-1.1.yaml");
+
 impl ShippedPack {
     fn framework(&self) -> Option<Arc<Framework>> {
         let parse = || Framework::parse(self.bytes, self.file).ok().map(Arc::new);
@@ -67,13 +73,33 @@ pub fn shipped_framework(id: &str) -> Option<Arc<Framework>> {
     PACKS.iter().find(|it| it.id == id)?.framework()
 }
 
+/// Returns the edition of the shipped framework `id` that has `hash`, which may be that of an earlier release.
+pub fn shipped_edition(id: &str, hash: FrameworkHash) -> Option<Arc<Framework>> {
+    let editions = PACKS.iter().chain([&EARLIER_DEFAULT]).filter(|it| it.id == id);
+    editions.filter_map(ShippedPack::framework).find(|it| it.hash() == hash)
+}
+
+impl Framework {
+    /// Returns whether `name` is the id or reference of a question that only an earlier shipped edition has.
+    pub fn is_retired_question(&self, name: &str) -> bool {
+        if self.pack().id.as_str() != EARLIER_DEFAULT.id {
+            return false;
+        }
+        EARLIER_DEFAULT.framework().is_some_and(|earlier| {
+            let mut retired =
+                earlier.questions().into_iter().filter(|it| self.node(&it.id).is_none());
+            retired.any(|it| it.id.as_str() == name || it.reference == name)
+        })
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn every_shipped_pack_is_valid() {
-        for pack in &PACKS {
+        for pack in PACKS.iter().chain([&EARLIER_DEFAULT]) {
             let problems = Framework::parse(pack.bytes, pack.file).err();
             assert!(problems.is_none(), "{}: {problems:#?}", pack.file);
         }

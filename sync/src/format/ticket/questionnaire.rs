@@ -1,6 +1,6 @@
 //! The part of a ticket with which its holder answers before they are admitted.
 
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
 use muster_base::{
     ids::{DeviceId, FrameworkHash, KeyId, NodeId, ReviewId},
@@ -44,12 +44,6 @@ pub enum PackSource {
     Parts(Vec<Vec<u8>>),
 }
 
-/// The default framework of 0.3.0, whose invitations name it without including it.
-static EARLIER_DEFAULT: LazyLock<Option<Arc<Framework>>> = LazyLock::new(|| {
-    let pack = include_bytes!("../../../../assets/editions/five-dimensions-1.1.yaml");
-    Framework::parse(pack, "five-dimensions-1.1.yaml").ok().map(Arc::new)
-});
-
 impl Questionnaire {
     pub(super) fn is_answerable(&self) -> bool {
         matches!(self.pack, PackSource::Parts(_)) || self.shipped_framework().is_some()
@@ -58,10 +52,7 @@ impl Questionnaire {
     /// Returns the shipped pack that it names, unless this program lacks that edition.
     pub(crate) fn shipped_framework(&self) -> Option<Arc<Framework>> {
         let PackSource::Shipped(id) = &self.pack else { return None };
-        let is_named = |it: &Arc<Framework>| it.hash() == self.framework;
-        framework::shipped_framework(id)
-            .filter(is_named)
-            .or_else(|| EARLIER_DEFAULT.clone().filter(is_named))
+        framework::shipped_edition(id, self.framework)
     }
 
     /// Returns the value of [`Self::asked`] for `questions`.

@@ -15,7 +15,7 @@ use muster_model::{
     control::op::ReviewDate,
     rights::refusal::Refusal,
 };
-use muster_scoring::answer::{AnswerRoute, setting::Setting};
+use muster_scoring::answer::AnswerRoute;
 
 use super::WriteResult;
 use crate::replica::{Replica, WriteError};
@@ -71,12 +71,7 @@ impl Replica {
     }
 
     /// Writes [`Edit::ExtendReview`].
-    pub(super) fn extend_review(
-        &mut self,
-        open: Edit,
-        settings: &[Setting],
-        now: Timestamp,
-    ) -> WriteResult {
+    pub(super) fn extend_review(&mut self, open: Edit, now: Timestamp) -> WriteResult {
         let mut ids = self.write_opening(open, None, now)?;
         let (workspace, me) = (self.snapshot(), self.me().ok_or(Refusal::NotAdmitted)?);
         let opened = ids
@@ -85,9 +80,6 @@ impl Replica {
             .ok_or(Refusal::NoReview)?;
         let (review, assessment, framework) =
             (opened.id, opened.assessment, self.framework_of(opened.id)?);
-        if !settings.is_empty() {
-            ids.extend(self.write_settings(assessment, Some(review), settings, now)?);
-        }
         let answers = workspace.answers_to_confirm(opened, me, &framework.questions()).answers;
         if !answers.is_empty() {
             ids.extend(self.write_edit(Edit::Answer { review, answers }, now)?);

@@ -48,10 +48,13 @@ pub(super) fn print_screen(
     if !view.brief.recalculation.is_empty() {
         out.line(wrap(&format!("{}.", view.brief.recalculation)))?;
     }
+    let note = wrap(&view.brief.note);
+    out.lines(note.lines())?;
     let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
     print_some(&rows, MAX_DIMENSIONS, out)?;
-    print_findings(page, LIST_LINES - rows.len().min(MAX_DIMENSIONS), out)?;
+    let used_lines = rows.len().min(MAX_DIMENSIONS) + note.lines().count();
+    print_findings(page, LIST_LINES.saturating_sub(used_lines).max(2), out)?;
     out.line("")?;
     view.brief
         .coverage

@@ -51,6 +51,12 @@ pub(crate) struct Args {
     yes: bool,
 }
 
+impl Args {
+    pub(crate) fn changes_questions(&self) -> bool {
+        self.questions.is_some()
+    }
+}
+
 pub(super) async fn run(
     args: Args,
     session: &CliSession,

@@ -81,6 +81,7 @@ pub(super) async fn run(
     for wanted in args.assign.iter().filter(|it| !it.eq_ignore_ascii_case("none")) {
         open.assignments.extend(parse_assignments(workspace, framework, wanted)?);
     }
+    let edition_remark = defaults::describe_next_edition(workspace, &assessment);
     let saved = session.commit(workspace, &open, args.yes.into()).await?.envelopes;
 
     let workspace = &session.synced_workspace()?.workspace;
@@ -89,6 +90,7 @@ pub(super) async fn run(
     let opened = opened.ok_or(Refusal::NoReview)?;
     let people = labels::count(opened.lanes.len(), "person", "people");
     out.line(format!("Opened {} for {people}.", labels::review_title(workspace, opened)))?;
+    out.lines(edition_remark)?;
     if !workspace.is_alone() {
         out.line(labels::secrecy_means(open.secrecy))?;
     }
@@ -108,7 +110,8 @@ fn find_assessment(
     workspace: &Workspace,
 ) -> Result<ReviewedAssessment, Failure> {
     let edition = args.framework.as_deref().map(|it| find_framework(session, it)).transpose()?;
-    let current = || workspace.framework_of(workspace.current_review()?).cloned();
+    let current =
+        || workspace.framework_of(workspace.current_review()?).map(defaults::next_edition);
     let framework = edition
         .clone()
         .or_else(current)
@@ -128,7 +131,10 @@ fn find_assessment(
         return Ok(found);
     }
     let site = find::assessment(workspace, args.site.as_deref())?;
-    Ok(edition.map_or(ReviewedAssessment::Existing(site.id), |it| defaults::with_edition(site, it)))
+    Ok(match edition {
+        Some(edition) => defaults::with_edition(site, edition),
+        None => defaults::next_assessment(workspace, site),
+    })
 }
 
 /// Parses `MEMBER=DIM,…`.

@@ -3,7 +3,10 @@
 use std::cmp::Ordering;
 
 use muster_base::{exact::Exact, ids::NodeId, time::Date};
-use muster_model::content::retrospect::{Cause, Causes, MovedQuestion, PastResult, Retrospect};
+use muster_model::{
+    content::retrospect::{Cause, Causes, MovedQuestion, PastResult, Retrospect},
+    snapshot::Review,
+};
 use muster_scoring::{
     framework::{Framework, Node, RulePlace},
     score::{ReviewOutcome, Tier},
@@ -79,11 +82,28 @@ fn tier_name(framework: &Framework, tier: &Tier) -> String {
     rung.map_or(tier.name.as_str(), |it| framework.localized(&it.name)).to_owned()
 }
 
+/// Returns whether this review asks all questions, and follows a first estimate that 0.3.0 signed.
+fn replaces_estimate(source: &BriefSource<'_>) -> bool {
+    let review = source.now.review;
+    let is_estimate = |previous: &Review| {
+        source.workspace.review_before(previous).is_none()
+            && !previous.is_imported()
+            && previous.is_short_form()
+    };
+    !review.is_short_form() && source.workspace.review_before(review).is_some_and(is_estimate)
+}
+
 /// Returns the trend of a figure that moved in `direction`, while like with like moved in `like_with_like`.
-fn find_trend(direction: Ordering, like_with_like: Ordering, before: &Retrospect) -> Trend {
+fn find_trend(
+    source: &BriefSource<'_>,
+    direction: Ordering,
+    like_with_like: Ordering,
+    before: &Retrospect,
+) -> Trend {
     let of_questions = before.causes.clone().for_readers().parts.remove(&Cause::Questions);
     match (direction, like_with_like) {
         (Ordering::Equal, _) => Trend::Same,
+        _ if replaces_estimate(source) => Trend::Neutral(EarlierSource::OtherQuestions),
         (Ordering::Greater, Ordering::Greater) => Trend::Risen,
         (Ordering::Less, Ordering::Less) => Trend::Fallen,
         _ if before.imported.is_some() => Trend::Neutral(EarlierSource::Import),
@@ -108,8 +128,12 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
     {
         let direction = new.rank.cmp(&old.rank);
         let is_progress = before.causes.of_tier.iter().all(|it| it.is_progress());
-        let trend =
-            find_trend(direction, if is_progress { direction } else { Ordering::Equal }, before);
+        let trend = find_trend(
+            source,
+            direction,
+            if is_progress { direction } else { Ordering::Equal },
+            before,
+        );
         statements.push(Statement::TierChange {
             now: new.name.clone(),
             before: tier_name(framework, old),
@@ -131,7 +155,7 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
         let (shown, _) = format.split_change(old, value, &parts.values().collect::<Vec<_>>());
         let progress: Exact =
             parts.keys().zip(&shown).filter(|it| it.0.is_progress()).map(|it| it.1).sum();
-        let trend = find_trend(direction, progress.cmp(&Exact::zero()), before);
+        let trend = find_trend(source, direction, progress.cmp(&Exact::zero()), before);
         statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
     }
     statements

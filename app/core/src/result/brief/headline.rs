@@ -9,12 +9,9 @@ use muster_scoring::{
 };
 
 use super::{ScoredReview, Statement, scores::ScoreFormat};
-use crate::{
-    setup::defaults,
-    text::{
-        i18n::{current_locale, tr},
-        labels,
-    },
+use crate::text::{
+    i18n::{current_locale, tr},
+    labels,
 };
 
 /// States the result of `review` in the framework's own way, without a full stop; empty if it has none here.
@@ -57,7 +54,7 @@ pub(super) fn qualified_headline(now: ScoredReview<'_>) -> Statement {
         has_field(now, HeadlineField::Applicable) || 4 * counts.not_applicable >= counts.asked();
     Statement::Headline {
         result,
-        is_estimate: defaults::is_short_form(&now.inputs.baselines)
+        is_estimate: now.review.is_short_form()
             || counts.unanswered.max(now.inputs.left_out.len()) > counts.rated + counts.in_groups,
         not_applicable: if hides_some { counts.not_applicable } else { 0 },
     }

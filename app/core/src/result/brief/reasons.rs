@@ -42,7 +42,11 @@ pub(super) fn describe_held_back(now: ScoredReview<'_>) -> Option<String> {
     let ladder = main_ladder(now).filter(|_| now.framework.has_tier_headline());
     let next = next_rung(ladder?)?;
     if headline::has_result(now) {
-        return is_score_enough(next).then(|| describe_next(now.framework, next));
+        // A condition that can't be judged yet holds nothing back.
+        let mut failing = next.clone();
+        failing.conditions.retain(|it| it.holds.is_some());
+        let is_held_back = next.holds == Some(false) && is_score_enough(&failing);
+        return is_held_back.then(|| describe_next(now.framework, &failing));
     }
     let [only] = unmet(next).collect::<Vec<_>>()[..] else { return None };
     let is_open = only.holds.is_none() && now.counts().in_groups == 0;

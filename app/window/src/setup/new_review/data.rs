@@ -17,7 +17,7 @@ use muster_core::{
     text::{day, i18n::tr, labels},
 };
 use muster_model::{
-    control::{ReviewState, op::Secrecy},
+    control::{Assessment, ReviewState, op::Secrecy},
     review::{OpenReview, ReviewedAssessment},
     series::{CreateAssessment, Migrate},
     snapshot::{Review, Workspace},
@@ -72,6 +72,19 @@ impl NewReviewForm {
     pub fn choose_framework(&mut self, framework: &Framework) {
         (self.framework, self.subject, self.baselines) = (Some(framework.hash()), None, None);
     }
+
+    /// Chooses the next review of `site`.
+    pub fn choose_site(&mut self, workspace: &Workspace, site: &Assessment) {
+        let (framework, subject) = match defaults::next_assessment(workspace, site) {
+            ReviewedAssessment::Migrated(it) => (it.to.hash(), ReviewSubject::Migrated(site.id)),
+            ReviewedAssessment::Existing(_) | ReviewedAssessment::New(..) => {
+                (site.framework, ReviewSubject::Existing(site.id))
+            }
+        };
+        self.framework = Some(framework);
+        self.subject = Some(subject);
+        self.baselines = None;
+    }
 }
 
 /// The page.
@@ -123,7 +136,9 @@ impl NewReviewPage {
         let used = usual.and_then(|it| find(it.framework));
         let recommended =
             || available.iter().find(|it| it.pack().id.as_str() == defaults::FRAMEWORK);
-        let framework = Arc::clone(form.framework.and_then(find).or(used).or_else(recommended)?);
+        let next = used.map(defaults::next_edition);
+        let framework =
+            Arc::clone(form.framework.and_then(find).or(next.as_ref()).or_else(recommended)?);
         let subjects = AssessmentChoice::all(workspace, &framework);
         let subject = choose_subject(&subjects, form, usual.map(|it| it.id))?;
         let baselines = form
@@ -265,7 +280,12 @@ fn notes(
     {
         notes.push(tr!("new-review-not-closed", title = &last.title));
     }
-    if !form.shows_more && form.framework.is_none() && frameworks.iter().any(|it| it.is_newer) {
+    if let Some(remark) = defaults::describe_next_edition(workspace, &intent.assessment) {
+        notes.push(remark.to_owned());
+    } else if !form.shows_more
+        && form.framework.is_none()
+        && frameworks.iter().any(|it| it.is_newer)
+    {
         notes.push(tr!("new-review-newer-note").to_owned());
     }
     notes

@@ -12,7 +12,7 @@ use muster_core::{
 use muster_model::{
     intent::Changeset,
     people::EraseNotes,
-    review::{CorrectReview, DiscardCorrection, ExtendReview, RemoveReview, RestoreReview},
+    review::{CorrectReview, DiscardCorrection, RemoveReview, RestoreReview},
     series::ChangeSettings,
     snapshot::{Review, Workspace},
 };
@@ -58,22 +58,27 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
                     Err(reason) => return cx.show_warning(tr!("shell-no-change"), &reason),
                 }
             }
-            Some(_) | None => extend_review(cx, remedy),
+            Some(_) | None => return new_review::begin_with_all_questions(&mut cx.for_setup()),
         },
-        Remedy::AskOthers => extend_review(cx, remedy),
+        Remedy::AskOthers => return ask_others(cx),
     };
 }
 
-/// Opens the review that goes on from the finished one. After a longer time, it goes to New review instead.
-fn extend_review(cx: &mut ShellContext<'_>, remedy: Remedy) -> CorrectionDialog {
-    let (today, all_questions) = (local_time::local_day(cx.now), remedy == Remedy::AllQuestions);
-    let extension = cx.shown().and_then(|it| defaults::extension(it.workspace, it.review, today));
-    match extension.map(|it| cx.prepare(&ExtendReview { all_questions, ..it })) {
-        Some(Ok(changeset)) => return CorrectionDialog::Showing(cx.commit_task(changeset), None),
-        Some(Err(reason)) => cx.show_warning(tr!("shell-no-change"), &reason),
-        None => new_review::begin_with_all_questions(&mut cx.for_setup()),
+/// Goes on with more people: a first estimate in the same review and with all questions, a finished review in the next.
+fn ask_others(cx: &mut ShellContext<'_>) {
+    let Some(shown) = cx.shown() else { return };
+    if shown.workspace.is_first_estimate(shown.review) {
+        cx.commit(&ChangeSettings::all_questions(shown.review));
+        return cx.push_effect(Effect::Go(Screen::Collect));
     }
-    CorrectionDialog::Closed
+    let today = local_time::local_day(cx.now);
+    let Some(extension) = defaults::extension(shown.workspace, shown.review, today) else { return };
+    match cx.prepare(&extension) {
+        Ok(changeset) => {
+            cx.drafts.correct = CorrectionDialog::Showing(cx.commit_task(changeset), None);
+        }
+        Err(reason) => cx.show_warning(tr!("shell-no-change"), &reason),
+    }
 }
 
 /// Goes to the next step in `review`, or in the one that `task` opens, once that is written.
@@ -113,7 +118,8 @@ pub(super) fn show_when_written(
 fn first_unanswered(workspace: &Workspace, review: &Review) -> Option<NodeId> {
     let me = workspace.me?;
     let questions = review.questions_of(workspace.framework_of(review)?, me);
-    questions.into_iter().map(|it| &it.id).find(|it| review.answer_of(me, it).is_none()).cloned()
+    let rated = questions.into_iter().filter(|it| it.scale.is_some());
+    rated.map(|it| &it.id).find(|it| review.answer_of(me, it).is_none()).cloned()
 }
 
 /// Draws the cautions of `changeset` and the buttons. Returns the changeset once it is confirmed, or an empty one after “Cancel”.

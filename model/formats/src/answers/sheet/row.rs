@@ -229,6 +229,12 @@ impl<'a> AnswerSheetReader<'a> {
         if is_total(row) && !self.questions.contains_key(name) {
             return self.sheet.notes.push(format!("line {line} is left out: it holds totals"));
         }
+        if !self.questions.contains_key(name) && self.framework.is_retired_question(name) {
+            return self
+                .sheet
+                .notes
+                .push(format!("line {line} is left out: its question is no longer asked"));
+        }
         let Some(question) = self.read_question(row, line) else { return };
         self.question_name = shorten(name);
         if !self.is_first_answer(row, question) {

@@ -183,6 +183,7 @@ fn refusals_exist_in_both_languages() {
         Refusal::BadPack { problems: 3, first: text("x") },
         Refusal::OtherFramework,
         Refusal::NothingToSign,
+        Refusal::EstimateToSign,
         Refusal::ResultMoved { fingerprint: text("x") },
         Refusal::NoKey,
         Refusal::LastOwner,
