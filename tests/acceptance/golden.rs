@@ -4,6 +4,7 @@
 //! A failure here is a fault of the program: never make the data of a released version again. No test depends on the
 //! day or the time zone.
 
+mod edition;
 mod findings;
 
 use std::{collections::BTreeMap, fs, path::Path};

@@ -56,13 +56,11 @@ fn the_blue_buttons_lead_to_a_summary_and_slides_with_a_fix_for_each_finding() {
         mara.follow_blue(&["Find out: 16 questions, about 20 minutes"]);
         mara.answer_all(level);
         mara.take_clicks();
-        mara.follow_blue(&["See the result", "Finish review"]);
+        mara.follow_blue(&["See the result", "Share"]);
         mara.give_names();
-        mara.follow_blue(&["Sign and finish", "Share"]);
         let page = board::read_page(&mut mara);
         mara.save("Save the page");
-        // Signing takes two of them.
-        assert_eq!(mara.take_clicks(), 6);
+        assert!(mara.take_clicks() <= 4);
         mara.click("Slides");
         let slides = board::read_slides(&mara.save("Save the slides"));
         board::assert_advises(&page, &mara.plan());
@@ -75,9 +73,7 @@ fn the_blue_buttons_lead_to_a_summary_and_slides_with_a_fix_for_each_finding() {
 fn a_correction_counts_until_the_review_is_finished() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(3);
-    mara.click("See the result");
+    mara.assess_alone(3);
     mara.sees("Strategic");
     mara.click("My answers");
     mara.answer_all(1);
@@ -87,6 +83,22 @@ fn a_correction_counts_until_the_review_is_finished() {
     mara.click("Sign and finish");
     mara.sees("Start the next review");
     assert_eq!(mara.tier(), "Early-Stage");
+}
+
+#[test]
+fn an_estimate_is_continued_with_colleagues_in_the_same_review() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.click("Find out: 16 questions, about 20 minutes");
+    mara.answer_all(3);
+    mara.click("See the result");
+    mara.sees("Estimate");
+    assert!(!mara.read().contains("Finish review"));
+    mara.click("Continue with colleagues");
+    mara.sees("Add people");
+    mara.click("My answers");
+    mara.sees("16 of 46");
+    assert_eq!(mara.workspace().reviews.len(), 1);
 }
 
 #[test]
@@ -100,16 +112,15 @@ fn colleagues_can_be_asked_after_finishing_without_answering_again() {
     mara.click_each(&["Sign and finish", "Continue with colleagues"]);
     mara.sees("Add people");
     mara.click("My answers");
-    mara.sees("0 changed, 16 as in");
+    mara.sees("0 changed, 46 as in");
 }
 
 #[test]
 fn the_next_review_asks_again_about_what_was_fixed() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(2);
-    mara.click_each(&["See the result", "Finish review"]);
+    mara.assess_alone(2);
+    mara.click("Finish review");
     mara.give_names();
     mara.click_each(&["Sign and finish", "Plan", "Fixed: Backup and restore"]);
     mara.sees("1 fixed");

@@ -104,9 +104,7 @@ fn a_new_laptop_has_everything_that_was_shown_as_backed_up() {
     let [old, new, stick] = ["old", "new", "stick"].map(|it| place.path().join(it));
     std::fs::create_dir(&stick).unwrap();
     let mut mara = User::start(&old);
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(3);
-    mara.click("See the result");
+    mara.assess_alone(3);
     mara.click("Finish review");
     mara.give_names();
     mara.click("Sign and finish");

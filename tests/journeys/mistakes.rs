@@ -10,9 +10,8 @@ use super::{
 fn a_signed_review_is_corrected_taken_out_and_restored() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(3);
-    mara.click_each(&["See the result", "Finish review"]);
+    mara.assess_alone(3);
+    mara.click("Finish review");
     mara.give_names();
     mara.click_each(&["Sign and finish", "Correct this review…"]);
     mara.type_into("Reason", "The scale was misread");
@@ -32,8 +31,6 @@ fn a_signed_review_is_corrected_taken_out_and_restored() {
     let title = mara.workspace().current_review().unwrap().title.clone();
     mara.click_each(&["Review menu", "Remove review", &format!("Restore “{title}”")]);
     mara.sees("The scale was misread");
-    mara.click("Continue with all questions");
-    mara.sees("16 of 46");
 }
 
 #[test]

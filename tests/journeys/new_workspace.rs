@@ -7,9 +7,7 @@ use crate::safety::shown_code;
 fn the_window_continues_in_a_new_workspace_with_a_code_of_its_own() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(3);
-    mara.click("See the result");
+    mara.assess_alone(3);
     mara.click("Finish review");
     mara.give_names();
     mara.click("Sign and finish");

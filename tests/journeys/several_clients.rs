@@ -7,12 +7,11 @@ use muster_scoring::answer::judgement::JudgementKey;
 use super::User;
 use crate::{shows, shows_text};
 
-/// Answers the short form for Northwind, and signs it.
+/// Answers all questions for Northwind, and signs it.
 fn finish_first_client(home: &Path) -> User {
     let mut mara = User::start(home);
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(2);
-    mara.click_each(&["See the result", "Finish review"]);
+    mara.assess_alone(2);
+    mara.click("Finish review");
     mara.give_names();
     mara.click("Sign and finish");
     mara.sees("Signed on");
@@ -42,9 +41,8 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     let mut mara = mara.return_after(1);
     mara.click_each(&["Home", "Add an organisation"]);
     mara.type_into("Name of the new organisation", "Quay & Sons");
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(3);
-    mara.click_each(&["See the result", "Finish review"]);
+    mara.assess_alone(3);
+    mara.click("Finish review");
     for is_named in [true, false] {
         mara.wait("the author line", |it| {
             let review = it.state().state().review(it.state().node_state()).unwrap();
@@ -65,7 +63,7 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     assert!(String::from_utf8_lossy(&slides).contains("media/cover-logo"));
 
     let mut mara = mara.return_after(1);
-    for text in ["Early-Stage · 2.0", "Strategic · 3.0", "Estimate", "Nothing is due for you."] {
+    for text in ["Early-Stage · 2.0", "Strategic · 3.0", "Nothing is due for you."] {
         mara.sees(text);
     }
 }
@@ -94,12 +92,12 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
     ]);
     let (name, report) = save_report(&mut mara);
     assert!(name.starts_with("northwind-brenna-report-"), "{name}");
-    assert!(report.contains("Early-Stage · 2.0 · estimate") && report.contains("Strategic · 4.0"));
+    assert!(report.contains("Early-Stage · 2.0") && report.contains("Strategic · 4.0"));
 
     let mut mara = mara.return_after(150);
     mara.sees("Open Northwind · Brenna");
     mara.click_each(&["Start the review: Next security review", "Start review"]);
-    mara.sees("16 as in");
+    mara.sees("46 as in");
     assert_eq!(mara.workspace().current_review().unwrap().assessment, first);
 }
 

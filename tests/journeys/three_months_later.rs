@@ -34,9 +34,7 @@ fn import_actions(mara: &mut User, list: &Path) {
 /// Signs a review with a plan, and opens Muster again after three months.
 fn return_to_plan(home: &Path) -> User {
     let mut mara = User::start(home);
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(2);
-    mara.click("See the result");
+    mara.assess_alone(2);
     mara.click("Plan");
     let rows = ACTIONS.map(|(title, owner, days)| format!("{title},{owner},{}\n", in_days(days)));
     let list = home.join("actions.csv");
@@ -61,9 +59,7 @@ fn write_drafts(mara: &mut User) {
 
 /// Gives each suggested fix an owner, the date `due` and a cost, and signs. Returns the titles of the fixes.
 fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(2);
-    mara.click("See the result");
+    mara.assess_alone(2);
     mara.sees("5 open");
     let fixes: Vec<_> = mara.plan().findings.into_iter().map(|it| it.finding.fix).collect();
     for (fix, owner) in fixes.iter().zip(OWNERS) {

@@ -17,9 +17,7 @@ const DETAILS: &str = "Details of “Backup and restore”";
 
 fn see_result(home: &Path) -> User {
     let mut mara = User::start(home);
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(2);
-    mara.click("See the result");
+    mara.assess_alone(2);
     mara.sees("5 open");
     mara
 }

@@ -362,6 +362,16 @@ impl User {
         }
     }
 
+    /// Begins with the estimate, continues with all questions, and opens the result. Every answer is `level`.
+    pub(super) fn assess_alone(&mut self, level: usize) {
+        self.click("Find out: 16 questions, about 20 minutes");
+        self.answer_all(level);
+        self.click_each(&["See the result", "Continue with all questions"]);
+        self.sees("16 of 46");
+        self.answer_all(level);
+        self.click("See the result");
+    }
+
     /// Goes down the rows of a later review with the arrow key, and chooses `level` in each. Returns the number of answers.
     fn change_all(&mut self, level: usize) -> usize {
         let mut answers = 0;

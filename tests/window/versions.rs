@@ -9,6 +9,7 @@ use muster_model::{
     control::{ReviewState, op::Secrecy},
     snapshot::compatibility::{Unreadable, UnreadableScope},
 };
+use muster_scoring::framework::Framework;
 use muster_sync::node::command::NodeOptions;
 
 use super::{
@@ -116,5 +117,20 @@ fn only_the_unknown_entries_of_a_facilitator_are_mentioned() {
             shows_text(&window, "Update Muster to sign this review, because Ben"),
             is_facilitator
         );
+    }
+}
+
+#[test]
+fn the_next_review_takes_the_new_edition_unless_the_framework_is_the_teams_own() {
+    let earlier = include_str!("../../assets/editions/five-dimensions-1.1.yaml");
+    let own = earlier.replace("Is it clear to everyone", "Is it known to everyone");
+    for (pack, moves_on) in [(earlier, true), (own.as_str(), false)] {
+        let framework = Framework::parse(pack.as_bytes(), "pack.yaml").unwrap();
+        let last = TestReview::begin_with(framework.into(), Secrecy::Blind, ReviewState::Closed);
+        let (mut window, node) = open(last.answer_all(3).node_state());
+        open_workspace_on(&mut window, Screen::NewReview);
+        assert_eq!(shows_text(&window, "the tier also depends on the essentials"), moves_on);
+        press(&mut window, "Start review");
+        assert_eq!(node.requested()[0].contains("Migrate"), moves_on);
     }
 }

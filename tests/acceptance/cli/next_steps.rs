@@ -42,7 +42,7 @@ impl User {
             if next.starts_with(stop) {
                 return steps;
             }
-            assert!(steps.len() < 40, "the steps go round in a circle: {steps:?}");
+            assert!(steps.len() < 70, "the steps go round in a circle: {steps:?}");
             let page = self.page();
             let fill_in = |word| match word {
                 "LEVEL" => self.level,
@@ -75,8 +75,23 @@ fn a_person_alone_gets_from_the_first_command_to_a_page_that_names_the_tier() {
     let mut ana = User::new(&temp_dir, "ana", "3");
     ana.run(&["init", "Harbour", "--me", "Ana", "--short"]);
     assert_eq!(ana.follow_until("result"), ["answer"; 16]);
-    assert_eq!(ana.follow_until("action add"), ["result", "review finish", "report"]);
-    assert!(fs::read_to_string(ana.page()).unwrap().contains("Strategic"));
+    assert_eq!(ana.follow_until("review edit"), ["result", "report"]);
+    assert!(fs::read_to_string(ana.page()).unwrap().contains("Estimate: "));
+    let refused = ana.device.run(&["review", "finish", "--yes"]);
+    assert!(refused.err.contains("shared, not signed"), "{refused:?}");
+
+    // The estimate grows into the first review.
+    let estimate = ana.device.review().id;
+    fs::remove_file(ana.page()).unwrap();
+    ana.level = "2";
+    assert_eq!(ana.follow_until("answer"), ["review edit"]);
+    assert_eq!(
+        without_answers(ana.follow_until("action add")),
+        ["result", "review finish", "report"]
+    );
+    assert_eq!(ana.device.review().id, estimate);
+    let page = fs::read_to_string(ana.page()).unwrap();
+    assert!(page.contains("is rated Early-Stage.") && !page.contains("Estimate"), "{page}");
     assert!(!ana.device.run(&["result", "--json"]).err.contains("Next:"));
 }
 
@@ -86,19 +101,19 @@ fn a_leader_gets_from_invitations_to_slides_and_compares_the_next_review() {
     let (mut ana, mut ben) = (User::new(&temp_dir, "ana", "3"), User::new(&temp_dir, "ben", "2"));
     let path = |name: &str| temp_dir.path().join(name).to_str().unwrap().to_owned();
     fs::create_dir(path("shared")).unwrap();
-    ana.run(&["init", "Harbour", "--me", "Ana", "--short"]);
+    ana.run(&["init", "Harbour", "--me", "Ana"]);
     ana.follow_until("answer");
     ana.run(&["folder", "add", &path("shared")]);
     let ticket = ana.run(&["invite", "Ben", "--out=-", "--dimensions", "staffing"]);
     ben.run(&["join", ticket.trim(), "--me", "Ben", "--folder", &path("shared")]);
     assert_eq!(without_answers(ana.follow_until("status")), ["send"]);
-    assert_eq!(ben.follow_until("status"), ["answer", "answer", "answer", "send"]);
+    assert_eq!(ben.follow_until("status"), [&["answer"; 9][..], &["send"]].concat());
 
     ana.run(&["member", "add", "Gus", "--dimensions", "leadership"]);
     assert_eq!(ana.follow_until("import"), ["ask"]);
     ana.run(&["answer", "L1", "--for", "Gus"]);
     ana.level = "1";
-    assert_eq!(ana.follow_until("review end"), ["answer"; 3]);
+    assert_eq!(ana.follow_until("review end"), ["answer"; 9]);
     let steps = ana.follow_until("result");
     assert_eq!(steps[..3], ["review end", "discuss", "agree"]);
     assert_eq!(ana.follow_until("report"), ["result", "review finish"]);
@@ -125,7 +140,7 @@ fn a_distributed_team_needs_nothing_but_its_folder_for_the_second_review() {
     let mut ana = User::new(&temp_dir, "ana", "3");
     let mut others =
         ["Ben", "Cem", "Dana", "Eli", "Fay"].map(|it| (it, User::new(&temp_dir, it, "3")));
-    ana.run(&["init", "Harbour", "--me", "Ana", "--short"]);
+    ana.run(&["init", "Harbour", "--me", "Ana"]);
     ana.follow_until("answer");
     ana.run(&["folder", "add", shared]);
     for (name, user) in &mut others {

@@ -58,8 +58,15 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
     let (folder, ana) = start_review(FRAMEWORK);
     let framework = shipped_framework(FRAMEWORK).unwrap();
     let scored = framework.questions().into_iter().filter(|it| it.scale.is_some());
-    let rows: Vec<String> =
-        scored.map(|it| format!("{},{}", it.id, if it.essential { 1 } else { 4 })).collect();
+    let rows: Vec<String> = scored
+        .map(|it| {
+            format!(
+                "{},{}",
+                it.id,
+                if ["T6", "T7"].contains(&it.reference.as_str()) { 1 } else { 4 }
+            )
+        })
+        .collect();
     let sheet = folder.path().join("answers.csv");
     fs::write(&sheet, format!("question,level\n{}\n", rows.join("\n"))).unwrap();
     let answer = || ana.ok(&["import", sheet.to_str().unwrap()]);
@@ -73,14 +80,17 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
         questions: [id.parse().unwrap()].into(),
         reason: reason.map(str::to_owned),
     };
-    assert_has(&ana.refusal(&leave_out("technology.backup", Some(" "))), "Give a reason");
-    assert_has(&ana.refusal(&leave_out("technology", Some("Outsourced"))), "at least one question");
-    ana.commit(&leave_out("technology.backup", Some("Outsourced")));
-    ana.commit(&leave_out("technology.sign-in", Some("Outsourced")));
+    assert_has(&ana.refusal(&leave_out("technology.updates", Some(" "))), "Give a reason");
+    assert_has(&ana.refusal(&leave_out("staffing", Some("Outsourced"))), "at least one question");
+    for id in ["technology", "technology.backup"] {
+        assert_has(&ana.refusal(&leave_out(id, Some("Outsourced"))), "The framework requires");
+    }
+    ana.commit(&leave_out("technology.updates", Some("Outsourced")));
+    ana.commit(&leave_out("technology.network", Some("Outsourced")));
     ana.ok(&["review", "finish", "--yes"]);
     let signed = report();
     for part in [
-        "Left out: Backup and restore; ",
+        "Left out: Security updates; ",
         "Left out: Outsourced",
         "44 of 46",
         "aren't directly comparable",
@@ -92,14 +102,14 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
 
     ana.ok(&["review", "open", "Third"]);
     assert_has(&ana.ok(&["status"]), "0 of 44");
-    assert_has(&ana.ok(&["answer", "technology.backup", "2"]), "and so not scored: T");
+    assert_has(&ana.ok(&["answer", "technology.updates", "2"]), "and so not scored: T");
     ana.commit(&leave_out("technology", None));
     assert_has(&ana.ok(&["status"]), "1 of 46");
     // The findings are today's.
     let without_findings = |report: &str| {
         let mut lines: Vec<_> = report.lines().collect();
         lines.retain(|line| {
-            ["| Critical", "- **Observation", "- **Advice"].iter().all(|it| !line.starts_with(it))
+            ["| Medium", "- **Observation", "- **Advice"].iter().all(|it| !line.starts_with(it))
         });
         lines.join("\n")
     };

@@ -7,7 +7,7 @@ use super::{Golden, column, items, offline};
 use crate::{result::brief::assert_says, support::devices::Device};
 
 /// Returns a line for each finding with its actions, for each other action, and for each check.
-fn describe_list(device: &Device) -> Vec<String> {
+pub(super) fn describe_list(device: &Device) -> Vec<String> {
     let describe_action = |it: &Value| format!("{} ({})", it["title"], it["status"]);
     let mut lines = Vec::new();
     for finding in device.findings() {
@@ -29,14 +29,18 @@ fn describe_list(device: &Device) -> Vec<String> {
     lines
 }
 
-/// Finishes the running review, and so many further ones that those of 0.3.0 are unread.
+/// Finishes the running review, and so many further ones in its edition that those of 0.3.0 are unread.
 fn move_on(device: &Device) {
     if device.review().can_be_amended() {
         offline(device, &["review", "finish", "--yes"]);
     }
     let last = device.review().id;
+    let pack = device.dir.with_extension("pack.json");
+    let framework = device.snapshot().workspace.framework_of(&device.review()).cloned().unwrap();
+    std::fs::write(&pack, framework.canonical_bytes()).unwrap();
+    let options = ["--framework", pack.to_str().unwrap(), "--open", "--assign", "me=all", "--yes"];
     for title in ["Later", "Still later", "Latest"] {
-        offline(device, &["review", "open", title, "--open", "--assign", "me=all", "--yes"]);
+        offline(device, &[&["review", "open", title], &options[..]].concat());
         offline(device, &["answer", "M1", "3"]);
         offline(device, &["review", "finish", "--yes"]);
     }
@@ -47,9 +51,11 @@ fn assert_list_lasts(device: &Device, expected: &[&str]) {
     assert_eq!(describe_list(device), expected);
     move_on(device);
     assert_eq!(describe_list(device), expected, "after further reviews");
+    offline(device, &["review", "open", "With the defaults"]);
+    assert_eq!(describe_list(device), expected, "in the newest edition");
 }
 
-fn series_device(name: &str) -> (Golden, Device) {
+pub(super) fn series_device(name: &str) -> (Golden, Device) {
     let golden = Golden::copy("0.3.0-series");
     let device = Device::new(golden.path(name));
     (golden, device)

@@ -5,7 +5,6 @@ use muster_core::setup::defaults;
 use muster_model::{
     content::action::{ActionState, PlanError},
     plan::{CompleteRoutine, WithdrawCompletion},
-    review::ExtendReview,
 };
 use muster_system::local_time::today;
 use serde_json::json;
@@ -14,29 +13,27 @@ use crate::support::devices::{Team, start_review};
 
 #[test]
 fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
-    for all_questions in [false, true] {
-        let Team { ana, .. } = &Team::new(&[]);
-        ana.ok(&["member", "add", "Gus", "--dimensions", "staffing"]);
-        ana.ok(&["answer", "L1", "3"]);
-        ana.ok(&["answer", "S1", "2", "--for", "Gus", "--note", "Two vacancies"]);
-        ana.ok(&["answer", "S2", "4", "--for", "Gus", "--via", "mail"]);
-        ana.ok(&["review", "end", "--yes"]);
-        ana.ok(&["review", "edit", "--summary", "We are close."]);
-        ana.ok(&["review", "finish", "--yes"]);
-        let (finished, gus) = (ana.review(), ana.member("Gus"));
+    let Team { ana, .. } = &Team::new(&[]);
+    ana.ok(&["member", "add", "Gus", "--dimensions", "staffing"]);
+    ana.ok(&["answer", "L1", "3"]);
+    ana.ok(&["answer", "S1", "2", "--for", "Gus", "--note", "Two vacancies"]);
+    ana.ok(&["answer", "S2", "4", "--for", "Gus", "--via", "mail"]);
+    ana.ok(&["review", "end", "--yes"]);
+    ana.ok(&["review", "edit", "--summary", "We are close."]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let (finished, gus) = (ana.review(), ana.member("Gus"));
 
-        let extension = defaults::extension(&ana.snapshot().workspace, &finished, today()).unwrap();
-        ana.commit(&ExtendReview { all_questions, ..extension });
-        ana.ok(&["review", "end", "--yes"]);
-        let next = ana.review();
-        assert_ne!(next.id, finished.id);
-        assert_eq!(ana.snapshot().workspace.written_summary(&next).unwrap().text, "We are close.");
-        let [before, after] = [&finished, &next].map(|review| {
-            review.lanes[&gus].counted.values().map(|it| it.now.answer.clone()).collect::<Vec<_>>()
-        });
-        assert_eq!(after.len(), 2);
-        assert_eq!(after, before);
-    }
+    let extension = defaults::extension(&ana.snapshot().workspace, &finished, today()).unwrap();
+    ana.commit(&extension);
+    ana.ok(&["review", "end", "--yes"]);
+    let next = ana.review();
+    assert_ne!(next.id, finished.id);
+    assert_eq!(ana.snapshot().workspace.written_summary(&next).unwrap().text, "We are close.");
+    let [before, after] = [&finished, &next].map(|review| {
+        review.lanes[&gus].counted.values().map(|it| it.now.answer.clone()).collect::<Vec<_>>()
+    });
+    assert_eq!(after.len(), 2);
+    assert_eq!(after, before);
 }
 
 #[test]

@@ -287,23 +287,38 @@ fn an_agreed_level_that_changes_the_tier_needs_no_apology() {
 }
 
 #[test]
-fn a_full_review_after_the_short_form_has_no_direction() {
-    let (_temp_dir, ana) = start_review("five-dimensions");
-    answer_all(&ana, "five-dimensions", "me", 3);
-    ana.ok(&["review", "edit", "--questions", "short", "--yes"]);
-    ana.ok(&["review", "finish", "--yes"]);
-    let short = ana.review();
-    ana.ok(&["review", "open", "H2"]);
-    ana.ok(&["review", "edit", "--questions", "all"]);
-    answer_all(&ana, "five-dimensions", "me", 1);
-    for (id, outcome) in &short.result.as_ref().unwrap().questions {
-        if outcome.option.is_some() {
-            ana.ok(&["answer", id.as_str(), "4"]);
+fn a_full_review_after_an_estimate_has_no_direction() {
+    for is_signed in [false, true] {
+        let (_temp_dir, ana) = start_review("five-dimensions");
+        answer_all(&ana, "five-dimensions", "me", 3);
+        // 0.3.0 signed estimates. Today, only a correction can be one.
+        if is_signed {
+            ana.ok(&["review", "finish", "--yes"]);
+            ana.ok(&["review", "correct", "--reason", "Only an estimate", "--yes"]);
         }
+        ana.ok(&["review", "edit", "--questions", "short", "--yes"]);
+        assert_eq!(ana.run(&["review", "finish", "--yes"]).code == 0, is_signed);
+        ana.ok(&["review", "open", "H2"]);
+        ana.ok(&["review", "edit", "--questions", "all"]);
+        answer_all(&ana, "five-dimensions", "me", 1);
+        let page = ana.page();
+        assert_eq!(page.contains("was 4.0 on different questions"), is_signed, "{page}");
+        assert!(!page.contains("down from") && !page.contains("fallen"), "{page}");
+        assert_eq!(brief(&ana)["trend"].as_array().unwrap().len(), 1 + usize::from(is_signed));
     }
-    let page = ana.page();
-    assert!(page.contains("was 4.0 on different questions"), "{page}");
-    assert!(!page.contains("down from") && !page.contains("fallen"), "{page}");
+}
+
+#[test]
+fn the_sentences_about_the_tier_name_the_essentials() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
+    assert_says(&report(&ana, &[]), &["Every essential is at level 2 or higher."]);
+    for question in ["T5", "T8"] {
+        ana.ok(&["answer", question, "1", "--for", "Ben"]);
+    }
+    let reason = "Strategic isn't reached. 2 essentials are below level 2: Backup and restore; Second factor and access rights.";
+    for text in [ana.page(), report(&ana, &[]), ana.ok(&["result"]).replace('\n', " ")] {
+        assert_says(&text, &["Early-Stage", reason]);
+    }
 }
 
 #[test]

@@ -258,7 +258,9 @@ fn score_default(level: impl Fn(&str, usize) -> Option<&'static str>) -> ReviewO
     for dimension in framework.dimensions() {
         let scored = dimension.children.iter().filter(|it| it.scale.is_some());
         for (position, node) in scored.enumerate() {
-            if let Some(level) = level(dimension.id.as_str(), position) {
+            // An essential always applies.
+            let level = level(dimension.id.as_str(), position);
+            if let Some(level) = level.filter(|it| !node.essential || *it != "na") {
                 write!(answers, " {}={level}", node.id).unwrap();
             }
         }
@@ -284,8 +286,8 @@ fn one_answer_of_ten_is_not_enough_for_a_tier() {
     let provisional = one_answer.provisional.unwrap();
     assert_eq!(provisional.worst.unwrap().id.as_str(), "early-stage");
     assert_eq!(provisional.best.unwrap().id.as_str(), "optimized");
-    let three_answers = score_default(|_, position| (position < 3).then_some("level4"));
-    assert_eq!(tier(&three_answers), "strategic", "three in ten questions are enough");
+    let three_answers = score_default(|_, position| (position < 3).then_some("level2"));
+    assert_eq!(tier(&three_answers), "early-stage", "three in ten questions are enough");
 }
 
 #[test]

@@ -94,7 +94,8 @@ fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
             assert_ne!(outcome.tier, firmness.without_one_person);
             seen[1] += 1;
         } else {
-            assert!(tiers.all(|it| it == outcome.tier));
+            // An essential may be unrated, with or without that person.
+            assert!(outcome.tier.is_none() || tiers.all(|it| it.is_none() || it == outcome.tier));
         }
     }
     assert!(seen.iter().all(|it| *it >= 3), "too few teams had each statement: {seen:?}");

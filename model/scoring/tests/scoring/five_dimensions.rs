@@ -173,3 +173,47 @@ fn a_partly_answered_dimension_has_a_provisional_score() {
     assert!(staffing.answered < staffing.applicable);
     assert!(outcome.provisional.is_some());
 }
+
+/// Returns the tier if the questions in `special` have these levels or no answer, and all others have `usual`.
+fn tier_with(usual: u8, special: &[(&str, Option<u8>)]) -> String {
+    let level = |question: &str| {
+        let found = special.iter().find(|(id, _)| *id == question);
+        found.map_or(Some(usual), |(_, level)| *level)
+    };
+    tier(&score(&framework(), level, Some("2026-05-02"))).to_owned()
+}
+
+#[test]
+fn each_essential_limits_the_tier_and_no_other_question_does() {
+    for question in scored_questions(&framework()) {
+        let tiers = [1, 2, 3].map(|level| tier_with(5, &[(question.id.as_str(), Some(level))]));
+        let expected = if question.essential {
+            ["Early-Stage", "Strategic", "Optimized"]
+        } else {
+            ["Optimized"; 3]
+        };
+        assert_eq!(tiers, expected, "{}", question.id);
+    }
+}
+
+#[test]
+fn an_unrated_essential_leaves_the_tier_open_unless_something_else_decides_it() {
+    let unrated = ("technology.backup", None);
+    assert_eq!(tier_with(3, &[unrated]), "not determined");
+    assert_eq!(tier_with(5, &[unrated, ("technology.sign-in", Some(2))]), "not determined");
+    assert_eq!(tier_with(5, &[unrated, ("technology.sign-in", Some(1))]), "Early-Stage");
+    assert_eq!(tier_with(2, &[unrated]), "Early-Stage");
+}
+
+#[test]
+fn the_essentials_are_always_asked_and_always_apply() {
+    let framework = framework();
+    let short_form = ["short".parse().unwrap()].into();
+    let exception = Answer::new(AnswerValue::NotApplicable { reason: "Outsourced".to_owned() });
+    for question in scored_questions(&framework) {
+        assert!(!question.essential || framework.is_asked(question, &short_form));
+        assert_eq!(framework.check_answer(&question.id, &exception).is_err(), question.essential);
+        assert_eq!(framework.check_dispensable(question).is_err(), question.essential);
+        assert!(framework.level_note(question).is_some());
+    }
+}

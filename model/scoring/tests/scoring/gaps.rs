@@ -95,7 +95,7 @@ fn without_targets_only_the_next_rung_is_listed() {
         &[],
         &[],
         &expect![[r"
-        next for the whole: Strategic, 3 conditions, 0 questions: 
+        next for the whole: Strategic, 4 conditions, 5 questions: processes.emergency-communication processes.incident-response technology.notification technology.backup
         0 later, 0 reached
     "]],
     );
@@ -122,7 +122,7 @@ fn a_question_inherits_the_target_of_its_dimension_unless_it_has_its_own() {
           staffing.key-person: ? → level4 by staffing, 3 steps, -
           staffing.joiners-leavers: ? → level4 by staffing, 3 steps, -
           staffing.contractors: ? → level4 by staffing, 3 steps, -
-        next for the whole: Strategic, 3 conditions, 0 questions: 
+        next for the whole: Strategic, 4 conditions, 5 questions: processes.emergency-communication processes.incident-response technology.notification technology.backup
         0 later, 2 reached
     "]],
     );

@@ -100,7 +100,7 @@ const EXPECTED: Expect = expect![[r"
         five-dimensions
           lowest: early-stage, 1; 5 × early-stage
           highest: optimized, 5; 5 × optimized
-          not applicable where it may be, else highest: -; 5 × -
+          not applicable where it may be, else highest: -; 3 × -, 2 × optimized
           one highest: - (early-stage to optimized); 5 × - (early-stage to optimized)
           nothing: - (early-stage to optimized); 5 × - (early-stage to optimized)
         security-engineering
@@ -203,7 +203,9 @@ fn score_group(framework: &Framework) -> ReviewOutcome {
 #[test]
 fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     let mut out = String::new();
-    for framework in framework::shipped_frameworks() {
+    let earlier = include_bytes!("../../../../assets/editions/five-dimensions-1.1.yaml");
+    let earlier = Framework::parse(earlier, "five-dimensions-1.1.yaml").unwrap();
+    for framework in [earlier.into()].into_iter().chain(framework::shipped_frameworks()) {
         let outcome = score_group(&framework);
         let measures = outcome.measures.iter().map(|it| &it.value);
         let scores = measures.chain(outcome.dimensions.iter().map(|it| &it.score));
@@ -216,6 +218,7 @@ fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     }
     expect![[r"
         2ae3f03f7c48aaae five-dimensions: strategic, 529/180; 1 × early-stage, 4 × strategic
+        deb01bd85a07a521 five-dimensions: early-stage, 529/180; 1 × early-stage, 4 × strategic
         f5a31a338548288c security-engineering: level1, 1; 5 × level1, 1 × level2
         f39454e88196894c it-security: defined, 169/60; 5 × defined, 1 × developing
         35b9091da639307e nist-csf-2.0: risk-informed, 511/216; 3 × repeatable, 3 × risk-informed

@@ -265,11 +265,11 @@ fn an_action_has_the_whole_step_is_added_once_and_stays_with_its_finding() {
 fn a_lost_tier_is_said_first_and_failed_essentials_qualify_the_headline() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
     for question in ["P4", "P6", "T3", "T5", "T8"] {
-        ana.ok(&["answer", question, "1", "--for", "Ben"]);
+        ana.ok(&["answer", question, "2", "--for", "Ben"]);
     }
     assert_says(
         &report(&ana, &[]),
-        &["is rated Strategic. 5 critical findings are open.", "× Backup and restore"],
+        &["is rated Strategic. 5 findings are open.", "× Backup and restore"],
     );
     assert!(!report(&ana, &[]).contains("plans are defined"));
     repeat_review(&ana, "H2", &[]);

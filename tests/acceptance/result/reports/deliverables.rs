@@ -277,13 +277,13 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
     ana.ok(&["member", "edit", "Paul", "--title", "Head of IT"]);
     ana.ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", "seen"]);
     for name in ["Paul", "Özlem"] {
-        ana.ok(&["answer", "T8", "--na", "none here", "--for", name]);
+        ana.ok(&["answer", "T7", "--na", "none here", "--for", name]);
     }
     let report = export(&ana, "md", &[]);
     let row = |id: &str| report.lines().find(|it| it.starts_with(&format!("| {id} "))).unwrap();
     assert_has(row("L1"), &["| 3 | Defined |"]);
     assert_has(row("L2"), &["| 2.5 | Partial |"]);
-    assert_has(row("T8"), &["| – | Not applicable |"]);
+    assert_has(row("T7"), &["| – | Not applicable |"]);
     assert_has(row("M8"), &["| – | No answer that counts |"]);
     let result = ana.json(&["result"]);
     assert_has(
