@@ -127,7 +127,7 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         cmmc-2-l1: - · 16 of 17 · 1 gates, 1 questions
         cmmc-2-l2: - · 100 of 110 · 1 gates, 7 questions
         cncf-cloud-native: Initial · 45 of 49 · 1 gates, 13 questions
-        five-dimensions: Strategic · 42 of 46 · 1 gates, 0 questions
+        five-dimensions: - · 42 of 46 · 1 gates, 1 questions
         iso-27001-2022: Draft · 85 of 93 · 1 gates, 0 questions
         it-security: Defined · 37 of 40 · 1 gates, 0 questions
         nis2: - · 39 of 42 · 0 gates, 0 questions
