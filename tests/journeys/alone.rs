@@ -105,9 +105,8 @@ fn an_estimate_is_continued_with_colleagues_in_the_same_review() {
 fn colleagues_can_be_asked_after_finishing_without_answering_again() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(3);
-    mara.click_each(&["See the result", "Finish review"]);
+    mara.assess_alone(3);
+    mara.click("Finish review");
     mara.give_names();
     mara.click_each(&["Sign and finish", "Continue with colleagues"]);
     mara.sees("Add people");
