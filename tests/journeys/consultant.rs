@@ -39,9 +39,9 @@ fn hold_interviews(mut mara: User) -> User {
         mara.sees(&format!("Interview with {name}"));
         if name == PEOPLE[0] {
             mara.replace_text(NOTE);
-            mara.click("Record a check");
+            mara.click("Add a check");
             mara.type_into("What you saw", "Five people named five different owners");
-            mara.click_each(&["1 Ad hoc: Asked who is accountable for security, employees name different people or don't know.", "Save check"]);
+            mara.click_each(&["1 · Ad hoc · Asked who is accountable for security, employees name different people or don't know.", "Save check"]);
             mara.sees("A check is recorded");
         }
         assert!((8..=10).contains(&mara.answer_all(2)));

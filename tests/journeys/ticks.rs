@@ -112,7 +112,7 @@ fn add_failed_check(mara: &mut User) {
     mara.click_each(&["Add a check", &labels::question_subject(&framework, question)]);
     mara.type_into("What you saw", "The tape was empty");
     let lowest = framework.localized(question.anchors.values().next().unwrap());
-    mara.click_each(&[&format!("1 Ad hoc: {lowest}"), "Save check"]);
+    mara.click_each(&[&format!("1 · Ad hoc · {lowest}"), "Save check"]);
     mara.sees("The check is saved. It counts for the rating from the next review on");
 }
 

@@ -143,7 +143,7 @@ fn concerns_have_a_tab_of_their_own() {
     let question = framework.questions().into_iter().find(|it| it.scale.is_none()).unwrap();
     let words = Answer::new(AnswerValue::Text("The night shift is alone".to_owned()));
     let (mut window, _) = open_page(disagreement().answer(JONAS, question.id.as_str(), words));
-    assert!(!shows(&window, "Their notes") && !shows(&window, "Checks"));
+    assert!(!shows(&window, "Notes"));
     press(&mut window, "Concerns: 1");
     assert!(shows_text(&window, "The night shift is alone") && shows(&window, "Jonas Weber"));
 }
@@ -390,23 +390,26 @@ fn the_full_screen_shows_one_question_alone() {
 #[test]
 fn the_form_of_a_check_opens_ready_for_typing() {
     let (mut window, _fake_node) = open_page(disagreement());
-    press(&mut window, "Record a check");
+    press(&mut window, "Add a check");
     window.run_steps(2);
     assert!(shows(&window, "Save check") && window.ctx.text_edit_focused());
 }
 
 #[test]
-fn finishing_warns_of_an_unsaved_check() {
-    for has_text in [true, false] {
-        let (mut window, _fake_node) = open_page(disagreement());
-        press(&mut window, "Record a check");
-        if has_text {
-            type_into(&mut window, "What you saw", "One restore failed");
-        }
-        go_to(&mut window, Screen::Result);
-        press(&mut window, "Finish review");
-        assert_eq!(shows_text(&window, "still editing a check"), has_text);
-    }
+fn a_check_is_entered_by_keyboard() {
+    let (mut window, fake_node) = open_page(disagreement());
+    super::tab_to(&mut window, "Add a check");
+    press_key(&mut window, Key::Enter);
+    type_into(&mut window, "What you saw", "One restore failed");
+    super::press_shortcut(&mut window, egui::Modifiers::SHIFT, Key::Tab);
+    press_key(&mut window, Key::Space);
+    super::tab_to(&mut window, "Save check");
+    press_key(&mut window, Key::Enter);
+    let requested = fake_node.requested().concat();
+    assert!(
+        requested.contains("One restore failed") && requested.contains("level5"),
+        "{requested}"
+    );
 }
 
 #[test]

@@ -108,6 +108,6 @@ fn a_check_is_begun_from_the_list_of_all_questions() {
     let (mut window, _) = open(review.node_state());
     open_workspace_on(&mut window, Screen::Discuss);
     press(&mut window, "All questions");
-    press(&mut window, "Record a check");
+    press(&mut window, "Add a check");
     assert!(shows(&window, "Save check"));
 }

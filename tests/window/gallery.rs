@@ -5,7 +5,9 @@ use muster_core::charts::trend::{TrendReview, draw_trend};
 use muster_window::{
     theme::{self, icon},
     widgets::{
-        Button, chart, feedback, field, layout, level, people, picker, progress, strip, text, tier,
+        Button, chart, feedback, field, layout, level,
+        level_list::{self, ListedLevel},
+        people, picker, progress, strip, text, tier,
     },
 };
 
@@ -25,7 +27,8 @@ pub(super) fn draw_gallery(ui: &mut egui::Ui, typed: &mut String) {
 
 fn draw_answer_widgets(ui: &mut egui::Ui, typed: &mut String) {
     text::title(ui, "Backups are tested by restoring them");
-    let level = |key, label, sentence, note| level::LevelOption { key, label, sentence, note };
+    let level =
+        |key, label, sentence, note| ListedLevel { key, label, sentence, note, people: Vec::new() };
     let levels = [
         level("1", "Absent", "Nobody has restored a backup that we know of.", ""),
         level(
@@ -44,7 +47,7 @@ fn draw_answer_widgets(ui: &mut egui::Ui, typed: &mut String) {
         level("4", "Managed", "Restores are rehearsed every quarter, with targets.", ""),
         level("5", "Improving", "Each rehearsal changes the plan.", ""),
     ];
-    level::picker(ui, &levels, Some(2));
+    level_list::show(ui, &levels, Some(2), None);
     ui.horizontal_wrapped(|ui| {
         picker::chip(ui, Some(icon::CIRCLE_HELP), "Don't know", "0", false);
         picker::chip(ui, Some(icon::CIRCLE_SLASH), "Not applicable", "N", true);
@@ -128,11 +131,11 @@ fn every_widget_is_drawn_and_named_in_both_themes() {
 #[test]
 fn a_level_without_a_description_takes_one_row() {
     let mut harness = Harness::builder().with_context_setup(theme::install).build_ui(|ui| {
-        let level = |key, label| level::LevelOption { key, label, sentence: "", note: "" };
-        level::picker(ui, &[level("1", "Not met"), level("2", "Met")], None);
+        let level = |key, label| ListedLevel { key, label, ..ListedLevel::default() };
+        level_list::show(ui, &[level("1", "Not met"), level("2", "Met")], None, None);
     });
     harness.run();
-    assert!((harness.get_by_label("1 · Not met").rect().height() - 46.0).abs() < 0.5);
+    assert!((harness.get_by_label("1 · Not met").rect().height() - 44.0).abs() < 0.5);
 }
 
 #[test]

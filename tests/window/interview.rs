@@ -70,9 +70,9 @@ fn a_conversation_is_noted_with_and_without_levels_and_leads_to_a_check() {
     let answers: Vec<_> = answers.map(|it| (&it.value, it.note.as_str())).collect();
     assert_eq!(answers, [(&level(3).value, "all 4 piers")]);
 
-    press(&mut window, "Record a check");
+    press(&mut window, "Add a check");
     type_into(&mut window, "What you saw", "The budget");
-    press_anywhere(&mut window, "2 Partial");
+    press_anywhere(&mut window, "2 · Partial · Security");
     press(&mut window, "Save check");
     wait_for(&mut window, "A check is recorded. It overrides answers.");
     assert!(!shows(&window, "Save check"));

@@ -1,6 +1,6 @@
 //! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that they chose.
 //!
-//! A second tab shows all questions. The menu has the checks and the answers in words.
+//! Further tabs show all questions, the checks and the answers in words.
 //!
 //! No level is preselected. Unsaved input stays until it is recorded or discarded.
 
@@ -14,7 +14,7 @@ pub mod grid;
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use egui::{Frame, Key, Margin, Popup, Ui};
+use egui::{Frame, Key, Margin, Ui};
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
 use muster_model::{rights::Permission, snapshot::Review};
@@ -239,29 +239,18 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
         (DiscussTab::ToDecide, to_decide.as_str()),
         (DiscussTab::AllQuestions, tr!("agree-all")),
     ];
-    let mut in_menu = vec![(DiscussTab::Checks, tr!("agree-checks"))];
-    let may_quote =
-        !page.quotable.is_empty() && cx.review().is_some_and(|it| checks::may_judge(cx, it));
+    let may_judge = cx.review().is_some_and(|it| checks::may_judge(cx, it));
+    let current = &mut cx.drafts.page.tab;
+    if may_judge || page.has_checks || *current == DiscussTab::Checks {
+        tabs.push((DiscussTab::Checks, tr!("agree-checks")));
+    }
     let concerns = tr!("agree-concerns", n = page.concerns);
     if page.concerns > 0 {
         tabs.push((DiscussTab::InWords, &concerns));
-    } else if !page.in_words.is_empty() || may_quote {
-        in_menu.push((DiscussTab::InWords, tr!("agree-in-their-words")));
+    } else if !page.in_words.is_empty() || (may_judge && !page.quotable.is_empty()) {
+        tabs.push((DiscussTab::InWords, tr!("agree-in-their-words")));
     }
-    let current = &mut cx.drafts.page.tab;
-    let is_shown =
-        |tab: DiscussTab| tab == *current || (tab == DiscussTab::Checks && page.has_checks);
-    tabs.extend(in_menu.iter().copied().filter(|it| is_shown(it.0)));
-    let mut is_chosen = picker::one_of(ui, tr!("agree-which"), current, tabs);
-    let more = Button::icon_only(icon::ELLIPSIS, tr!("collect-more")).ui(ui);
-    Popup::menu(&more).show(|ui| {
-        for (tab, label) in in_menu {
-            if picker::list_entry(ui, tab == *current, label).clicked() {
-                (*current, is_chosen) = (tab, true);
-            }
-        }
-    });
-    if is_chosen {
+    if picker::one_of(ui, tr!("agree-which"), current, tabs) {
         cx.shared.filter.clear();
         // A question that was only looked at in the grid doesn't join the agenda.
         cx.push_effect(Effect::ShowQuestion(None));

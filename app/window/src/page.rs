@@ -19,6 +19,7 @@ pub mod early_reading;
 pub mod evidence;
 pub mod filter;
 pub mod keys;
+pub mod levels;
 pub mod mapping;
 pub mod memo;
 pub mod menus;

@@ -221,8 +221,8 @@ fn draw_plan(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
 fn draw_links(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     ui.spacing_mut().item_spacing.x = theme::XL;
     rows.draw_add_finding(ui);
-    let button = Button::link(tr!("plan-add-check")).ui(ui);
-    cells::draw_menu(ui, button, tr!("plan-add-check"), |ui| {
+    let button = Button::link(tr!("notes-check")).ui(ui);
+    cells::draw_menu(ui, button, tr!("notes-check"), |ui| {
         if let Some(question) = details::choose_question(ui, rows.shown.framework, None) {
             rows.cx.route(Route::RecordCheck(question));
         }

@@ -64,8 +64,6 @@ pub struct ResultDraft {
     scrolls_to_detail: bool,
     /// The summary that is being written.
     pub(crate) editors: editor::Editors,
-    /// Whether Discuss has an unsaved check for the review shown. The shell sets it.
-    pub(crate) has_unsaved_check: bool,
     finish: Option<finish::FinishDialog>,
     author: finish::AuthorOffer,
     /// Order of the dimensions.

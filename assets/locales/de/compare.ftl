@@ -6,7 +6,6 @@ compare-range = Spanne
 compare-row = { $question }: n { $n }, Median { $median }
 compare-splits = entscheidet über die Stufe
 compare-checked = Geprüft: { $n }
-compare-act = Einplanen
 compare-somebody = Jemand
 compare-row-splits = { $question }: n { $n }, Median { $median }, entscheidet über die Stufe
 compare-late = { $who } · { $known } · zu spät geändert, zählt nicht

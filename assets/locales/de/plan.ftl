@@ -166,7 +166,6 @@ plan-reopen = Wieder öffnen
 plan-reopened = Wieder geöffnet
 plan-drop = Maßnahme verwerfen
 plan-advice = Empfehlung
-plan-add-check = Neue Prüfung
 plan-add-text = Ergänzen…
 plan-show-earlier = Frühere Arbeiten anzeigen
 plan-earlier = Früher

@@ -87,7 +87,6 @@ results-seal-part = { $n ->
 results-seal-part-headline = Ein Teil der Antworten ist verborgen
 results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie sie bis zum Ende des Sammelns vertraulich.
 results-finish-result-moved = Das Ergebnis hat sich mit dem Ende des Sammelns geändert, daher ist der Durchgang noch nicht abgeschlossen.
-results-finish-open-check = Sie bearbeiten noch eine Prüfung
 results-seal-early-headline = Noch nicht für alle sichtbar
 results-coverage = { $answered } der { $of } gestellten und zutreffenden, von { $n } { $n ->
     [one] Person

@@ -6,7 +6,6 @@ compare-range = Range
 compare-row = { $question }: n { $n }, median { $median }
 compare-splits = decides the tier
 compare-checked = Checked: { $n }
-compare-act = Add to plan
 compare-somebody = Someone
 compare-row-splits = { $question }: n { $n }, median { $median }, decides the tier
 compare-late = { $who } · { $known } · changed too late to count

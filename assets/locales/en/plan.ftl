@@ -166,7 +166,6 @@ plan-reopen = Reopen
 plan-reopened = Reopened
 plan-drop = Drop the action
 plan-advice = Advice
-plan-add-check = Add a check
 plan-add-text = Add…
 plan-show-earlier = Show earlier work
 plan-earlier = Earlier

@@ -85,7 +85,6 @@ results-seal-part = { $n ->
 results-seal-part-headline = Some answers are hidden
 results-seal-early = As a facilitator you see answers early. Keep them confidential until collecting ends.
 results-finish-result-moved = The result changed when collecting ended, so the review isn't finished yet.
-results-finish-open-check = You are still editing a check
 results-seal-early-headline = Not shown to all yet
 results-coverage = { $answered } of the { $of } that are asked and apply, by { $n } { $n ->
     [one] person

@@ -20,7 +20,11 @@ use crate::{
     page::{PageContext, remedies},
     route::Remedy,
     theme::{self, icon},
-    widgets::{Button, feedback, field, form, layout, level, picker, text},
+    widgets::{
+        Button, feedback, field, form, layout,
+        level_list::{self, ListedLevel},
+        picker, text,
+    },
 };
 
 /// Returns the typed fields of the current question while they are unsaved or still based on the stored answer.
@@ -391,19 +395,21 @@ fn draw_answer_field(
 ) -> bool {
     match &question.card.kind {
         QuestionKind::Levels(levels) => {
-            let shown: Vec<level::LevelOption<'_>> = levels
+            let shown: Vec<ListedLevel<'_>> = levels
                 .iter()
-                .map(|it| level::LevelOption {
+                .map(|it| ListedLevel {
                     key: &it.key,
                     label: &it.label,
                     sentence: &it.sentence,
                     note: it.note,
+                    people: Vec::new(),
                 })
                 .collect();
             let chosen = question.card.chosen.filter(|_| fields.reason.is_none());
             let is_editable = question.read_only.is_none();
-            let picked =
-                ui.add_enabled_ui(is_editable, |ui| level::picker(ui, &shown, chosen)).inner;
+            let picked = ui
+                .add_enabled_ui(is_editable, |ui| level_list::show(ui, &shown, chosen, None))
+                .inner;
             text::optional(ui, text::small, &question.card.level_note);
             if let Some(index) = picked {
                 fields.reason = None;

@@ -123,7 +123,7 @@ pub(super) fn ui(
     let chosen = match &form.choice {
         Some(AgreementChoice::Level(option)) => Some(option),
         Some(AgreementChoice::NotApplicable) => None,
-        None => card.agreed_level.as_ref(),
+        None => card.agreed_level.as_ref().filter(|_| !question.awaits_decision()),
     };
     let chosen = card.levels.iter().position(|it| Some(&it.option) == chosen);
     let pressed = answers::draw_levels(ui, card, chosen, height - theme::FIELD - theme::S);
@@ -149,8 +149,8 @@ pub(super) fn ui(
             cx.drafts.page.shows_details = !shows_details;
             ui.scroll_to_cursor(Some(egui::Align::Center));
         }
-        if question.why_not.is_none() && Button::ghost(tr!("agree-check-this")).ui(ui).clicked() {
-            super::checks::begin(cx, question.review, &card.id);
+        if question.why_not.is_none() && Button::ghost(tr!("notes-check")).ui(ui).clicked() {
+            super::checks::begin(cx, &card.id);
         }
     });
     if shows_details {

@@ -38,7 +38,9 @@ pub(super) fn draw_levels(
     let levels = card.levels.iter().enumerate().map(|(position, it)| {
         let here = answers.iter().filter(|it| it.level == Some(position));
         let people = here.map(|it| (badge(it), it.words.as_str())).collect();
-        ListedLevel { key: &it.key, label: &it.label, sentence: &it.sentence, people }
+        let is_agreed = card.agreed_level.as_ref() == Some(&it.option) && chosen != Some(position);
+        let note = if is_agreed { tr!("agree-earlier-level") } else { "" };
+        ListedLevel { note, people, ..it.as_listed() }
     });
     let without_level = answers.iter().filter(|it| it.level.is_none()).map(|it| {
         let name = if it.who.name.is_empty() { tr!("compare-somebody") } else { &it.who.name };
@@ -46,7 +48,7 @@ pub(super) fn draw_levels(
     });
     let without_level = without_level.collect::<Vec<_>>().join(" · ");
     let height = if without_level.is_empty() { height } else { height - theme::XL };
-    let pressed = level_list::show(ui, &levels.collect::<Vec<_>>(), chosen, height);
+    let pressed = level_list::show(ui, &levels.collect::<Vec<_>>(), chosen, Some(height));
     text::optional(ui, text::small_line, &without_level);
     pressed
 }

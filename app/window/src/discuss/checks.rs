@@ -1,4 +1,4 @@
-//! The tab “Checks”: questions that deserve a check, the form for one, and those that are recorded.
+//! The dialog for a check, and the tab “Checks” with the recorded ones and the questions that deserve one.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -34,13 +34,17 @@ use super::{Drafts, data::AgreePlace};
 use crate::{
     command::Effect,
     files::{self, FileContent},
-    page::{PageContext, ShownReview, day_field, evidence, memo::PageMemo},
+    page::{
+        PageContext, ShownReview, evidence,
+        levels::{CheckFields, QuestionLevel},
+        memo::PageMemo,
+    },
     task::Task,
     theme::{self, icon},
     widgets::{
         Button, card,
         dialog::{self, DialogResult},
-        field, form, layout, picker, table, text,
+        layout, picker, table, text,
     },
 };
 
@@ -52,10 +56,6 @@ const BUTTON_WIDTH: f32 = 110.0;
 pub struct ChecksDraft {
     /// Whether Discuss switches to this tab when it is drawn next.
     pub(super) is_requested: bool,
-    /// Whether the form is shown as a dialog, above another page.
-    is_dialog: bool,
-    /// Whether the tab's form gets the focus when it is drawn next.
-    needs_focus: bool,
     /// The open form of each review. It stays until its check is on disk, or the user cancels.
     forms: BTreeMap<ReviewId, CheckForm>,
     saving: Option<(ReviewId, Task<Committed>)>,
@@ -82,11 +82,6 @@ impl ChecksDraft {
             .iter()
             .filter(|it| workspace.reviews.contains_key(it.0) && !it.1.seen.is_empty());
         forms.map(|(id, it)| (*id, it.clone())).collect()
-    }
-
-    /// Returns whether `review` has an open form with text.
-    pub fn has_unsaved(&self, review: ReviewId) -> bool {
-        self.forms.get(&review).is_some_and(|it| !it.seen.is_empty())
     }
 
     /// Restores the output of [`Self::unsaved`], except for reviews that have a form already.
@@ -124,8 +119,9 @@ pub(super) fn may_judge(cx: &PageContext<'_, Drafts>, review: &Review) -> bool {
         && cx.why_not(Permission::WriteFindings(review.id)).is_none()
 }
 
-/// Shows the form for `question`, or the one in which the user has typed already.
-pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, review: &Review, question: &NodeId) {
+/// Opens the dialog for `question` in the review shown.
+pub fn begin(cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+    let Some(review) = cx.review() else { return };
     let own = cx.workspace().and_then(|it| RecordCheck::own(it, review.id, question).ok());
     let (level, method, seen, date) = match own {
         Some(it) => (Some(it.level), it.method, it.seen, it.date),
@@ -138,33 +134,20 @@ pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, review: &Review, question:
         seen,
         day: labels::format_day(date),
     };
-    let forms = &mut cx.drafts.page.checks.forms;
-    if forms.get(&review.id).is_none_or(|it| it.seen.is_empty()) {
-        forms.insert(review.id, form);
-    }
-    cx.drafts.page.checks.needs_focus = true;
-    cx.drafts.page.tab = super::DiscussTab::Checks;
-}
-
-/// Opens the form for `question` as a dialog.
-pub fn open_dialog(cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
-    let Some(review) = cx.review() else { return };
-    let tab = cx.drafts.page.tab;
-    begin(cx, review, question);
-    cx.drafts.page.tab = tab;
-    cx.drafts.page.checks.is_dialog = true;
+    cx.drafts.page.checks.forms.insert(review.id, form);
 }
 
 /// Draws the dialog until its check is on disk, or the user cancels.
 pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    if !std::mem::take(&mut cx.drafts.page.checks.is_dialog) {
-        return;
-    }
     let Some(shown) = cx.shown() else { return };
-    let (review, title) = (shown.review.id, tr!("notes-check"));
+    let review = shown.review.id;
+    let title = tr!("notes-check");
     let Some(mut form) = cx.drafts.page.checks.forms.remove(&review) else { return };
     let changeset = form.prepare(cx, shown);
-    let result = dialog::show(ui, title, 760.0, |ui| {
+    let result = dialog::show(ui, title, theme::PAGE, |ui| {
+        if !form.seen.is_empty() && !changeset.as_ref().is_ok_and(Changeset::is_empty) {
+            dialog::mark_stored_text(ui);
+        }
         dialog::head(ui, title, tr!("notes-check-is-shared"));
         dialog::scrolled(ui, |ui| draw_fields(ui, cx, shown, &mut form));
         dialog::confirm(
@@ -181,16 +164,12 @@ pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         (DialogResult::With(_) | DialogResult::Dismissed, _) => return,
     }
     cx.drafts.page.checks.forms.insert(review, form);
-    cx.drafts.page.checks.is_dialog = true;
 }
 
 /// Draws the tab.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<SyncedWorkspace>) {
     let Some(shown) = cx.shown() else { return };
     let ShownReview { review, framework, .. } = shown;
-    if let Some(form) = cx.drafts.page.checks.forms.get(&review.id).cloned() {
-        return draw_form(ui, cx, shown, form);
-    }
     let compute = || review.suggested_checks(framework);
     let suggested = cx.drafts.page.checks.suggested.get_or_compute(synced, review.id, compute);
     layout::column(ui, theme::PAGE, |ui| {
@@ -209,7 +188,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
                 entries,
             );
             if let Some(question) = chosen {
-                begin(cx, review, question);
+                begin(cx, question);
             }
         }
         let listed = listed_checks(shown.workspace, review);
@@ -247,7 +226,7 @@ fn draw_suggestions(
             row.cell(|ui| {
                 let name = tr!("agree-check-name", title = title);
                 if Button::secondary(tr!("agree-check")).name(&name).ui(ui).clicked() {
-                    begin(cx, shown.review, id);
+                    begin(cx, id);
                 }
             });
         });
@@ -285,7 +264,7 @@ fn draw_check(
     ui.horizontal_wrapped(|ui| {
         let label = if own.is_some() { tr!("agree-check-edit") } else { tr!("agree-check-again") };
         if Button::secondary(label).ui(ui).clicked() {
-            begin(cx, review, &question.id);
+            begin(cx, &question.id);
         }
         if own.is_some()
             && Button::ghost(tr!("answer-attach")).icon(icon::PAPERCLIP).ui(ui).clicked()
@@ -306,40 +285,6 @@ fn draw_check(
     });
 }
 
-fn draw_form(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
-    mut form: CheckForm,
-) {
-    let (review, changeset) = (shown.review.id, form.prepare(cx, shown));
-    let mut is_cancelled = false;
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
-        if std::mem::take(&mut cx.drafts.page.checks.needs_focus) {
-            form::focus_next_field(ui);
-        }
-        layout::column(ui, theme::PAGE, |ui| draw_fields(ui, cx, shown, &mut form));
-    };
-    layout::with_footer(ui, cx, content, |ui, cx| {
-        let why_not = changeset.as_ref().err().map(String::as_str);
-        if Button::primary(tr!("agree-check-save")).why_not(why_not).ui(ui).clicked()
-            && let Ok(changeset) = &changeset
-        {
-            is_cancelled = changeset.is_empty();
-            cx.drafts.page.checks.saving =
-                (!changeset.is_empty()).then(|| (review, cx.commit_task(changeset.clone())));
-        }
-        is_cancelled |= Button::secondary(tr!("widgets-cancel")).ui(ui).clicked();
-        text::optional(ui, text::small_line, why_not.unwrap_or_default());
-    });
-    let forms = &mut cx.drafts.page.checks.forms;
-    if is_cancelled {
-        forms.remove(&review)
-    } else {
-        forms.insert(review, form)
-    };
-}
-
 fn draw_fields(
     ui: &mut Ui,
     cx: &PageContext<'_, Drafts>,
@@ -356,24 +301,10 @@ fn draw_fields(
             form.day = labels::format_day(test.run.day);
         }
     }
+    let fields = CheckFields { level: &mut form.level, seen: &mut form.seen, day: &mut form.day };
+    fields.ui(ui, &QuestionLevel::all(framework, question), local_time::local_day(cx.now));
     let methods = [CheckMethod::Tested, CheckMethod::Document].map(|it| (it, method_label(it)));
     picker::one_of(ui, tr!("agree-check-method"), &mut form.method, methods);
-    ui.columns_const(|[left, right]| {
-        field::area(left, tr!("agree-check-seen"), tr!("agree-check-seen-hint"), 2, &mut form.seen);
-        day_field::draw_past_field(
-            right,
-            tr!("agree-check-day"),
-            &mut form.day,
-            local_time::local_day(cx.now),
-        );
-    });
-    for level in super::data::agree_levels(framework, question) {
-        let is_chosen = form.level.as_ref() == Some(&level.option);
-        if picker::option(ui, &format!("{} {}", level.key, level.label), &level.sentence, is_chosen)
-        {
-            form.level = Some(level.option);
-        }
-    }
 }
 
 /// Closes the form once its check is on disk, and attaches a chosen file.

@@ -24,7 +24,7 @@ use crate::{
     page::agenda::undecided_count,
 };
 
-pub use card::{AgreeCard, AgreeLevel, QuestionComment, RecordedAgreement, agree_levels};
+pub use card::{AgreeCard, QuestionComment, RecordedAgreement};
 pub use form::{AgreementChoice, AgreementForm};
 
 /// The parts of the page that don't depend on the current question.

@@ -390,16 +390,16 @@ fn draw_check_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &N
     let Some(shown) = cx.shown() else { return };
     if shown.framework.node(question).is_some_and(|it| it.scale.is_some())
         && discuss::checks::may_judge(cx, shown.review)
-        && Button::secondary(tr!("agree-check-this")).ui(ui).clicked()
+        && Button::secondary(tr!("notes-check")).ui(ui).clicked()
     {
-        discuss::checks::begin(cx, shown.review, question);
+        discuss::checks::begin(cx, question);
     }
 }
 
 /// Draws the button that creates an action from the disagreement about `question`.
 pub(crate) fn draw_action_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
     let why_not = cx.why_not(Permission::ChangePlan);
-    let button = Button::ghost(tr!("compare-act")).icon(icon::ROUTE);
+    let button = Button::ghost(tr!("plan-add")).icon(icon::ROUTE);
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {
         cx.route(Route::NewAction(ActionOrigin::Disagreement(question.clone())));
     }

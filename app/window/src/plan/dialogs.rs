@@ -13,20 +13,15 @@ use muster_core::{
 use muster_model::{
     content::finding::FindingState, plan::SetFindingState, rights::refusal::Refusal,
 };
-use muster_scoring::{
-    answer::AnswerValue,
-    framework::{Framework, Node, Scale},
-};
 
 use super::cells::Rows;
 use crate::{
-    page::day_field,
+    page::levels::{CheckFields, QuestionLevel},
+    theme,
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        field,
-        level::{self, LevelMark},
-        text,
+        field, text,
     },
 };
 
@@ -66,7 +61,8 @@ impl Rows<'_, '_> {
             return;
         };
         let title = if form.retest.is_some() { tr!("plan-retest") } else { tr!("plan-risk") };
-        let result = dialog::show(ui, title, 560.0, |ui| match &mut form.retest {
+        let width = if form.retest.is_some() { theme::PAGE } else { 560.0 };
+        let result = dialog::show(ui, title, width, |ui| match &mut form.retest {
             Some(retest) => self.draw_retest(ui, row, retest, &mut form.text),
             None => self.draw_acceptance(ui, &row.finding, &mut form.text),
         });
@@ -111,14 +107,10 @@ impl Rows<'_, '_> {
         let today = self.view.day;
         let framework = self.shown.framework;
         dialog::head(ui, tr!("plan-retest"), title);
-        dialog::scrolled(ui, |ui| {
-            if let Some(question) = row.finding.questions.first().and_then(|it| framework.node(it))
-            {
-                ui.scope(|ui| draw_levels(ui, framework, question, &mut retest.level));
-            }
-            field::area(ui, tr!("agree-check-seen"), tr!("agree-check-seen-hint"), 2, seen);
-            day_field::draw_past_field(ui, tr!("agree-check-day"), &mut retest.day, today);
-        });
+        let question = row.finding.questions.first().and_then(|it| framework.node(it));
+        let levels = question.map(|it| QuestionLevel::all(framework, it)).unwrap_or_default();
+        let fields = CheckFields { level: &mut retest.level, seen, day: &mut retest.day };
+        dialog::scrolled(ui, |ui| fields.ui(ui, &levels, today));
         let check = retest
             .level
             .clone()
@@ -156,31 +148,4 @@ impl Rows<'_, '_> {
                 .then(|| self.commit(&self.view.report_done(row), tr!("plan-reported-done"), title))
         })
     }
-}
-
-/// Draws the levels of `question` side by side, and the sentence of the `chosen` one.
-fn draw_levels(ui: &mut Ui, framework: &Framework, question: &Node, chosen: &mut Option<OptionId>) {
-    let levels = framework.scale_of(question).into_iter().flat_map(Scale::levels);
-    ui.horizontal_wrapped(|ui| {
-        for option in levels {
-            let name = labels::capitalize(&labels::describe_statement(
-                framework,
-                question,
-                &AnswerValue::Option(option.id.clone()),
-            ));
-            let mark = if chosen.as_ref() == Some(&option.id) {
-                LevelMark::Chosen
-            } else {
-                LevelMark::None
-            };
-            let label = framework.localized(&option.label);
-            if level::button(ui, if label.is_empty() { &name } else { label }, &name, mark)
-                .clicked()
-            {
-                *chosen = Some(option.id.clone());
-            }
-        }
-    });
-    let sentence = chosen.as_ref().and_then(|it| question.anchors.get(it));
-    text::optional(ui, text::small, sentence.map_or("", |it| framework.localized(it)));
 }

@@ -142,7 +142,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
         DialogResult::With(Choice::TakeALook) => {
             save_decision(cx, &state);
             let replies = waiting::about_questions(shown.workspace, shown.review);
-            if !replies.is_empty() && !cx.drafts.page.has_unsaved_check {
+            if !replies.is_empty() {
                 return cx.route(Route::PreviewReplies(replies, Vec::new()));
             }
             return show_cause(cx, state.prepare(cx).unwrap_or_default().cautions().first());
@@ -191,9 +191,6 @@ fn draw_content(
         let unclear: usize = replies.iter().map(|it| it.answers.len()).sum();
         let warning = match &changeset {
             Err(reason) => Some(reason.clone()),
-            Ok(_) if cx.drafts.page.has_unsaved_check => {
-                Some(tr!("results-finish-open-check").to_owned())
-            }
             Ok(_) if state.task.value().is_some() => {
                 Some(tr!("results-finish-result-moved").to_owned())
             }
@@ -268,7 +265,6 @@ fn draw_warning(ui: &mut Ui, warning: &str) -> bool {
 /// Goes to the place where `caution` can be settled.
 fn show_cause(cx: &mut PageContext<'_, Drafts>, caution: Option<&Caution>) {
     match caution {
-        _ if cx.drafts.page.has_unsaved_check => cx.route(Route::Checks),
         Some(Caution::NeedsCheck(..)) => cx.route(Route::Checks),
         Some(Caution::Disagreement(_, question, _) | Caution::DecisionOutdated(_, question)) => {
             cx.effects.extend([

@@ -97,8 +97,6 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         Screen::Answer => answer::ui(ui, &mut cx.for_answer()),
         Screen::Discuss => discuss::ui(ui, &mut cx.for_discuss()),
         Screen::Result => {
-            cx.drafts.result.page.has_unsaved_check =
-                cx.review().is_some_and(|it| cx.drafts.discuss.page.checks.has_unsaved(it.id));
             let (mut page, rows) = cx.split(|it| (&mut it.result, &mut it.plan));
             result::ui(ui, &mut page, |ui, cx| plan::draw_findings(ui, &mut cx.with(rows)));
         }
@@ -144,9 +142,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::DevicesOf(member) => cx.drafts.collect.person.unfold(member),
         Route::Share => cx.drafts.result.share.open(),
         Route::Checks => discuss::show_checks(&mut cx.for_discuss()),
-        Route::RecordCheck(question) => {
-            discuss::checks::open_dialog(&mut cx.for_discuss(), &question);
-        }
+        Route::RecordCheck(question) => discuss::checks::begin(&mut cx.for_discuss(), &question),
         Route::NewFinding => plan::add_finding(&mut cx.for_plan()),
         Route::AddPeople => collect::add::open(&mut cx.for_collect()),
         Route::EndCollecting => collect::action::end_collecting(&mut cx.for_collect()),

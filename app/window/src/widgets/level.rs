@@ -1,94 +1,9 @@
-//! The levels of a question as a list to choose from, and one level as a small square.
+//! One level as a small square. [`super::level_list`] lets the user choose a level.
 
-use egui::{
-    CornerRadius, Rect, Response, Role, Sense, Stroke, StrokeKind, TextStyle, Ui, Vec2, WidgetInfo,
-};
+use egui::{CornerRadius, Response, Role, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo};
 
+use super::paint;
 use crate::theme;
-
-use super::{ToggleState, paint};
-
-/// One level.
-#[derive(Debug, Clone, Copy)]
-pub struct LevelOption<'a> {
-    /// The key that chooses it (`1`).
-    pub key: &'a str,
-    /// Its short label; may be empty.
-    pub label: &'a str,
-    /// Description of the level, which respondents compare with their organisation; may be empty.
-    pub sentence: &'a str,
-    /// Note at the right, such as “last time”; may be empty.
-    pub note: &'a str,
-}
-
-/// The levels of a question, lowest first; returns the one that was pressed.
-pub fn picker(ui: &mut Ui, levels: &[LevelOption<'_>], chosen: Option<usize>) -> Option<usize> {
-    let mut pressed = None;
-    ui.scope(|ui| {
-        ui.spacing_mut().item_spacing.y = 6.0;
-        for (index, level) in levels.iter().enumerate() {
-            let is_chosen = chosen == Some(index);
-            if draw_level(ui, level, is_chosen.into()).clicked() {
-                pressed = Some(index);
-            }
-        }
-    });
-    pressed
-}
-
-fn draw_level(ui: &mut Ui, level: &LevelOption<'_>, on: ToggleState) -> Response {
-    let on = on.is_on();
-    let colors = theme::colors(ui);
-    let width = ui.available_width();
-    let badge = 26.0;
-    let left = theme::M + badge + theme::M;
-    let note = paint::line(ui, level.note, theme::caption(), 160.0);
-    let note_width = if level.note.is_empty() { 0.0 } else { note.size().x + theme::M };
-    let available = (width - left - theme::M - note_width).max(80.0);
-    let label = paint::lines(ui, level.label, theme::strong(), available);
-    let sentence = paint::lines(ui, level.sentence, TextStyle::Body, available);
-    let (has_label, has_sentence) = (!level.label.is_empty(), !level.sentence.is_empty());
-    let between = if has_label && has_sentence { 2.0 } else { 0.0 };
-    let label_height = if has_label { label.size().y + between } else { 0.0 };
-    let text_height = label_height + if has_sentence { sentence.size().y } else { 0.0 };
-    let height = (text_height + 2.0 * 10.0).max(46.0);
-    let (rect, response) = ui.allocate_exact_size(Vec2::new(width, height), Sense::click());
-    if ui.is_rect_visible(rect) {
-        let (fill, edge, line) = match (on, response.hovered()) {
-            (true, _) => (colors.selected.fill, colors.accent, 1.5),
-            (false, true) => (colors.hover, colors.edge, 1.0),
-            (false, false) => (colors.card, colors.line, 1.0),
-        };
-        let painter = ui.painter();
-        let corner = CornerRadius::same(theme::CORNER + 2);
-        painter.rect(rect, corner, fill, Stroke::new(line, edge), StrokeKind::Inside);
-        // Badge and note are beside the first line of the text.
-        let first_line = rect.top() + 23.0;
-        let at_badge = egui::pos2(rect.left() + theme::M + badge / 2.0, first_line);
-        let square = Rect::from_center_size(at_badge, Vec2::splat(badge));
-        let pair = if on {
-            theme::ColorPair { fill: colors.accent, ink: colors.on_accent }
-        } else {
-            theme::ColorPair { fill: colors.well, ink: colors.ink }
-        };
-        painter.rect_filled(square, paint::corner(), pair.fill);
-        paint::centred(painter, at_badge, level.key, theme::strong_font(14.0), pair.ink);
-        let mut pos = egui::pos2(rect.left() + left, rect.center().y - text_height / 2.0);
-        painter.galley(pos, label, colors.ink);
-        pos.y += label_height;
-        painter.galley(pos, sentence, colors.ink);
-        let note_at = egui::pos2(rect.right() - theme::M - note.size().x, first_line);
-        paint::start_at(painter, note_at, note, colors.accent);
-        paint::focus(ui, &response, colors);
-    }
-    let enabled = ui.is_enabled();
-    response.widget_info(|| {
-        let parts = [level.key, level.label, level.sentence, level.note];
-        let name: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
-        WidgetInfo::selected(Role::RadioButton, enabled, on, name.join(" · "))
-    });
-    response.on_hover_cursor(egui::CursorIcon::PointingHand)
-}
 
 /// The number of a level on a grey square, beside a text. Screen readers say `name`.
 pub fn badge(ui: &mut Ui, number: &str, name: &str) {
@@ -97,36 +12,6 @@ pub fn badge(ui: &mut Ui, number: &str, name: &str) {
     ui.painter().rect_filled(rect, paint::corner(), colors.well);
     paint::centred(ui.painter(), rect.center(), number, theme::strong_font(14.0), colors.ink);
     response.widget_info(|| WidgetInfo::labeled(Role::Label, true, name));
-}
-
-/// State of a [`button`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum LevelMark {
-    None,
-    Proposed,
-    Chosen,
-}
-
-/// A small button that chooses a level in a row of a table. `name` is for screen readers and the tooltip.
-pub fn button(ui: &mut Ui, text: &str, name: &str, mark: LevelMark) -> Response {
-    let colors = theme::colors(ui);
-    let width = paint::line(ui, text, theme::strong(), f32::INFINITY).size().x + theme::M;
-    let (rect, response) = ui.allocate_exact_size(Vec2::new(width.max(26.0), 26.0), Sense::click());
-    let (fill, edge, ink) = match mark {
-        LevelMark::Chosen => (colors.accent, colors.accent, colors.on_accent),
-        LevelMark::Proposed => (colors.card, colors.accent, colors.selected.ink),
-        LevelMark::None if response.hovered() => (colors.hover, colors.edge, colors.ink),
-        LevelMark::None => (colors.well, colors.well, colors.ink),
-    };
-    if ui.is_rect_visible(rect) {
-        ui.painter().rect(rect, paint::corner(), fill, Stroke::new(1.5, edge), StrokeKind::Inside);
-        paint::centred(ui.painter(), rect.center(), text, theme::strong_font(13.0), ink);
-        paint::focus(ui, &response, colors);
-    }
-    response.widget_info(|| {
-        WidgetInfo::selected(Role::RadioButton, true, mark == LevelMark::Chosen, name)
-    });
-    if response.hovered() { response.on_hover_text(name) } else { response }
 }
 
 /// A level as a small coloured square, for tables and heat maps.

@@ -1,6 +1,6 @@
-//! The levels of a question with the people who chose each, and their words.
+//! The list in which a level is chosen, on every page and in every dialog. It can show who chose each level, and why.
 //!
-//! All levels should be visible at once, so the list shows as many of the words as its height allows.
+//! All levels should be visible at once, so the list shows as much text as its height allows.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use super::{
 use crate::theme;
 
 /// A level with its people.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct ListedLevel<'a> {
     /// Its number.
     pub key: &'a str,
@@ -24,6 +24,8 @@ pub struct ListedLevel<'a> {
     pub label: &'a str,
     /// Its description; may be empty.
     pub sentence: &'a str,
+    /// Remark at the right, such as “last time”; may be empty.
+    pub note: &'a str,
     /// People who chose it, each with their words, which may be empty.
     pub people: Vec<(PersonBadge<'a>, &'a str)>,
 }
@@ -31,6 +33,8 @@ pub struct ListedLevel<'a> {
 /// Amount of text in the list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Density {
+    /// All words in full, and each label on a line of its own.
+    Spacious,
     /// All words in full.
     Full,
     /// One line each for so many people on a level.
@@ -40,7 +44,7 @@ enum Density {
 }
 
 const BADGE: f32 = 24.0;
-const AVATAR: f32 = 22.0;
+const AVATAR: f32 = 24.0;
 /// Largest number of people at the right of a level. The others are counted.
 const MAX_AVATARS: usize = 5;
 /// Distance of the text from the left edge.
@@ -49,6 +53,7 @@ const INDENT: f32 = theme::M + BADGE + theme::M;
 /// A level whose texts are laid out.
 struct LevelLayout<'a> {
     text: Arc<Galley>,
+    note: Arc<Galley>,
     quotes: Vec<(PersonBadge<'a>, Arc<Galley>)>,
     /// People without a line of their own.
     others: Vec<PersonBadge<'a>>,
@@ -67,28 +72,38 @@ impl<'a> LevelLayout<'a> {
                 format!("{}: {words}", person.name)
             };
             match density {
-                Density::Full if !words.is_empty() => {
+                Density::Spacious | Density::Full if !words.is_empty() => {
                     quotes.push((*person, paint::lines(ui, &quote, TextStyle::Body, quote_width)));
                 }
                 Density::Lines(max) if !words.is_empty() && quotes.len() < max => {
                     quotes.push((*person, paint::line(ui, &quote, TextStyle::Body, quote_width)));
                 }
-                Density::Full | Density::Lines(_) | Density::Tight => others.push(*person),
+                Density::Spacious | Density::Full | Density::Lines(_) | Density::Tight => {
+                    others.push(*person);
+                }
             }
         }
         let (style, padding) = match density {
-            Density::Full => (TextStyle::Body, 10.0),
+            Density::Spacious | Density::Full => (TextStyle::Body, 10.0),
             Density::Lines(_) => (TextStyle::Body, 7.0),
             Density::Tight => (TextStyle::Small, theme::XS),
         };
         let font = style.resolve(ui.style());
         let format = |font| TextFormat::simple(font, Color32::PLACEHOLDER);
         let mut job = LayoutJob::default();
-        job.wrap.max_width = (width - stack_width(others.len())).max(120.0);
-        let stop = if level.label.is_empty() || level.sentence.is_empty() { "" } else { ". " };
+        let note = paint::line(ui, level.note, theme::caption(), 160.0);
+        let note_width = if level.note.is_empty() { 0.0 } else { note.size().x + theme::M };
+        job.wrap.max_width = (width - note_width - stack_width(others.len())).max(120.0);
+        let stop = if level.label.is_empty() || level.sentence.is_empty() {
+            ""
+        } else if density == Density::Spacious {
+            "\n"
+        } else {
+            ". "
+        };
         job.append(&format!("{}{stop}", level.label), 0.0, format(theme::strong_font(font.size)));
         job.append(level.sentence, 0.0, format(font));
-        Self { text: ui.painter().layout_job(job), quotes, others, padding }
+        Self { text: ui.painter().layout_job(job), note, quotes, others, padding }
     }
 
     fn head_height(&self) -> f32 {
@@ -116,17 +131,20 @@ pub fn show(
     ui: &mut Ui,
     levels: &[ListedLevel<'_>],
     chosen: Option<usize>,
-    max_height: f32,
+    max_height: Option<f32>,
 ) -> Option<usize> {
     let lay_out = |density| -> Vec<LevelLayout<'_>> {
         levels.iter().map(|it| LevelLayout::new(ui, it, density)).collect()
     };
-    let fits = |all: &Vec<LevelLayout<'_>>| {
-        all.iter().map(|it| it.height() + theme::XS).sum::<f32>() <= max_height
+    let layouts = if let Some(max_height) = max_height {
+        let fits = |all: &Vec<LevelLayout<'_>>| {
+            all.iter().map(|it| it.height() + theme::XS).sum::<f32>() <= max_height
+        };
+        let densities = [Density::Full, Density::Lines(2), Density::Lines(1), Density::Lines(0)];
+        densities.into_iter().map(lay_out).find(fits).unwrap_or_else(|| lay_out(Density::Tight))
+    } else {
+        lay_out(Density::Spacious)
     };
-    let densities = [Density::Full, Density::Lines(2), Density::Lines(1), Density::Lines(0)];
-    let layouts = densities.into_iter().map(lay_out).find(fits);
-    let layouts = layouts.unwrap_or_else(|| lay_out(Density::Tight));
     let mut pressed = None;
     ui.scope(|ui| {
         ui.spacing_mut().item_spacing.y = theme::XS;
@@ -164,6 +182,9 @@ fn draw_level(
     let left = rect.left() + INDENT;
     paint::start_at(painter, Pos2::new(left, middle), Arc::clone(&layout.text), colors.ink);
     draw_stack(ui, Pos2::new(rect.right() - theme::S, middle), &layout.others);
+    let note_end = rect.right() - theme::M - stack_width(layout.others.len());
+    let note_start = Pos2::new(note_end - layout.note.size().x, middle);
+    paint::start_at(painter, note_start, Arc::clone(&layout.note), colors.accent);
     let mut top = middle + layout.head_height() / 2.0 + theme::XS;
     for (person, quote) in &layout.quotes {
         let circle = Rect::from_min_size(Pos2::new(left, top), Vec2::splat(AVATAR));
@@ -177,7 +198,7 @@ fn draw_level(
     let people = level.people.iter().map(|(who, words)| format!("{} {words}", who.name));
     let people: Vec<String> = people.map(|it| it.trim().to_owned()).collect();
     response.widget_info(|| {
-        let mut parts = vec![level.key, level.label, level.sentence];
+        let mut parts = vec![level.key, level.label, level.sentence, level.note];
         parts.extend(people.iter().map(String::as_str));
         parts.retain(|it| !it.is_empty());
         WidgetInfo::selected(Role::RadioButton, ui.is_enabled(), on, parts.join(" · "))

@@ -102,7 +102,7 @@ pub fn invited_avatar(ui: &mut Ui, name: &str, size: f32) {
         ui.painter(),
         rect.center(),
         &initials(name),
-        theme::strong_font(size * 0.34),
+        theme::strong_font(size * 0.4),
         colors.muted,
     );
 }
@@ -111,7 +111,7 @@ pub(super) fn draw_circle(ui: &Ui, rect: egui::Rect, person: PersonBadge<'_>, ed
     let pair = theme::person(theme::colors(ui), person.seniority);
     let radius = rect.width() / 2.0;
     ui.painter().circle(rect.center(), radius, pair.fill, Stroke::new(2.0, edge));
-    let font = theme::strong_font(rect.width() * 0.34);
+    let font = theme::strong_font(rect.width() * 0.4);
     paint::centred(ui.painter(), rect.center(), &initials(person.name), font, pair.ink);
 }
 

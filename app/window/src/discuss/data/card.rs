@@ -20,7 +20,10 @@ use muster_scoring::{
 };
 
 use super::AgreementChoice;
-use crate::discuss::grid::data::{GridCard, NameDisplay};
+use crate::{
+    discuss::grid::data::{GridCard, NameDisplay},
+    page::levels::QuestionLevel,
+};
 
 /// The current question with everything that the group needs to agree.
 #[derive(Debug, Clone, PartialEq)]
@@ -35,7 +38,7 @@ pub struct AgreeCard {
     /// All answers, as the grid shows them.
     pub comparison: GridCard,
     /// Its levels, lowest first.
-    pub levels: Vec<AgreeLevel>,
+    pub levels: Vec<QuestionLevel>,
     pub has_named_levels: bool,
     /// Reason why “not applicable” can't be agreed on, if so.
     pub na_why_not: Option<&'static str>,
@@ -51,18 +54,6 @@ pub struct AgreeCard {
     /// Respondents with an answer, and the level that they chose, if any. Holds the names even while they are hidden.
     pub chosen_levels: Vec<(PersonLabel, Option<OptionId>)>,
     pub comments: Vec<QuestionComment>,
-}
-
-/// One level.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct AgreeLevel {
-    /// Id of the level.
-    pub option: OptionId,
-    /// Its number, which is also the key that chooses it.
-    pub key: String,
-    pub label: String,
-    /// Meaning of the level for this question; may be empty.
-    pub sentence: String,
 }
 
 /// A recorded agreed answer.
@@ -105,7 +96,7 @@ impl AgreeCard {
         let denied = scale.na == Permission::Deny;
         Some(Self {
             id: question.clone(),
-            levels: agree_levels(framework, node),
+            levels: QuestionLevel::all(framework, node),
             has_named_levels: labels::has_named_levels(framework, node),
             context: match last_level(workspace, review, question) {
                 Some(level) => {
@@ -196,21 +187,6 @@ fn level_choices(
         .collect();
     out.sort_by_key(|(who, _)| (who.seniority, who.id));
     out
-}
-
-/// Returns the levels of `node`, lowest first.
-pub fn agree_levels(framework: &Framework, node: &Node) -> Vec<AgreeLevel> {
-    let Some(scale) = framework.scale_of(node) else { return Vec::new() };
-    let levels = scale.numbered_levels().map(|(number, level)| {
-        let id = &level.id;
-        AgreeLevel {
-            option: id.clone(),
-            key: number.to_string(),
-            label: labels::option_label(framework, node, id).to_owned(),
-            sentence: node.anchors.get(id).map_or("", |it| framework.localized(it)).to_owned(),
-        }
-    });
-    levels.collect()
 }
 
 fn recorded_agreements(
