@@ -1,4 +1,4 @@
-//! Tests of the page Frameworks: shipped frameworks, their questions, and imports.
+//! Tests of the frameworks on New review: shipped frameworks, their questions, and imports.
 //!
 //! A *crosswalk* is a file that relates the questions of one framework to those of another.
 
@@ -18,9 +18,9 @@ use tempfile::TempDir;
 use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits, drop_file,
     fake_node::{self, FakeNode, NO_REQUESTS},
-    go_to, open, open_sized, open_workspace_on, press, press_anywhere, shows, shows_text,
-    test_review::{PEOPLE, TestReview},
-    type_into, wait_for, wait_until,
+    go_to, open_sized, open_workspace_on, press, press_anywhere, shows, shows_text,
+    test_review::PEOPLE,
+    wait_for, wait_until,
 };
 
 /// A list of controls that isn't a framework yet.
@@ -29,7 +29,7 @@ const LIST: &str = "Ref,Area,Control,Notes\n\
                     A2,Access,Administrators use a second factor,\n\
                     B1,Backup,Backups are restored once a year,\n";
 
-/// Opens the page Frameworks with a new data directory.
+/// Opens New review with a new data directory, and lists all frameworks.
 pub(super) fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode, TempDir) {
     open_page_sized(node_state, DEFAULT_SIZE)
 }
@@ -40,10 +40,9 @@ pub(super) fn open_page_sized(
 ) -> (Harness<'static, App>, FakeNode, TempDir) {
     let folder = tempfile::tempdir().unwrap();
     let (mut window, fake_node) = open_sized(node_state, size);
-    let state = window.state_mut().state_mut();
-    state.data_dir = Some(folder.path().to_owned());
-    state.go(Screen::Frameworks);
-    window.run();
+    window.state_mut().state_mut().data_dir = Some(folder.path().to_owned());
+    open_workspace_on(&mut window, Screen::NewReview);
+    press_anywhere(&mut window, "Choose another framework");
     (window, fake_node, folder)
 }
 
@@ -78,20 +77,29 @@ pub(super) fn drop_file_and_wait(
 }
 
 #[test]
-fn every_shipped_framework_has_a_card_with_tiers_licence_and_time() {
-    let (window, _, _folder) = open_page(empty_workspace());
+fn every_shipped_framework_can_be_chosen() {
+    let (mut window, _, _folder) = open_page(empty_workspace());
     for framework in shipped_frameworks() {
-        assert!(shows(&window, &title(&framework)), "{}", title(&framework));
+        assert!(shows_text(&window, &format!("{}: ", title(&framework))), "{}", title(&framework));
     }
-    assert!(shows(&window, "Tiers: Early-Stage, Strategic, Optimized"));
-    let licences = window.query_all_by_label_contains("Licence: ").count();
-    assert_eq!(licences, shipped_frameworks().len());
-    let time_estimates = window.query_all_by_label_contains("for one person to answer all").count();
-    assert_eq!(time_estimates, shipped_frameworks().len());
+    let samm = title(&shipped_framework("owasp-samm-2").unwrap());
+    press_anywhere(&mut window, &format!("{samm}: "));
+    press_anywhere(&mut window, "View questions");
+    assert!(shows(&window, &samm));
 }
 
 #[test]
-fn imported_frameworks_and_those_in_use_are_listed() {
+fn a_framework_states_its_time_tiers_and_licence() {
+    let (mut window, _, _folder) = open_page(empty_workspace());
+    press_anywhere(&mut window, "View questions");
+    assert!(shows_text(&window, "for one person to answer all"));
+    press(&mut window, "About this framework");
+    assert!(shows(&window, "Tiers: Early-Stage, Strategic, Optimized"));
+    assert!(shows_text(&window, "Licence: "));
+}
+
+#[test]
+fn imported_frameworks_are_listed_and_bad_files_are_named() {
     let folder = tempfile::tempdir().unwrap();
     let mut pack = shipped_framework("cisa-secure-by-design").unwrap().pack().clone();
     pack.title.insert("en".to_owned(), "Our own goals".to_owned());
@@ -99,30 +107,17 @@ fn imported_frameworks_and_those_in_use_are_listed() {
     let ours = Framework::parse(&bytes, "ours.json").unwrap();
     library::save_framework(folder.path(), &ours).unwrap();
     fs::write(folder.path().join("frameworks/bad.json"), "{").unwrap();
-    let node_state = TestReview::begin(
-        muster_model::control::op::Secrecy::Open,
-        muster_model::control::ReviewState::Open,
-    )
-    .node_state();
-    let (mut window, _) = open(node_state);
+    let (mut window, _, _empty) = open_page(empty_workspace());
     window.state_mut().state_mut().data_dir = Some(folder.path().to_owned());
-    window.state_mut().state_mut().go(Screen::Frameworks);
-    wait_for(&mut window, "Our own goals");
-    assert!(shows(&window, "Imported on this device"));
-    assert!(shows(&window, "Used in Northwind Hospitals"));
-    assert!(shows_text(&window, "bad.json"), "a bad file is named");
-    go_to(&mut window, Screen::NewReview);
-    press(&mut window, "More");
-    press(&mut window, "Choose another framework");
-    let choice = window.query_all_by_label_contains("Our own goals: Version").next();
-    assert!(choice.is_some(), "it can be chosen for a review");
+    wait_until(&mut window, |it| shows_text(it, "Our own goals: Version"));
+    assert!(shows_text(&window, "bad.json"));
 }
 
 #[test]
 fn the_questions_of_a_framework_can_be_read_with_their_levels() {
     let (mut window, fake_node, _folder) = open_page(empty_workspace());
     let framework = shipped_frameworks().remove(0);
-    press(&mut window, &format!("View questions of {}", title(&framework)));
+    press_anywhere(&mut window, "View questions");
     let first = framework.questions()[0];
     let question_title = muster_core::text::labels::question_title(&framework, first);
     assert!(shows(&window, &question_title), "the first dimension is unfolded");
@@ -139,37 +134,8 @@ fn the_questions_of_a_framework_can_be_read_with_their_levels() {
     window.run();
     assert!(shows(&window, &level), "{level}");
     assert_eq!(fake_node.requested(), NO_REQUESTS, "reading changes nothing");
-    press(&mut window, "All frameworks");
-    assert!(shows(&window, "Import file"));
-}
-
-#[test]
-fn using_a_framework_opens_the_page_new_review_with_it() {
-    let (mut window, _, _folder) = open_page(empty_workspace());
-    open_workspace_on(&mut window, Screen::NewReview);
-    press(&mut window, "Choose another framework");
-    window.get_by_label("Browse all frameworks").click_accesskit();
-    window.run();
-    assert_eq!(window.state().state().screen, Screen::Frameworks);
-    let framework = shipped_frameworks().remove(1);
-    press_anywhere(&mut window, &format!("Use {}", title(&framework)));
-    assert_eq!(window.state().state().screen, Screen::NewReview);
-    assert!(shows_text(&window, &format!("Security programme · {}", title(&framework))));
-}
-
-#[test]
-fn without_a_workspace_frameworks_can_be_read_but_not_used() {
-    let (window, _, _folder) = open_page(fake_node::several_workspaces());
-    let name = format!("Use {}", title(&shipped_frameworks()[0]));
-    assert!(window.get_by_label(&name).accesskit_node().is_disabled());
-}
-
-#[test]
-fn frameworks_can_be_searched() {
-    let (mut window, _, _folder) = open_page(empty_workspace());
-    type_into(&mut window, "Filter the list", "samm");
-    assert!(shows(&window, &title(&shipped_framework("owasp-samm-2").unwrap())));
-    assert!(!shows(&window, &title(&shipped_framework("c2m2-2").unwrap())));
+    press(&mut window, "Close");
+    assert!(!shows(&window, &question_title));
 }
 
 #[test]
@@ -181,7 +147,7 @@ fn a_dropped_list_is_previewed_before_it_is_saved() {
     assert!(shows_text(&window, "Administrators use a second"));
     assert!(imported_frameworks(data_folder.path()).is_empty(), "the preview stores nothing");
     press(&mut window, "Keep on this device");
-    wait_for(&mut window, "Imported on this device");
+    wait_until(&mut window, |it| shows_text(it, "imported on this device"));
     let imported = imported_frameworks(data_folder.path());
     assert_eq!(imported.len(), 1);
     assert_eq!(imported[0].questions().len(), 3);
@@ -212,7 +178,7 @@ fn a_column_is_given_another_role_and_the_list_is_read_again() {
     choose_in_table(&mut window, "Column D · Notes", "Guidance");
     assert_eq!(column_role(&window).as_deref(), Some("Guidance"));
     press(&mut window, "Keep on this device");
-    wait_for(&mut window, "Imported on this device");
+    wait_until(&mut window, |it| shows_text(it, "imported on this device"));
     let imported = imported_frameworks(data_folder.path());
     let with_guidance =
         imported[0].questions().into_iter().filter(|it| !it.guidance.is_empty()).count();
@@ -233,7 +199,7 @@ fn texts_of_a_source_can_be_added_to_the_questions_of_a_shipped_framework() {
     wait_for(&mut window, "1 part gets the source text alongside its own");
     assert!(shows(&window, "Unused in the source: 1 (Z9)"));
     press(&mut window, "Keep on this device");
-    wait_for(&mut window, "Imported on this device");
+    wait_until(&mut window, |it| shows_text(it, "imported on this device"));
     let imported = imported_frameworks(data_folder.path());
     assert_eq!(imported[0].pack().id.as_str(), "five-dimensions");
     let has_source_text =
@@ -255,7 +221,7 @@ fn the_user_decides_whether_groups_of_a_library_include_earlier_ones() {
     press(&mut window, "Each group includes all earlier groups");
     wait_until(&mut window, |it| !shows(it, "Reading the source"));
     press(&mut window, "Keep on this device");
-    wait_for(&mut window, "Imported on this device");
+    wait_until(&mut window, |it| shows_text(it, "imported on this device"));
     let imported = imported_frameworks(data_folder.path());
     // Each group becomes a baseline, which includes the questions of its tags.
     let tags: Vec<usize> =
@@ -275,8 +241,8 @@ fn a_pack_with_mistakes_is_refused_with_line_and_hint_for_each() {
     assert!(problems > 1, "{problems} problems are listed");
     assert!(!shows(&window, "Keep on this device"));
     assert!(imported_frameworks(data_folder.path()).is_empty());
-    press(&mut window, "All frameworks");
-    assert!(shows(&window, "Import file"));
+    press(&mut window, "Back");
+    assert!(shows(&window, "Import a framework"));
 }
 
 #[test]
@@ -304,9 +270,9 @@ fn a_read_only_window_saves_no_framework() {
     let (mut window, _, data_folder) = open_page(empty_workspace());
     window.state_mut().state_mut().read_only = Some("another window is open".to_owned());
     window.run();
-    assert!(window.get_by_label("Import file").accesskit_node().is_disabled());
+    assert!(window.get_by_label("Import a framework").accesskit_node().is_disabled());
     drop_file(&mut window, data_folder.path());
-    assert!(shows(&window, "Import file"), "a dropped folder is ignored too");
+    assert!(shows(&window, "Import a framework"), "a dropped folder is ignored too");
 }
 
 #[test]
@@ -314,10 +280,9 @@ fn frameworks_fit_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, _, _folder) = open_page_sized(empty_workspace(), size);
         assert_fits(&window);
-        let first = title(&shipped_frameworks()[0]);
-        press_anywhere(&mut window, &format!("View questions of {first}"));
+        press_anywhere(&mut window, "View questions");
         assert_fits(&window);
-        press(&mut window, "All frameworks");
+        press(&mut window, "Close");
         let _source =
             drop_file_and_wait(&mut window, ("controls.csv", LIST), "What is in this table?");
         assert_fits(&window);
@@ -339,10 +304,16 @@ fn a_framework_is_offered_to_another_client_only_after_a_tick() {
     };
     for (client, before, after) in [(1, 0, 1), (2, 1, 0)] {
         window.state_mut().state_mut().open(fake_node::workspace_id(client));
-        go_to(&mut window, Screen::Frameworks);
-        wait_for(&mut window, SHARE);
+        go_to(&mut window, Screen::NewReview);
+        if shows(&window, "Choose another framework") {
+            press_anywhere(&mut window, "Choose another framework");
+        }
+        wait_until(&mut window, |it| shows_text(it, "Our own goals: "));
+        press_anywhere(&mut window, "Our own goals: ");
+        press_anywhere(&mut window, "View questions");
         assert_eq!(elsewhere(), before);
         press_anywhere(&mut window, SHARE);
         assert_eq!(elsewhere(), after);
+        press(&mut window, "Close");
     }
 }

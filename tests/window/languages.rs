@@ -136,7 +136,6 @@ const PAGES: &[Screen] = &[
     Screen::Discuss,
     Screen::Join,
     Screen::Result,
-    Screen::Frameworks,
     Screen::Collect,
     Screen::Conflicts,
 ];

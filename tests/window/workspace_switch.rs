@@ -103,6 +103,7 @@ fn a_confidential_framework_is_listed_only_in_its_workspace() {
     let mut owner = blind_review();
     let mut pack = owner.framework.pack().clone();
     pack.confidential = true;
+    pack.title.insert("en".to_owned(), "Audit of the harbour".to_owned());
     let framework = Arc::new(Framework::from_pack(pack).unwrap());
     owner.workspace.frameworks.insert(framework.hash(), framework);
     let mut node_state = two_workspaces(blind_review());
@@ -110,7 +111,14 @@ fn a_confidential_framework_is_listed_only_in_its_workspace() {
     let (mut window, _) = open(node_state);
     for (workspace, is_listed) in [(1, true), (2, false)] {
         open_workspace(&mut window, workspace);
-        go_to(&mut window, Screen::Frameworks);
-        assert_eq!(shows_text(&window, "stays in this organisation"), is_listed);
+        go_to(&mut window, Screen::NewReview);
+        for button in ["More", "Choose another framework"] {
+            if let Some(button) = window.query_by_label(button) {
+                button.click_accesskit();
+                window.run();
+            }
+        }
+        assert!(shows_text(&window, "Import a framework"));
+        assert_eq!(shows_text(&window, "Audit of the harbour"), is_listed);
     }
 }

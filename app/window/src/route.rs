@@ -74,6 +74,8 @@ pub enum Route {
     NoteStates(ReviewId, Vec<muster_sync::format::request_book::AskedMember>),
     /// Reads a file with replies.
     ReadReplies(PathBuf),
+    /// Asks for a file with a framework or a crosswalk, and previews it.
+    ImportFramework,
     /// Previews a table as a list of questions.
     ReadQuestions(PathBuf),
     /// Asks for a table with actions, and previews it.

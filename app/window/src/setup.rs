@@ -29,7 +29,7 @@ pub struct Drafts {
     pub folders: folders::FoldersDraft,
     /// The dialog about backup and key, which any page can open.
     pub safety: safety::SafetyDraft,
-    /// On Frameworks.
+    /// In the details and the import of a framework.
     pub frameworks: frameworks::FrameworksDraft,
     /// On New review.
     pub new_review: new_review::NewReviewDraft,

@@ -1,28 +1,14 @@
 # frameworks
 
-frameworks-title = Rahmenwerke
-frameworks-subtitle =
-    Was ein Durchgang fragt und wie er wertet. Jeder Durchgang behält sein Rahmenwerk, wie es zu Beginn war.
-frameworks-import-file = Datei importieren
-frameworks-import-file-hint = Oder auf diese Seite ziehen
 frameworks-others-fine = Die anderen sind nicht betroffen.
-frameworks-find-none = Kein passendes Rahmenwerk gefunden.
 frameworks-being-read = Importierte Rahmenwerke werden gelesen
-frameworks-imported = Auf diesem Gerät importiert
-frameworks-from-workspace = Aus einer Organisation
 frameworks-look = Fragen ansehen
-frameworks-look-of = Fragen ansehen: { $title }
-frameworks-use = Verwenden
-frameworks-use-what = Verwenden: { $title }
-frameworks-use-hint = Startet damit einen neuen Durchgang
-frameworks-all = Alle Rahmenwerke
+frameworks-about = Über dieses Rahmenwerk
 
-frameworks-used = Verwendet in { $names }
 frameworks-version = Version { $version }
 frameworks-licence-none = Lizenz: nicht genannt
 frameworks-licence = Lizenz: { $licence }
 frameworks-source = Quelle: { $source }
-frameworks-example = dem Beispiel
 frameworks-size = { $n ->
     [one] { $n } Frage
    *[other] { $n } Fragen

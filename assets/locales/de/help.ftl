@@ -5,7 +5,6 @@ help-home = Alles, was fällig ist, und alle Organisationen auf diesem Gerät. S
 help-join = Fügen Sie die erhaltene Einladung ein oder öffnen Sie ihre Datei.
 help-overview = Personen hinzufügen, Weg und Dimensionen wählen und sehen, wer noch fehlt. Danach das Sammeln beenden. Geräte und Rolle stehen in der Zeile der Person.
 help-new-review = Einen Durchgang starten, so wie beim letzten Mal. Rahmenwerk, Fragen, Frist und Sichtbarkeit stehen unter „Mehr“.
-help-frameworks = Sehen Sie sich die mitgelieferten Rahmenwerke an oder importieren Sie weitere.
 help-answer = Ihre Fragen. Jeder Reifegrad ist eine Aussage: Wählen Sie die, die heute zutrifft. Jede Antwort wird sofort gespeichert.
 help-agree = Entscheiden Sie die Fragen, deren Antworten weit auseinanderliegen oder über eine Stufe entscheiden. Gegenstimmen bleiben erhalten.
 help-conflicts =

@@ -11,7 +11,6 @@ new-review-cant = Hier können Sie keinen Durchgang starten
 new-review-is-open = { $title } ist gestartet
 new-review-same = Alles wie in „{ $title }“
 new-review-framework = Rahmenwerk
-new-review-all-frameworks = Alle Rahmenwerke ansehen
 new-review-no-framework = Hier gibt es kein Rahmenwerk.
 new-review-what = Was bewertet wird
 new-review-new = Neue Bewertung

@@ -181,10 +181,8 @@ results-unscored = { $n ->
 results-as = Lesen als…
 results-as-about = Welche Antworten die Anforderungen eines anderen Rahmenwerks berühren, etwa von ISO/IEC 27001, und wie.
 results-as-choose = Rahmenwerk wählen
-results-as-none =
-    Für dieses Rahmenwerk gibt es keine Zuordnungstabelle. Auf der Seite „Rahmenwerke“ lässt sich eine
-    importieren.
-results-as-import = Zu den Rahmenwerken
+results-as-none = Keine Zuordnung verbindet dieses Rahmenwerk mit einem anderen.
+results-as-import = Zuordnung importieren
 results-as-coverage = Dieser Durchgang hat Fragen zu { $n } der { $of } Teile des gewählten Rahmenwerks und Antworten zu { $answered } davon.
 results-as-means =
     Verwandte Anforderungen haben etwas gemeinsam. Eine Zuordnung bedeutet nicht, dass eine Anforderung erfüllt ist.

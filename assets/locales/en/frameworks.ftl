@@ -1,28 +1,14 @@
 # frameworks
 
-frameworks-title = Frameworks
-frameworks-subtitle =
-    A framework defines a review's questions and scoring. Each review keeps the version it started with.
-frameworks-import-file = Import file
-frameworks-import-file-hint = Or drop one on this page
 frameworks-others-fine = The others are not affected.
-frameworks-find-none = No framework matches your search.
 frameworks-being-read = Loading imported frameworks
-frameworks-imported = Imported on this device
-frameworks-from-workspace = From an organisation
 frameworks-look = View questions
-frameworks-look-of = View questions of { $title }
-frameworks-use = Use
-frameworks-use-what = Use { $title }
-frameworks-use-hint = Starts a review with it
-frameworks-all = All frameworks
+frameworks-about = About this framework
 
-frameworks-used = Used in { $names }
 frameworks-version = Version { $version }
 frameworks-licence-none = Licence: not stated
 frameworks-licence = Licence: { $licence }
 frameworks-source = Source: { $source }
-frameworks-example = the example
 frameworks-size = { $n ->
     [one] { $n } question
    *[other] { $n } questions

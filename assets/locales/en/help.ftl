@@ -5,7 +5,6 @@ help-home = Everything that is due, and all organisations on this device. They s
 help-join = Paste your invitation, or open its file.
 help-overview = Add people, choose how and what each of them answers, and see who is still missing. Then end collecting. A person's row has their devices and role.
 help-new-review = Start a review, the same as last time. Framework, questions, due date and visibility are under “More”.
-help-frameworks = Browse the frameworks included with Muster, and import others.
 help-answer = Your questions. Each level is a statement: choose the one that is true today. Answers are saved as you go.
 help-agree = Decide the questions whose answers are far apart or decide a tier. You can record who disagrees.
 help-conflicts = Values that were edited on two devices at once. All versions are kept until one is chosen.

@@ -11,7 +11,6 @@ new-review-cant = You can't start a review here
 new-review-is-open = { $title } has started
 new-review-same = Same as “{ $title }”
 new-review-framework = Framework
-new-review-all-frameworks = Browse all frameworks
 new-review-no-framework = There is no framework here.
 new-review-what = What is assessed
 new-review-new = New assessment

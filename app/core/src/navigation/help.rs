@@ -25,7 +25,6 @@ pub fn page_help(screen: Screen) -> PageHelp {
         Screen::Join => (tr!("help-join"), "muster join"),
         Screen::Collect => (tr!("help-overview"), "muster status"),
         Screen::NewReview => (tr!("help-new-review"), "muster review open"),
-        Screen::Frameworks => (tr!("help-frameworks"), "muster framework list"),
         Screen::Answer => (tr!("help-answer"), "muster answer"),
         Screen::Discuss => (tr!("help-agree"), "muster agree"),
         Screen::Conflicts => (tr!("help-conflicts"), "muster resolve"),
@@ -47,7 +46,6 @@ fn page_keys(screen: Screen) -> KeyHelp {
         | Screen::Join
         | Screen::Collect
         | Screen::NewReview
-        | Screen::Frameworks
         | Screen::Conflicts
         | Screen::Result
         | Screen::Settings => Vec::new(),

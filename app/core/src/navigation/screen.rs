@@ -16,8 +16,6 @@ pub enum Screen {
     Collect,
     /// Open a review.
     NewReview,
-    /// Shipped and imported frameworks.
-    Frameworks,
     /// Answer one's questions.
     Answer,
     /// Disagreements and agreed answers.
@@ -34,7 +32,7 @@ pub enum Screen {
 
 impl Screen {
     /// Every page, in the order of the help and the manual page.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 11] = [
         Self::Home,
         Self::Collect,
         Self::Answer,
@@ -43,7 +41,6 @@ impl Screen {
         Self::Plan,
         Self::Conflicts,
         Self::NewReview,
-        Self::Frameworks,
         Self::Join,
         Self::Welcome,
         Self::Settings,
@@ -57,7 +54,6 @@ impl Screen {
             Self::Join => tr!("command-page-join"),
             Self::Collect => tr!("command-page-overview"),
             Self::NewReview => tr!("command-page-new-review"),
-            Self::Frameworks => tr!("command-page-frameworks"),
             Self::Answer => tr!("command-page-answer"),
             Self::Discuss => tr!("command-page-agree"),
             Self::Conflicts => tr!("command-page-conflicts"),
@@ -75,7 +71,6 @@ impl Screen {
             Self::Join => tr!("join-title"),
             Self::Collect => tr!("command-go-overview"),
             Self::NewReview => tr!("rights-review-open"),
-            Self::Frameworks => tr!("command-go-frameworks"),
             Self::Answer => tr!("command-go-answer"),
             Self::Discuss => tr!("command-go-agree"),
             Self::Conflicts => tr!("command-go-conflicts"),
@@ -93,7 +88,6 @@ impl Screen {
             Self::Join => tr!("command-find-join"),
             Self::Collect => tr!("command-find-overview"),
             Self::NewReview => tr!("command-find-new-review"),
-            Self::Frameworks => tr!("command-find-frameworks"),
             Self::Answer => tr!("command-find-answer"),
             Self::Discuss => tr!("command-find-agree"),
             Self::Conflicts => tr!("command-find-conflicts"),
@@ -111,7 +105,7 @@ impl Screen {
     /// Returns whether the page shows the content of a workspace.
     pub fn needs_workspace(self) -> bool {
         match self {
-            Self::Welcome | Self::Home | Self::Join | Self::Frameworks | Self::Settings => false,
+            Self::Welcome | Self::Home | Self::Join | Self::Settings => false,
             Self::Collect
             | Self::NewReview
             | Self::Answer

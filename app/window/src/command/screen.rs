@@ -19,7 +19,6 @@ pub fn icon(screen: Screen) -> Icon {
         Screen::Join => icon::TICKET,
         Screen::Collect => icon::GAUGE,
         Screen::NewReview => icon::CLIPBOARD_LIST,
-        Screen::Frameworks => icon::LAYERS,
         Screen::Answer => icon::LIST_CHECKS,
         Screen::Discuss => icon::HANDSHAKE,
         Screen::Conflicts => icon::SPLIT,
@@ -39,11 +38,7 @@ pub fn keys(screen: Screen) -> Option<KeyShortcut> {
         Screen::Answer => ShortcutKey::Num5,
         Screen::Home => ShortcutKey::Num9,
         Screen::Settings => return Some(KeyShortcut::ctrl(ShortcutKey::Comma)),
-        Screen::Welcome
-        | Screen::Join
-        | Screen::NewReview
-        | Screen::Frameworks
-        | Screen::Conflicts => return None,
+        Screen::Welcome | Screen::Join | Screen::NewReview | Screen::Conflicts => return None,
     };
     Some(KeyShortcut::alt(key))
 }

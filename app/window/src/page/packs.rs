@@ -74,11 +74,6 @@ impl FrameworkPacks {
         &self.library.crosswalks
     }
 
-    /// Returns whether `framework` was imported here.
-    pub fn is_imported(&self, framework: &Framework) -> bool {
-        self.library.frameworks.iter().any(|it| it.hash() == framework.hash())
-    }
-
     /// Returns the frameworks that are part of Muster.
     pub fn shipped(&self) -> &[Arc<Framework>] {
         &self.shipped

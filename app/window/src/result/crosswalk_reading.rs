@@ -8,7 +8,6 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_base::ids::{FrameworkHash, ReviewId};
 use muster_core::{
-    navigation::screen::Screen,
     result::crosswalk_reading::{self, CategoryReading, CrosswalkReading, DimensionReading},
     text::i18n::tr,
 };
@@ -17,8 +16,8 @@ use muster_scoring::framework::Framework;
 
 use super::{Drafts, ShownReview};
 use crate::{
-    command::Effect,
     page::{PageContext, memo::PageMemo},
+    route::Route,
     theme::{self, icon},
     widgets::{Button, feedback, layout, picker, text},
 };
@@ -82,7 +81,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
     if page.frameworks.is_empty() {
         text::muted(ui, tr!("results-as-none"));
         if Button::secondary(tr!("results-as-import")).icon(icon::IMPORT).ui(ui).clicked() {
-            cx.effects.push(Effect::Go(Screen::Frameworks));
+            cx.route(Route::ImportFramework);
         }
         return;
     }

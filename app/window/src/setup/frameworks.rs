@@ -1,10 +1,10 @@
-//! Frameworks: lists the frameworks on this device, shows a preview of their questions, and imports others.
+//! The dialog with the questions of a framework, and the import of others. New review offers both.
 
 pub mod data;
 pub mod import;
 pub mod reading;
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::Arc};
 
 use egui::Ui;
 use muster_base::ids::NodeId;
@@ -12,34 +12,26 @@ use muster_core::{
     setup::library,
     text::{
         advice::{Advice, io_message},
-        i18n::{self, Locale, tr},
-        refusal,
+        i18n::tr,
     },
 };
-use muster_model::{rights::Permission, series::CreateAssessment};
 use muster_scoring::framework::Framework;
 
-use super::{Drafts, new_review};
+use super::Drafts;
 use crate::{
-    files,
     page::PageContext,
     theme::{self, icon},
     widgets::{
-        Button, ToggleState, feedback, field,
-        layout::{self, PageHead},
-        list, status, text,
+        Button, ToggleState,
+        dialog::{self, DialogResult},
+        field, layout, list, text,
     },
 };
-use data::{
-    AnswerFormat, FrameworkCard, FrameworkOrigin, FrameworkPreview, FrameworkUse, PreviewLine,
-};
+use data::{AnswerFormat, FrameworkPreview, PreviewLine};
 
-/// Choices on Frameworks.
+/// State of the dialog and of the import.
 #[derive(Debug, Default)]
 pub struct FrameworksDraft {
-    cards: Vec<FrameworkCard>,
-    /// Frameworks and language that `cards` were computed from.
-    cards_key: (Vec<FrameworkUse>, Locale),
     /// The framework whose questions are shown, if any.
     preview: Option<FrameworkPreview>,
     /// Dimensions and questions that are expanded in the preview.
@@ -48,116 +40,39 @@ pub struct FrameworksDraft {
     pub import: import::ImportDraft,
 }
 
-/// Number of frameworks above which the list has a search field.
-const MAX_WITHOUT_SEARCH: usize = 6;
+impl FrameworksDraft {
+    /// Opens the dialog, with the first dimension of `framework` expanded.
+    pub(super) fn show_questions(&mut self, framework: &Arc<Framework>) {
+        let preview = FrameworkPreview::new(framework);
+        self.expanded = preview.dimensions.iter().take(1).map(|it| it.id.clone()).collect();
+        self.preview = Some(preview);
+    }
+}
+
 /// Indentation of each level of the tree, in points.
 const INDENT: f32 = 16.0;
 
-/// Draws Frameworks.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
-    if import::is_open(cx) {
-        return import::ui(ui, cx);
-    }
-    let Some(preview) = cx.drafts.frameworks.preview.take() else { return draw_cards(ui, cx) };
-    // The language may have changed since.
-    let is_current = preview.locale == i18n::current_locale();
-    let preview = if is_current { preview } else { FrameworkPreview::new(&preview.framework) };
-    if draw_preview(ui, cx, &preview) {
+/// Draws the dialog while it is open.
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let Some(preview) = cx.drafts.frameworks.preview.take() else { return };
+    let result = dialog::show(ui, tr!("frameworks-look"), theme::PAGE, |ui| {
+        dialog::head(ui, &preview.title, &preview.size);
+        dialog::scrolled(ui, |ui| {
+            layout::folded(ui, tr!("frameworks-about"), |ui| {
+                for paragraph in &preview.about {
+                    text::small(ui, paragraph);
+                }
+            });
+            if !preview.is_shipped {
+                draw_sharing(ui, cx, &preview.framework);
+            }
+            draw_tree(ui, &mut cx.drafts.frameworks.expanded, &preview);
+        });
+        dialog::only_button(ui, Button::secondary(tr!("shell-close")))
+    });
+    if result == DialogResult::Open {
         cx.drafts.frameworks.preview = Some(preview);
     }
-}
-
-/// Computes the cards again if a framework, its use or the language changed.
-fn update_cards(cx: &mut PageContext<'_, Drafts>) {
-    let frameworks = data::all_frameworks(&cx.shared.packs, cx.node_state, cx.state.workspace);
-    let key = (frameworks, i18n::current_locale());
-    let draft = &mut cx.drafts.frameworks;
-    if draft.cards_key != key {
-        draft.cards = key.0.iter().map(|it| FrameworkCard::new(it, cx.node_state)).collect();
-        draft.cards_key = key;
-    }
-}
-
-/// Draws a card for each framework.
-fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    update_cards(cx);
-    let head = PageHead { title: tr!("frameworks-title"), subtitle: tr!("frameworks-subtitle") };
-    let mut imports_file = false;
-    let why_not = import::why_not(cx);
-    let actions = |ui: &mut Ui| {
-        let button =
-            Button::secondary(tr!("frameworks-import-file")).icon(icon::IMPORT).why_not(why_not);
-        imports_file = button.hint(tr!("frameworks-import-file-hint")).ui(ui).clicked();
-    };
-    let cards = std::mem::take(&mut cx.drafts.frameworks.cards);
-    layout::page(ui, theme::PAGE, &head, actions, |ui| {
-        let problems = cx.shared.packs.problems().iter();
-        feedback::warnings(ui, problems.map(|it| Advice::new(it, tr!("frameworks-others-fine"))));
-        if cards.len() > MAX_WITHOUT_SEARCH {
-            cx.shared.filter.ui(ui, ui.available_width().min(320.0));
-            ui.add_space(theme::XS);
-        }
-        let words = cx.shared.filter.words();
-        let matches: Vec<&FrameworkCard> = cards
-            .iter()
-            .filter(|it| words.are_in([&it.title, &it.facts, &it.purpose, &it.tiers]))
-            .collect();
-        for card in &matches {
-            draw_card(ui, cx, card);
-            ui.add_space(theme::XS);
-        }
-        if matches.is_empty() {
-            text::muted(ui, tr!("frameworks-find-none"));
-        }
-        if cx.shared.packs.is_reading() {
-            feedback::waiting(ui, tr!("frameworks-being-read"));
-        }
-    });
-    cx.drafts.frameworks.cards = cards;
-    if imports_file {
-        import::begin(cx, files::open_with(ui.ctx(), tr!("frameworks-import"), reading::read_path));
-    }
-}
-
-fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, card: &FrameworkCard) {
-    layout::card(ui, |ui| {
-        ui.spacing_mut().item_spacing.y = theme::XS;
-        let origin = match card.origin {
-            FrameworkOrigin::Shipped => None,
-            FrameworkOrigin::Imported => Some((icon::IMPORT, tr!("frameworks-imported"))),
-            FrameworkOrigin::Workspace => Some((icon::USERS, tr!("frameworks-from-workspace"))),
-        };
-        let chip = |ui: &mut Ui| {
-            drop(origin.map(|it| status::chip(ui, it.0, it.1, theme::colors(ui).info)));
-        };
-        layout::row_with_controls(ui, chip, |ui| text::heading(ui, &card.title));
-        text::small(ui, &card.facts);
-        text::optional(ui, text::body, &card.purpose);
-        text::body(ui, &card.size);
-        text::small(ui, &card.tiers);
-        text::small(ui, &card.licence);
-        text::optional(ui, text::small, &card.source);
-        text::optional(ui, text::small, &card.used_by);
-        if card.origin != FrameworkOrigin::Shipped {
-            draw_sharing(ui, cx, &card.framework);
-        }
-        ui.add_space(theme::XS);
-        ui.horizontal(|ui| {
-            if draw_use_button(ui, &card.title, why_not(cx, &card.framework).as_deref()) {
-                new_review::begin_with(cx, &card.framework);
-            }
-            let name = tr!("frameworks-look-of", title = &card.title);
-            let button = Button::ghost(tr!("frameworks-look")).icon(icon::BOOK_OPEN).name(&name);
-            if button.ui(ui).clicked() {
-                let preview = FrameworkPreview::new(&card.framework);
-                let draft = &mut cx.drafts.frameworks;
-                draft.expanded =
-                    preview.dimensions.first().map(|it| it.id.clone()).into_iter().collect();
-                draft.preview = Some(preview);
-            }
-        });
-    });
 }
 
 /// Draws the choice whether the other workspaces on this device are offered `framework`.
@@ -173,7 +88,7 @@ fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, framework: &Frame
     let changed = match field::tick(ui, tr!("frameworks-share"), library::is_shared(dir, framework))
     {
         Some(true) => allowed.share(dir).inspect(|()| cx.shared.packs.read_again()),
-        // The card stays until the library is read again, so a mistaken click can be taken back.
+        // It stays listed until the library is read again, so a mistaken click can be taken back.
         Some(false) => library::unshare(dir, framework),
         None => return,
     };
@@ -182,44 +97,8 @@ fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, framework: &Frame
     }
 }
 
-/// Returns the reason why no review can be opened with `framework`, if there is one.
-fn why_not(cx: &PageContext<'_, Drafts>, framework: &Framework) -> Option<String> {
-    if cx.workspace().is_none() {
-        return Some(tr!("command-why-workspace-first").to_owned());
-    }
-    let unfit = CreateAssessment::check_framework(framework).err().map(|it| refusal::headline(&it));
-    cx.why_not(Permission::OpenReview).or(unfit)
-}
-
-/// Draws the button that begins a review with a framework. Returns whether it was pressed.
-fn draw_use_button(ui: &mut Ui, title: &str, why_not: Option<&str>) -> bool {
-    let name = tr!("frameworks-use-what", title = title);
-    let button = Button::secondary(tr!("frameworks-use")).icon(icon::CLIPBOARD_LIST).name(&name);
-    button.hint(tr!("frameworks-use-hint")).why_not(why_not).ui(ui).clicked()
-}
-
-/// Draws the questions of a framework. Returns whether the preview stays open.
-fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &FrameworkPreview) -> bool {
-    let (mut begins_review, mut goes_back) = (false, false);
-    let size = data::describe_size(&preview.framework);
-    let head = PageHead { title: &preview.title, subtitle: &size };
-    let why_not = why_not(cx, &preview.framework);
-    let actions = |ui: &mut Ui| {
-        begins_review = draw_use_button(ui, &preview.title, why_not.as_deref());
-        let button = Button::ghost(tr!("frameworks-all")).icon(icon::ARROW_LEFT);
-        goes_back = button.ui(ui).clicked();
-    };
-    layout::page(ui, theme::PAGE, &head, actions, |ui| {
-        draw_tree(ui, &mut cx.drafts.frameworks.expanded, preview);
-    });
-    if begins_review {
-        new_review::begin_with(cx, &preview.framework);
-    }
-    !goes_back && !begins_review
-}
-
 /// Draws dimensions and questions as a tree. A click expands or collapses them.
-pub fn draw_tree(ui: &mut Ui, expanded: &mut BTreeSet<NodeId>, preview: &FrameworkPreview) {
+fn draw_tree(ui: &mut Ui, expanded: &mut BTreeSet<NodeId>, preview: &FrameworkPreview) {
     let mut pressed = None;
     for dimension in &preview.dimensions {
         let is_expanded = expanded.contains(&dimension.id);

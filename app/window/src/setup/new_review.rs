@@ -7,7 +7,6 @@ mod migration;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::Arc,
     thread,
 };
 
@@ -21,10 +20,7 @@ use muster_model::{
     intent::Changeset, review::RemoveReview, rights::Permission, series::ChangeSettings,
     snapshot::Workspace,
 };
-use muster_scoring::{
-    answer::setting::Setting,
-    framework::{Framework, shipped_frameworks},
-};
+use muster_scoring::{answer::setting::Setting, framework::shipped_frameworks};
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
@@ -105,15 +101,6 @@ pub fn open_default(cx: &mut PageContext<'_, Drafts>, questions: QuestionSet) {
     // The user answers alone and at once.
     review.due = None;
     cx.commit(&review);
-}
-
-/// Shows the page with `framework` chosen.
-pub fn begin_with(cx: &mut PageContext<'_, Drafts>, framework: &Arc<Framework>) {
-    let Some(workspace) = cx.workspace() else { return };
-    let form = cx.drafts.new_review.form(workspace);
-    form.choose_framework(framework);
-    form.shows_more = true;
-    cx.push_effect(Effect::Go(Screen::NewReview));
 }
 
 /// Shows the page for the review after the one shown. Among several sites, it chooses that review's.
@@ -204,6 +191,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     } else {
         content(ui, cx);
     }
+    super::frameworks::draw_dialog(ui, cx);
 }
 
 /// Draws the title, and what the review will be like.

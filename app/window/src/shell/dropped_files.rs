@@ -1,7 +1,7 @@
 //! Handles files that are dropped on the window or opened with Muster.
 //!
 //! Muster's own files are accepted on every page, also inside emails. The meaning of other files depends on the page:
-//! evidence on Answer, a framework on Frameworks, actions on Plan, and
+//! evidence on Answer, a framework on New review, actions on Plan, and
 //! replies of guests or an earlier review on most other pages.
 
 use std::{
@@ -146,7 +146,7 @@ fn open_on_page(ctx: &egui::Context, cx: &mut ShellContext<'_>, paths: Vec<PathB
             welcome::begin_with_table(&mut cx.for_setup(), path);
         }
         (Screen::NewReview, _) if is_table(&path) => read_answers(ctx, cx, path),
-        (Screen::Frameworks | Screen::NewReview, _) => import_framework(ctx, cx, path),
+        (Screen::NewReview, _) => import_framework(ctx, cx, path),
         (Screen::Join, _) | (Screen::Welcome, Some("txt")) => open_ticket(ctx, cx, path),
         (Screen::Answer, _) => answer::attach_dropped(ctx, &mut cx.for_answer(), path),
         (
@@ -229,7 +229,6 @@ fn import_framework(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBu
         return cx.show_warning(reason, "");
     }
     frameworks::import::read_dropped(ctx, cx, path);
-    cx.push_effect(Effect::Go(Screen::Frameworks));
 }
 
 fn open_ticket(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
@@ -251,7 +250,7 @@ pub fn accepted_files(screen: Screen) -> &'static str {
         Screen::Join => tr!("dropped-takes-join"),
         Screen::Welcome => tr!("dropped-takes-welcome"),
         Screen::Home => tr!("dropped-takes-home"),
-        Screen::Frameworks | Screen::NewReview => tr!("dropped-takes-frameworks"),
+        Screen::NewReview => tr!("dropped-takes-frameworks"),
         Screen::Plan => tr!("dropped-takes-plan"),
         Screen::Collect
         | Screen::Discuss

@@ -84,6 +84,9 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     if cx.drafts.intake.answer_table.covers(screen) {
         return answer_table::ui(ui, &mut cx.for_intake());
     }
+    if cx.drafts.setup.frameworks.import.covers(screen) {
+        return frameworks::import::ui(ui, &mut cx.for_setup());
+    }
     if cx.drafts.intake.replies.covers(screen) {
         replies::ui(ui, &mut cx.for_intake());
         return ask::receive_pasted(ui.ctx(), &mut cx.for_collect());
@@ -118,7 +121,6 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
             });
         }
         Screen::NewReview => new_review::ui(ui, &mut cx.for_setup()),
-        Screen::Frameworks => frameworks::ui(ui, &mut cx.for_setup()),
         Screen::Settings => settings::ui(ui, &mut cx.for_setup()),
     }
 }
@@ -184,6 +186,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::AskStatus(action) => ask::begin_status(ctx, &mut cx.for_collect(), action),
         Route::ReadReplies(path) => ask::receive_replies(ctx, &mut cx.for_collect(), vec![path]),
         Route::ReadQuestions(path) => answer_table::read_questions(ctx, &mut cx.for_intake(), path),
+        Route::ImportFramework => frameworks::import::choose_file(ctx, &mut cx.for_setup()),
         Route::ChooseActions => answer_table::choose_actions(ctx, &mut cx.for_intake()),
         Route::PreviewReplies(responses, problems) => {
             replies::show(&mut cx.for_intake(), responses, problems);

@@ -64,7 +64,6 @@ pub(super) fn draw_newer_review(screen: Screen, ui: &mut Ui, cx: &ShellContext<'
         | Screen::Home
         | Screen::Join
         | Screen::NewReview
-        | Screen::Frameworks
         | Screen::Conflicts
         | Screen::Settings => false,
     };

@@ -53,7 +53,6 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
             true
         }
         Screen::Answer
-        | Screen::Frameworks
         | Screen::Home
         | Screen::Join
         | Screen::NewReview

@@ -1,155 +1,38 @@
-//! Model of Frameworks: a card for each framework, and its questions as a tree.
+//! Model of the dialog about a framework: its description, and its questions as a tree.
 
 use std::sync::Arc;
 
-use muster_base::ids::{NodeId, WorkspaceId};
+use muster_base::ids::NodeId;
 use muster_core::{
     collect::duration,
-    setup::library::Shareable,
     text::{
-        i18n::{self, Locale, tr},
+        i18n::{self, tr},
         labels,
     },
 };
-use muster_model::snapshot::{Workspace, progress::required_questions};
-use muster_scoring::framework::{Framework, Node, OpenAnswerKind, RulePlace};
-use muster_sync::node::state::NodeState;
+use muster_model::snapshot::progress::required_questions;
+use muster_scoring::framework::{Framework, Node, OpenAnswerKind, RulePlace, shipped_framework};
 
-use crate::page::packs::FrameworkPacks;
-
-/// Origin of a framework.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum FrameworkOrigin {
-    /// Part of Muster.
-    Shipped,
-    /// Imported on this device.
-    Imported,
-    /// Received with a workspace.
-    Workspace,
-}
-
-/// A framework as a card.
-#[derive(Debug, Clone)]
-pub struct FrameworkCard {
-    /// The framework.
-    pub framework: Arc<Framework>,
-    pub title: String,
-    pub origin: FrameworkOrigin,
-    /// Version and publisher.
-    pub facts: String,
-    /// Purpose; may be empty.
-    pub purpose: String,
-    /// Number of questions, and the time they take.
-    pub size: String,
-    /// Names of its tiers.
-    pub tiers: String,
-    /// Licence and copyright.
-    pub licence: String,
-    /// Source; may be empty.
-    pub source: String,
-    /// Workspaces that use it; may be empty.
-    pub used_by: String,
-}
-
-/// A framework on this device, and the workspaces that use it.
-#[derive(Debug, Clone)]
-pub struct FrameworkUse {
-    /// The framework.
-    pub framework: Arc<Framework>,
-    /// Workspaces with an assessment that uses this framework.
-    pub workspaces: Vec<WorkspaceId>,
-    /// Whether it was imported on this device.
-    pub is_imported: bool,
-}
-
-impl PartialEq for FrameworkUse {
-    fn eq(&self, other: &Self) -> bool {
-        self.framework.hash() == other.framework.hash()
-            && self.workspaces == other.workspaces
-            && self.is_imported == other.is_imported
-    }
-}
-
-/// Returns the frameworks in `packs` and in all workspaces, each once. Confidential ones are taken only from the
-/// workspace that is `shown`.
-pub fn all_frameworks(
-    packs: &FrameworkPacks,
-    node_state: &NodeState,
-    shown: Option<WorkspaceId>,
-) -> Vec<FrameworkUse> {
-    let workspaces = || node_state.workspaces.values().map(|it| &*it.workspace);
-    let mut frameworks = packs.all();
-    for workspace in workspaces() {
-        for framework in workspace.frameworks.values() {
-            let is_visible = shown == Some(workspace.id) || Shareable::new(framework).is_ok();
-            if is_visible && !frameworks.iter().any(|it| it.hash() == framework.hash()) {
-                frameworks.push(Arc::clone(framework));
-            }
-        }
-    }
-    let describe_use = |framework: Arc<Framework>| {
-        let hash = framework.hash();
-        let uses_it = |it: &&Arc<Workspace>| {
-            it.assessments.values().any(|assessment| assessment.framework == hash)
-        };
-        FrameworkUse {
-            workspaces: workspaces().filter(uses_it).map(|it| it.id).collect(),
-            is_imported: packs.is_imported(&framework),
-            framework,
-        }
-    };
-    frameworks.into_iter().map(describe_use).collect()
-}
-
-impl FrameworkCard {
-    /// Computes the card of a framework.
-    pub fn new(framework_use: &FrameworkUse, node_state: &NodeState) -> Self {
-        let framework = &framework_use.framework;
-        let pack = framework.pack();
-        let is_shipped = muster_scoring::framework::shipped_framework(pack.id.as_str())
-            .is_some_and(|it| it.hash() == framework.hash());
-        let origin = match (is_shipped, framework_use.is_imported) {
-            (true, _) => FrameworkOrigin::Shipped,
-            (false, true) => FrameworkOrigin::Imported,
-            (false, false) => FrameworkOrigin::Workspace,
-        };
-        let workspaces =
-            framework_use.workspaces.iter().filter_map(|id| node_state.workspaces.get(id));
-        let names: Vec<&str> = workspaces.map(|it| workspace_title(&it.workspace.name)).collect();
-        let used_by = if names.is_empty() {
-            String::new()
+/// Returns purpose, tiers, version, licence and source, as far as the framework states them.
+fn describe_framework(framework: &Framework) -> Vec<String> {
+    let pack = framework.pack();
+    let version = tr!("frameworks-version", version = &pack.version);
+    let licence = labels::join_filled(&[pack.licence.trim(), pack.copyright.trim()], " · ");
+    let mut paragraphs = vec![
+        framework.localized(&pack.purpose).to_owned(),
+        describe_tiers(framework),
+        labels::join_filled(&[&version, &pack.publisher], " · "),
+        if licence.is_empty() {
+            tr!("frameworks-licence-none").to_owned()
         } else {
-            tr!("frameworks-used", names = labels::join_names(&names))
-        };
-        let mut facts = vec![tr!("frameworks-version", version = &pack.version)];
-        facts.extend((!pack.publisher.is_empty()).then(|| pack.publisher.clone()));
-        let licence = [pack.licence.trim(), pack.copyright.trim()];
-        let licence: Vec<&str> = licence.into_iter().filter(|it| !it.is_empty()).collect();
-        Self {
-            title: framework.localized(&pack.title).to_owned(),
-            origin,
-            facts: facts.join(" · "),
-            purpose: framework.localized(&pack.purpose).to_owned(),
-            size: describe_size(framework),
-            tiers: describe_tiers(framework),
-            licence: if licence.is_empty() {
-                tr!("frameworks-licence-none").to_owned()
-            } else {
-                tr!("frameworks-licence", licence = licence.join(" · "))
-            },
-            source: match pack.source.trim() {
-                "" => String::new(),
-                source => tr!("frameworks-source", source = source),
-            },
-            used_by,
-            framework: Arc::clone(framework),
-        }
+            tr!("frameworks-licence", licence = licence)
+        },
+    ];
+    if !pack.source.trim().is_empty() {
+        paragraphs.push(tr!("frameworks-source", source = pack.source.trim()));
     }
-}
-
-/// Returns the name of a workspace as the window shows it. The name of the example workspace is translated.
-fn workspace_title(name: &str) -> &str {
-    if muster_demo::is_example(name) { tr!("frameworks-example") } else { name }
+    paragraphs.retain(|it| !it.is_empty());
+    paragraphs
 }
 
 /// Returns the number of questions and dimensions, and the time that one person needs.
@@ -174,11 +57,15 @@ fn describe_tiers(framework: &Framework) -> String {
 /// The questions of a framework as a tree.
 #[derive(Debug, Clone)]
 pub struct FrameworkPreview {
-    /// Language of the texts.
-    pub locale: Locale,
     /// The framework.
     pub framework: Arc<Framework>,
     pub title: String,
+    /// Number of questions, and the time they take.
+    pub size: String,
+    /// Paragraphs about its purpose and origin.
+    pub about: Vec<String>,
+    /// Whether it is part of Muster.
+    pub is_shipped: bool,
     pub dimensions: Vec<PreviewDimension>,
 }
 
@@ -219,10 +106,12 @@ pub enum AnswerFormat {
 impl FrameworkPreview {
     /// Computes the tree in the language of the window.
     pub fn new(framework: &Arc<Framework>) -> Self {
-        let locale = i18n::current_locale();
-        let framework = framework.in_language(locale.code());
+        let framework = framework.in_language(i18n::current_locale().code());
+        let shipped = shipped_framework(framework.pack().id.as_str());
         Self {
-            locale,
+            size: describe_size(&framework),
+            about: describe_framework(&framework),
+            is_shipped: shipped.is_some_and(|it| it.hash() == framework.hash()),
             title: framework.localized(&framework.pack().title).to_owned(),
             dimensions: framework
                 .dimensions()

@@ -1,14 +1,17 @@
-//! Imports a framework: shows what was recognised in a file, and stores the result.
+//! Imports a framework: shows what was recognised in a file, in place of the current page, and stores the result.
 
 mod options;
 
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
-use muster_core::text::{
-    explain,
-    i18n::{self, Locale, tr},
-    labels,
+use muster_core::{
+    navigation::screen::Screen,
+    text::{
+        explain,
+        i18n::{self, Locale, tr},
+        labels,
+    },
 };
 use muster_formats::{ImportProblem, ImportedFramework, SourceFormat};
 use muster_model::series::crosswalk::Crosswalk;
@@ -19,6 +22,7 @@ use super::{
 };
 use crate::{
     command::Effect,
+    files,
     page::PageContext,
     route::Route,
     setup::Drafts,
@@ -38,6 +42,8 @@ const MAX_LISTED: usize = 8;
 /// State of the import.
 #[derive(Debug, Default)]
 pub struct ImportDraft {
+    /// The page on which the import began.
+    screen: Screen,
     /// The file that is being chosen or read.
     opening: Task<OpenedFile, String>,
     /// Content of the file that was read last.
@@ -50,10 +56,12 @@ pub struct ImportDraft {
     shows_all_notes: bool,
 }
 
-/// Returns whether an import is open.
-pub fn is_open(cx: &PageContext<'_, Drafts>) -> bool {
-    let it = &cx.drafts.frameworks.import;
-    it.opening.is_running() || it.result.is_some() || it.problem.is_some()
+impl ImportDraft {
+    /// Returns whether an import is shown in place of `screen`.
+    pub fn covers(&self, screen: Screen) -> bool {
+        let is_open = self.opening.is_running() || self.result.is_some() || self.problem.is_some();
+        is_open && self.screen == screen
+    }
 }
 
 /// Returns the reason why nothing can be imported, if there is one.
@@ -63,8 +71,14 @@ pub fn why_not<'a>(cx: &PageContext<'a, Drafts>) -> Option<&'a str> {
 }
 
 /// Begins an import with the file that `opening` reads.
-pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, opening: Task<OpenedFile, String>) {
-    cx.drafts.frameworks.import = ImportDraft { opening, ..ImportDraft::default() };
+fn begin(cx: &mut PageContext<'_, Drafts>, opening: Task<OpenedFile, String>) {
+    cx.drafts.frameworks.import =
+        ImportDraft { screen: cx.state.screen, opening, ..ImportDraft::default() };
+}
+
+/// Lets the user choose a file, and reads it.
+pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+    begin(cx, files::open_with(ctx, tr!("frameworks-import"), reading::read_path));
 }
 
 /// Reads a file that was dropped on the window.
@@ -96,8 +110,8 @@ fn update_draft(cx: &mut PageContext<'_, Drafts>) {
 
 /// Draws the import.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
     update_draft(cx);
-
     let name = cx.drafts.frameworks.import.result.as_ref().map(|it| it.name.clone());
     let head = PageHead {
         title: tr!("frameworks-import"),
@@ -105,7 +119,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     };
     let mut goes_back = false;
     let actions = |ui: &mut Ui| {
-        goes_back = Button::ghost(tr!("frameworks-all")).icon(icon::ARROW_LEFT).ui(ui).clicked();
+        goes_back = Button::ghost(tr!("shell-back")).icon(icon::ARROW_LEFT).ui(ui).clicked();
     };
     layout::page(ui, theme::PAGE, &head, actions, |ui| {
         if let Some(sentence) = &cx.drafts.frameworks.import.problem {

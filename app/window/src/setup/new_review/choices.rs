@@ -1,10 +1,7 @@
 //! The choices of New review: framework, assessment, questions, due date and visibility of answers.
 
 use egui::Ui;
-use muster_core::{
-    navigation::screen::Screen,
-    text::{i18n::tr, labels},
-};
+use muster_core::text::{advice::Advice, i18n::tr, labels};
 use muster_model::{control::op::Secrecy, review::ReviewedAssessment, snapshot::Workspace};
 use muster_system::local_time;
 
@@ -17,10 +14,11 @@ use super::{
     migration,
 };
 use crate::{
-    command::Effect,
     page::{PageContext, day_field},
-    setup::Drafts,
-    widgets::{Button, field, layout, picker, section},
+    route::Route,
+    setup::{Drafts, frameworks::import},
+    theme,
+    widgets::{Button, feedback, field, layout, picker, section},
 };
 
 /// Draws everything that is behind “More”.
@@ -69,11 +67,26 @@ pub(super) fn draw_frameworks(
             draft.form(workspace).choose_framework(&choice.framework);
         }
     }
-    if !lists_all {
-        draft.lists_frameworks = Button::link(tr!("new-review-other-framework")).ui(ui).clicked();
-    } else if Button::link(tr!("new-review-all-frameworks")).ui(ui).clicked() {
-        cx.push_effect(Effect::Go(Screen::Frameworks));
+    if lists_all {
+        let problems = cx.shared.packs.problems().iter();
+        feedback::warnings(ui, problems.map(|it| Advice::new(it, tr!("frameworks-others-fine"))));
     }
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing.x = theme::XL;
+        if !lists_all {
+            cx.drafts.new_review.lists_frameworks =
+                Button::link(tr!("new-review-other-framework")).ui(ui).clicked();
+        } else if Button::link(tr!("frameworks-import"))
+            .why_not(import::why_not(cx))
+            .ui(ui)
+            .clicked()
+        {
+            cx.route(Route::ImportFramework);
+        }
+        if Button::link(tr!("frameworks-look")).ui(ui).clicked() {
+            cx.drafts.frameworks.show_questions(&page.framework);
+        }
+    });
     draw_question_sets(ui, cx.drafts.new_review.form(workspace), page);
 }
 
