@@ -41,7 +41,8 @@ fn hold_interviews(mut mara: User) -> User {
             mara.replace_text(NOTE);
             mara.click("Add a check");
             mara.type_into("What you saw", "Five people named five different owners");
-            mara.click_each(&["1 · Ad hoc · Asked who is accountable for security, employees name different people or don't know.", "Save check"]);
+            mara.choose_level(1);
+            mara.click("Save check");
             mara.sees("A check is recorded");
         }
         assert!((8..=10).contains(&mara.answer_all(2)));
@@ -69,7 +70,8 @@ fn retest(mara: &mut User) -> String {
     let before = mara.plan();
     let signed = mara.workspace().current_review().unwrap().result.clone();
     let title = &before.findings.iter().find(|it| it.needs_retest).unwrap().finding.title;
-    mara.click_each(&["Plan", &format!("Fixed: {title}"), "Level 3, Defined"]);
+    mara.click_each(&["Plan", &format!("Fixed: {title}")]);
+    mara.choose_level(3);
     mara.type_into("What you saw", RETEST);
     mara.follow_blue(&["Fixed", "Share"]);
     let page = board::read_page(mara);

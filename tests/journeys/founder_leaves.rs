@@ -97,7 +97,7 @@ fn handed_over_team() -> Team {
     let team = signed_team();
     let mut mara = team.start("Mara");
     mara.wait_for_peer();
-    mara.click_each(&["Collect", "More for Ben", "Make owner…", "Make owner"]);
+    mara.click_each(&["Collect", "More for Ben", "Change role", "Make owner…", "Make owner"]);
     mara.sees("Ben is now an owner");
     assert_eq!(shown_code(&mara.window), None);
     drop(mara);
@@ -232,7 +232,8 @@ fn a_client_takes_over_from_a_consultant_by_file() {
 fn in_a_new_organisation_the_next_step_invites_a_colleague_who_used_muster() {
     let team = signed_team();
     let mut mara = team.start("Mara");
-    mara.click_each(&["Organisation menu", "Continue in a new organisation…", "Create and copy"]);
+    mara.run_command("Continue in a new organisation");
+    mara.click("Create and copy");
     mara.sees("It was signed by");
     mara.click_each(&["Start the next review", "Start review", "Invite Ben"]);
     mara.sees("Invite Ben to answer with Muster?");

@@ -25,6 +25,7 @@ fn prepare_form(mara: &mut User) -> String {
     mara.give_names();
     mara.click_each(&["Form", "Add 25 people", "Ask 25 people", "LimeSurvey"]);
     mara.sees("The form, not Muster, verifies who answered.");
+    assert!(!mara.read().contains(&person(0).1), "no address comes before the form is saved");
     fs::read_to_string(mara.save("Save the questions…")).unwrap()
 }
 
@@ -138,6 +139,7 @@ fn review_again(mut mara: User, file: &Path) {
     expected.remove("Uma Roth");
     mara.click_each(&["Start the review: Next security review", "Start review", "Ask 25 people"]);
     mara.save("Save the questions…");
+    mara.sees("25 people get the link");
     mara.type_into("Link to the form", LINK);
     send(&mut mara, 25);
 

@@ -19,8 +19,7 @@ fn the_window_continues_in_a_new_workspace_with_a_code_of_its_own() {
     let (old, code) = (mara.workspace().id, shown_code(&mara.window));
     mara.window.key_press(egui::Key::Escape);
 
-    mara.click("Organisation menu");
-    mara.click("Continue in a new organisation…");
+    mara.run_command("Continue in a new organisation");
     mara.sees("aren't copied");
     mara.click("Create and copy");
     mara.sees("It was signed by");

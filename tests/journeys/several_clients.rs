@@ -79,7 +79,7 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
     mara.click_each(&[
         "Start the next review",
         "More",
-        "New assessment: Starts a separate series of reviews",
+        "New site: Starts a separate series of reviews",
     ]);
     mara.type_into("Scope (optional)", "Brenna");
     mara.click("Start review");

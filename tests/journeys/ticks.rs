@@ -111,8 +111,8 @@ fn add_failed_check(mara: &mut User) {
     let question = framework.node(&"technology.backup".parse().unwrap()).unwrap();
     mara.click_each(&["Add a check", &labels::question_subject(&framework, question)]);
     mara.type_into("What you saw", "The tape was empty");
-    let lowest = framework.localized(question.anchors.values().next().unwrap());
-    mara.click_each(&[&format!("1 · Ad hoc · {lowest}"), "Save check"]);
+    mara.choose_level(1);
+    mara.click("Save check");
     mara.sees("The check is saved. It counts for the rating from the next review on");
 }
 
@@ -135,11 +135,11 @@ fn each_outcome_of_a_retest_is_undone() {
     mara.click(TICK);
     assert!(click_and_undo(&mut mara, "Not retested yet").is_reported_done());
     mara.click_each(&[TICK, "Not retested yet"]);
-    for (level, outcome, expected) in [
-        ("Level 1, Ad hoc", "Still open", ["Open", "Open"]),
-        ("Level 3, Defined", "Fixed", ["Fixed", "Done"]),
-    ] {
-        mara.click_each(&[TICK, level]);
+    for (level, outcome, expected) in
+        [(1, "Still open", ["Open", "Open"]), (3, "Fixed", ["Fixed", "Done"])]
+    {
+        mara.click(TICK);
+        mara.choose_level(level);
         mara.type_into("What you saw", "We tried another tape");
         assert_fits(&mara.window);
         let retested = click_and_undo(&mut mara, outcome);

@@ -146,6 +146,16 @@ impl User {
         self.clicks += 1;
     }
 
+    /// Runs the command called `name` from the palette.
+    pub(super) fn run_command(&mut self, name: &str) {
+        self.window.key_press_modifiers(Modifiers::COMMAND, Key::K);
+        self.window.run_steps(3);
+        self.window.event(Event::Text(name.to_owned()));
+        self.window.run_steps(3);
+        self.window.key_press(Key::Enter);
+        self.window.run_steps(3);
+    }
+
     /// Clicks each button, which must be the blue one.
     pub(super) fn follow_blue(&mut self, names: &[&str]) {
         let colors = theme::ThemeColors::new(self.window.ctx.theme(), theme::Contrast::default());

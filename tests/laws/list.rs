@@ -163,7 +163,9 @@ pub(crate) fn home_has_the_same_figures(workspace: &Workspace, covered: &Covered
         assert!(!home.findings.contains(char::is_numeric), "law 4: {home:?}");
     } else {
         let open = covered.count(FindingState::Open);
-        assert_eq!(home.findings, format!("{open} of {}", covered.findings.len()), "law 4");
+        assert!(home.findings.starts_with(&format!("{open} open")), "law 4: {home:?}");
+        let fixed = covered.count(FindingState::Fixed);
+        assert_eq!(home.findings.ends_with(&format!(" {fixed} fixed")), fixed > 0, "law 4");
     }
     let critical = home.critical.split_whitespace().next().map_or(0, |it| it.parse().unwrap());
     assert_eq!(critical, covered.count_critical(), "law 4");

@@ -87,7 +87,7 @@ fn only_disagreements_that_matter_are_on_the_agenda() {
     assert!(
         shows(&window, "To decide: 1")
             && shows(&window, "1 to 3")
-            && shows_text(&window, ": could ")
+            && shows_text(&window, ": among the weakest")
     );
     assert!(shows_text(&window, "1 other difference needs no decision"));
     press(&mut window, DETAILS);
@@ -401,7 +401,7 @@ fn a_check_is_entered_by_keyboard() {
     super::tab_to(&mut window, "Add a check");
     press_key(&mut window, Key::Enter);
     type_into(&mut window, "What you saw", "One restore failed");
-    super::press_shortcut(&mut window, egui::Modifiers::SHIFT, Key::Tab);
+    press_shortcut(&mut window, egui::Modifiers::SHIFT, Key::Tab);
     press_key(&mut window, Key::Space);
     super::tab_to(&mut window, "Save check");
     press_key(&mut window, Key::Enter);

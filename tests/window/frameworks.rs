@@ -270,9 +270,9 @@ fn a_read_only_window_saves_no_framework() {
     let (mut window, _, data_folder) = open_page(empty_workspace());
     window.state_mut().state_mut().read_only = Some("another window is open".to_owned());
     window.run();
-    assert!(window.get_by_label("Import a framework").accesskit_node().is_disabled());
+    assert!(!shows(&window, "Import a framework"));
     drop_file(&mut window, data_folder.path());
-    assert!(shows(&window, "Import a framework"), "a dropped folder is ignored too");
+    assert!(!shows(&window, "Import a framework"), "a dropped folder begins no import");
 }
 
 #[test]
@@ -292,7 +292,9 @@ fn frameworks_fit_a_small_window() {
 #[test]
 fn a_framework_is_offered_to_another_client_only_after_a_tick() {
     const SHARE: &str = "Offer in all organisations on this device";
-    let (mut window, _, folder) = open_page(fake_node::several_workspaces());
+    let folder = tempfile::tempdir().unwrap();
+    let (mut window, _) = open_sized(fake_node::several_workspaces(), DEFAULT_SIZE);
+    window.state_mut().state_mut().data_dir = Some(folder.path().to_owned());
     let mut pack = shipped_framework("cisa-secure-by-design").unwrap().pack().clone();
     pack.title.insert("en".to_owned(), "Our own goals".to_owned());
     let ours = Framework::parse(&serde_json::to_vec(&pack).unwrap(), "ours.json").unwrap();
@@ -305,8 +307,11 @@ fn a_framework_is_offered_to_another_client_only_after_a_tick() {
     for (client, before, after) in [(1, 0, 1), (2, 1, 0)] {
         window.state_mut().state_mut().open(fake_node::workspace_id(client));
         go_to(&mut window, Screen::NewReview);
-        if shows(&window, "Choose another framework") {
-            press_anywhere(&mut window, "Choose another framework");
+        for name in ["More", "Choose another framework"] {
+            if let Some(button) = window.query_by_label(name) {
+                button.click_accesskit();
+                window.run();
+            }
         }
         wait_until(&mut window, |it| shows_text(it, "Our own goals: "));
         press_anywhere(&mut window, "Our own goals: ");

@@ -135,6 +135,9 @@ fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognis
     let reminder =
         fs::read_to_string(folder.join("requests/Li Na.eml")).unwrap().replace("=\r\n", "");
     assert!(reminder.contains("The board meets in May."), "{reminder}");
+    assert!(!shows(&window, "Email address of Jonas Weber"));
+    press(&mut window, "jonas@example.com: change the address of Jonas Weber");
+    assert!(shows(&window, "Email address of Jonas Weber"));
     press(&mut window, "Close");
 
     let code = draft.split(['[', ']']).nth(1).unwrap();

@@ -32,6 +32,19 @@ fn every_workspace_is_listed_with_its_state() {
 }
 
 #[test]
+fn home_counts_findings_and_late_actions_as_plan_does() {
+    let (mut window, _) = open(super::plan::test_review().node_state());
+    super::open_workspace_on(&mut window, Screen::Plan);
+    assert!(super::shows_text(&window, "5 open · next review"));
+    for page in ["Home", "Plan"] {
+        let entry = window.get_by_role_and_label(egui::accesskit::Role::Tab, page);
+        assert_eq!(entry.accesskit_node().description().as_deref(), Some("1 overdue"));
+    }
+    go_to(&mut window, Screen::Home);
+    assert!(shows(&window, "5 open"));
+}
+
+#[test]
 fn a_damaged_workspace_stays_listed_with_what_is_wrong() {
     let (window, _) = open(fake_node::several_workspaces());
     let message =
@@ -209,5 +222,5 @@ fn findings_are_counted_without_a_rating() {
     let (mut window, _) = open(review.answer(MARA, "leadership.ownership", level(1)).node_state());
     go_to(&mut window, Screen::Home);
     assert!(shows(&window, "Not rated yet"));
-    assert!(shows(&window, "1 of 1"));
+    assert!(shows(&window, "1 open"));
 }

@@ -72,7 +72,8 @@ fn a_conversation_is_noted_with_and_without_levels_and_leads_to_a_check() {
 
     press(&mut window, "Add a check");
     type_into(&mut window, "What you saw", "The budget");
-    press_anywhere(&mut window, "2 · Partial · Security");
+    window.get_all_by_label_contains("2 · Partial").next_back().unwrap().click_accesskit();
+    window.run();
     press(&mut window, "Save check");
     wait_for(&mut window, "A check is recorded. It overrides answers.");
     assert!(!shows(&window, "Save check"));

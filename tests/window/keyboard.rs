@@ -15,7 +15,7 @@ use muster_window::app::App;
 
 use super::{
     guests, open, open_sized, press, press_anywhere, press_key, shows, tab_to,
-    targets::open_detail,
+    targets::{self, open_detail},
     test_review::{JONAS, MARA, TestReview, framework, level, node_id},
     typing::{
         blind_review, chord, field_value, keys, open_question, open_question_on, report_all_saved,
@@ -46,7 +46,7 @@ fn top_of(window: &Harness<'_, App>, name: &str) -> f32 {
 #[test]
 fn the_page_scrolls_to_the_focused_widget() {
     let (mut window, _) =
-        open_sized(revealed().answer_all(2).node_state(), egui::vec2(1180.0, 600.0));
+        open_sized(targets::test_review().node_state(), egui::vec2(1180.0, 600.0));
     open_question_on(&mut window, Screen::Plan, None);
     open_detail(&mut window, "Targets");
     press_anywhere(&mut window, "Target per question: Leadership");
@@ -66,7 +66,7 @@ fn the_page_scrolls_to_the_focused_widget() {
 
 #[test]
 fn choosing_a_baseline_by_key_shows_a_message_that_offers_undo() {
-    let (mut window, fake_node) = open(revealed().answer_all(2).node_state());
+    let (mut window, fake_node) = open(targets::test_review().node_state());
     open_question_on(&mut window, Screen::Plan, None);
     open_detail(&mut window, "Targets");
     let short = "Short form (16 questions)";

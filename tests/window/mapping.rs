@@ -27,6 +27,17 @@ fn can_keep(window: &Harness<'_, App>) -> bool {
     !window.get_by_label(KEEP).accesskit_node().is_disabled()
 }
 
+/// Opens `table` with “Import a framework”. Returns the folder of its file.
+fn import_as_framework(window: &mut Harness<'_, App>, table: &str) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("ours.csv");
+    std::fs::write(&path, table).unwrap();
+    super::folders::choose_path(window, "Import a framework", "File path", &path);
+    wait_for(window, TITLE);
+    wait_for_table(window);
+    folder
+}
+
 /// Returns a table of numbers with the headings `c1`, `c2` and so on.
 fn numbers(columns: usize, rows: usize) -> String {
     let headings: Vec<String> = (1..=columns).map(|it| format!("c{it}")).collect();
@@ -37,7 +48,7 @@ fn numbers(columns: usize, rows: usize) -> String {
 fn an_unknown_table_is_shown_with_nothing_chosen_and_a_choice_can_be_undone() {
     let (mut window, _, data) = open_page(empty_workspace());
     let table = "Pos,Thing,Score\n11,Locks,2\n12,Lights,3\n";
-    let _source = drop_file_and_wait(&mut window, ("ours.csv", table), TITLE);
+    let _source = import_as_framework(&mut window, table);
     assert!(shows(&window, "B2: Locks (not used)") && !can_keep(&window));
     choose_in_table(&mut window, "Column A · Pos", "Question");
     assert!(shows(&window, "0 questions"), "numbers are no questions");
@@ -50,7 +61,7 @@ fn an_unknown_table_is_shown_with_nothing_chosen_and_a_choice_can_be_undone() {
     assert!(!can_keep(&window), "the values don't decide the scale");
     choose_in_table(&mut window, "Scale", "0 to 5");
     press(&mut window, KEEP);
-    wait_for(&mut window, "Imported on this device");
+    super::wait_until(&mut window, |it| super::shows_text(it, "imported on this device"));
     let framework = imported_frameworks(data.path()).remove(0);
     assert_eq!(framework.scale_of(framework.questions()[0]).unwrap().numbers, [0, 1, 2, 3, 4, 5]);
 }
@@ -58,7 +69,7 @@ fn an_unknown_table_is_shown_with_nothing_chosen_and_a_choice_can_be_undone() {
 #[test]
 fn keys_reach_every_list_and_cell_of_a_large_table_of_which_little_is_drawn() {
     let (mut window, _, _data) = open_page(empty_workspace());
-    let _source = drop_file_and_wait(&mut window, ("large.csv", &numbers(60, 500)), TITLE);
+    let _source = import_as_framework(&mut window, &numbers(60, 500));
     choose_in_table(&mut window, "Import as", "An earlier review");
     tab_to(&mut window, "Column A · c1");
     for key in [Key::End, Key::ArrowLeft, Key::Enter] {

@@ -86,7 +86,8 @@ fn a_role_changed_in_the_window_arrives_on_the_other_device_and_can_be_undone() 
     let mut window = devices.open_window();
     go_to(&mut window, Screen::Collect);
     press(&mut window, "Show more about Jonas");
-    choose_for(&mut window, "Jonas", "Make owner…");
+    choose_for(&mut window, "Jonas", "Change role");
+    press(&mut window, "Make owner…");
     assert!(shows_text(&window, "An owner can remove any member, including you."));
     press(&mut window, "Make owner");
     wait_until(&mut window, |it| shows_text(it, "Owner · "));

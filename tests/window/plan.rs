@@ -187,7 +187,9 @@ fn a_dropped_list_of_actions_is_imported_with_the_columns_that_the_user_confirms
 
 #[test]
 fn a_blind_review_shows_no_findings_while_answers_are_collected() {
-    let mut test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer_all(2);
+    let mut test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open)
+        .answer_all(2)
+        .target("leadership", 4, &[]);
     test_review.review.sealed = false;
     let (mut window, _) = open_page(test_review.node_state());
     assert!(
@@ -515,7 +517,7 @@ fn a_disagreement_becomes_an_action() {
         let (mut window, fake_node) = open_page(test_review().node_state());
         go_to(&mut window, Screen::Discuss);
         press_anywhere(&mut window, place);
-        press_anywhere(&mut window, "Add to plan");
+        press_anywhere(&mut window, "Add an action");
         assert_eq!(window.state().state().screen, Screen::Discuss, "the page stays");
         let requested = fake_node.requested();
         assert!(

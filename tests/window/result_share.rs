@@ -40,7 +40,7 @@ fn each_kind_of_file_offers_only_its_formats() {
     assert_eq!(offered(&window), [true, true, true, false, false]);
     press_anywhere(&mut window, "Slides");
     assert_eq!(offered(&window), [false, false, false, true, false]);
-    press_anywhere(&mut window, "Page");
+    press(&mut window, "Board summary");
     assert_eq!(window.get_by_label("PDF").accesskit_node().toggled(), Some(Toggled::True));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -74,6 +74,17 @@ fn the_preview_shows_the_page_for_the_board_and_slides_can_be_saved() {
     window.run_steps(3);
     assert_eq!(window.get_by_label("Save the slides").rect(), place);
     assert!(folder.path().join("northwind-hospitals-report-2026-h2.pptx").exists());
+}
+
+#[test]
+fn the_plan_can_be_saved_by_itself() {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut window, _) = open_page(super::plan::test_review().node_state(), DEFAULT_SIZE);
+    files::save_into(&window.ctx, folder.path());
+    press_anywhere(&mut window, "Save the plan as CSV sheet");
+    super::wait_until(&mut window, |it| shows_text(it, "Checked and complete"));
+    let table = std::fs::read_to_string(folder.path().join("northwind-hospitals-plan.csv"));
+    assert!(table.unwrap().contains("Rehearse the alarm"));
 }
 
 #[test]

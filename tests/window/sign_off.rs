@@ -21,7 +21,7 @@ use super::{
     SMALL_SIZES, assert_fits, commit_unchecked, open_new_workspace, open_sized, open_workspace_on,
     press, press_anywhere, shows, shows_text,
     test_review::{MARA, TestReview, level},
-    type_into, wait_until,
+    wait_until,
 };
 
 fn workspace<'a>(window: &'a Harness<'_, App>) -> Option<&'a Workspace> {
@@ -73,7 +73,7 @@ fn answer(window: &mut Harness<'_, App>, level: &str) {
 }
 
 #[test]
-fn finishing_signs_without_a_warning_and_saves_the_decision() {
+fn finishing_signs_without_a_warning() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_answered_review(&folder);
     press_anywhere(&mut window, "Ask someone to sign");
@@ -86,12 +86,9 @@ fn finishing_signs_without_a_warning_and_saves_the_decision() {
     assert!(!shows(&window, "Sign this review"));
     press_anywhere(&mut window, "Finish review");
     assert!(!shows(&window, "Take a look"));
-    type_into(&mut window, "Decision requested", "Fund the post.");
     press(&mut window, "Sign and finish");
     wait_until(&mut window, |it| review(it).unwrap().state == ReviewState::Closed);
     let finished = review(&window).unwrap();
-    let request = workspace(&window).unwrap().plans[&finished.assessment].request(finished.id);
-    assert_eq!(request.unwrap().text, "Fund the post.");
     let signature = &sign_off(&window).unwrap().signatures[0];
     assert_eq!(signature.fingerprint, finished.fingerprint);
     assert_eq!(signature.status, SignatureStatus::Holds);

@@ -34,8 +34,13 @@ use super::{
     type_into, wait_until,
 };
 
-fn test_review() -> TestReview {
+fn review_without_targets() -> TestReview {
     TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2)
+}
+
+/// Returns a review of the default framework that has a target, so that Plan offers them.
+pub(super) fn test_review() -> TestReview {
+    review_without_targets().target("measurement", 3, &[])
 }
 
 fn open_page_sized(node_state: NodeState, size: egui::Vec2) -> (Harness<'static, App>, FakeNode) {
@@ -65,6 +70,14 @@ fn choose_level(window: &mut Harness<'_, App>, list: &str, level: &str) {
     // Without the mouse, because the level may be scrolled out of sight.
     window.get_by_label(level).click_accesskit();
     window.run();
+}
+
+#[test]
+fn the_default_framework_offers_no_targets() {
+    let (mut window, _) = open_sized(review_without_targets().node_state(), DEFAULT_SIZE);
+    open_workspace_on(&mut window, Screen::Plan);
+    press(&mut window, "More");
+    assert!(shows(&window, "Import actions…") && !shows(&window, "Targets"));
 }
 
 #[test]

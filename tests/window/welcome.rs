@@ -109,7 +109,7 @@ fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
     reply::<Run<Restore>>(&mut window, &fake_node, Ok(workspace));
     assert!(shows_text(&window, "It holds 1 person, 0 reviews, 0 answers and 0 attached files"));
     assert!(shows_text(&window, "is lost, remove it") && !shows_text(&window, "colleagues"));
-    assert!(shows_text(&window, "under “People and devices”"));
+    assert!(shows_text(&window, "in your row under"));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use egui::{Key, Modifiers};
+use egui_kittest::kittest::Queryable as _;
 use muster_core::{navigation::screen::Screen, text::advice::Advice};
 use muster_model::snapshot::{Workspace, visible::Visible};
 use muster_scoring::framework::Framework;

@@ -89,8 +89,7 @@ pub(crate) fn severity_colors(severity: Severity) -> [&'static str; 2] {
     match severity {
         Severity::Critical => ["#fbe3e0", ALERT],
         Severity::High => ["#fbf0d5", "#7a5200"],
-        Severity::Medium => ["#e6ebfa", "#2a449f"],
-        Severity::Low => ["#ededea", "#4a4d53"],
+        Severity::Medium | Severity::Low => ["#ededea", "#4a4d53"],
     }
 }
 

@@ -324,8 +324,7 @@ fn draw_page(
     if question.place.guest.is_some() {
         return interview::ui(ui, cx, question);
     }
-    let is_centred = !shows_list && !cx.state.has_sidebar(cx.node_state);
-    let indent = if is_centred { layout::centring_indent(ui, WIDTH) } else { 0.0 };
+    let indent = if shows_list { 0.0 } else { layout::centring_indent(ui, WIDTH) };
     let draw_question = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>| {
         layout::keyed(ui, &question.card.id, |ui| {
             layout::indented_column(ui, WIDTH, indent, |ui| {

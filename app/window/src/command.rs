@@ -132,6 +132,10 @@ pub enum WindowCommand {
     SyncNow,
     /// Opens the dialog Sync and backup.
     SyncAndBackup,
+    /// Shows the people, with the user's devices.
+    Devices,
+    /// Opens the dialog that continues the workspace in a new one.
+    ContinueWorkspace,
     /// Asks for any file, and opens it.
     OpenFile,
     /// Enlarges the text.
@@ -182,6 +186,7 @@ impl WindowCommand {
             Self::Redo,
             Self::SyncNow,
             Self::SyncAndBackup,
+            Self::Devices,
             Self::OpenFile,
             Self::ImportReview,
             Self::Details,
@@ -197,6 +202,7 @@ impl WindowCommand {
             Self::Dark,
             Self::Contrast,
             Self::Verify,
+            Self::ContinueWorkspace,
             Self::Quit,
         ]);
         all
@@ -211,7 +217,7 @@ impl WindowCommand {
     pub fn synonyms(self) -> &'static str {
         match self {
             Self::Go(screen) => screen.synonyms(),
-            Self::Palette => "",
+            Self::Palette | Self::Devices | Self::ContinueWorkspace => "",
             Self::Find => tr!("command-find-do-find"),
             Self::Help => tr!("command-find-do-keys"),
             Self::Messages => tr!("command-find-do-bell"),
@@ -247,6 +253,8 @@ impl WindowCommand {
             Self::Redo => (tr!("command-do-redo"), icon::REDO_2),
             Self::SyncNow => (tr!("command-do-sync-now"), icon::REFRESH_CW),
             Self::SyncAndBackup => (tr!("command-page-exchange"), icon::HARD_DRIVE),
+            Self::Devices => (tr!("shell-my-devices"), icon::LAPTOP),
+            Self::ContinueWorkspace => (tr!("continue-offer"), icon::BUILDING_2),
             Self::OpenFile => (tr!("command-do-open-file"), icon::FOLDER_OPEN),
             Self::Larger => (tr!("command-do-larger"), icon::PLUS),
             Self::Smaller => (tr!("command-do-smaller"), icon::MINUS),
@@ -279,6 +287,8 @@ impl WindowCommand {
             Self::NormalSize => KeyShortcut::ctrl(ShortcutKey::Num0),
             Self::Quit => KeyShortcut::ctrl(ShortcutKey::Q),
             Self::Messages
+            | Self::Devices
+            | Self::ContinueWorkspace
             | Self::FollowSystem
             | Self::Light
             | Self::Dark
@@ -303,7 +313,11 @@ impl WindowCommand {
                 });
                 no_workspace.or(has_no_way.then_some(tr!("command-why-network-off")))
             }
-            Self::SyncAndBackup | Self::Verify | Self::ImportReview => no_workspace,
+            Self::SyncAndBackup | Self::Devices | Self::Verify | Self::ImportReview => no_workspace,
+            Self::ContinueWorkspace => {
+                let is_empty = synced.is_some_and(|it| it.workspace.reviews.is_empty());
+                no_workspace.or(is_empty.then_some(tr!("command-why-review-first")))
+            }
             Self::Larger => (state.settings.text_percent >= MAX_TEXT_PERCENT)
                 .then_some(tr!("command-why-largest")),
             Self::Smaller => (state.settings.text_percent <= MIN_TEXT_PERCENT)

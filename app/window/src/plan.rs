@@ -3,7 +3,6 @@
 mod cells;
 mod details;
 mod dialogs;
-mod export;
 mod findings;
 mod grid;
 mod routines;
@@ -19,6 +18,7 @@ use muster_base::{
 use muster_core::{
     navigation::screen::Screen,
     plan::{PlanView, action_title::suggest_title, add_action::AddAction},
+    setup::defaults,
     text::{day::format_near_day, i18n::tr, labels::join_filled},
 };
 use muster_model::{
@@ -65,10 +65,9 @@ pub struct PlanDraft {
     begins_finding: bool,
     dialog: Option<dialogs::StateDialog>,
     completion: Option<routines::CompletionForm>,
-    export: export::PlanExportDraft,
 
-    /// The part from the menu “More” that is shown instead of the plan.
-    detail: Option<PlanDetail>,
+    /// Whether the targets are shown instead of the plan.
+    shows_targets: bool,
     targets_page: PageMemo<ReviewId, TargetsPage>,
     targets: targets::TargetsDraft,
 }
@@ -80,26 +79,10 @@ enum RowId {
     Action(ActionId),
 }
 
-/// A part of the page behind “More”.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum PlanDetail {
-    Targets,
-    Export,
-}
-
-impl PlanDetail {
-    fn title(self) -> &'static str {
-        match self {
-            Self::Targets => tr!("targets-targets"),
-            Self::Export => tr!("plan-hand-out"),
-        }
-    }
-}
-
 impl PlanDraft {
-    /// Closes the part behind “More”, because another page is shown.
+    /// Closes the targets, because another page is shown.
     pub fn leave(&mut self) {
-        self.detail = None;
+        self.shows_targets = false;
         self.typed_action = None;
     }
 
@@ -187,13 +170,15 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         layout::empty(ui, icon::ROUTE, tr!("plan-on-its-way"), None);
         return;
     };
-    let detail = cx.drafts.page.detail;
-    ui.push_id(detail.map(PlanDetail::title), |ui| {
+    let shows_targets = cx.drafts.page.shows_targets;
+    ui.push_id(shows_targets, |ui| {
         layout::column(ui, theme::WIDE, |ui| {
-            let Some(detail) = detail else { return with_rows(cx, |rows| draw_plan(ui, rows)) };
+            if !shows_targets {
+                return with_rows(cx, |rows| draw_plan(ui, rows));
+            }
             let compute = || TargetsPage::new(workspace, review, framework);
             let page = cx.drafts.page.targets_page.get_or_compute(synced, review.id, compute);
-            draw_detail(ui, cx, detail, &page);
+            draw_targets(ui, cx, &page);
         });
     });
     with_rows(cx, |rows| {
@@ -236,21 +221,22 @@ fn draw_links(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
 }
 
 fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
-    let more = Button::icon_only(icon::ELLIPSIS, tr!("plan-menu")).ui(ui);
-    Popup::menu(&more).show(|ui| {
-        for detail in [PlanDetail::Targets, PlanDetail::Export] {
-            if picker::list_entry(ui, false, detail.title()).clicked() {
-                rows.cx.drafts.page.detail = Some(detail);
+    let has_targets = defaults::offers_targets(rows.shown.framework, rows.shown.review);
+    if has_targets || rows.may_plan {
+        let more = Button::icon_only(icon::ELLIPSIS, tr!("plan-menu")).ui(ui);
+        Popup::menu(&more).show(|ui| {
+            if has_targets && picker::list_entry(ui, false, tr!("targets-targets")).clicked() {
+                rows.cx.drafts.page.shows_targets = true;
             }
-        }
-        if rows.may_plan {
-            if picker::list_entry(ui, false, tr!("plan-import")).clicked() {
-                rows.cx.route(Route::ChooseActions);
+            if rows.may_plan {
+                if picker::list_entry(ui, false, tr!("plan-import")).clicked() {
+                    rows.cx.route(Route::ChooseActions);
+                }
+                ui.separator();
+                rows.draw_review_intervals(ui);
             }
-            ui.separator();
-            rows.draw_review_intervals(ui);
-        }
-    });
+        });
+    }
     let has_actions = rows.plan().is_some_and(|it| !it.actions.is_empty());
     if has_actions && rows.may_plan && Button::secondary(tr!("status-ask")).ui(ui).clicked() {
         rows.cx.route(Route::AskStatus(None));
@@ -262,22 +248,14 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     }
 }
 
-fn draw_detail(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    detail: PlanDetail,
-    page: &TargetsPage,
-) {
-    layout::header(ui, &PageHead { title: detail.title(), subtitle: "" }, |ui| {
+fn draw_targets(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
+    layout::header(ui, &PageHead { title: tr!("targets-targets"), subtitle: "" }, |ui| {
         let back = Button::primary(tr!("plan-back")).icon(icon::ARROW_LEFT).ignores_enter();
         if back.ui(ui).clicked() {
-            cx.drafts.page.detail = None;
+            cx.drafts.page.shows_targets = false;
         }
     });
-    match detail {
-        PlanDetail::Targets => targets::draw_details(ui, cx, page),
-        PlanDetail::Export => export::ui(ui, cx),
-    }
+    targets::draw_details(ui, cx, page);
 }
 
 /// Opens the dialog that records that `routine` was done. Plan shows it.

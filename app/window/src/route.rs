@@ -13,6 +13,8 @@ pub enum Route {
     AnswersOf(Option<MemberId>),
     /// Unfolds a member's row on Collect.
     DevicesOf(MemberId),
+    /// Shows Collect with the user's row unfolded.
+    OwnDevices,
     /// Opens the dialog that shares the result, above the page shown.
     Share,
     /// Goes to the checks on Discuss.

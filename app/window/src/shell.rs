@@ -86,7 +86,8 @@ fn draw_with_sidebar(ui: &mut Ui, cx: &mut ShellContext<'_>, window: Rect) {
     let colors = theme::colors(ui);
     ui.painter().rect_filled(sidebar, 0.0, colors.side);
     ui.painter().vline(sidebar.right() - 0.5, sidebar.y_range(), Stroke::new(1.0, colors.line));
-    draw_within(ui, Id::unique("sidebar"), sidebar.shrink2(Vec2::new(theme::S, theme::M)), |ui| {
+    let margin = if sidebar_width == sidebar::SidebarWidth::Wide { theme::S } else { theme::XS };
+    draw_within(ui, Id::unique("sidebar"), sidebar.shrink2(Vec2::new(margin, theme::M)), |ui| {
         sidebar::ui(ui, cx, sidebar_width);
     });
 }
@@ -100,7 +101,13 @@ fn draw_top_bar(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         if cx.state.screen != start && back.ui(ui).clicked() {
             cx.push_effect(cx.state.workspace.map_or(Effect::Go(start), Effect::Open));
         }
-        layout::at_right(ui, |ui| sidebar::draw_tools(ui, cx));
+        layout::at_right(ui, |ui| {
+            if cx.state.screen != Screen::Welcome {
+                sidebar::draw_tools(ui, cx);
+            } else if Button::ghost(Screen::Settings.title()).ui(ui).clicked() {
+                cx.push_effect(Effect::Run(WindowCommand::Go(Screen::Settings)));
+            }
+        });
     });
 }
 

@@ -39,7 +39,7 @@ pub const WIDE: f32 = 1120.0;
 /// Width of the sidebar.
 pub const SIDEBAR: f32 = 208.0;
 /// Width of the sidebar in a narrow window: icons only.
-pub const SIDEBAR_NARROW: f32 = 52.0;
+pub const SIDEBAR_NARROW: f32 = 68.0;
 /// Width below which the window uses its narrow layout.
 pub const NARROW: f32 = 860.0;
 /// Corner radius of buttons, fields and rows.

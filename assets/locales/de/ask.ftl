@@ -96,6 +96,7 @@ ask-nobody = Es gibt niemanden anzuschreiben.
 ask-no-open-review = Kein Durchgang ist offen
 ask-address = E-Mail-Adresse
 ask-address-of = E-Mail-Adresse von { $name }
+ask-address-change = { $address }: Adresse von { $name } ändern
 ask-address-wrong = { $name }: Das ist keine E-Mail-Adresse
 ask-opening = Einleitung
 ask-edit-opening = Text bearbeiten
@@ -138,6 +139,10 @@ ask-sheet-unknown = Weiß nicht
 ask-last-decided = Damals entschieden oder geprüft: { $answer }
 ask-hello-all = Guten Tag,
 ask-people = { $n } Personen
+ask-form-people = { $n ->
+    [one] 1 Person erhält den Link
+   *[other] { $n } Personen erhalten den Link
+}
 ask-was-due = Die Frist war am { $day }, aber ich kann Ihre Antworten noch berücksichtigen.
 ask-remind-subject = Erinnerung: { $subject }
 ask-remind-none = von Ihnen habe ich noch keine Antworten erfasst, und Ihre Einschätzung ist mir weiterhin wichtig. Falls Sie schon geantwortet haben, ist diese E-Mail hinfällig.

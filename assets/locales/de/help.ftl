@@ -10,7 +10,7 @@ help-agree = Entscheiden Sie die Fragen, deren Antworten weit auseinanderliegen 
 help-conflicts =
     Werte, die auf zwei Geräten gleichzeitig geändert wurden. Alle Fassungen bleiben erhalten, bis eine ausgewählt wird.
 help-results = Die Seite für das Management. Hier bearbeiten Sie Zusammenfassung und Feststellungen, teilen das Ergebnis und schließen den Durchgang ab.
-help-plan = Die Feststellungen mit ihren Maßnahmen und Ihre Routinen. Ein Klick ändert einen Wert; Ziele stehen unter „Mehr“.
+help-plan = Die Feststellungen mit ihren Maßnahmen und Ihre Routinen. Ein Klick ändert einen Wert.
 help-settings = Das Aussehen dieses Fensters sowie Name und Logo für Berichte. Sie gelten nur auf diesem Gerät.
 
 help-key-up-down = Auf Ab

@@ -48,8 +48,7 @@ plan-back = Zurück zum Plan
 plan-conflict = Widersprüchliche Änderungen
 plan-nothing = Noch ist nichts geplant.
 
-plan-hand-out = Plan exportieren
-plan-hand-out-about = Exportiert alle Maßnahmen mit ihren Kosten. Auch der Bericht enthält einen Abschnitt dazu.
+plan-hand-out = Nur der Plan
 plan-being-written = Der Maßnahmenplan wird exportiert
 plan-form-csv = CSV-Tabelle
 plan-form-xlsx = Excel-Mappe

@@ -6,7 +6,7 @@ rights-set-due = nur Moderation und Leitung können die Frist ändern
 
 ## Assessments and reviews
 
-rights-create-assessment = nur Moderation und Leitung können Bewertungen anlegen oder umstellen
+rights-create-assessment = nur Moderation und Leitung können Standorte anlegen oder umstellen
 rights-open-review = nur Moderation und Leitung können Durchgänge starten
 rights-assign = nur Moderation und Leitung können Dimensionen zuteilen
 rights-end-review = nur Moderation und Leitung können das Sammeln beenden oder einen Durchgang abschließen
@@ -15,11 +15,11 @@ rights-remove-review = nur Moderation und Leitung können Durchgänge entfernen 
 rights-ended-review = nur die Leitung kann Durchgänge nach dem Ende des Sammelns oder einer Freigabe entfernen oder wiederherstellen
 rights-rename-workspace = nur die Leitung kann die Organisation umbenennen
 rights-rename-member = nur Moderation und Leitung können andere Mitglieder umbenennen
-rights-rename-review = nur Moderation und Leitung können Bewertungen und Durchgänge umbenennen
+rights-rename-review = nur Moderation und Leitung können Standorte und Durchgänge umbenennen
 rights-ask-to-sign = nur Moderation und Leitung können um eine Freigabe bitten
 rights-sign = Sie wurden nicht um die Freigabe dieses Durchgangs gebeten
 rights-no-questions = dieses Rahmenwerk hat keine Fragen
-rights-same-version = die Bewertung verwendet diese Version bereits
+rights-same-version = der Standort verwendet diese Version bereits
 rights-not-closed = „{ $title }“ ist noch nicht abgeschlossen
 rights-late-not-submitted = dieses Mitglied hat verspätete Antworten, hat sie aber nicht gesendet
 rights-signed-already = Sie haben dieses Ergebnis mit dieser Notiz schon freigegeben

@@ -90,6 +90,7 @@ ask-nobody = There is no one to write to.
 ask-no-open-review = No review is open
 ask-address = Email address
 ask-address-of = Email address of { $name }
+ask-address-change = { $address }: change the address of { $name }
 ask-address-wrong = { $name }: this isn’t an email address
 ask-opening = Introduction
 ask-edit-opening = Edit the text
@@ -132,6 +133,10 @@ ask-sheet-unknown = Don’t know
 ask-last-decided = Decided or checked then: { $answer }
 ask-hello-all = Hello,
 ask-people = { $n } people
+ask-form-people = { $n ->
+    [one] 1 person gets the link
+   *[other] { $n } people get the link
+}
 ask-was-due = Answers were due on { $day }, but I can still use yours.
 ask-remind-subject = Reminder: { $subject }
 ask-remind-none = I haven’t recorded any answers from you yet, and would still like your view. If you have replied already, please ignore this email.

@@ -9,7 +9,7 @@ help-answer = Your questions. Each level is a statement: choose the one that is 
 help-agree = Decide the questions whose answers are far apart or decide a tier. You can record who disagrees.
 help-conflicts = Values that were edited on two devices at once. All versions are kept until one is chosen.
 help-results = The board summary. Edit its text and findings, share it as a file, and finish the review.
-help-plan = The findings with their actions, and your routines. Click a value to change it; targets are under More.
+help-plan = The findings with their actions, and your routines. Click a value to change it.
 help-settings = Appearance, and your name and logo for reports. They apply to this device only.
 
 help-key-up-down = Up Down

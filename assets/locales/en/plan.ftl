@@ -48,8 +48,7 @@ plan-back = Back to the plan
 plan-conflict = Conflicting changes
 plan-nothing = Nothing is planned yet.
 
-plan-hand-out = Export plan
-plan-hand-out-about = Exports all actions with their costs. The report also has a section on them.
+plan-hand-out = Only the plan
 plan-being-written = Exporting the plan
 plan-form-csv = CSV sheet
 plan-form-xlsx = Excel workbook

@@ -22,6 +22,7 @@ results-findings-question = Related question
 results-findings-remove = Delete the finding
 results-finish-review = Finish review
 results-finish-dialog = Finish the review
+results-finish-means = Signing freezes the ratings. You can still edit the summary and the findings.
 results-finish-now = Sign and finish
 results-finish-look = Take a look
 results-finish-unclear = { $n ->

@@ -6,7 +6,7 @@ rights-set-due = only facilitators and owners can change the due date
 
 ## Assessments and reviews
 
-rights-create-assessment = only facilitators and owners can create or migrate assessments
+rights-create-assessment = only facilitators and owners can create or migrate sites
 rights-open-review = only facilitators and owners can start reviews
 rights-assign = only facilitators and owners can assign dimensions
 rights-end-review = only facilitators and owners can end collecting or finish a review
@@ -15,11 +15,11 @@ rights-remove-review = only facilitators and owners can remove or restore a revi
 rights-ended-review = only an owner can remove or restore a review once collecting has ended or it is signed
 rights-rename-workspace = only an owner can rename the organisation
 rights-rename-member = only facilitators and owners can rename other members
-rights-rename-review = only facilitators and owners can rename assessments and reviews
+rights-rename-review = only facilitators and owners can rename sites and reviews
 rights-ask-to-sign = only facilitators and owners can ask members to sign
 rights-sign = you haven't been asked to sign this review
 rights-no-questions = this framework has no questions
-rights-same-version = the assessment already uses this version
+rights-same-version = the site already uses this version
 rights-not-closed = “{ $title }” is not finished yet
 rights-late-not-submitted = this member has late answers, but hasn't sent them
 rights-signed-already = you have already signed this result with this note

@@ -90,7 +90,7 @@ shell-no-font-remedy = They are kept and appear on other computers; install a fo
 
 shell-find-read-as = Read as NIST CSF, ISO 27001 and others
 shell-find-read-as-synonyms = crosswalk, mapping
-shell-find-edit-review-synonyms = rename review, rename assessment, title, scope, due date
+shell-find-edit-review-synonyms = rename review, rename site, title, scope, due date
 shell-find-remove-review-synonyms = delete review, remove review, trial, test run
 shell-find-question = Question
 shell-find-action = Action

@@ -97,6 +97,18 @@ impl DatedItem {
         self.days < DUE_DAYS || self.step == Some(DueStep::Answer)
     }
 
+    /// Returns whether one step settles both items: a request for the status goes to all owners of a plan.
+    pub fn has_same_step(&self, other: &Self) -> bool {
+        let steps = (self.step, other.step);
+        self.workspace == other.workspace
+            && self.review == other.review
+            && matches!(
+                steps,
+                (Some(DueStep::AskForStatus(_)), Some(DueStep::AskForStatus(_)))
+                    | (Some(DueStep::ChooseOwner), Some(DueStep::ChooseOwner))
+            )
+    }
+
     /// Describes the day as seen from today: “12 days overdue”, “Today”, “Wednesday”.
     pub fn describe_day(&self) -> String {
         match self.days {

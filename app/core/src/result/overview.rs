@@ -115,7 +115,7 @@ impl SiteSummary {
         self.findings = match plan.findings.len() {
             0 if self.rating.is_none() => String::new(),
             0 => tr!("home-no-findings").to_owned(),
-            of => tr!("reports-n-of", n = plan.open_findings(), of = of),
+            _ => plan.count_findings(),
         };
         let open = plan.findings.iter().map(|it| &it.finding).filter(|it| it.state.is_open());
         let n = open.filter(|it| it.severity == Severity::Critical).count();

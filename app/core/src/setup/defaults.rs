@@ -41,6 +41,12 @@ impl QuestionSet {
     }
 }
 
+/// Returns whether targets are offered in `review`. In the default framework the target is the next tier, so they are
+/// only offered there once one is set, such as by an import.
+pub fn offers_targets(framework: &Framework, review: &Review) -> bool {
+    framework.pack().id.as_str() != FRAMEWORK || !review.settings.targets.is_empty()
+}
+
 /// Returns whether `baselines` select the short form.
 pub fn is_short_form(baselines: &BTreeSet<Name>) -> bool {
     baselines.iter().any(|it| it.as_str() == SHORT_FORM)

@@ -312,7 +312,7 @@ fn draw_question(
             ui.set_max_width(ui.available_width() - 96.0);
             text::small_line(ui, &card.parent_titles);
         });
-        text::small_line(ui, &card.reference);
+        text::optional(ui, text::small_line, &card.reference);
     });
     if layout::has_little_height(ui) {
         text::announce(&text::heading(ui, &card.text), &card.text);

@@ -94,6 +94,8 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
         tr!("answer-end-interview")
     } else if ending::has_unsent_input(cx) {
         tr!("answer-send-short")
+    } else if cx.state.has_sidebar(cx.node_state) && !cx.drafts.shows_list {
+        return;
     } else {
         tr!("answer-done")
     };

@@ -169,6 +169,8 @@ impl App {
             WindowCommand::Redo => self.redo(now),
             WindowCommand::SyncNow => self.sync_now(),
             WindowCommand::SyncAndBackup => self.open_dialog(ctx, Route::SyncAndBackup),
+            WindowCommand::Devices => self.open_dialog(ctx, Route::OwnDevices),
+            WindowCommand::ContinueWorkspace => self.open_dialog(ctx, Route::ContinueWorkspace),
             WindowCommand::OpenFile => self.open_dialog(ctx, Route::OpenFile),
             WindowCommand::Larger => self.zoom(1, now),
             WindowCommand::Smaller => self.zoom(-1, now),

@@ -279,7 +279,10 @@ fn draw_route_choice(
             form.route = None;
         }
         if form.route.is_none() {
-            let button = popup::value_button(ui, tr!("collect-add-role"), labels::role(form.role));
+            let name = tr!("collect-add-role");
+            let is_usual = may_ask && ROLES.first() == Some(&form.role);
+            let shown = if is_usual { name } else { labels::role(form.role) };
+            let button = popup::value_button(ui, name, shown);
             popup::show(&button, |ui| {
                 for role in
                     ROLES.into_iter().filter(|it| workspace.may(Permission::Invite(*it)).is_ok())

@@ -145,6 +145,9 @@ impl AskDialog {
                 data::rows_to_ask(workspace, review, &book, members)
             }
         };
+        for row in &mut rows {
+            row.has_field = row.address.is_empty();
+        }
         // In a long list, the empty fields would be out of sight.
         rows.sort_by_key(|it| !it.address.is_empty());
         let first = cx.drafts.ask.first;

@@ -37,9 +37,14 @@ impl Agenda {
         Self { dates, closed }
     }
 
-    /// Returns the number of rows that Home lists as due.
-    pub fn count_due(&self) -> usize {
-        self.dates.iter().filter(|it| it.is_due()).count()
+    /// Counts the rows of Home that are overdue, as Plan does. If there are none, counts those that are due.
+    pub fn describe_due(&self) -> Option<String> {
+        let overdue = self.dates.iter().filter(|it| it.days < 0).count();
+        if overdue > 0 {
+            return Some(tr!("home-overdue-count", n = overdue));
+        }
+        let due = self.dates.iter().filter(|it| it.is_due()).count();
+        (due > 0).then(|| tr!("home-due-count", n = due))
     }
 }
 

@@ -1,4 +1,4 @@
-//! The list on Home of everything that is due, each row with the button that settles it.
+//! The list on Home of everything that is due, with one button for each job.
 
 use egui::Ui;
 use muster_base::ids::ActionId;
@@ -53,9 +53,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
                     );
                 }
             }
-            let rows: Vec<_> = rows.into_iter().enumerate().collect();
-            list::shortened(ui, tr!("home-due"), &rows, MAX_ROWS, |ui, it| {
-                draw_row(ui, cx, it.0, it.1);
+            let numbered: Vec<_> = rows.iter().enumerate().collect();
+            list::shortened(ui, tr!("home-due"), &numbered, MAX_ROWS, |ui, (index, row)| {
+                let is_repeated = rows.iter().take(*index).any(|it| it.has_same_step(row));
+                draw_row(ui, cx, *index, row, row.step.filter(|_| !is_repeated));
             });
         });
     });
@@ -99,14 +100,21 @@ fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeDraft>, dates: &[DatedIte
         files::save_bytes(ui.ctx(), &name, muster_report::write_dates(dates).into_bytes());
 }
 
-fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, index: usize, row: &DatedItem) {
-    let (title, details, label) = (&row.title, row.details(), row.step.map_or("", DueStep::label));
+fn draw_row(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, HomeDraft>,
+    index: usize,
+    row: &DatedItem,
+    step: Option<DueStep>,
+) {
+    let title = &row.title;
     if index > 0 {
         layout::rule(ui);
     }
     let has_columns = ui.available_width() >= MIN_WIDTH_FOR_COLUMNS;
     let mut is_pressed = false;
     let button = |ui: &mut Ui| {
+        let Some(label) = step.map(DueStep::label) else { return };
         let button = if index == 0 {
             Button::primary(label).ignores_enter()
         } else {
@@ -125,7 +133,7 @@ fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, index: usize, row:
                 draw_day(ui, row);
             }
             text::strong(ui, title);
-            text::small(ui, &details);
+            text::small(ui, &row.details());
         });
     });
     if is_pressed {

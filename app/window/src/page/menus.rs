@@ -36,14 +36,12 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if !cx.state.has_sidebar(cx.node_state) {
             draw_command(ui, cx, WindowCommand::Go(Screen::Home));
         }
-        if let Some(me) = workspace.me
-            && picker::list_entry(ui, false, tr!("shell-my-devices")).clicked()
-        {
-            cx.route(Route::DevicesOf(me));
-            cx.push_effect(Effect::Go(Screen::Collect));
+        // Facilitators have both on Collect.
+        if !workspace.is_facilitating() {
+            draw_command(ui, cx, WindowCommand::Devices);
+            draw_command(ui, cx, WindowCommand::OpenFile);
         }
         draw_command(ui, cx, WindowCommand::SyncAndBackup);
-        draw_command(ui, cx, WindowCommand::OpenFile);
         let has_other_owner =
             !workspace.is_provisional && workspace.owners().any(|it| Some(it.id) != workspace.me);
         if has_other_owner && picker::list_entry(ui, false, tr!("safety-help-restore")).clicked() {
@@ -53,7 +51,6 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
         }
-        draw_continuation(ui, cx);
         // The foot of the sidebar has these, if there is room for it.
         if !cx.state.has_sidebar(cx.node_state) || layout::has_little_height(ui) {
             draw_divider(ui);
@@ -87,31 +84,23 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if cx.why_not(Permission::OpenReview).is_none() {
             draw_divider(ui);
             draw_command(ui, cx, WindowCommand::Go(Screen::NewReview));
-            if picker::list_entry(ui, false, tr!("tables-title")).clicked() {
-                cx.route(Route::ChooseEarlierReview(None));
-            }
         }
         let may_correct = cx.why_not(Permission::Rename(RenameTarget::Review(shown.id))).is_none();
         if may_correct && picker::list_entry(ui, false, tr!("correct-review")).clicked() {
             cx.route(Route::EditReview);
         }
-        // Edit review and Result offer these.
-        let elsewhere = [Remedy::ChangeFramework, Remedy::AllQuestions];
-        for it in remedies::offers(cx).into_iter().filter(|it| !elsewhere.contains(&it.remedy)) {
+        for it in remedies::offers(cx) {
+            // Edit review and Result offer these.
+            if matches!(it.remedy, Remedy::ChangeFramework | Remedy::AllQuestions)
+                || (it.remedy == Remedy::EraseNotes && it.review == shown.id)
+            {
+                continue;
+            }
             if it.why_not.is_none() && picker::list_entry(ui, false, &it.label).clicked() {
                 cx.route(Route::Remedy(it.remedy, it.review));
             }
         }
     });
-}
-
-/// Offers a new workspace, if there is a review to take along.
-fn draw_continuation<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
-    if cx.workspace().is_some_and(|it| !it.continuation().reviews.is_empty())
-        && picker::list_entry(ui, false, tr!("continue-offer")).clicked()
-    {
-        cx.route(Route::ContinueWorkspace);
-    }
 }
 
 fn show_menu(button: &Response, entries: impl FnOnce(&mut Ui)) {

@@ -1,7 +1,10 @@
 //! The dialog that signs and finishes a review.
 
 use egui::{CornerRadius, Frame, Margin, RichText, TextStyle, Ui};
-use muster_base::{ids::Name, time::Date};
+use muster_base::{
+    ids::{Name, ReviewId},
+    time::Date,
+};
 use muster_core::{
     navigation::screen::Screen,
     plan::PlanView,
@@ -11,7 +14,7 @@ use muster_intake::response::waiting;
 use muster_model::{
     content::finding::FindingState,
     intent::{Caution, Changeset},
-    plan::{RequestDecision, SetFindingState},
+    plan::SetFindingState,
     review::FinishReview,
     rights::Permission,
     snapshot::{Review, Workspace},
@@ -37,9 +40,7 @@ use crate::{
 /// State of the dialog.
 #[derive(Debug)]
 pub(super) struct FinishDialog {
-    decision: RequestDecision,
-    /// The decision that was stored when the dialog opened.
-    stored: String,
+    review: ReviewId,
     recovered: Vec<RecoveredFinding>,
     task: Task<Committed>,
 }
@@ -61,31 +62,16 @@ impl FinishDialog {
             title: it.finding.title.clone(),
             is_ticked: it.is_unworded(),
         });
-        let request = workspace.plans.get(&review.assessment).and_then(|it| it.request(review.id));
-        let stored = request.map(|it| it.text.clone()).unwrap_or_default();
-        Self {
-            decision: RequestDecision { review: review.id, text: stored.clone() },
-            stored,
-            recovered: recovered.collect(),
-            task: Task::Idle,
-        }
-    }
-
-    fn prepare_decision(&self, cx: &PageContext<'_, Drafts>) -> Result<Changeset, String> {
-        if self.decision.text == self.stored {
-            Ok(Changeset::default())
-        } else {
-            cx.prepare(&self.decision)
-        }
+        Self { review: review.id, recovered: recovered.collect(), task: Task::Idle }
     }
 
     fn prepare(&self, cx: &PageContext<'_, Drafts>) -> Result<Changeset, String> {
-        let finish = FinishReview { review: self.decision.review, note: String::new() };
+        let finish = FinishReview { review: self.review, note: String::new() };
         let ticked = self.recovered.iter().filter(|it| it.is_ticked);
         let fixes: Vec<_> = ticked
             .map(|it| SetFindingState::new(finish.review, it.id.clone(), FindingState::Fixed))
             .collect();
-        Ok(self.prepare_decision(cx)?.then(cx.prepare(&fixes)?).then(cx.prepare(&finish)?))
+        Ok(cx.prepare(&fixes)?.then(cx.prepare(&finish)?))
     }
 }
 
@@ -116,13 +102,9 @@ pub(super) fn draw_button<'a>(
 
 /// Draws the dialog while it is open.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    let open = cx.drafts.page.finish.take().filter(|it| it.decision.review == shown.review.id);
+    let open = cx.drafts.page.finish.take().filter(|it| it.review == shown.review.id);
     let Some(mut state) = open else { return };
     if !shown.review.can_be_amended() {
-        // If another facilitator was quicker, the decision that was typed is kept.
-        if matches!(state.task, Task::Idle) {
-            save_decision(cx, &state);
-        }
         return;
     }
     state.task.poll();
@@ -140,7 +122,6 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
             };
         }
         DialogResult::With(Choice::TakeALook) => {
-            save_decision(cx, &state);
             let replies = waiting::about_questions(shown.workspace, shown.review);
             if !replies.is_empty() {
                 return cx.route(Route::PreviewReplies(replies, Vec::new()));
@@ -152,12 +133,6 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
     cx.drafts.page.finish = Some(state);
 }
 
-fn save_decision(cx: &mut PageContext<'_, Drafts>, state: &FinishDialog) {
-    if state.decision.text != state.stored {
-        cx.commit(&state.decision);
-    }
-}
-
 fn draw_content(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
@@ -165,7 +140,7 @@ fn draw_content(
     state: &mut FinishDialog,
 ) -> Option<Choice> {
     let changeset = state.prepare(cx);
-    dialog::head(ui, tr!("results-finish-dialog"), "");
+    dialog::head(ui, tr!("results-finish-dialog"), tr!("results-finish-means"));
     let (missing_name, takes_a_look) = dialog::scrolled(ui, |ui| {
         if let Some(page) = super::visible_page(cx, shown).as_ref() {
             // Ticking changes the number of open findings.
@@ -177,14 +152,7 @@ fn draw_content(
             draw_headline(ui, &headline);
         }
         let missing_name = names::draw_fields(ui, cx);
-        // The scope keeps the id of the field below, and so its focus.
         ui.scope(|ui| draw_author(ui, cx, shown));
-        field::field(
-            ui,
-            tr!("brief-request"),
-            tr!("results-dialog-note-hint"),
-            &mut state.decision.text,
-        );
         draw_recovered(ui, &mut state.recovered);
         feedback::failure(ui, state.task.error());
         let replies = waiting::about_questions(shown.workspace, shown.review);

@@ -1,9 +1,10 @@
 //! The dialog Share on Result and Plan: the choice of page, slides or report, with a preview.
 //!
-//! Language, logo, further formats and the record, which names people, are behind “Options”.
+//! Language, logo, further formats, the plan by itself and the record, which names people, are behind “Options”.
 
 pub mod data;
 mod options;
+mod plan_file;
 mod preview;
 
 use std::{path::PathBuf, sync::Arc};
@@ -69,6 +70,7 @@ pub struct ShareDraft {
     missing_name: Option<&'static str>,
     options: ReportForm,
     preview: preview::PagePreview,
+    plan_file: plan_file::PlanExportDraft,
     /// The dialog that chooses a logo: name of the file, and the logo.
     logo_dialog: Task<(String, Logo), String>,
     /// The dialog that chooses a template for slides: name of the file, and the template.
@@ -79,6 +81,8 @@ pub struct ShareDraft {
     choosing: Option<(ShareReport, Task<PathBuf, String>)>,
     /// The report that is being written.
     running_export: Task<Outcome<ReportSaved>>,
+    /// The options of the last export.
+    exported: Option<ReportForm>,
     /// Result of the last export, or the reason why a chosen file can't be used.
     result: Option<Result<Outcome<ReportSaved>, String>>,
     /// Height of the message about the export when it was last drawn.
@@ -148,7 +152,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
             area().id_salt("all").show(ui, |ui| {
                 draw_choices(ui, cx, input);
                 draw_saving(ui, cx);
-                draw_view(ui, &mut cx.drafts.share, input);
+                draw_view(ui, cx, input);
             });
             return;
         }
@@ -184,7 +188,7 @@ fn draw_view_column(
         .id_salt("view")
         .max_height((size.y - cx.drafts.share.message_height).max(0.0))
         .auto_shrink(false)
-        .show(ui, |ui| draw_view(ui, &mut cx.drafts.share, input));
+        .show(ui, |ui| draw_view(ui, cx, input));
     let message = ui.scope(|ui| draw_export_state(ui, &cx.drafts.share, cx.effects));
     let height = message.response.rect.height();
     if (height - cx.drafts.share.message_height).abs() > 1.0 {
@@ -193,10 +197,12 @@ fn draw_view_column(
     }
 }
 
-fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
+fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) {
+    let draft = &mut cx.drafts.share;
     if draft.view == Some(ShareView::Options) {
         options::draw_version_choice(ui, &mut draft.options, input);
         options::ui(ui, draft, input.data_dir.as_deref());
+        layout::section(ui, tr!("plan-hand-out"), |ui| plan_file::ui(ui, cx));
     } else {
         draft.preview.ui(ui, input, &draft.options);
     }
@@ -324,7 +330,12 @@ fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         ReportKind::Report | ReportKind::ReportWithSites => tr!("board-share-report-save"),
         ReportKind::Record => tr!("report-record-save"),
     };
-    if Button::primary(label).wide().why_not(why_not).ui(ui).clicked() {
+    let is_saved = matches!(draft.result, Some(Ok(_)))
+        && draft.exported.as_ref() == Some(&draft.options)
+        && draft.decision.is_none();
+    let button = if is_saved { Button::secondary(label) } else { Button::primary(label) };
+    ui.spacing_mut().interact_size.y = theme::FIELD;
+    if button.wide().why_not(why_not).ui(ui).clicked() {
         let form = draft.options.clone();
         store_decision(cx);
         cx.drafts.share.requested = Some((form, names::save_with_task(cx)));
@@ -336,6 +347,7 @@ impl ShareDraft {
     pub fn open(&mut self) {
         self.view = Some(ShareView::Preview);
         self.options.version = None;
+        self.plan_file = plan_file::PlanExportDraft::default();
         self.options.set_kind(ReportKind::Page);
     }
 
@@ -372,6 +384,7 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, in
         &form.file_name(&input.workspace.workspace, &input.review, input.today),
     );
     cx.drafts.share.result = None;
+    cx.drafts.share.exported = Some(form.clone());
     cx.drafts.share.choosing = Some((input.into_case(form), path));
 }
 

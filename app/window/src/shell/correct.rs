@@ -10,7 +10,7 @@ use muster_base::{
 };
 use muster_core::text::{i18n::tr, refusal};
 use muster_model::{
-    control::op::RenameTarget,
+    control::{Assessment, op::RenameTarget},
     intent::Changeset,
     review::{ClearAnswers, CorrectReview},
     rights::{
@@ -25,7 +25,9 @@ use super::drafts::ShellContext;
 use crate::{
     command::Effect,
     page::{cautions, day_field},
+    route::{Remedy, Route},
     task::Task,
+    theme,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -58,7 +60,7 @@ pub enum CorrectionDialog {
 enum CorrectionAction {
     Save,
     Cancel,
-    ChangeFramework,
+    Remedy(Remedy),
 }
 
 /// Opens the dialog that corrects `name`.
@@ -178,8 +180,11 @@ fn draw_review_dialog(
         if may_set_due {
             day_field::draw_field(ui, tr!("correct-due"), &mut form.due, form.today);
         }
-        let label = tr!("correct-assessment-title");
-        field::field(ui, label, "", &mut form.assessment.typed);
+        let is_named = |it: &Assessment| it.title != tr!("new-review-name-hint");
+        if workspace.assessments.values().any(is_named) || workspace.latest_assessments().len() > 1
+        {
+            field::field(ui, tr!("correct-site"), "", &mut form.assessment.typed);
+        }
         field::field(ui, tr!("correct-scope"), "", &mut form.scope.typed);
         let corrections = form.corrections().ok_or_else(|| tr!("correct-due-wrong").to_owned());
         changeset = corrections.and_then(|it| cx.prepare(&it));
@@ -188,15 +193,14 @@ fn draw_review_dialog(
         }
         let problem = changeset.as_ref().err().map(String::as_str);
         text::optional(ui, text::small, problem.unwrap_or_default());
-        let changes_framework = cx.why_not(Permission::ChangeFramework(review.id)).is_none()
-            && Button::link(tr!("correct-framework")).ui(ui).clicked();
-        let choice = save_or_cancel(ui, problem);
-        if changes_framework { Some(CorrectionAction::ChangeFramework) } else { choice }
+        let remedy = draw_remedies(ui, cx, review.id);
+        save_or_cancel(ui, problem).or(remedy.map(CorrectionAction::Remedy))
     });
     match result {
         DialogResult::Open => CorrectionDialog::Review(form),
-        DialogResult::With(CorrectionAction::ChangeFramework) => {
-            CorrectionDialog::Framework(form.review, None)
+        DialogResult::With(CorrectionAction::Remedy(remedy)) => {
+            cx.route(Route::Remedy(remedy, form.review));
+            CorrectionDialog::Closed
         }
         DialogResult::With(CorrectionAction::Save) => {
             cx.commit_confirmed(changeset.unwrap_or_default());
@@ -206,6 +210,27 @@ fn draw_review_dialog(
             CorrectionDialog::Closed
         }
     }
+}
+
+/// Draws links to the larger changes of `review` that the user may make. Returns the one that was pressed.
+fn draw_remedies(ui: &mut Ui, cx: &ShellContext<'_>, review: ReviewId) -> Option<Remedy> {
+    let mut pressed = None;
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing.x = theme::XL;
+        for (remedy, label, permission) in [
+            (
+                Remedy::ChangeFramework,
+                tr!("correct-framework"),
+                Permission::ChangeFramework(review),
+            ),
+            (Remedy::EraseNotes, tr!("notes-erase-review"), Permission::EraseNotes(review)),
+        ] {
+            if cx.why_not(permission).is_none() && Button::link(label).ui(ui).clicked() {
+                pressed = Some(remedy);
+            }
+        }
+    });
+    pressed
 }
 
 /// Withdraws all answers of `member` in the review shown.

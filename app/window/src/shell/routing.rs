@@ -7,6 +7,7 @@ use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
     collect::{self, SyncActivity, ask, invite},
+    command::Effect,
     discuss::{self, conflicts},
     home,
     intake::{answer_table, replies},
@@ -142,6 +143,12 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
     match route {
         Route::AnswersOf(guest) => cx.drafts.answer.show_answers_of(guest),
         Route::DevicesOf(member) => cx.drafts.collect.person.unfold(member),
+        Route::OwnDevices => {
+            if let Some(me) = cx.workspace().and_then(|it| it.me) {
+                cx.drafts.collect.person.unfold(me);
+            }
+            cx.push_effect(Effect::Go(Screen::Collect));
+        }
         Route::Share => cx.drafts.result.share.open(),
         Route::Checks => discuss::show_checks(&mut cx.for_discuss()),
         Route::RecordCheck(question) => discuss::checks::begin(&mut cx.for_discuss(), &question),

@@ -23,12 +23,12 @@ use crate::{
 /// Longest name of a tier that fits beside a label, in characters.
 const MAX_BADGE: usize = 16;
 
-/// Width of the sidebar: with or without labels.
+/// Width of the sidebar: with or without room for the state of each page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum SidebarWidth {
-    /// Labels.
+    /// Labels with states.
     Wide,
-    /// Icons only.
+    /// Icons above small labels.
     Narrow,
 }
 
@@ -126,8 +126,7 @@ fn draw_item(
 /// Returns the state of the step that `screen` is about, in a few words.
 fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
     if screen == Screen::Home {
-        let n = cx.agenda().count_due();
-        return (n > 0).then(|| tr!("home-due-count", n = n));
+        return cx.agenda().describe_due();
     }
     let (workspace, review) = cx.workspace().zip(cx.review())?;
     let count = |Progress { answered, total }| {

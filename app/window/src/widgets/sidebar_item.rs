@@ -1,6 +1,8 @@
 //! Entries of the sidebar: pages, menus and the status line.
 
-use egui::{Response, Role, Sense, TextStyle, Ui, Vec2, WidgetInfo};
+use egui::{
+    Align, Color32, FontId, Response, Role, Sense, TextStyle, Ui, Vec2, WidgetInfo, text::LayoutJob,
+};
 use muster_core::text::i18n::tr;
 
 use crate::theme::{
@@ -34,7 +36,7 @@ pub struct SidebarItem<'a> {
     pub is_selected: bool,
     /// Reason why the page is disabled, if it is.
     pub why_not: Option<&'a str>,
-    /// Whether only the icon is shown.
+    /// Whether the icon is shown above the label, without the badge.
     pub narrow: bool,
 }
 
@@ -53,7 +55,19 @@ pub fn show(ui: &mut Ui, item: &SidebarItem<'_>) -> Response {
 
 fn paint_item(ui: &mut Ui, item: &SidebarItem<'_>) -> Response {
     let colors = theme::colors(ui);
-    let size = Vec2::new(ui.available_width(), theme::FIELD);
+    let small_label = item.narrow.then(|| {
+        let font = FontId::proportional(10.0);
+        let mut job = LayoutJob::simple(
+            item.label.to_owned(),
+            font,
+            Color32::PLACEHOLDER,
+            ui.available_width(),
+        );
+        job.halign = Align::Center;
+        ui.painter().layout_job(job)
+    });
+    let height = small_label.as_ref().map_or(theme::FIELD, |it| it.size().y + theme::ROW);
+    let size = Vec2::new(ui.available_width(), height);
     let (rect, response) = ui.allocate_exact_size(size, Sense::click());
     let painter = ui.painter();
     let (ink, style) = if item.is_selected {
@@ -65,9 +79,10 @@ fn paint_item(ui: &mut Ui, item: &SidebarItem<'_>) -> Response {
         }
         (if ui.is_enabled() { colors.ink } else { colors.muted }, TextStyle::Body)
     };
-    if item.narrow {
+    if let Some(label) = small_label {
         let icon_ink = if item.is_selected { ink } else { colors.muted };
-        paint::icon(painter, rect.center(), item.icon, 16.0, icon_ink);
+        paint::icon(painter, rect.center_top() + Vec2::Y * 13.0, item.icon, 16.0, icon_ink);
+        painter.galley(rect.center_top() + Vec2::Y * theme::XL, label, ink);
     } else {
         let text = rect.shrink2(Vec2::new(PADDING, 0.0));
         let badge = paint::line(ui, item.badge, TextStyle::Small, f32::INFINITY);
@@ -165,7 +180,7 @@ pub fn team(ui: &mut Ui, item: &TeamItem<'_>) -> Response {
         let first = rect.min + Vec2::new(PADDING, 6.0);
         let mut circle = egui::Rect::from_min_size(first, Vec2::splat(AVATAR_SIZE));
         for (person, presence) in item.people.iter().take(MAX_AVATARS) {
-            people::draw_circle(ui, circle, *person, egui::Color32::TRANSPARENT);
+            people::draw_circle(ui, circle, *person, Color32::TRANSPARENT);
             people::draw_dot(ui, circle, *presence, colors.side);
             circle = circle.translate(Vec2::X * (AVATAR_SIZE + 5.0));
         }

@@ -89,7 +89,7 @@ fn print_sites(session: &CliSession, out: &mut CliOutput) -> Result<Vec<SiteSumm
         return Ok(sites);
     }
     let mut rows =
-        vec![["name", "rating", "change", "open findings", "review"].map(str::to_owned).into()];
+        vec![["name", "rating", "change", "findings", "review"].map(str::to_owned).into()];
     for it in &sites {
         let rating = it.rating.clone().unwrap_or_default();
         rows.push(vec![

@@ -5,6 +5,7 @@ use muster_core::{
     collect::interview::EarlierRating,
     plan::RoutineTest,
     result::brief,
+    setup::defaults,
     text::{i18n::tr, labels},
 };
 use muster_model::{editions::QuestionChange, snapshot::succession::PreviousAnswer};
@@ -154,7 +155,12 @@ impl AnswerCard {
             is_recurring: recurring.any(covers),
             id: question.clone(),
             parent_titles: join_parent_titles(context, question),
-            reference: node.reference.clone(),
+            // The references of a standard are known outside Muster. Those of the default framework aren't.
+            reference: if context.framework.pack().id.as_str() == defaults::FRAMEWORK {
+                String::new()
+            } else {
+                node.reference.clone()
+            },
             text: context.framework.localized(&node.text).to_owned(),
             since_last_time: brief::describe_standing_judgement(
                 context.review,

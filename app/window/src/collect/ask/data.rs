@@ -27,6 +27,8 @@ pub struct AskRow {
     /// The number of their open questions or actions.
     pub workload: String,
     pub address: String,
+    /// Whether the address is shown in a field, because it was missing or the user wants to change it.
+    pub has_field: bool,
     /// Whether their mail is a first request, which begins with the user's opening.
     pub is_request: bool,
     /// Whether they get the same text as others: the link to the form, or the thanks.

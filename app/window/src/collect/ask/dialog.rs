@@ -44,9 +44,7 @@ impl AskDialog {
                 {
                     self.start_over();
                 }
-                for index in 0..self.rows.len() {
-                    layout::keyed(ui, index, |ui| self.draw_row(ui, index, problem.as_deref()));
-                }
+                self.draw_rows(ui, problem.as_deref());
             });
             ui.add_space(theme::S);
             self.draw_way(ui, cx, problem.as_deref());
@@ -94,6 +92,26 @@ impl AskDialog {
         (title, if self.rows.is_empty() { tr!("ask-nobody") } else { about }.to_owned())
     }
 
+    /// Draws the people. Those who get the form's link at a known address are folded, and all wait until it is saved.
+    fn draw_rows(&mut self, ui: &mut Ui, problem: Option<&str>) {
+        if self.needs_form_file() {
+            return;
+        }
+        let (folded, listed): (Vec<usize>, Vec<usize>) = (0..self.rows.len()).partition(|index| {
+            self.form.is_some()
+                && self.rows.get(*index).is_some_and(|it| it.shares_mail && !it.has_field)
+        });
+        let mut draw = |ui: &mut Ui, indices: &[usize]| {
+            for index in indices {
+                layout::keyed(ui, index, |ui| self.draw_row(ui, *index, problem));
+            }
+        };
+        draw(ui, &listed);
+        if !folded.is_empty() {
+            layout::folded(ui, &tr!("ask-form-people", n = folded.len()), |ui| draw(ui, &folded));
+        }
+    }
+
     fn draw_row(&mut self, ui: &mut Ui, index: usize, problem: Option<&str>) {
         let Some(row) = self.rows.get_mut(index) else { return };
         table::cells(
@@ -105,6 +123,10 @@ impl AskDialog {
                     text::optional(ui, text::small_line, &row.workload);
                 }),
                 1 if self.medium == RequestMedium::Sheets => {}
+                1 if !row.has_field => {
+                    let name = tr!("ask-address-change", name = &row.name, address = &row.address);
+                    row.has_field = Button::link(&row.address).name(&name).ui(ui).clicked();
+                }
                 1 => {
                     let name = tr!("ask-address-of", name = &row.name);
                     if field::bare(

@@ -63,10 +63,13 @@ pub(super) fn former_rows(
     )
 }
 
-/// Orders rows: the user, members as they joined, then invited people by name.
+/// Orders rows: the user, the people whose answers are missing, then the others. Within each group, members come as
+/// they joined, then invited people by name.
 pub(super) fn sort(unsorted: impl Iterator<Item = CollectRow>) -> Vec<CollectRow> {
     let mut rows: Vec<CollectRow> = unsorted.collect();
-    rows.sort_by_cached_key(|it| (!it.is_me, it.member.is_none(), it.seniority, it.name.clone()));
+    rows.sort_by_cached_key(|it| {
+        (!it.is_me, !it.stage.is_missing(), it.member.is_none(), it.seniority, it.name.clone())
+    });
     rows
 }
 
@@ -140,13 +143,8 @@ pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offe
         menu.push(Offer::new(tr!("collect-add-again"), CollectAction::AddAgain(id)));
     }
     let may_hand_over = workspace.may(Permission::ReplaceRecoveryCode).is_ok();
-    let is_owner = workspace.owners().any(|it| it.id == id);
     for (action, applies) in [
         (MemberAction::ChangeRole(id), is_present && !member.guest),
-        (
-            MemberAction::MakeOwner(Some(id)),
-            may_hand_over && is_present && !member.guest && !is_owner,
-        ),
         (MemberAction::InviteBack(id), !is_me && !member.is_erased),
         (MemberAction::Remove(id), is_present),
         (

@@ -138,7 +138,7 @@ pub fn route_label(route: Option<AnswerRoute>) -> &'static str {
     }
 }
 
-/// Returns the rows: the user, members, then invited people. Former members are listed if they took part.
+/// Returns the rows: the user, then the others. Former members are listed if they took part.
 pub(super) fn rows(
     context: &CollectContext<'_>,
     dimensions: &[(NodeId, String)],
@@ -426,8 +426,7 @@ fn member_state(
     } else if let Some(n) = unassigned() {
         (RowStage::Waiting, tr!("overview-unassigned-counts", n = n))
     } else if progress.total == 0 {
-        let state = if is_me { labels::role(member.role) } else { tr!("collect-no-questions") };
-        (RowStage::Unassigned, state.to_owned())
+        (RowStage::Unassigned, tr!("collect-no-questions").to_owned())
     } else if is_known && has_unsent && progress.is_complete() {
         (RowStage::Waiting, tr!("collect-ready").to_owned())
     } else if let Some(text) = describe_silence(context, member) {

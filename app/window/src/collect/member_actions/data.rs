@@ -81,8 +81,15 @@ impl MemberAction {
 
     /// Returns the action that goes further than this one, if the user may take it. The dialog links to it.
     pub fn further_action(self, workspace: &Workspace) -> Option<Self> {
-        let Self::Remove(member) = self else { return None };
-        let further = Self::Erase(member);
+        let further = if let Self::Remove(member) = self {
+            Self::Erase(member)
+        } else if let Self::ChangeRole(member) = self
+            && workspace.owners().all(|it| it.id != member)
+        {
+            Self::MakeOwner(Some(member))
+        } else {
+            return None;
+        };
         workspace.may(further.permission()).is_ok().then_some(further)
     }
 

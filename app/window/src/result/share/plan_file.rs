@@ -1,4 +1,4 @@
-//! Exports the plan to a file.
+//! The part of the options in Share that saves the plan as a table or a calendar.
 
 use std::path::PathBuf;
 
@@ -9,14 +9,14 @@ use muster_core::{
 use muster_report::actions::{self, PlanFormat};
 use muster_system::local_time;
 
-use super::Drafts;
 use crate::{
     command::Effects,
     files::{self, describe_failure},
     page::PageContext,
+    result::Drafts,
     task::Task,
     theme::{self, icon},
-    widgets::{Button, feedback, text},
+    widgets::{Button, feedback},
 };
 
 /// The running export, and the result of the last one.
@@ -30,11 +30,9 @@ pub(super) struct PlanExportDraft {
 
 /// Draws the available formats, and the result of the last export.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let draft = &mut cx.drafts.page.export;
+    let draft = &mut cx.drafts.share.plan_file;
     draft.result = draft.running.take().or(draft.result.take());
     let mut chosen = None;
-    let sentence = tr!("plan-hand-out-about");
-    text::muted(ui, sentence);
     let busy = draft.running.is_running().then_some(tr!("plan-being-written"));
     ui.horizontal_wrapped(|ui| {
         for (format, label) in [
@@ -94,7 +92,7 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
             .map_err(|err| describe_failure(&err.advice()))?;
         Ok((file.bytes, file.actions))
     };
-    let draft = &mut cx.drafts.page.export;
+    let draft = &mut cx.drafts.share.plan_file;
     draft.result = None;
     draft.running = files::save_with(ui.ctx(), &name, write);
 }
