@@ -201,10 +201,12 @@ fn pasted_cells_point_to_the_import_which_reads_them_as_they_were_meant() {
 }
 
 #[test]
-fn asking_about_an_action_begins_with_its_owner() {
+fn home_asks_for_the_status_once_and_begins_with_the_most_overdue_action() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = return_to_plan(home.path());
-    mara.click("Ask for status: Agree an on-call rota");
+    mara.sees("Agree an on-call rota");
+    assert!(!mara.read().contains("Ask for status: Agree an on-call rota"));
+    mara.click("Ask for status: Restore the booking system");
     mara.click("In the browser");
-    mara.sees("Copy the text for Sue");
+    mara.sees("Copy the text for Ida");
 }
