@@ -34,9 +34,7 @@ fn import_actions(mara: &mut User, list: &Path) {
 /// Signs a review with a plan, and opens Muster again after three months.
 fn return_to_plan(home: &Path) -> User {
     let mut mara = User::start(home);
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(2);
-    mara.click("See the result");
+    mara.assess_alone(2);
     mara.click("Plan");
     let rows = ACTIONS.map(|(title, owner, days)| format!("{title},{owner},{}\n", in_days(days)));
     let list = home.join("actions.csv");
@@ -61,9 +59,7 @@ fn write_drafts(mara: &mut User) {
 
 /// Gives each suggested fix an owner, the date `due` and a cost, and signs. Returns the titles of the fixes.
 fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
-    mara.click("Find out: 16 questions, about 20 minutes");
-    mara.answer_all(2);
-    mara.click("See the result");
+    mara.assess_alone(2);
     mara.sees("5 open");
     let fixes: Vec<_> = mara.plan().findings.into_iter().map(|it| it.finding.fix).collect();
     for (fix, owner) in fixes.iter().zip(OWNERS) {
@@ -201,10 +197,12 @@ fn pasted_cells_point_to_the_import_which_reads_them_as_they_were_meant() {
 }
 
 #[test]
-fn asking_about_an_action_begins_with_its_owner() {
+fn home_asks_for_the_status_once_and_begins_with_the_most_overdue_action() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = return_to_plan(home.path());
-    mara.click("Ask for status: Agree an on-call rota");
+    mara.sees("Agree an on-call rota");
+    assert!(!mara.read().contains("Ask for status: Agree an on-call rota"));
+    mara.click("Ask for status: Restore the booking system");
     mara.click("In the browser");
-    mara.sees("Copy the text for Sue");
+    mara.sees("Copy the text for Ida");
 }

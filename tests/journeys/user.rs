@@ -146,6 +146,16 @@ impl User {
         self.clicks += 1;
     }
 
+    /// Runs the command called `name` from the palette.
+    pub(super) fn run_command(&mut self, name: &str) {
+        self.window.key_press_modifiers(Modifiers::COMMAND, Key::K);
+        self.window.run_steps(3);
+        self.window.event(Event::Text(name.to_owned()));
+        self.window.run_steps(3);
+        self.window.key_press(Key::Enter);
+        self.window.run_steps(3);
+    }
+
     /// Clicks each button, which must be the blue one.
     pub(super) fn follow_blue(&mut self, names: &[&str]) {
         let colors = theme::ThemeColors::new(self.window.ctx.theme(), theme::Contrast::default());
@@ -360,6 +370,16 @@ impl User {
                 return answers;
             }
         }
+    }
+
+    /// Begins with the estimate, continues with all questions, and opens the result. Every answer is `level`.
+    pub(super) fn assess_alone(&mut self, level: usize) {
+        self.click("Find out: 16 questions, about 20 minutes");
+        self.answer_all(level);
+        self.click_each(&["See the result", "Continue with all questions"]);
+        self.sees("16 of 46");
+        self.answer_all(level);
+        self.click("See the result");
     }
 
     /// Goes down the rows of a later review with the arrow key, and chooses `level` in each. Returns the number of answers.

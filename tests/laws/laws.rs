@@ -6,15 +6,12 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::result::{
-    brief::{Brief, EarlierSource, ObservationSource, Statement, Trend},
-    comparison::{ComparedReview, ComparisonPage, ReviewPair},
-};
+use muster_core::result::brief::{Brief, EarlierSource, ObservationSource, Statement, Trend};
 use muster_model::{
     content::retrospect::{Cause, Causes},
-    series::compare::Movement,
     snapshot::Workspace,
 };
+use muster_scoring::score::what_if;
 
 use crate::{
     ledger::{Ledger, Round, SECRET},
@@ -35,25 +32,40 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
         a_change_has_its_cause(now, before, causes);
         only_progress_is_called_progress(now, before, causes);
         worse_needs_a_whole_level_and_like_with_like(now, before);
-        a_question_that_moved_shows_both_ratings(workspace, now, before);
+        a_question_that_moved_shows_both_ratings(now);
     }
     the_page_does_not_contradict_itself(now);
     no_one_is_told_what_no_one_said(now);
     advice_is_that_of_the_level_reached(now);
     a_finding_says_what_is_missing_and_what_to_do(now);
     reasons_name_the_tier_and_the_next_one(now);
+    taking_all_steps_reaches_the_next_tier(workspace, now);
     every_count_has_its_whole(now);
     no_deliverable_says_who_answered_what(workspace, now, before);
 }
 
-fn a_question_that_moved_shows_both_ratings(workspace: &Workspace, now: &Round, before: &Round) {
-    let [before, after] = [before, now]
-        .map(|it| ComparedReview::new(workspace, &workspace.reviews[&it.review]).unwrap());
-    let page = ComparisonPage::new(&ReviewPair { before, after });
-    for row in page.groups.iter().flat_map(|it| &it.1) {
-        if matches!(row.movement, Movement::Improved | Movement::Regressed) {
-            assert!(row.texts.iter().all(|it| !it.is_empty() && it != "–"), "{row:?}");
-        }
+fn a_question_that_moved_shows_both_ratings(now: &Round) {
+    for it in &now.brief.moved {
+        assert!(!it.before.is_empty() && !it.after.is_empty(), "{it:?}");
+    }
+}
+
+/// The steps must also hold beside checks, agreements and ratings that were kept.
+fn taking_all_steps_reaches_the_next_tier(workspace: &Workspace, now: &Round) {
+    let explanation = &now.brief.explanation;
+    let Some(promised) = &explanation.next_tier else { return };
+    let inputs = workspace.reviews[&now.review].inputs.as_ref().unwrap();
+    let changes: Vec<_> = explanation.steps.iter().map(|it| it.change.clone()).collect();
+    let outcome = what_if(&now.ledger.framework, inputs, &changes);
+    let mut ladders: Vec<_> =
+        outcome.ladders.iter().find(|it| it.node.is_none()).into_iter().collect();
+    if ladders.is_empty() {
+        let asked = outcome.dimensions.iter().filter(|it| it.applicable > 0);
+        ladders.extend(asked.filter_map(|it| outcome.ladder_of(&it.id)));
+    }
+    for ladder in ladders {
+        let needed = ladder.rungs.iter().position(|it| it.name == *promised).unwrap();
+        assert!(ladder.reached.as_ref().is_some_and(|it| it.rank >= needed), "{ladder:?}");
     }
 }
 

@@ -21,9 +21,9 @@ use muster_core::{
     navigation::screen::Screen,
     result::{
         brief::{Brief, Statement},
-        details::{ResultsPage, SealNotice},
         page::BoardSummary,
         remarks,
+        seal::SealNotice,
     },
     text::i18n::tr,
 };
@@ -58,8 +58,6 @@ pub struct ResultDraft {
     dialog: Option<ResultDialog>,
     /// The summary that is being written.
     pub(crate) editors: editor::Editors,
-    /// Whether Discuss has an unsaved check for the review shown. The shell sets it.
-    pub(crate) has_unsaved_check: bool,
     finish: Option<finish::FinishDialog>,
     author: finish::AuthorOffer,
     /// Input for signing the result.
@@ -89,8 +87,6 @@ struct ResultPage {
     brief: Brief,
     /// Whether the list of findings follows this review's ratings, and not those of a later one.
     is_source_of_findings: bool,
-    /// Review, scope and framework.
-    subject: String,
     sealed_notice: Option<SealNotice>,
     /// Sentences about corrections of this review and of earlier ones.
     corrections: Vec<String>,
@@ -99,23 +95,20 @@ struct ResultPage {
 impl ResultPage {
     /// Returns `None` while there are no answers.
     fn new(shown: ShownReview<'_>, today: Date) -> Option<Self> {
-        let ShownReview { workspace, review, framework } = shown;
-        let ResultsPage { subtitle, sealed_notice, .. } =
-            ResultsPage::new(workspace, review, framework);
+        let ShownReview { workspace, review, .. } = shown;
         let brief = Brief::current(workspace, review)?;
         let rated = workspace.rated_review(workspace.newest_review(review));
         // A new review begins with the decisions of the previous one. By themselves they are no result.
         let is_new = review.state == ReviewState::Open && workspace.review_before(review).is_some();
         let has_answers = review.is_imported()
             || !review.respondents().is_empty()
-            || (review.result.as_ref()?.coverage.answered > 0 && !is_new);
+            || (brief.calculation.coverage.answered > 0 && !is_new);
         has_answers.then_some(Self {
             view: BoardSummary::new(workspace, review, &brief, today),
             brief,
             is_source_of_findings: rated.is_some_and(|it| it.id == review.id),
-            subject: subtitle,
             corrections: remarks::describe_corrections(workspace, review),
-            sealed_notice,
+            sealed_notice: SealNotice::new(workspace, review),
         })
     }
 }
@@ -220,7 +213,7 @@ fn draw_head(
 }
 
 /// Draws the buttons beside the title. The primary one is the next step: answering, finishing or sharing, or a new
-/// review after an imported one.
+/// review after an imported one. A first estimate is only shared.
 fn draw_actions(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,

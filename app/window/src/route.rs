@@ -13,6 +13,8 @@ pub enum Route {
     AnswersOf(Option<MemberId>),
     /// Unfolds a member's row on Collect.
     DevicesOf(MemberId),
+    /// Shows Collect with the user's row unfolded.
+    OwnDevices,
     /// Opens the dialog that shares the result, above the page shown.
     Share,
     /// Goes to the checks on Discuss.
@@ -74,6 +76,8 @@ pub enum Route {
     NoteStates(ReviewId, Vec<muster_sync::format::request_book::AskedMember>),
     /// Reads a file with replies.
     ReadReplies(PathBuf),
+    /// Asks for a file with a framework or a crosswalk, and previews it.
+    ImportFramework,
     /// Previews a table as a list of questions.
     ReadQuestions(PathBuf),
     /// Asks for a table with actions, and previews it.

@@ -48,7 +48,6 @@ brief-finding = Feststellung
 brief-observed = Beobachtung
 brief-next-step = Nächster Schritt
 brief-subject = Frage
-brief-next-level = Nächster Reifegrad
 brief-close-gap = Verbessern: { $subject }
 brief-next-level-means = Den nächsten Reifegrad anstreben: { $text }
 brief-planned = Geplant: { $names }
@@ -74,14 +73,22 @@ brief-firm-missing = { $n ->
    *[other] { $n } fehlende Antworten könnten zur Stufe { $tier } führen.
 }
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
-brief-way-higher = Höher
-brief-way-lower = Niedriger
 
 # Reasons.
 brief-why-reached = { $tier } ist erreicht. { $reasons }
 brief-why-enough = { $title } liegt bei mindestens { $min }.
 brief-why-too-low = { $title } liegt unter { $min }.
 brief-why-none-below = Keine Dimension liegt unter { $min }.
+brief-why-essentials-met = Jedes Kernthema erreicht mindestens Reifegrad { $min }.
+brief-why-essentials-below = { $n ->
+    [one] Ein Kernthema liegt
+   *[other] { $n } Kernthemen liegen
+} unter Reifegrad { $min }: { $names }.
+brief-why-essentials-unrated = { $n ->
+    [one] Ein Kernthema ist
+   *[other] { $n } Kernthemen sind
+} noch nicht bewertet: { $names }.
+brief-why-tier-open = Die Stufe hängt von den Kernthemen ab. { $reasons }
 brief-why-excused = { $names } { $n ->
     [one] liegt
    *[other] liegen

@@ -5,13 +5,12 @@ help-home = Alles, was fällig ist, und alle Organisationen auf diesem Gerät. S
 help-join = Fügen Sie die erhaltene Einladung ein oder öffnen Sie ihre Datei.
 help-overview = Personen hinzufügen, Weg und Dimensionen wählen und sehen, wer noch fehlt. Danach das Sammeln beenden. Geräte und Rolle stehen in der Zeile der Person.
 help-new-review = Einen Durchgang starten, so wie beim letzten Mal. Rahmenwerk, Fragen, Frist und Sichtbarkeit stehen unter „Mehr“.
-help-frameworks = Sehen Sie sich die mitgelieferten Rahmenwerke an oder importieren Sie weitere.
 help-answer = Ihre Fragen. Jeder Reifegrad ist eine Aussage: Wählen Sie die, die heute zutrifft. Jede Antwort wird sofort gespeichert.
 help-agree = Entscheiden Sie die Fragen, deren Antworten weit auseinanderliegen oder über eine Stufe entscheiden. Gegenstimmen bleiben erhalten.
 help-conflicts =
     Werte, die auf zwei Geräten gleichzeitig geändert wurden. Alle Fassungen bleiben erhalten, bis eine ausgewählt wird.
 help-results = Die Seite für das Management. Hier bearbeiten Sie Zusammenfassung und Feststellungen, teilen das Ergebnis und schließen den Durchgang ab.
-help-plan = Die Feststellungen mit ihren Maßnahmen und Ihre Routinen. Ein Klick ändert einen Wert; Ziele stehen unter „Mehr“.
+help-plan = Die Feststellungen mit ihren Maßnahmen und Ihre Routinen. Ein Klick ändert einen Wert.
 help-settings = Das Aussehen dieses Fensters sowie Name und Logo für Berichte. Sie gelten nur auf diesem Gerät.
 
 help-key-up-down = Auf Ab

@@ -38,7 +38,6 @@ plan-done-on = Erledigt am
 plan-figure-hint = Optional; wird gezeigt, aber nie bewertet
 plan-figure-unreadable = Geben Sie nur die Zahl ein, ohne Tausendertrennzeichen
 plan-use-as-test = Als Test übernehmen
-plan-currency = Währung
 plan-between-reviews = Zwischen den Durchgängen
 plan-requested-on = { $day }: erbetene Entscheidung: { $text }
 plan-move-to = Zu „{ $title }“ verschieben
@@ -48,8 +47,7 @@ plan-back = Zurück zum Plan
 plan-conflict = Widersprüchliche Änderungen
 plan-nothing = Noch ist nichts geplant.
 
-plan-hand-out = Plan exportieren
-plan-hand-out-about = Exportiert alle Maßnahmen mit ihren Kosten. Auch der Bericht enthält einen Abschnitt dazu.
+plan-hand-out = Nur der Plan
 plan-being-written = Der Maßnahmenplan wird exportiert
 plan-form-csv = CSV-Tabelle
 plan-form-xlsx = Excel-Mappe
@@ -119,7 +117,6 @@ plan-field-heard = Stand erhalten
 plan-field-routine = Wiederholung
 plan-field-status = Status
 
-
 plan-take-back = Löschen
 plan-what = Was zu tun ist
 plan-what-hint = Eine Zeile
@@ -166,7 +163,6 @@ plan-reopen = Wieder öffnen
 plan-reopened = Wieder geöffnet
 plan-drop = Maßnahme verwerfen
 plan-advice = Empfehlung
-plan-add-check = Neue Prüfung
 plan-add-text = Ergänzen…
 plan-show-earlier = Frühere Arbeiten anzeigen
 plan-earlier = Früher

@@ -19,6 +19,7 @@ results-findings-question = Zugehörige Frage
 results-findings-remove = Feststellung löschen
 results-finish-review = Durchgang abschließen
 results-finish-dialog = Den Durchgang abschließen
+results-finish-means = Die Freigabe schreibt die Bewertungen fest. Zusammenfassung und Feststellungen können Sie weiter bearbeiten.
 results-finish-now = Freigeben und abschließen
 results-finish-look = Ansehen
 results-finish-unclear = { $n ->
@@ -32,7 +33,6 @@ results-share-dialog = Ergebnis teilen
 results-share-back = Zurück zur Vorschau
 results-share-close = Fertig
 results-why-tier = Warum diese Stufe
-results-too-few = Es fehlen noch Antworten.
 results-fingerprint = Fingerabdruck
 results-fingerprint-means = Wer diesen Code sieht, hat dieselben Antworten, Ziele und Feststellungen, dieselbe Zusammenfassung und dasselbe Ergebnis.
 results-copy-fingerprint = Fingerabdruck kopieren
@@ -54,25 +54,7 @@ results-seal-part = { $n ->
 results-seal-part-headline = Ein Teil der Antworten ist verborgen
 results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie sie bis zum Ende des Sammelns vertraulich.
 results-finish-result-moved = Das Ergebnis hat sich mit dem Ende des Sammelns geändert, daher ist der Durchgang noch nicht abgeschlossen.
-results-finish-open-check = Sie bearbeiten noch eine Prüfung
 results-seal-early-headline = Noch nicht für alle sichtbar
-results-coverage = { $answered } der { $of } gestellten und zutreffenden, von { $n } { $n ->
-    [one] Person
-   *[other] Personen
-}
-results-no-value-yet = Es gibt noch keinen Wert
-results-band-stays = { $n ->
-    [one] Vorläufig, doch { $n } fehlende Antwort ändert nichts: Es bleibt bei { $tier }
-   *[other] Vorläufig, doch { $n } fehlende Antworten ändern nichts: Es bleibt bei { $tier }
-}
-results-band = { $n ->
-    [one] Vorläufig: { $n } fehlende Antwort entscheidet zwischen { $worst } und { $best }
-   *[other] Vorläufig: { $n } fehlende Antworten entscheiden zwischen { $worst } und { $best }
-}
-results-band-most = { $n ->
-    [one] Vorläufig: { $n } fehlende Antwort entscheidet zwischen { $worst } und höchstens { $best }
-   *[other] Vorläufig: { $n } fehlende Antworten entscheiden zwischen { $worst } und höchstens { $best }
-}
 results-no-value = kein Wert
 results-range = { $worst } bis { $best }
 results-narrowed = { $names }: { $n } von { $of } Fragen
@@ -80,11 +62,7 @@ results-narrowed = { $names }: { $n } von { $of } Fragen
 results-not-determined = nicht bestimmt
 results-reach-fixed = ändert sich nicht mehr
 results-range-most = { $worst } bis höchstens { $best }
-results-next = Noch nicht { $rung }: { $why }
 results-is = { $condition } (ist { $value })
-results-is-margin = { $condition } (ist { $value }, Abstand { $margin })
-
-results-no-result = kein Ergebnis
 
 results-sign = Freigeben…
 results-sign-name = Diesen Durchgang freigeben
@@ -142,10 +120,8 @@ results-days = { $n } Tage
 results-as = Lesen als…
 results-as-about = Welche Antworten die Anforderungen eines anderen Rahmenwerks berühren, etwa von ISO/IEC 27001, und wie.
 results-as-choose = Rahmenwerk wählen
-results-as-none =
-    Für dieses Rahmenwerk gibt es keine Zuordnungstabelle. Auf der Seite „Rahmenwerke“ lässt sich eine
-    importieren.
-results-as-import = Zu den Rahmenwerken
+results-as-none = Keine Zuordnungstabelle verbindet dieses Rahmenwerk mit einem anderen.
+results-as-import = Zuordnungstabelle importieren
 results-as-coverage = Dieser Durchgang hat Fragen zu { $n } der { $of } Teile des gewählten Rahmenwerks und Antworten zu { $answered } davon.
 results-as-means =
     Verwandte Anforderungen haben etwas gemeinsam. Eine Zuordnung bedeutet nicht, dass eine Anforderung erfüllt ist.
@@ -167,7 +143,6 @@ results-hide-strength = Ausblenden: { $title }
 results-show-hidden = Ausgeblendetes zurückholen
 results-findings-consequence = Folge
 results-findings-response = Stellungnahme des Managements
-results-coverage-imported = { $answered } der { $of } zutreffenden, in einem importierten Durchgang
 results-findings-summary-hint = Wo Sie stehen, in ein oder zwei Sätzen
 results-summary-placeholder = Eigene Zusammenfassung ergänzen…
 results-finish-recovered = Jetzt ausreichend eingestuft. Als behoben markieren:

@@ -48,7 +48,6 @@ brief-finding = Finding
 brief-observed = Observed
 brief-next-step = Next step
 brief-subject = Question
-brief-next-level = Next level
 brief-close-gap = Improve: { $subject }
 brief-next-level-means = Aim for the next level: { $text }
 brief-planned = Planned: { $names }
@@ -77,14 +76,22 @@ brief-firm-claims = { $n } of { $of } ratings { $n ->
     [one] is
    *[other] are
 } without evidence or a recorded check.
-brief-way-higher = Higher
-brief-way-lower = Lower
 
 # Reasons.
 brief-why-reached = { $tier } is reached. { $reasons }
 brief-why-enough = { $title } is at least { $min }.
 brief-why-too-low = { $title } is below { $min }.
 brief-why-none-below = No dimension is below { $min }.
+brief-why-essentials-met = Every essential is at level { $min } or higher.
+brief-why-essentials-below = { $n ->
+    [one] One essential is
+   *[other] { $n } essentials are
+} below level { $min }: { $names }.
+brief-why-essentials-unrated = { $n ->
+    [one] One essential isn't
+   *[other] { $n } essentials aren't
+} rated yet: { $names }.
+brief-why-tier-open = The tier depends on the essentials. { $reasons }
 brief-why-excused = { $names } { $n ->
     [one] is
    *[other] are

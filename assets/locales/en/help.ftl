@@ -5,12 +5,11 @@ help-home = Everything that is due, and all organisations on this device. They s
 help-join = Paste your invitation, or open its file.
 help-overview = Add people, choose how and what each of them answers, and see who is still missing. Then end collecting. A person's row has their devices and role.
 help-new-review = Start a review, the same as last time. Framework, questions, due date and visibility are under “More”.
-help-frameworks = Browse the frameworks included with Muster, and import others.
 help-answer = Your questions. Each level is a statement: choose the one that is true today. Answers are saved as you go.
-help-agree = Decide the questions whose answers are far apart or decide a tier. Dissent is recorded.
+help-agree = Decide the questions whose answers are far apart or decide a tier. You can record who disagrees.
 help-conflicts = Values that were edited on two devices at once. All versions are kept until one is chosen.
 help-results = The board summary. Edit its text and findings, share it as a file, and finish the review.
-help-plan = The findings with their actions, and your routines. Click a value to change it; targets are under More.
+help-plan = The findings with their actions, and your routines. Click a value to change it.
 help-settings = Appearance, and your name and logo for reports. They apply to this device only.
 
 help-key-up-down = Up Down

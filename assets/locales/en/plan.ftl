@@ -38,7 +38,6 @@ plan-done-on = Done on
 plan-figure-hint = Optional; shown, but never scored
 plan-figure-unreadable = Enter only the number, without a thousands separator
 plan-use-as-test = Use this as the test
-plan-currency = Currency
 plan-between-reviews = Between reviews
 plan-requested-on = { $day }: decision requested: { $text }
 plan-move-to = Move to “{ $title }”
@@ -48,8 +47,7 @@ plan-back = Back to the plan
 plan-conflict = Conflicting changes
 plan-nothing = Nothing is planned yet.
 
-plan-hand-out = Export plan
-plan-hand-out-about = Exports all actions with their costs. The report also has a section on them.
+plan-hand-out = Only the plan
 plan-being-written = Exporting the plan
 plan-form-csv = CSV sheet
 plan-form-xlsx = Excel workbook
@@ -119,7 +117,6 @@ plan-field-heard = Status received
 plan-field-routine = Repeats
 plan-field-status = Status
 
-
 plan-take-back = Delete
 plan-what = What to do
 plan-what-hint = One line, beginning with a verb
@@ -166,7 +163,6 @@ plan-reopen = Reopen
 plan-reopened = Reopened
 plan-drop = Drop the action
 plan-advice = Advice
-plan-add-check = Add a check
 plan-add-text = Add…
 plan-show-earlier = Show earlier work
 plan-earlier = Earlier

@@ -19,6 +19,7 @@ results-findings-question = Related question
 results-findings-remove = Delete the finding
 results-finish-review = Finish review
 results-finish-dialog = Finish the review
+results-finish-means = Signing freezes the ratings. You can still edit the summary and the findings.
 results-finish-now = Sign and finish
 results-finish-look = Take a look
 results-finish-unclear = { $n ->
@@ -32,7 +33,6 @@ results-share-dialog = Share the result
 results-share-back = Back to the preview
 results-share-close = Done
 results-why-tier = Why this tier
-results-too-few = More answers are needed.
 results-fingerprint = Fingerprint
 results-fingerprint-means = Everyone who sees this code has the same answers, targets, summary, findings and result.
 results-copy-fingerprint = Copy the fingerprint
@@ -53,25 +53,7 @@ results-seal-part = { $n ->
 results-seal-part-headline = Some answers are hidden
 results-seal-early = As a facilitator you see answers early. Keep them confidential until collecting ends.
 results-finish-result-moved = The result changed when collecting ended, so the review isn't finished yet.
-results-finish-open-check = You are still editing a check
 results-seal-early-headline = Not shown to all yet
-results-coverage = { $answered } of the { $of } that are asked and apply, by { $n } { $n ->
-    [one] person
-   *[other] people
-}
-results-no-value-yet = There is no value yet
-results-band-stays = { $n ->
-    [one] Provisional, but { $n } missing answer can't change it: it stays { $tier }
-   *[other] Provisional, but { $n } missing answers can't change it: it stays { $tier }
-}
-results-band = { $n ->
-    [one] Provisional: { $n } missing answer decides between { $worst } and { $best }
-   *[other] Provisional: { $n } missing answers decide between { $worst } and { $best }
-}
-results-band-most = { $n ->
-    [one] Provisional: { $n } missing answer decides between { $worst } and { $best } at most
-   *[other] Provisional: { $n } missing answers decide between { $worst } and { $best } at most
-}
 results-no-value = no value
 results-range = { $worst } to { $best }
 results-narrowed = { $names }: { $n } of { $of } questions
@@ -79,11 +61,7 @@ results-narrowed = { $names }: { $n } of { $of } questions
 results-not-determined = not determined
 results-reach-fixed = can't change
 results-range-most = { $worst } to { $best } at most
-results-next = Not { $rung } yet: { $why }
 results-is = { $condition } (is { $value })
-results-is-margin = { $condition } (is { $value }, margin { $margin })
-
-results-no-result = no result
 
 results-sign = Sign…
 results-sign-name = Sign this review
@@ -141,8 +119,8 @@ results-days = { $n } days
 results-as = Read as…
 results-as-about = Which answers relate to the requirements of another framework, such as ISO/IEC 27001, and how.
 results-as-choose = Choose a framework
-results-as-none = No crosswalk relates this framework to another one. Import one on the Frameworks page.
-results-as-import = Go to Frameworks
+results-as-none = No crosswalk relates this framework to another one.
+results-as-import = Import a crosswalk
 results-as-coverage = This review has questions on { $n } of the { $of } parts of that framework, and answers on { $answered } of them.
 results-as-means = Related requirements have something in common. A mapping doesn’t mean that a requirement is met.
 results-as-through = No crosswalk relates the two directly. The mapping is derived from two others, through { $names }.
@@ -162,7 +140,6 @@ results-hide-strength = Hide: { $title }
 results-show-hidden = Show hidden items
 results-findings-consequence = Consequence
 results-findings-response = Management's response
-results-coverage-imported = { $answered } of the { $of } that apply, in an imported review
 results-findings-summary-hint = Where you stand, in one or two sentences
 results-summary-placeholder = Add your own summary…
 results-finish-recovered = Rated well enough now. Mark as fixed:

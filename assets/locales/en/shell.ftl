@@ -14,6 +14,7 @@ shell-out = This device is no longer in the organisation. { $why }.
 shell-removed = { $device } reports that this device was removed from the organisation. What you write here no longer reaches others.
 shell-demo-first = You are { $name }. Click the people at the bottom left to open their windows.
 shell-demo-colleague = Here you are { $name }.
+shell-demo-status = You are { $name }. { $status }.
 shell-demo-offline = { $name } is offline. Edit in both windows, then go online.
 shell-demo-go-offline = Go offline
 shell-demo-go-online = Go online
@@ -90,7 +91,7 @@ shell-no-font-remedy = They are kept and appear on other computers; install a fo
 
 shell-find-read-as = Read as NIST CSF, ISO 27001 and others
 shell-find-read-as-synonyms = crosswalk, mapping
-shell-find-edit-review-synonyms = rename review, rename assessment, title, scope, due date
+shell-find-edit-review-synonyms = rename review, rename site, title, scope, due date
 shell-find-remove-review-synonyms = delete review, remove review, trial, test run
 shell-find-question = Question
 shell-find-action = Action

@@ -46,7 +46,7 @@ pub(super) fn draw_footer(
     });
     ui.add_space(theme::S);
     layout::rule(ui);
-    text::small(ui, &format!("{} · {}", page.brief.basis, page.subject));
+    text::small(ui, &format!("{} · {}", page.brief.basis, page.brief.subtitle));
 }
 
 /// Draws the button that opens the menu.

@@ -112,7 +112,8 @@ fn draw_steps(
 
 fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) {
     let from = if step.from.is_empty() { "–" } else { &step.from };
-    let has_numbers = [from, &step.to].iter().all(|it| it.chars().count() <= BADGE_CHARACTERS);
+    let has_numbers = step.from != step.to
+        && [from, &step.to].iter().all(|it| it.chars().count() <= BADGE_CHARACTERS);
     ui.spacing_mut().interact_size.y = theme::FIELD + theme::XS;
     layout::row_with_controls(ui, draw_link, |ui| {
         if has_numbers {
@@ -121,8 +122,7 @@ fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) {
         layout::stack(ui, 0.0, |ui| {
             ui.spacing_mut().interact_size.y = 0.0;
             text::strong(ui, &step.title);
-            let levels =
-                if has_numbers { String::new() } else { format!("{from} → {}", step.to) };
+            let levels = if has_numbers { String::new() } else { step.describe_levels() };
             text::optional(ui, text::muted, &labels::join_filled(&[&levels, &step.fix], " · "));
         });
     });

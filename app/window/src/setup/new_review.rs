@@ -7,7 +7,6 @@ mod migration;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::Arc,
     thread,
 };
 
@@ -21,10 +20,7 @@ use muster_model::{
     intent::Changeset, review::RemoveReview, rights::Permission, series::ChangeSettings,
     snapshot::Workspace,
 };
-use muster_scoring::{
-    answer::setting::Setting,
-    framework::{Framework, shipped_frameworks},
-};
+use muster_scoring::{answer::setting::Setting, framework::shipped_frameworks};
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
@@ -42,7 +38,7 @@ use crate::{
     },
 };
 use data::{
-    NewReviewForm, NewReviewPage, ReviewSubject,
+    NewReviewForm, NewReviewPage,
     migration::{MigrationKey, MigrationPreview},
 };
 
@@ -107,15 +103,6 @@ pub fn open_default(cx: &mut PageContext<'_, Drafts>, questions: QuestionSet) {
     cx.commit(&review);
 }
 
-/// Shows the page with `framework` chosen.
-pub fn begin_with(cx: &mut PageContext<'_, Drafts>, framework: &Arc<Framework>) {
-    let Some(workspace) = cx.workspace() else { return };
-    let form = cx.drafts.new_review.form(workspace);
-    form.choose_framework(framework);
-    form.shows_more = true;
-    cx.push_effect(Effect::Go(Screen::NewReview));
-}
-
 /// Shows the page for the review after the one shown. Among several sites, it chooses that review's.
 pub fn begin_next(cx: &mut PageContext<'_, Drafts>) {
     let Some(shown) = cx.shown() else { return };
@@ -124,21 +111,17 @@ pub fn begin_next(cx: &mut PageContext<'_, Drafts>) {
     if let Some(site) = site.map(|it| workspace.latest_in_series(it))
         && workspace.latest_assessments().len() > 1
     {
-        let form = cx.drafts.new_review.form(workspace);
-        (form.framework, form.baselines) = (Some(site.framework), None);
-        form.subject = Some(ReviewSubject::Existing(site.id));
+        cx.drafts.new_review.form(workspace).choose_site(workspace, site);
     }
     cx.push_effect(Effect::Go(Screen::NewReview));
 }
 
 /// Shows the page with all questions chosen for the review after the one shown.
 pub fn begin_with_all_questions(cx: &mut PageContext<'_, Drafts>) {
-    let Some(shown) = cx.shown() else { return };
-    let form = cx.drafts.new_review.form(shown.workspace);
-    form.choose_framework(shown.framework);
-    form.subject = Some(ReviewSubject::Existing(shown.review.assessment));
-    form.baselines = Some(BTreeSet::new());
-    cx.push_effect(Effect::Go(Screen::NewReview));
+    begin_next(cx);
+    if let Some(workspace) = cx.workspace() {
+        cx.drafts.new_review.form(workspace).baselines = Some(BTreeSet::new());
+    }
 }
 
 /// Draws New review.
@@ -204,6 +187,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     } else {
         content(ui, cx);
     }
+    super::frameworks::draw_dialog(ui, cx);
 }
 
 /// Draws the title, and what the review will be like.

@@ -7,6 +7,7 @@ use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
     collect::{self, SyncActivity, ask, invite},
+    command::Effect,
     discuss::{self, conflicts},
     home,
     intake::{answer_table, replies},
@@ -87,6 +88,9 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     if cx.drafts.intake.answer_table.covers(screen) {
         return answer_table::ui(ui, &mut cx.for_intake());
     }
+    if cx.drafts.setup.frameworks.import.covers(screen) {
+        return frameworks::import::ui(ui, &mut cx.for_setup());
+    }
     if cx.drafts.intake.replies.covers(screen) {
         replies::ui(ui, &mut cx.for_intake());
         return ask::receive_pasted(ui.ctx(), &mut cx.for_collect());
@@ -100,8 +104,6 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         Screen::Answer => answer::ui(ui, &mut cx.for_answer()),
         Screen::Discuss => discuss::ui(ui, &mut cx.for_discuss()),
         Screen::Result => {
-            cx.drafts.result.page.has_unsaved_check =
-                cx.review().is_some_and(|it| cx.drafts.discuss.page.checks.has_unsaved(it.id));
             let (mut page, rows) = cx.split(|it| (&mut it.result, &mut it.plan));
             result::ui(ui, &mut page, |ui, cx| plan::draw_findings(ui, &mut cx.with(rows)));
         }
@@ -123,7 +125,6 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
             });
         }
         Screen::NewReview => new_review::ui(ui, &mut cx.for_setup()),
-        Screen::Frameworks => frameworks::ui(ui, &mut cx.for_setup()),
         Screen::Settings => settings::ui(ui, &mut cx.for_setup()),
     }
 }
@@ -145,11 +146,15 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
     match route {
         Route::AnswersOf(guest) => cx.drafts.answer.show_answers_of(guest),
         Route::DevicesOf(member) => cx.drafts.collect.person.unfold(member),
+        Route::OwnDevices => {
+            if let Some(me) = cx.workspace().and_then(|it| it.me) {
+                cx.drafts.collect.person.unfold(me);
+            }
+            cx.push_effect(Effect::Go(Screen::Collect));
+        }
         Route::Share => cx.drafts.result.share.open(),
         Route::Checks => discuss::show_checks(&mut cx.for_discuss()),
-        Route::RecordCheck(question) => {
-            discuss::checks::open_dialog(&mut cx.for_discuss(), &question);
-        }
+        Route::RecordCheck(question) => discuss::checks::begin(&mut cx.for_discuss(), &question),
         Route::NewFinding => plan::add_finding(&mut cx.for_plan()),
         Route::AddPeople => collect::add::open(&mut cx.for_collect()),
         Route::EndCollecting => collect::action::end_collecting(&mut cx.for_collect()),
@@ -191,6 +196,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::AskStatus(action) => ask::begin_status(ctx, &mut cx.for_collect(), action),
         Route::ReadReplies(path) => ask::receive_replies(ctx, &mut cx.for_collect(), vec![path]),
         Route::ReadQuestions(path) => answer_table::read_questions(ctx, &mut cx.for_intake(), path),
+        Route::ImportFramework => frameworks::import::choose_file(ctx, &mut cx.for_setup()),
         Route::ChooseActions => answer_table::choose_actions(ctx, &mut cx.for_intake()),
         Route::PreviewReplies(responses, problems) => {
             replies::show(&mut cx.for_intake(), responses, problems);

@@ -105,6 +105,6 @@ fn the_terminal_explains_one_question() {
     ana.ok(&["check", "T5", "1", "--tested", "The tape was blank."]);
     assert_has(
         &ana.ok(&["result", "--question", "T5"]),
-        &["level 1", "The tape was blank.", "Finding: ", "Next step: "],
+        &["Level 1", "The tape was blank.", "Finding: ", "Next step: "],
     );
 }

@@ -22,7 +22,7 @@ use serde::Serialize;
 
 use super::{Brief, ScoredReview, context, explanation::format_rating, findings, fix_title};
 use crate::{
-    result::{details, source_numbers},
+    result::source_numbers,
     setup::framework::questions_below,
     text::{i18n::tr, labels},
 };
@@ -97,12 +97,7 @@ impl DimensionRatings {
     pub fn new(workspace: &Workspace, review: &Review, brief: &Brief, id: &NodeId) -> Option<Self> {
         let now = ScoredReview::new(workspace, review)?;
         let dimension = now.framework.node(id)?;
-        let previous = workspace.previous_result(review).filter(|_| brief.trend.len() > 1);
-        let before = previous.and_then(|it| ScoredReview::new(workspace, it));
-        let successors = before.map(|it| editions::unique_successors(it.framework, now.framework));
-        let predecessors = successors.into_iter().flatten().map(|(old, new)| (new, old)).collect();
-        let ranked = review.ranked_questions(now.framework);
-        let describer = Describer { now, before, predecessors, brief, ranked: &ranked };
+        let describer = Describer::new(workspace, now, brief);
         let mut questions = Vec::new();
         for child in &dimension.children {
             let group = describer.describe_group(child);
@@ -112,7 +107,7 @@ impl DimensionRatings {
         if dimension.is_question() {
             questions.splice(0..0, describer.describe_question(dimension, ""));
         }
-        let weakest = ranked.iter().find_map(|standing| {
+        let weakest = describer.ranked.iter().find_map(|standing| {
             questions.iter().position(|it| it.question == standing.question.id)
         });
         let row = brief.scores.rows.iter().find(|it| it.id == *id);
@@ -126,16 +121,38 @@ impl DimensionRatings {
     }
 }
 
+impl QuestionRating {
+    /// Describes `question` in `review`, whose brief is `brief`. Returns `None` if it isn't asked, or takes a text.
+    pub fn new(
+        workspace: &Workspace,
+        review: &Review,
+        brief: &Brief,
+        question: &Node,
+    ) -> Option<Self> {
+        let now = ScoredReview::new(workspace, review)?;
+        Describer::new(workspace, now, brief).describe_question(question, "")
+    }
+}
+
 struct Describer<'a> {
     now: ScoredReview<'a>,
     before: Option<ScoredReview<'a>>,
     /// The id that each question had in the previous review.
     predecessors: BTreeMap<NodeId, NodeId>,
     brief: &'a Brief,
-    ranked: &'a [QuestionStanding<'a>],
+    ranked: Vec<QuestionStanding<'a>>,
 }
 
-impl Describer<'_> {
+impl<'a> Describer<'a> {
+    fn new(workspace: &'a Workspace, now: ScoredReview<'a>, brief: &'a Brief) -> Self {
+        let previous = workspace.previous_result(now.review).filter(|_| brief.trend.len() > 1);
+        let before = previous.and_then(|it| ScoredReview::new(workspace, it));
+        let successors = before.map(|it| editions::unique_successors(it.framework, now.framework));
+        let predecessors = successors.into_iter().flatten().map(|(old, new)| (new, old)).collect();
+        let ranked = now.review.ranked_questions(now.framework);
+        Self { now, before, predecessors, brief, ranked }
+    }
+
     fn describe_group(&self, node: &Node) -> String {
         if node.is_question() {
             return String::new();
@@ -152,7 +169,7 @@ impl Describer<'_> {
         if !inputs.asks(framework, question) || (question.scale.is_none() && rating.is_none()) {
             return None;
         }
-        let standing = find_standing(self.ranked, id);
+        let standing = find_standing(&self.ranked, id);
         let level = standing.and_then(QuestionStanding::level);
         let earlier = self.before.zip(self.predecessors.get(id));
         let before = earlier.and_then(|(it, id)| rating_or_figure(it, it.framework.node(id)?));
@@ -249,7 +266,7 @@ pub(super) fn list_figures(now: ScoredReview<'_>, node: Option<&NodeId>) -> Vec<
     let mut all: Vec<PublishedFigures> = Vec::new();
     for it in now.framework.pack().benchmarks.iter().filter(|it| it.node.as_ref() == node) {
         let source = context::name_source(it);
-        let value = details::peer_value(it).replace(' ', "\u{a0}");
+        let value = context::peer_value(it).replace(' ', "\u{a0}");
         let figure = format!("{}: {value}", now.framework.localized(&it.text));
         match all.iter_mut().find(|it| it.source == source) {
             Some(known) => known.figures.push(figure),

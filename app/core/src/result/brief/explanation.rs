@@ -63,6 +63,17 @@ pub struct Step {
     pub change: AnswerChange,
 }
 
+impl Step {
+    /// Returns both levels with an arrow between them; empty if the step only adds evidence.
+    pub fn describe_levels(&self) -> String {
+        match self.from.as_str() {
+            from if from == self.to => String::new(),
+            "" => format!("– → {}", self.to),
+            from => format!("{from} → {}", self.to),
+        }
+    }
+}
+
 /// A question that is asked and applies, and has no rating.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct UnratedQuestion {
@@ -277,21 +288,24 @@ impl Explainer<'_> {
         if conditions.iter().any(lacks_score) {
             return self.describe_weakest();
         }
-        let next_rungs = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
-        let required = next_rungs.iter().filter(|it| it.node.is_none());
-        let required: Vec<&NodeId> = required.flat_map(|it| &it.questions).collect();
-        let mut subjects: Vec<&Node> =
-            required.iter().filter_map(|it| framework.node(it)).collect();
-        subjects.retain(|it| !self.is_unrated(it));
-        if subjects.len() > MAX_NAMED {
-            subjects = dimensions_of(framework, subjects.iter().map(|it| &it.id));
-        }
-        let mut names: Vec<&str> = subjects.iter().map(|it| framework.short_title(it)).collect();
-        let unmet = conditions.iter().filter(|it| it.holds != Some(true));
-        for title in unmet.flat_map(|it| reasons::titles_below(framework, it)) {
+        let mut unmet: Vec<_> = conditions.iter().filter(|it| it.holds == Some(false)).collect();
+        unmet.sort_by_key(|it| !matches!(it.text, ConditionText::Essentials(_)));
+        let mut names: Vec<&str> = Vec::new();
+        for title in unmet.into_iter().flat_map(|it| reasons::titles_below(framework, it)) {
             if !names.contains(&title) {
                 names.push(title);
             }
+        }
+        if names.is_empty() {
+            let next_rungs = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
+            let required = next_rungs.iter().filter(|it| it.node.is_none());
+            let mut subjects: Vec<&Node> =
+                required.flat_map(|it| &it.questions).filter_map(|it| framework.node(it)).collect();
+            subjects.retain(|it| !self.is_unrated(it));
+            if subjects.len() > MAX_NAMED {
+                subjects = dimensions_of(framework, subjects.iter().map(|it| &it.id));
+            }
+            names.extend(subjects.into_iter().map(|it| framework.short_title(it)));
         }
         if !names.is_empty() {
             return tr!("why-held-back", names = name_some(&names));

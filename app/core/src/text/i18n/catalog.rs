@@ -56,7 +56,6 @@ const AREAS: &[MessageArea] = &[
     area!("folder"),
     area!("frameworks"),
     area!("help"),
-    area!("history"),
     area!("home"),
     area!("invite"),
     area!("join"),

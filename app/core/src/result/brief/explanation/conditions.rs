@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use muster_base::{exact::Exact, ids::MeasureId};
 use muster_scoring::{
     advice::QuestionStanding,
-    framework::{Condition, ConditionLimit, EachCondition, Operator},
+    framework::{Condition, ConditionLimit, EachCondition},
     score::{
         ConditionOutcome, LadderOutcome, MeasureOutcome, RungOutcome,
         explanation::{Clause, ConditionText},
@@ -14,7 +14,7 @@ use muster_scoring::{
 use serde::Serialize;
 
 use crate::{
-    result::brief::{ScoreFormat, ScoredReview, findings, format_score, reasons},
+    result::brief::{ScoredReview, findings, format_score, reasons, scores::ScoreFormat},
     text::{
         explain,
         i18n::tr,
@@ -72,6 +72,13 @@ fn describe_condition(
     outcome: &ConditionOutcome,
 ) -> Option<(String, String)> {
     match (rule, &outcome.text) {
+        (_, ConditionText::Essentials(min)) => {
+            let figure = match &outcome.value {
+                Some(lowest) => tr!("why-lowest", value = labels::format_rounded_down(lowest)),
+                None => tr!("why-not-rated").to_owned(),
+            };
+            Some((tr!("why-every-essential", min = format_figure(min)), figure))
+        }
         (Condition::Measure(rule), _) if rule.below.is_none() => {
             let ConditionLimit::Number(min) = rule.min.as_ref()? else { return None };
             describe_minimum(now, &rule.measure, min)
@@ -114,11 +121,6 @@ fn describe_minimum(
     min: &Exact,
 ) -> Option<(String, String)> {
     let measure = now.outcome.measures.iter().find(|it| it.node.is_none() && it.measure == *id)?;
-    if is_lowest_essential(now, id) {
-        let lowest = measure.value.as_ref().map(labels::format_rounded_down);
-        let figure = lowest.map(|it| tr!("why-lowest", value = it)).unwrap_or_default();
-        return Some((tr!("why-every-essential", min = format_figure(min)), figure));
-    }
     // A figure that can only be missing or complete says no more than the tick.
     if measure.range == Some((Exact::zero(), Exact::one())) && *min == Exact::one() {
         return Some((measure.title.clone(), String::new()));
@@ -134,17 +136,6 @@ fn describe_minimum(
 fn format_limit(now: ScoredReview<'_>, measure: &MeasureOutcome, limit: &Exact) -> String {
     let format = ScoreFormat::new(now.framework, &measure.measure, measure.range.as_ref());
     if format.rounded(limit) == *limit { format.with_unit(limit) } else { format_figure(limit) }
-}
-
-/// Returns whether the measure `id` is the lowest rating of the essentials.
-fn is_lowest_essential(now: ScoredReview<'_>, id: &MeasureId) -> bool {
-    let Some(measure) = now.framework.pack().measures.iter().find(|it| it.id == *id) else {
-        return false;
-    };
-    let Some(filter) = &measure.filter else { return false };
-    measure.op == Operator::Min
-        && measure.of.is_items()
-        && now.framework.questions().iter().all(|it| it.essential == filter.selects(it))
 }
 
 /// Describes a limit for the score of each dimension; `None` if it is for other places.
