@@ -17,7 +17,6 @@ use muster_model::{
     review::{ImportReview, ReviewedAssessment},
 };
 use muster_scoring::{
-    advice::gaps::find_gaps,
     answer::imported::SourceNumbers,
     framework::{Framework, Node, shipped_framework, shipped_frameworks},
 };
@@ -60,10 +59,8 @@ fn import(framework: &Arc<Framework>, tables: Vec<ImportedContent>) -> (Brief, u
     }
     let workspace = world.snapshot(FACILITATOR);
     let review = workspace.reviews.values().max_by_key(|it| it.ordinal).unwrap();
-    let inputs = review.inputs.as_ref().unwrap();
-    let gaps =
-        find_gaps(framework, inputs, &review.settings.targets(), review.result.as_ref().unwrap());
-    (Brief::new(&workspace, review).unwrap(), gaps.questions.len() + gaps.needed_by_later_rungs)
+    let below = review.ranked_questions(framework).iter().filter(|it| it.distance() > 0).count();
+    (Brief::new(&workspace, review).unwrap(), below)
 }
 
 fn causes(brief: &Brief) -> Vec<Cause> {

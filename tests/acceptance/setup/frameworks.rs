@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use expect_test::expect;
-use muster_scoring::advice::gaps::{NextRung, find_gaps};
+use muster_scoring::advice::gaps::{NextRung, find_next_rungs};
 use muster_world::run_in_parallel;
 use serde_json::json;
 
@@ -77,7 +77,7 @@ pub(crate) fn next_rungs(device: &Device) -> Vec<NextRung> {
     let snapshot = device.snapshot();
     let framework = snapshot.workspace.framework_of(&review).unwrap();
     let inputs = review.inputs.as_ref().unwrap();
-    find_gaps(framework, inputs, &[].into(), review.result.as_ref().unwrap()).next_rungs
+    find_next_rungs(framework, inputs, review.result.as_ref().unwrap())
 }
 
 /// Assesses a framework by command line, and describes the result in one line: tier, answered questions, steps to

@@ -219,7 +219,7 @@ fn blocking_questions(framework: &Framework, review: &Review) -> BTreeSet<NodeId
     let Some((inputs, outcome)) = review.inputs.as_ref().zip(review.result.as_ref()) else {
         return BTreeSet::new();
     };
-    let next = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
+    let next = gaps::find_next_rungs(framework, inputs, outcome);
     let Some(next) = next.into_iter().find(|it| it.node.is_none()) else { return BTreeSet::new() };
     let mut weak_dimensions = BTreeSet::new();
     for ClauseList(clauses) in next.conditions.iter().map(|it| &it.detail) {

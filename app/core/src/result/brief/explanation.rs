@@ -297,7 +297,7 @@ impl Explainer<'_> {
             }
         }
         if names.is_empty() {
-            let next_rungs = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
+            let next_rungs = gaps::find_next_rungs(framework, inputs, outcome);
             let required = next_rungs.iter().filter(|it| it.node.is_none());
             let mut subjects: Vec<&Node> =
                 required.flat_map(|it| &it.questions).filter_map(|it| framework.node(it)).collect();

@@ -106,8 +106,7 @@ pub(super) fn describe_reasons(now: ScoredReview<'_>) -> Vec<String> {
 /// Says for each dimension which questions block its next level.
 fn describe_next_levels(now: ScoredReview<'_>) -> Vec<String> {
     let ScoredReview { framework, inputs, outcome, .. } = now;
-    // Without targets, every dimension has its next level listed.
-    let next_rungs = gaps::find_gaps(framework, inputs, &[].into(), outcome).next_rungs;
+    let next_rungs = gaps::find_next_rungs(framework, inputs, outcome);
     let describe = |it: &gaps::NextRung| {
         let title = framework.short_title(framework.node(it.node.as_ref()?)?);
         let (n, names) = (it.questions.len(), name_questions(framework, &it.questions));
