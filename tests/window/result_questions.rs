@@ -106,6 +106,23 @@ fn a_failed_essential_is_named_and_is_the_only_step() {
 }
 
 #[test]
+fn a_step_names_the_work_of_each_level_and_opens_its_question() {
+    let mut window = open_page(held_back().node_state());
+    press_anywhere(&mut window, "Why this tier");
+    assert!(shows(&window, "From 1 to 3"));
+    assert!(shows_text(&window, "Name stand-ins for the three most urgent tasks. "));
+    press_anywhere(&mut window, "Show the step: Cover for key people");
+    assert!(shows(&window, "Close Staffing") && shows(&window, "Level 1, Ad hoc"));
+}
+
+#[test]
+fn a_step_on_a_checked_question_asks_for_a_new_check() {
+    let mut window = open_page(review_with(ReviewState::Revealed, |_| 4).check_all().node_state());
+    press_anywhere(&mut window, "Why this tier");
+    assert!(shows_text(&window, ". Check it again"));
+}
+
+#[test]
 fn a_step_becomes_a_finding_also_above_the_expected_level() {
     let (mut window, fake_node) = open(review_with(ReviewState::Revealed, |_| 3).node_state());
     open_workspace_on(&mut window, Screen::Result);
@@ -139,6 +156,7 @@ fn a_dimension_unfolds_into_its_questions_with_last_time_and_the_weakest_in_deta
     assert!(shows(&window, "2 answers, from 1 to 3"));
     assert!(shows(&window, "Level 1, Ad hoc") && shows(&window, "Next step"));
     assert!(shows_text(&window, "2 → 1 ("), "the change of the funding");
+    assert!(shows(&window, "Better") && shows(&window, "Worse"));
     assert!(shows(&window, "Lack of leadership and staff"), "the barrier");
     press_anywhere(&mut window, "Show Executive oversight");
     assert!(shows_text(&window, "formal executive oversight of security: 50"));

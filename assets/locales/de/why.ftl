@@ -25,7 +25,7 @@ why-every-essential = Jedes Kernthema mindestens Reifegrad { $min }
 why-all-met = Alle Anforderungen der Stufe erfüllt
 why-share-met = { $percent } % der Anforderungen erfüllt
 why-only-deferrable = Nichts offen, was keinen Aufschub erlaubt
-why-lowest = Minimum { $value }
+why-lowest = Tiefstwert { $value }
 why-only = { $n ->
     [0] keine
    *[other] nur { $n }
@@ -51,7 +51,12 @@ why-from-to = Von { $from } auf { $to }
 why-step-rate = Den Stand ermitteln.
 why-step-record = Einen datierten Nachweis ergänzen: { $kind }.
 why-step-prove = Einen Nachweis ergänzen.
-why-step-with-evidence = mit Nachweis
+why-step-check = Danach erneut prüfen.
+why-next-edition = Ab dem nächsten Durchgang zählen auch die Kernthemen
+why-agreed-earlier = Auf diese Bewertung hat sich das Team in { $review } geeinigt; seitdem hat sich keine Antwort geändert.
+why-better = Verbessert
+why-add = In den Plan
+why-show-step = Schritt anzeigen: { $title }
 why-rate = Bewerten
 why-rate-named = Bewerten: { $title }
 why-add-finding = Feststellung hinzufügen: { $title }

@@ -7,6 +7,7 @@
 
 pub mod disagreement;
 pub mod gaps;
+pub mod steps;
 
 use std::cmp::Reverse;
 

@@ -23,9 +23,8 @@ pub(crate) mod outcome_builder;
 mod provisional;
 pub(crate) mod respondents;
 mod scored_review;
-mod steps;
 mod stored;
-mod trial;
+pub(crate) mod trial;
 mod what_if;
 
 use std::{
@@ -49,7 +48,6 @@ use crate::{
 use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
 pub use firmness::{Firmness, NarrowMargin};
 pub use scored_review::ScoredReview;
-pub use steps::steps_to_rung;
 pub use stored::{NodeFigures, Rating, StoredResult};
 pub(crate) use what_if::with_changes;
 pub use what_if::{AnswerChange, what_if};

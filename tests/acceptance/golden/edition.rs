@@ -34,6 +34,10 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
     offline(&ana, &["review", "finish", "--yes"]);
     let signed = offline(&ana, &["result"]);
     assert_eq!(signed["tier_id"], "strategic");
+    // The steps to the next tier already meet the rules of the next edition.
+    let steps = signed["brief"]["explanation"]["steps"].as_array().unwrap();
+    assert_eq!(steps[0]["question"], "processes.emergency-communication");
+    assert!(steps[0]["to"].as_str() >= Some("3"), "{steps:?}");
     let list = describe_list(&ana);
 
     open_next(&ana);
@@ -52,7 +56,10 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
     // The same ratings give a lower tier, which is no decline.
     let texts = [ana.page(), ana.report(), ana.ok(&["--offline", "result", "--explain"])];
     for text in &texts {
-        assert_says(text, &["One essential is below level 2: Emergency communication."]);
+        assert_says(
+            &text.replace('\n', " "),
+            &["One essential is below level 2: Emergency communication."],
+        );
         assert!(["down from", "fallen", "fell"].iter().all(|it| !text.contains(it)), "{text}");
     }
     assert_says(&texts[1], &["A difference in how the results were calculated"]);

@@ -53,9 +53,14 @@ pub fn framework() -> Option<Arc<Framework>> {
 /// Returns the framework of the review after one with `used`: today's edition if Muster shipped `used`. A team's own
 /// variant stays.
 pub fn next_edition(used: &Arc<Framework>) -> Arc<Framework> {
+    newer_edition(used).unwrap_or_else(|| Arc::clone(used))
+}
+
+/// Returns the [next edition](next_edition) if it differs from `used`.
+pub(crate) fn newer_edition(used: &Framework) -> Option<Arc<Framework>> {
     let id = used.pack().id.as_str();
-    let newest = shipped_edition(id, used.hash()).and_then(|_| shipped_framework(id));
-    newest.filter(|it| it.hash() != used.hash()).unwrap_or_else(|| Arc::clone(used))
+    let newest = shipped_framework(id).filter(|it| it.hash() != used.hash())?;
+    shipped_edition(id, used.hash()).map(|_| newest)
 }
 
 /// Returns the assessment of the next review of `site`, with the [next edition](next_edition) of its framework.

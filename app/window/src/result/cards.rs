@@ -1,11 +1,7 @@
 //! The cards of Result with the dimensions and the essentials. A click on one of them unfolds its questions.
 
 use egui::{Frame, Margin, Rect, Stroke, Ui};
-use muster_core::{
-    charts::scores,
-    result::page::BoardSummary,
-    text::{i18n::tr, labels},
-};
+use muster_core::{charts::scores, result::page::BoardSummary, text::i18n::tr};
 use muster_scoring::framework::Framework;
 
 use super::questions::QuestionsDraft;
@@ -136,9 +132,8 @@ fn draw_essential_rows(ui: &mut Ui, cards: &mut Cards<'_>) {
         });
         if button.clicked()
             && let Some(question) = &entry.question
-            && let Some((_, dimension)) = labels::dimension_of(cards.framework, question)
         {
-            cards.unfolded.unfold(&dimension.id, Some(question));
+            cards.unfolded.show_question(cards.framework, question);
         }
     }
 }

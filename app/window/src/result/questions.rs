@@ -6,6 +6,7 @@ use muster_core::{
     result::brief::{self, DimensionRatings, PublishedFigures, QuestionRating},
     text::{i18n::tr, labels},
 };
+use muster_scoring::framework::Framework;
 
 use super::{Drafts, ResultPage, ShownReview, cards, why};
 use crate::{
@@ -59,7 +60,14 @@ impl QuestionsDraft {
         }
     }
 
-    pub(super) fn unfold(&mut self, dimension: &NodeId, question: Option<&NodeId>) {
+    /// Unfolds the dimension of `question`, with that question in detail.
+    pub(super) fn show_question(&mut self, framework: &Framework, question: &NodeId) {
+        if let Some((_, dimension)) = labels::dimension_of(framework, question) {
+            self.unfold(&dimension.id, Some(question));
+        }
+    }
+
+    fn unfold(&mut self, dimension: &NodeId, question: Option<&NodeId>) {
         self.dimension = Some(dimension.clone());
         self.question = question.cloned();
         self.notes_of = None;
@@ -217,12 +225,7 @@ fn draw_row(
             rating => drop(text::body_line(ui, rating)),
         });
         if let Some(width) = columns.before {
-            table::line_cell(ui, width, |ui| {
-                // A rating that has changed stands out.
-                let draw =
-                    if row.before == row.rating { text::small_line } else { text::strong_line };
-                text::optional(ui, draw, &row.before);
-            });
+            table::line_cell(ui, width, |ui| draw_last_time(ui, row));
         }
         if let Some(width) = columns.spread {
             table::line_cell(ui, width, |ui| {
@@ -239,6 +242,28 @@ fn draw_row(
             });
         }
     })
+}
+
+fn draw_last_time(ui: &mut Ui, row: &QuestionRating) {
+    let colors = theme::colors(ui);
+    let mark = row.has_improved.map(|has_improved| {
+        if has_improved {
+            (icon::TRENDING_UP, colors.good.ink, tr!("why-better"))
+        } else {
+            (icon::TRENDING_DOWN, colors.bad.ink, tr!("board-worse"))
+        }
+    });
+    ui.scope(|ui| {
+        ui.set_max_width(ui.available_width() - if mark.is_some() { theme::XL } else { 0.0 });
+        match row.before.as_str() {
+            "" => text::small_line(ui, "–"),
+            before if before == row.rating => text::small_line(ui, before),
+            before => text::body_line(ui, before),
+        };
+    });
+    if let Some((icon, ink, name)) = mark {
+        text::named_icon(ui, icon, ink, name);
+    }
 }
 
 fn draw_details(

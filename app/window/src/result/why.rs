@@ -74,6 +74,7 @@ fn draw_item(ui: &mut Ui, item: &ChecklistItem) {
         } else {
             text::optional(ui, text::muted, &item.figure);
         }
+        ui.add_space(theme::M);
     };
     ui.spacing_mut().interact_size.y = theme::FIELD;
     layout::row_with_controls(ui, draw_figure, |ui| {
@@ -95,13 +96,16 @@ fn draw_steps(
         text::optional(ui, text::muted, effect);
     });
     list::shortened(ui, steps_heading, steps, FIRST_STEPS, |ui, step| {
-        draw_step(ui, step, |ui| {
+        let is_pressed = draw_step(ui, step, |ui| {
             if step.from.is_empty() {
                 draw_rate_link(ui, cx, shown, &step.question, &step.title);
             } else {
                 draw_finding_link(ui, cx, shown, page, &step.question, Button::link);
             }
         });
+        if is_pressed {
+            cx.drafts.page.questions.show_question(shown.framework, &step.question);
+        }
     });
     list::shortened(ui, steps_heading, unrated, FIRST_STEPS, |ui, unrated| {
         let UnratedQuestion { question, title, .. } = unrated;
@@ -110,10 +114,13 @@ fn draw_steps(
     });
 }
 
-fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) {
+/// Returns whether the step was pressed.
+fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) -> bool {
     let from = if step.from.is_empty() { "–" } else { &step.from };
     let has_numbers = step.from != step.to
         && [from, &step.to].iter().all(|it| it.chars().count() <= BADGE_CHARACTERS);
+    let levels = if has_numbers { String::new() } else { step.describe_levels() };
+    let mut is_pressed = false;
     ui.spacing_mut().interact_size.y = theme::FIELD + theme::XS;
     layout::row_with_controls(ui, draw_link, |ui| {
         if has_numbers {
@@ -121,11 +128,12 @@ fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) {
         }
         layout::stack(ui, 0.0, |ui| {
             ui.spacing_mut().interact_size.y = 0.0;
-            text::strong(ui, &step.title);
-            let levels = if has_numbers { String::new() } else { step.describe_levels() };
+            let name = tr!("why-show-step", title = &step.title);
+            is_pressed = text::strong_button(ui, &step.title, &name).clicked();
             text::optional(ui, text::muted, &labels::join_filled(&[&levels, &step.fix], " · "));
         });
     });
+    is_pressed
 }
 
 /// Draws the state of the finding about `question`, or else a button that adds one.
@@ -147,7 +155,7 @@ pub(super) fn draw_finding_link(
     }
     let title = shown.framework.node(question).map_or("", |it| shown.framework.short_title(it));
     let name = tr!("why-add-finding", title = title);
-    if !style(tr!("results-findings-add")).name(&name).ui(ui).clicked() {
+    if !style(tr!("why-add")).name(&name).ui(ui).clicked() {
         return;
     }
     let id = match new_action_id() {

@@ -77,6 +77,16 @@ pub fn strong_in(ui: &mut Ui, text: &str, ink: egui::Color32) -> Response {
     )
 }
 
+/// Text that stands out, and acts as a button called `name`. Unlike a link, it wraps.
+pub fn strong_button(ui: &mut Ui, text: &str, name: &str) -> Response {
+    let colors = theme::colors(ui);
+    let styled = RichText::new(text).text_style(theme::strong()).color(colors.ink);
+    let response = ui.add(Label::new(styled).wrap().selectable(false).sense(Sense::click()));
+    response.widget_info(|| WidgetInfo::labeled(Role::Button, true, name));
+    paint::focus(ui, &response, colors);
+    response.on_hover_cursor(egui::CursorIcon::PointingHand)
+}
+
 /// Normal text.
 pub fn body(ui: &mut Ui, text: &str) -> Response {
     let ink = theme::colors(ui).ink;

@@ -17,10 +17,10 @@ use super::{
 use crate::framework::{Condition, Framework, Ladder, ScaleOption, flat::FlatFramework};
 
 /// Changes by the position of their question among the scored questions.
-pub(super) type TrialChanges = BTreeMap<usize, AnswerChange>;
+pub(crate) type TrialChanges = BTreeMap<usize, AnswerChange>;
 
 /// A review with changed answers.
-pub(super) struct Trial<'a> {
+pub(crate) struct Trial<'a> {
     framework: &'a Framework,
     inputs: &'a ScoringInputs,
     live: LiveScoring<'a>,
@@ -33,23 +33,23 @@ pub(super) struct Trial<'a> {
 }
 
 /// A question that can be changed, as it is without changes.
-pub(super) struct TrialQuestion<'a> {
+pub(crate) struct TrialQuestion<'a> {
     /// Its position among the scored questions.
-    pub(super) position: usize,
-    pub(super) id: &'a NodeId,
+    pub(crate) position: usize,
+    pub(crate) id: &'a NodeId,
     /// Node index of its dimension.
-    pub(super) dimension: usize,
+    pub(crate) dimension: usize,
     /// The levels of its scale, lowest first.
-    pub(super) levels: Vec<&'a ScaleOption>,
+    pub(crate) levels: Vec<&'a ScaleOption>,
     /// Position in `levels` of the level reached; `None` if it is unanswered.
-    pub(super) reached: Option<usize>,
+    pub(crate) reached: Option<usize>,
     /// Its value, if that lies above the level reached, as a median can.
-    pub(super) between: Option<Exact>,
+    pub(crate) between: Option<Exact>,
 }
 
 impl TrialQuestion<'_> {
     /// Returns the change to the level at `position`, without proof; `None` if there is no such level.
-    pub(super) fn change_to(&self, position: usize) -> Option<AnswerChange> {
+    pub(crate) fn change_to(&self, position: usize) -> Option<AnswerChange> {
         let to = self.levels.get(position)?.id.clone();
         Some(AnswerChange { question: self.id.clone(), to, proven: false })
     }
@@ -57,12 +57,12 @@ impl TrialQuestion<'_> {
 
 impl<'a> Trial<'a> {
     /// Starts without changes, on the main ladder. Returns `None` if the framework has none.
-    pub(super) fn new(framework: &'a Framework, inputs: &'a ScoringInputs) -> Option<Self> {
+    pub(crate) fn new(framework: &'a Framework, inputs: &'a ScoringInputs) -> Option<Self> {
         Self::at(framework, inputs, None)
     }
 
     /// Starts without changes, on the first ladder at `node`, or at the root for `None`.
-    pub(super) fn at(
+    pub(crate) fn at(
         framework: &'a Framework,
         inputs: &'a ScoringInputs,
         node: Option<&NodeId>,
@@ -84,7 +84,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Returns the questions that apply or may come to apply, in the order of the framework. Call it before a change.
-    pub(super) fn questions(&self) -> Vec<TrialQuestion<'a>> {
+    pub(crate) fn questions(&self) -> Vec<TrialQuestion<'a>> {
         let items = self.live.evaluation.items.iter().enumerate();
         let below_place = self.flat().question_range(self.place);
         let changeable = items.filter(|(position, it)| {
@@ -108,7 +108,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Replaces all earlier changes by `changes`.
-    pub(super) fn apply(&mut self, changes: TrialChanges) {
+    pub(crate) fn apply(&mut self, changes: TrialChanges) {
         if self.flat().has_dependents {
             let all: Vec<AnswerChange> = changes.values().cloned().collect();
             let inputs = with_changes(self.framework, self.inputs, &all);
@@ -153,12 +153,12 @@ impl<'a> Trial<'a> {
     }
 
     /// Returns the tier reached; `None` if it isn't determined.
-    pub(super) fn tier(&self) -> Option<Tier> {
+    pub(crate) fn tier(&self) -> Option<Tier> {
         self.tier_at(self.live.evaluation.ladder_at(self.ladder_position, self.place)?.reached?)
     }
 
     /// Returns whether the rung at position `rank` allows some places to stay below a limit.
-    pub(super) fn has_exceptions(&self, rank: usize) -> bool {
+    pub(crate) fn has_exceptions(&self, rank: usize) -> bool {
         let mut conditions = self.ladder.rungs.get(rank).into_iter().flat_map(|it| &it.require);
         conditions.any(|it| matches!(it, Condition::Each(each) if each.except > 0))
     }
@@ -169,7 +169,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Returns the main figure of the node at `node_index`, or of the whole framework for `None`.
-    pub(super) fn score(&self, node_index: Option<usize>) -> Option<Exact> {
+    pub(crate) fn score(&self, node_index: Option<usize>) -> Option<Exact> {
         let node_index = node_index.unwrap_or_else(|| self.flat().root());
         let mut measures = self.live.evaluation.measure_values.iter();
         measures.find_map(|it| it.get(&node_index))?.value().cloned()

@@ -5,9 +5,10 @@ use muster_base::{
     time::Date,
 };
 use muster_scoring::{
+    advice::steps::steps_to_rung,
     answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence},
     framework::{Framework, shipped_framework, shipped_frameworks},
-    score::{AnswerChange, ReviewOutcome, ScoringInputs, score_review, steps_to_rung},
+    score::{AnswerChange, ReviewOutcome, ScoringInputs, score_review},
 };
 use proptest::prelude::*;
 

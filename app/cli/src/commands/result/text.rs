@@ -132,8 +132,10 @@ pub(super) fn print_question(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let rating = &output.rating;
+    // Without a level, the meaning is the question, which is the heading already.
+    let meaning = if rating.rating.is_empty() { "" } else { &rating.meaning };
     let mut facts = vec![
-        (tr!("why-rating"), join_filled(&[&rating.level, &rating.meaning], ". ")),
+        (tr!("why-rating"), join_filled(&[&rating.level, meaning], ". ")),
         (tr!("why-answers"), rating.spread.as_ref().map(|it| it.text.clone()).unwrap_or_default()),
         (tr!("brief-field-based-on"), rating.basis.clone()),
         (tr!("brief-since"), rating.change.clone()),

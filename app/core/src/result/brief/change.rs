@@ -29,6 +29,8 @@ pub struct MovedSubject {
     pub title: String,
     /// Whether it is a whole level lower, comparing like with like.
     pub is_worse: bool,
+    /// Whether it is a whole level higher, in the same way.
+    pub is_better: bool,
     /// Numbers or names of its levels.
     pub before: String,
     pub after: String,
@@ -243,6 +245,7 @@ pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
             subject: labels::question_subject(framework, question),
             title: framework.short_title(question).to_owned(),
             is_worse: moved.direction().is_lt(),
+            is_better: moved.direction().is_gt(),
             before: labels::format_level(framework, question, &moved.before),
             after: labels::format_level(framework, question, &moved.after),
             causes: name_causes(moved),

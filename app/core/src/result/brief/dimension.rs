@@ -35,7 +35,7 @@ pub struct DimensionRatings {
     pub score: String,
     pub figures: Vec<PublishedFigures>,
     pub questions: Vec<QuestionRating>,
-    /// Position in `questions` of the one that most needs attention.
+    /// Position in `questions` of the lowest one.
     pub weakest: usize,
 }
 
@@ -51,6 +51,8 @@ pub struct QuestionRating {
     pub rating: String,
     /// The same in the previous review.
     pub before: String,
+    /// Whether it is better (`true`) or worse than then; `None` unless like can be compared with like.
+    pub has_improved: Option<bool>,
     /// Whether it applies and has no rating.
     pub is_unrated: bool,
     /// Whether it is rated below the highest level.
@@ -107,9 +109,13 @@ impl DimensionRatings {
         if dimension.is_question() {
             questions.splice(0..0, describer.describe_question(dimension, ""));
         }
-        let weakest = describer.ranked.iter().find_map(|standing| {
-            questions.iter().position(|it| it.question == standing.question.id)
-        });
+        let position = |standing: &QuestionStanding<'_>| {
+            let position = questions.iter().position(|it| it.question == standing.question.id)?;
+            Some((position, standing.height()))
+        };
+        let rated = describer.ranked.iter().filter_map(position);
+        let weakest =
+            rated.min_by(|(_, one), (_, other)| one.cmp(other)).map(|(position, _)| position);
         let row = brief.scores.rows.iter().find(|it| it.id == *id);
         (!questions.is_empty()).then(|| Self {
             title: now.framework.short_title(dimension).to_owned(),
@@ -194,6 +200,7 @@ impl<'a> Describer<'a> {
                 (None, None) if applies => tr!("why-not-rated").to_owned(),
                 (None, None) => tr!("agree-not-applicable").to_owned(),
             },
+            has_improved: moved.filter(|it| it.is_better || it.is_worse).map(|it| it.is_better),
             is_unrated: applies && rating.is_none(),
             can_rise: standing.is_some_and(|it| it.next_level().is_some()),
             rating: rating.unwrap_or_default(),
@@ -216,6 +223,9 @@ impl<'a> Describer<'a> {
     fn describe_basis(&self, id: &NodeId) -> String {
         if let Some(check) = self.brief.checks.iter().find(|it| it.question == *id) {
             return check.describe();
+        }
+        if let Some(earlier) = self.now.review.earlier_agreement(id) {
+            return tr!("why-agreed-earlier", review = &earlier.since);
         }
         let is_agreed = self.now.outcome.questions.get(id).is_some_and(|it| it.how.is_agreed());
         if is_agreed { tr!("why-agreed").to_owned() } else { String::new() }

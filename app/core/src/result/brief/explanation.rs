@@ -8,11 +8,11 @@ use std::cmp::Reverse;
 
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::{
-    advice::{QuestionStanding, find_standing, gaps},
+    advice::{QuestionStanding, find_standing, gaps, steps::steps_to_rung},
     framework::{Framework, HeadlineField, Node},
     score::{
         AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, explanation::ConditionText,
-        steps_to_rung, what_if,
+        score_review, what_if,
     },
 };
 use serde::Serialize;
@@ -21,7 +21,10 @@ pub use self::conditions::ChecklistItem;
 use super::{
     PublishedFigures, ScoredReview, dimension, findings, fix_title, format_score, headline, reasons,
 };
-use crate::text::{i18n::tr, labels};
+use crate::{
+    setup::defaults,
+    text::{i18n::tr, labels},
+};
 
 /// Maximum number of subjects that are named as holding the tier back.
 const MAX_NAMED: usize = 3;
@@ -172,12 +175,21 @@ impl Explainer<'_> {
                 ..self.with_advice()
             };
         };
-        let changes = steps_to_rung(framework, inputs, outcome, None, rank + 1);
+        let mut checklist = conditions::list_conditions(self.now, ladder, rank + 1);
+        // The steps will count in a later review, so they have to meet the rules of its edition.
+        let changes = match defaults::newer_edition(framework) {
+            Some(newer) => {
+                let text = tr!("why-next-edition").to_owned();
+                checklist.push(ChecklistItem { text, is_met: None, figure: String::new() });
+                steps_to_rung(&newer, inputs, &score_review(&newer, inputs), None, rank + 1)
+            }
+            None => steps_to_rung(framework, inputs, outcome, None, rank + 1),
+        };
         let explanation = self.with_steps(&next.name, changes.unwrap_or_default());
         Explanation {
             held_back: self.describe_held_back(&next.conditions, &explanation.steps),
             checklist_heading: tr!("why-to-reach", tier = &next.name),
-            checklist: conditions::list_conditions(self.now, ladder, rank + 1),
+            checklist,
             ..explanation
         }
     }
@@ -235,30 +247,41 @@ impl Explainer<'_> {
     fn describe_step(&self, change: AnswerChange) -> Option<Step> {
         let framework = self.now.framework;
         let question = framework.node(&change.question)?;
-        let level = find_standing(self.ranked, &question.id).and_then(QuestionStanding::level);
-        let number = Exact::count(framework.scale_of(question)?.level_number(&change.to)?);
-        let advice = match level {
-            None => tr!("why-step-rate").to_owned(),
-            Some(level) if level.id == change.to => match &question.evidence {
-                Some(rule) => tr!("why-step-record", kind = labels::evidence_kind(&rule.kind)),
-                None => tr!("why-step-prove").to_owned(),
-            },
-            Some(level) => findings::advice_at(framework, question, &level.id).unwrap_or_default(),
+        let scale = framework.scale_of(question)?;
+        let reached = find_standing(self.ranked, &question.id).and_then(QuestionStanding::level);
+        // Each part of the work, in a few words and in full.
+        let mut fixes = Vec::new();
+        let mut advice = Vec::new();
+        let mut add = |title: Option<String>, text: String| {
+            fixes.push(title.unwrap_or_else(|| fix_title::first_sentence(&text).to_owned()));
+            advice.push(text);
         };
-        let short_title = level
-            .filter(|it| it.id != change.to)
-            .and_then(|it| fix_title::short_title(framework, &question.id, &it.id));
-        let mut fix = short_title.unwrap_or_else(|| fix_title::first_sentence(&advice).to_owned());
-        if change.proven && level.is_some_and(|it| it.id != change.to) {
-            fix = labels::join_filled(&[&fix, tr!("why-step-with-evidence")], ", ");
+        match reached {
+            Some(reached) => {
+                let from_here = scale.levels().skip_while(|it| it.id != reached.id);
+                for level in from_here.take_while(|it| it.id != change.to) {
+                    if let Some(text) = findings::advice_at(framework, question, &level.id) {
+                        add(fix_title::short_title(framework, &question.id, &level.id), text);
+                    }
+                }
+            }
+            None => add(None, tr!("why-step-rate").to_owned()),
         }
+        if self.now.inputs.checks.contains_key(&question.id) {
+            add(None, tr!("why-step-check").to_owned());
+        } else if change.proven {
+            let kind = question.evidence.as_ref().map(|it| labels::evidence_kind(&it.kind));
+            let record = kind.map(|it| tr!("why-step-record", kind = it));
+            add(None, record.unwrap_or_else(|| tr!("why-step-prove").to_owned()));
+        }
+        let number = Exact::count(scale.level_number(&change.to)?);
         Some(Step {
             question: question.id.clone(),
             title: framework.short_title(question).to_owned(),
             from: format_rating(self.now, question).unwrap_or_default(),
             to: labels::format_level(framework, question, &number),
-            fix: labels::capitalize(&fix),
-            advice,
+            fix: fixes.join(". "),
+            advice: advice.join(" "),
             change,
         })
     }
@@ -286,7 +309,14 @@ impl Explainer<'_> {
             condition.holds == Some(false) && outcome.overall().is_some_and(|it| it.title == *title)
         };
         if conditions.iter().any(lacks_score) {
-            return self.describe_weakest();
+            let essentials =
+                conditions.iter().filter(|it| matches!(it.text, ConditionText::Essentials(_)));
+            let names: Vec<_> =
+                essentials.flat_map(|it| reasons::titles_below(framework, it)).collect();
+            if names.is_empty() {
+                return self.describe_weakest();
+            }
+            return tr!("why-held-back-most", names = name_some(&names));
         }
         let mut unmet: Vec<_> = conditions.iter().filter(|it| it.holds == Some(false)).collect();
         unmet.sort_by_key(|it| !matches!(it.text, ConditionText::Essentials(_)));

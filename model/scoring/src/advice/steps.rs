@@ -13,11 +13,14 @@ use std::{
 
 use muster_base::{exact::Exact, ids::NodeId};
 
-use super::{
-    AnswerChange, ReviewOutcome, ScoringInputs,
-    trial::{Trial, TrialChanges, TrialQuestion},
+use super::rank_questions;
+use crate::{
+    framework::Framework,
+    score::{
+        AnswerChange, ReviewOutcome, ScoringInputs,
+        trial::{Trial, TrialChanges, TrialQuestion},
+    },
 };
-use crate::{advice, framework::Framework};
 
 /// Maximum number of questions that are searched. The time grows with its square.
 const MAX_QUESTIONS: usize = 500;
@@ -38,7 +41,7 @@ pub fn steps_to_rung(
     if questions.len() > MAX_QUESTIONS || !outcome.rated_groups.is_empty() {
         return None;
     }
-    let ranked = advice::rank_questions(framework, inputs, outcome);
+    let ranked = rank_questions(framework, inputs, outcome);
     let importance: BTreeMap<&NodeId, usize> =
         ranked.iter().enumerate().map(|(nth, it)| (&it.question.id, nth)).collect();
     questions.sort_by_key(|it| importance.get(it.id).copied().unwrap_or(usize::MAX));
