@@ -88,7 +88,7 @@ fn empty_and_overlong_texts_are_refused() {
         muster: An action title must be one line of at most 200 characters.
         muster: A review needs a name of 1 to 200 printable characters.
         muster: A review needs a name of 1 to 200 printable characters.
-        muster: An assessment needs a name of 1 to 200 printable characters.
+        muster: A site needs a name of 1 to 200 printable characters.
         muster: The reason for an agreed answer can have at most 10000 characters.
     "]]
     .assert_eq(&output);

@@ -9,6 +9,7 @@ use muster_scoring::answer::{check::AnswerError, setting::supported::SettingErro
 
 /// Returns the command that helps with `refusal`, if there is one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "most refusals need no command")]
+#[expect(clippy::too_many_lines, reason = "one arm for each refusal")]
 pub(crate) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
     Some(match refusal {
         Refusal::Undecided | Refusal::NoSuchSide => "`muster resolve` lists the sides",

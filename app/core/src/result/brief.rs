@@ -1,5 +1,7 @@
-//! The brief: the one view of a result, with its findings, reasons, causes and exact figures. The window, the terminal,
-//! JSON and all reports are made from it. [`super::page`] lays it out with the plan of a day.
+//! The brief: the one view of a result, with its findings, reasons, causes and exact figures.
+//!
+//! The window, the terminal, JSON and all reports are made from it. [`super::page`] lays it out with the plan
+//! of a day.
 //!
 //! **Invariant:** it never says who answered what, and has no words of a respondent but those that a facilitator picked.
 //! Each of Muster's sentences about the result is a [`Statement`].

@@ -103,8 +103,8 @@ impl DimensionRatings {
         let mut questions = Vec::new();
         for child in &dimension.children {
             let group = describer.describe_group(child);
-            let described = questions_below(child).into_iter();
-            questions.extend(described.filter_map(|it| describer.describe_question(it, &group)));
+            let below = questions_below(child).into_iter();
+            questions.extend(below.filter_map(|it| describer.describe_question(it, &group)));
         }
         if dimension.is_question() {
             questions.splice(0..0, describer.describe_question(dimension, ""));

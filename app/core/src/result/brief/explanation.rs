@@ -293,8 +293,8 @@ impl Explainer<'_> {
         let only = if let [only] = dimensions.as_slice() { Some(*only) } else { None };
         let node = only.map(|it| it.id.clone());
         let before = outcome.measures.iter().find(|it| it.node == node)?;
-        let changed = what_if(framework, inputs, changes);
-        let after = changed.measures.iter().find(|it| it.node == node)?;
+        let improved = what_if(framework, inputs, changes);
+        let after = improved.measures.iter().find(|it| it.node == node)?;
         let title = only.map_or(before.title.as_str(), |it| framework.short_title(it));
         let from = format_score(framework, before)?;
         let to = format_score(framework, after)?;
