@@ -109,7 +109,7 @@ fn the_explanations_of_a_result_look_as_in_their_pictures() {
     };
     let narrow = vec2(720.0, 640.0);
     let dark: fn(&mut WindowSettings) = |it| it.appearance = Appearance::Dark;
-    check_windows([
+    check_windows(vec![
         ("why".to_owned(), open(DEFAULT_SIZE, |_| {}, "Why this tier")),
         ("why-narrow-dark".to_owned(), open(narrow, dark, "Why this tier")),
         ("dimension".to_owned(), open(DEFAULT_SIZE, |_| {}, "Show Leadership")),

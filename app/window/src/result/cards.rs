@@ -104,7 +104,8 @@ fn draw_chart(ui: &mut Ui, cards: &mut Cards<'_>) {
     }
     for (row, rect) in cards.view.scores.rows.iter().zip(rects.into_iter().rev()) {
         let name = tr!("why-show", title = &row.title);
-        if chart::fold_button(ui, rect, &name, cards.unfolded.is_unfolded(&row.id)).clicked() {
+        if chart::fold_button(ui, rect, &name, cards.unfolded.is_unfolded(&row.id).into()).clicked()
+        {
             cards.unfolded.toggle(&row.id);
         }
     }

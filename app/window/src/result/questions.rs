@@ -1,6 +1,8 @@
 //! An unfolded dimension: its questions with their ratings, and the details of one of them.
 
-use egui::{Align, Layout, Rect, Stroke, Ui, UiBuilder, pos2, style::ScrollAnimation, vec2};
+use egui::{
+    Align, Layout, Rect, Response, Stroke, Ui, UiBuilder, pos2, style::ScrollAnimation, vec2,
+};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
     result::brief::{self, DimensionRatings, PublishedFigures, QuestionRating},
@@ -12,7 +14,7 @@ use super::{Drafts, ResultPage, ShownReview, cards, why};
 use crate::{
     page::{PageContext, memo::PageMemo},
     theme::{self, icon},
-    widgets::{Button, layout, level, prose, table, text},
+    widgets::{Button, ToggleState, layout, level, prose, table, text},
 };
 
 /// Share of the list, where the details stand beside it.
@@ -118,13 +120,12 @@ pub(super) fn ui(
         draft.ratings.get_or_compute(synced, (shown.review.id, dimension.clone()), compute);
     let Some(ratings) = ratings.as_ref() else { return };
     ui.add_space(theme::XS);
-    cards::compact_card(ui, |ui| draw_card(ui, cx, shown, page, ratings));
+    cards::compact_card(ui, |ui| draw_card(ui, cx, page, ratings));
 }
 
 fn draw_card(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
     page: &ResultPage,
     ratings: &DimensionRatings,
 ) {
@@ -148,7 +149,8 @@ fn draw_card(
                 ui.add_space(theme::S);
                 text::optional(ui, text::caption, group);
             }
-            let button = ui.push_id(nth, |ui| draw_row(ui, row, &columns, nth == chosen)).inner;
+            let button =
+                ui.push_id(nth, |ui| draw_row(ui, row, &columns, (nth == chosen).into())).inner;
             if button.clicked() {
                 cx.drafts.page.questions.question = Some(row.question.clone());
             }
@@ -157,7 +159,7 @@ fn draw_card(
             }
             chosen_row = button.rect;
             // The details follow their row, also in the order of Tab.
-            let mut draw = |ui: &mut Ui| draw_details(ui, cx, shown, page, row, &ratings.title);
+            let mut draw = |ui: &mut Ui| draw_details(ui, cx, page, row, &ratings.title);
             if is_wide {
                 let left = area.left() + list_width + 2.0 * theme::L;
                 let top = area.top().max(button.rect.bottom() - REACH);
@@ -204,12 +206,8 @@ fn draw_headings(ui: &mut Ui, ratings: &DimensionRatings, columns: &Columns, pre
     });
 }
 
-fn draw_row(
-    ui: &mut Ui,
-    row: &QuestionRating,
-    columns: &Columns,
-    is_chosen: bool,
-) -> egui::Response {
+fn draw_row(ui: &mut Ui, row: &QuestionRating, columns: &Columns, chosen: ToggleState) -> Response {
+    let is_chosen = chosen.is_on();
     layout::row_button(ui, &tr!("why-show", title = &row.title), is_chosen, |ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         table::line_cell(ui, columns.title, |ui| {
@@ -269,11 +267,11 @@ fn draw_last_time(ui: &mut Ui, row: &QuestionRating) {
 fn draw_details(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
     page: &ResultPage,
     row: &QuestionRating,
     dimension: &str,
 ) {
+    let Some(shown) = cx.shown() else { return };
     ui.spacing_mut().item_spacing = vec2(theme::S, 2.0);
     ui.horizontal_top(|ui| {
         ui.vertical(|ui| {
@@ -304,7 +302,7 @@ fn draw_details(
     if row.is_unrated {
         why::draw_rate_link(ui, cx, shown, &row.question, &row.title);
     } else if row.can_rise {
-        why::draw_finding_link(ui, cx, shown, page, &row.question, Button::secondary);
+        why::draw_finding_link(ui, cx, page, &row.question, Button::secondary);
     }
 }
 

@@ -100,7 +100,7 @@ fn draw_steps(
             if step.from.is_empty() {
                 draw_rate_link(ui, cx, shown, &step.question, &step.title);
             } else {
-                draw_finding_link(ui, cx, shown, page, &step.question, Button::link);
+                draw_finding_link(ui, cx, page, &step.question, Button::link);
             }
         });
         if is_pressed {
@@ -140,11 +140,11 @@ fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) -> bool 
 pub(super) fn draw_finding_link(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
     page: &ResultPage,
     question: &NodeId,
     style: fn(&'static str) -> Button<'static>,
 ) {
+    let Some(shown) = cx.shown() else { return };
     if let Some(state) = page.brief.finding_state(question) {
         let is_open = state == FindingState::Open;
         text::muted(ui, if is_open { tr!("why-in-plan") } else { labels::finding_state(state) });

@@ -135,11 +135,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let title = if last.is_some() { tr!("new-review-next") } else { tr!("new-review-first") };
     let page = match (cx.why_not(Permission::OpenReview), page) {
         (None, Some(page)) => page,
-        (why_not, _) => {
-            let reason = why_not.as_deref().unwrap_or(tr!("new-review-no-framework"));
-            let content = |ui: &mut Ui| feedback::note_card(ui, tr!("new-review-cant"), reason);
-            return layout::plain_page(ui, theme::PAGE, &PageHead { title, subtitle: "" }, content);
-        }
+        (why_not, _) => return draw_unavailable(ui, title, why_not.as_deref()),
     };
     let changeset = if page.is_due_valid {
         cx.prepare(&page.intent)
@@ -188,6 +184,13 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         content(ui, cx);
     }
     super::frameworks::draw_dialog(ui, cx);
+}
+
+/// Says why no review can be started. Without `why_not`, there is no framework.
+fn draw_unavailable(ui: &mut Ui, title: &str, why_not: Option<&str>) {
+    let reason = why_not.unwrap_or(tr!("new-review-no-framework"));
+    let content = |ui: &mut Ui| feedback::note_card(ui, tr!("new-review-cant"), reason);
+    layout::plain_page(ui, theme::PAGE, &PageHead { title, subtitle: "" }, content);
 }
 
 /// Draws the title, and what the review will be like.

@@ -5,7 +5,7 @@ use egui::{
 };
 use muster_core::charts::{ChartInk, ChartMark, ChartPoint, ChartScene, scene::TextAnchor};
 
-use super::paint;
+use super::{ToggleState, paint};
 use crate::theme::{self, ThemeColors, icon};
 
 /// Room for the arrow before a row that unfolds.
@@ -28,7 +28,8 @@ pub fn show(ui: &mut Ui, scene: &ChartScene) -> Response {
 }
 
 /// Makes `rect`, a row of a chart with [`ARROW_WIDTH`] before it, a button that unfolds something.
-pub fn fold_button(ui: &Ui, rect: egui::Rect, name: &str, is_unfolded: bool) -> Response {
+pub fn fold_button(ui: &Ui, rect: egui::Rect, name: &str, unfolded: ToggleState) -> Response {
+    let is_unfolded = unfolded.is_on();
     let colors = theme::colors(ui);
     let area = rect.expand2(Vec2::new(theme::XS, 0.0));
     let response = ui.interact(area, ui.make_persistent_id(name), Sense::click());

@@ -1,8 +1,10 @@
 //! One level as a small square. [`super::level_list`] lets the user choose a level.
 
+use std::ops::RangeInclusive;
+
 use egui::{CornerRadius, Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo};
 
-use super::paint;
+use super::{paint, to_f32};
 use crate::theme;
 
 /// The number of a level on a grey square, beside a text. Screen readers say `name`.
@@ -69,19 +71,12 @@ pub fn rise(ui: &mut Ui, from: &str, to: &str, name: &str) {
 
 /// A bar over the `chosen` positions, on a scale with a tick for each of its `levels`. `name` is for screen readers and the
 /// tooltip.
-pub fn range(
-    ui: &mut Ui,
-    size: Vec2,
-    chosen: std::ops::RangeInclusive<usize>,
-    levels: usize,
-    name: &str,
-) {
+pub fn range(ui: &mut Ui, size: Vec2, chosen: RangeInclusive<usize>, levels: usize, name: &str) {
     const RADIUS: f32 = 4.0;
     let colors = theme::colors(ui);
     let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
-    let number = |it: usize| f32::from(u16::try_from(it).unwrap_or(u16::MAX));
     let point = |position: usize| {
-        let share = number(position) / number(levels.saturating_sub(1).max(1));
+        let share = to_f32(position) / to_f32(levels.saturating_sub(1).max(1));
         egui::pos2(egui::lerp(rect.left() + RADIUS..=rect.right() - RADIUS, share), rect.center().y)
     };
     let painter = ui.painter();

@@ -118,6 +118,14 @@ pub struct NewReviewPage {
     pub question_sets: Vec<QuestionSelection>,
 }
 
+/// Returns the site of the last review. If that was migrated, the next review belongs to its successor.
+fn usual_site(workspace: &Workspace) -> Option<&Assessment> {
+    match last_review(workspace).and_then(|it| workspace.assessments.get(&it.assessment)) {
+        Some(site) => Some(workspace.latest_in_series(site)),
+        None => workspace.latest_assessments().pop(),
+    }
+}
+
 impl NewReviewPage {
     /// Collects the content of the page; `None` without any framework. `available` are the shipped and imported ones.
     pub fn new(
@@ -126,11 +134,7 @@ impl NewReviewPage {
         form: &NewReviewForm,
         today: Date,
     ) -> Option<Self> {
-        // If the assessment was migrated, the next review belongs to its successor.
-        let series =
-            last_review(workspace).and_then(|it| workspace.assessments.get(&it.assessment));
-        let series = series.map(|it| workspace.latest_in_series(it));
-        let usual = series.or_else(|| workspace.latest_assessments().pop());
+        let usual = usual_site(workspace);
         let find =
             |hash| workspace.frameworks.values().chain(available).find(|it| it.hash() == hash);
         let used = usual.and_then(|it| find(it.framework));
