@@ -117,7 +117,7 @@ fn a_new_laptop_has_everything_that_was_shown_as_backed_up() {
 
     let mut mara = User::start(&new);
     restore(&mut mara, &stick, &code, "Mara Okonjo");
-    mara.sees("16 answers");
+    mara.sees("46 answers");
     assert_eq!(mara.workspace().current_review().unwrap().fingerprint, fingerprint);
     assert_eq!(mara.tier(), "Strategic");
     mara.click("Start the next review");

@@ -2,6 +2,8 @@
 
 use std::{fs, path::Path};
 
+use egui::{Key, accesskit::Role};
+use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use muster_base::time::Date;
 use muster_core::text::day::format_near_day;
 use muster_system::local_time;
@@ -70,9 +72,14 @@ fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
     }
     mara.click("Finish review");
     mara.give_names();
-    mara.type_into("Decision requested", "Fund the night watch");
     mara.click("Sign and finish");
     mara.follow_blue(&["Share"]);
+    mara.type_into("Decision requested", "Fund the night watch");
+    mara.window.key_press(Key::Tab);
+    mara.wait("the decision in the preview", |window| {
+        let mut pictures = window.query_all_by_role(Role::Image);
+        pictures.any(|it| it.accesskit_node().label().is_some_and(|it| it.contains("Fund the")))
+    });
     board::assert_says(&board::read_page(mara), &["Fund the night watch", "Total €5,000"]);
     mara.take_clicks();
     fixes

@@ -59,7 +59,8 @@ fn import(framework: &Arc<Framework>, tables: Vec<ImportedContent>) -> (Brief, u
     }
     let workspace = world.snapshot(FACILITATOR);
     let review = workspace.reviews.values().max_by_key(|it| it.ordinal).unwrap();
-    let below = review.ranked_questions(framework).iter().filter(|it| it.distance() > 0).count();
+    let ranked = review.ranked_questions(framework);
+    let below = ranked.iter().filter(|it| it.target().is_some() && it.distance() > 0).count();
     (Brief::new(&workspace, review).unwrap(), below)
 }
 

@@ -177,7 +177,7 @@ fn the_record_has_each_kind_of_data_once_and_no_report() {
     ana.ok(&["export", "--record", path.to_str().unwrap()]);
     let sheets = sheet::count_rows(&fs::read(path).unwrap()).unwrap();
     assert_eq!(
-        Vec::from_iter(sheets.into_keys()).join(", "),
+        sheets.into_keys().collect::<Vec<_>>().join(", "),
         "Actions, Answers, Findings, Meta, People, Questions, Record, Scores, Targets, What was examined"
     );
     let record = ana.record_json();
