@@ -125,7 +125,7 @@ fn the_next_review_asks_again_about_what_was_fixed() {
     mara.sees("1 fixed");
 
     let mut mara = mara.return_after(190);
-    mara.click_each(&["Start the review: Next security review", "Start review"]);
+    mara.click_each(&["Start the review: Next security review"]);
     mara.sees("since fixed");
     mara.follow_blue(&["Next open question"]);
     mara.choose_level(3);

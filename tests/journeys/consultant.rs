@@ -84,7 +84,7 @@ fn retest(mara: &mut User) -> String {
 
 /// Holds the next review, in which all claim level 4. The retest outranks that, and the old summary is gone.
 fn review_again(mut mara: User) {
-    mara.click_each(&["Start the review: Next security review", "Start review"]);
+    mara.click_each(&["Start the review: Next security review"]);
     for name in PEOPLE {
         mara.click(&format!("Interview {name}"));
         if name == PEOPLE[3] {
@@ -97,7 +97,7 @@ fn review_again(mut mara: User) {
     mara.click_each(&["End collecting", "End now"]);
     mara.sees("differs from the last check");
     mara.follow_blue(&[
-        "Decide on level 3",
+        "Agree on level 3",
         "See the result",
         "Finish review",
         "Sign and finish",
@@ -188,8 +188,8 @@ fn a_workbook_that_is_opened_on_the_first_screen_brings_its_ratings() {
     mara.type_into("Review date", "2020-03-31");
     mara.click("Import");
     mara.sees("“2020 H1” was imported");
-    mara.click_each(&["Start the next review", "Start review"]);
-    mara.wait("the new review", |it| !crate::shows_text(it, "Start review"));
+    mara.click("Start the next review");
+    mara.sees("has started");
     assert_eq!(mara.workspace().reviews.len(), 2);
     assert_no_warnings();
 }

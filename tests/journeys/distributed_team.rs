@@ -101,7 +101,6 @@ fn six_people_reach_the_same_signed_tier_through_a_folder_twice() {
 
     let mut mara = team.start("Mara");
     mara.click("Start the next review");
-    mara.click("Start review");
     mara.sees("Ask: Ana");
     drop(mara);
     look_up_the_previous_result(&team);

@@ -42,8 +42,6 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
 
     let mut mara = mara.return_after(190);
     mara.click("Start the review: Next security review");
-    mara.sees("45 questions");
-    mara.click("Start review");
     mara.sees("Ask again: Contracted security services");
     assert!(!shows_text(&mara.window, "Left out: Security funding"));
     assert_eq!(mara.workspace().current_review().unwrap().assignments, first);

@@ -110,7 +110,6 @@ fn ben_goes_on(team: &Team) -> String {
     let code = remove(&mut ben, "Mara Okonjo");
     ben.click("Result");
     ben.click("Start the next review");
-    ben.click("Start review");
     ben.click("Answer: Ben");
     ben.answer_all(3);
     ben.click("Finish");
@@ -219,7 +218,6 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     remove(&mut tom, "Mara Okonjo");
     tom.click("Result");
     tom.click("Start the next review");
-    tom.click("Start review");
     tom.click("Interview Dora");
     tom.answer_all(3);
     tom.click("Finish the interview");
@@ -235,6 +233,6 @@ fn in_a_new_organisation_the_next_step_invites_a_colleague_who_used_muster() {
     mara.run_command("Continue in a new organisation");
     mara.click("Create and copy");
     mara.sees("It was signed by");
-    mara.click_each(&["Start the next review", "Start review", "Invite Ben"]);
+    mara.click_each(&["Start the next review", "Invite Ben"]);
     mara.sees("Invite Ben to answer with Muster?");
 }

@@ -195,7 +195,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     team.shut_down_for(190);
     let mut mara = team.start("Mara");
     mara.sees("days overdue");
-    mara.click_each(&["Start the review: Next security review", "Start review"]);
+    mara.click_each(&["Start the review: Next security review"]);
     clicks += earlier + mara.take_clicks();
 
     correct_the_title(&mut mara);
@@ -209,7 +209,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 52);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 51);
     finish_with_fixes(&mut mara);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");

@@ -89,6 +89,8 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     let answers = export(&survey, &request, 0..25, &file);
     mara.sees("Asked · 7 days ago");
     mara.drop_file(&file);
+    mara.sees("Responses to the form");
+    mara.sees("Uma Roth");
     mara.click(&format!("Record {answers} answers"));
     answer_own(&mut mara);
     mara.click_each(&["End collecting", "End now", "Finish review", "Sign and finish"]);
@@ -137,7 +139,7 @@ fn review_again(mut mara: User, file: &Path) {
     mara.sees("Next security review");
     let mut expected = count_answers(&mara);
     expected.remove("Uma Roth");
-    mara.click_each(&["Start the review: Next security review", "Start review", "Ask 25 people"]);
+    mara.click_each(&["Start the review: Next security review", "Ask 25 people"]);
     mara.save("Save the questions…");
     mara.sees("25 people get the link");
     mara.type_into("Link to the form", LINK);
@@ -157,7 +159,7 @@ fn review_again(mut mara: User, file: &Path) {
     mara.click_each(&["End collecting", "End now", "Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     assert_eq!(count_answers(&mara), expected);
-    assert_eq!(mara.take_clicks() + 1, 19);
+    assert_eq!(mara.take_clicks() + 1, 18);
 }
 
 #[test]

@@ -38,7 +38,7 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
     no_one_is_told_what_no_one_said(now);
     advice_is_that_of_the_level_reached(now);
     a_finding_says_what_is_missing_and_what_to_do(now);
-    reasons_name_the_tier_and_the_next_one(now);
+    the_checklist_is_that_of_the_next_tier(now);
     taking_all_steps_reaches_the_next_tier(workspace, now);
     every_count_has_its_whole(now);
     no_deliverable_says_who_answered_what(workspace, now, before);
@@ -150,11 +150,7 @@ pub(crate) fn ratings_are_those_of_the_ledger(workspace: &Workspace, round: &Rou
 fn too_few_answers_give_no_tier(now: &Round) {
     let counts = now.counts();
     if now.ledger.framework.has_tier_headline() && 4 * counts.rated <= counts.asked() {
-        assert!(
-            matches!(now.brief.headline, Statement::NoResult(_)),
-            "law 6: {}",
-            now.brief.headline
-        );
+        assert!(!now.brief.has_result(), "law 6: {}", now.brief.headline);
         assert!(
             now.brief.change.is_empty() && now.brief.trend.last().unwrap().tier.is_none(),
             "law 6"
@@ -216,8 +212,7 @@ fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
     };
     for id in now.shared(before) {
         let parts = causes.questions.get(id).map(|it| &it.parts).into_iter().flatten();
-        let is_veiled = stated_causes(now).contains(&Cause::Other)
-            || matches!(now.brief.headline, Statement::NoResult(_));
+        let is_veiled = stated_causes(now).contains(&Cause::Other) || !now.brief.has_result();
         let direction = now.ratings[id].cmp(&before.ratings[id]);
         assert_eq!(
             parts.clone().map(|it| it.1).sum::<Exact>().cmp(&Exact::zero()),
@@ -260,7 +255,7 @@ fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
             "law 2: the parts don't add up"
         );
     }
-    let has_result = |it: &Round| !matches!(it.brief.headline, Statement::NoResult(_));
+    let has_result = |it: &Round| it.brief.has_result();
     let is_comparable = has_result(now) && has_result(before) && new.framework.has_tier_headline();
     let is_told = matches!(now.brief.change.first(), Some(Statement::TierChange { .. }));
     assert_eq!(
@@ -433,16 +428,19 @@ fn advice_is_that_of_the_level_reached(now: &Round) {
     }
 }
 
-fn reasons_name_the_tier_and_the_next_one(now: &Round) {
-    for reason in now.brief.reasons.iter().filter(|_| now.ledger.framework.has_tier_headline()) {
-        let (tier, ladder) = (
-            now.outcome.tier.as_ref().unwrap(),
-            now.outcome.ladders.iter().find(|it| it.node.is_none()),
-        );
-        let mut higher = ladder.unwrap().rungs[tier.rank + 1..].iter();
-        let is_next = higher.any(|it| reason.starts_with(&format!("{} isn't reached", it.name)));
-        assert!(is_next || reason.starts_with(&format!("{} is reached", tier.name)), "{reason}");
+fn the_checklist_is_that_of_the_next_tier(now: &Round) {
+    if !now.ledger.framework.has_tier_headline() || !now.brief.has_result() {
+        return;
     }
+    let tier = now.outcome.tier.as_ref().unwrap();
+    let ladder = now.outcome.ladders.iter().find(|it| it.node.is_none()).unwrap();
+    let explanation = &now.brief.explanation;
+    let Some(next) = ladder.rungs.get(tier.rank + 1) else {
+        return assert_eq!(explanation.checklist_heading, format!("{} is reached", tier.name));
+    };
+    assert_eq!(explanation.checklist_heading, format!("To reach {}", next.name));
+    let failed = explanation.checklist.iter().filter(|it| it.is_met == Some(false));
+    assert_eq!(failed.count(), next.conditions.iter().filter(|it| it.holds == Some(false)).count());
 }
 
 /// Checks that the sentences with the counts are there.

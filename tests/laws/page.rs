@@ -73,7 +73,7 @@ fn the_headline_has_a_verb_only_for_progress(page: &BoardSummary, now: &Round) {
         || page.standing.change.starts_with("down");
     assert_eq!(says_worse, has(Trend::Fallen), "law 2: {}", page.headline);
     let standing = &page.standing;
-    if matches!(now.brief.headline, Statement::NoResult(_)) {
+    if !now.brief.has_result() {
         assert!(standing.tier.is_empty() && standing.score.is_empty(), "law 6");
     } else if now.ledger.framework.has_tier_headline() {
         assert!(

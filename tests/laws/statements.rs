@@ -99,6 +99,11 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                     || (result.contains(&tier.unwrap().name) && 4 * counts.rated > counts.asked()))
         }
         Statement::NoResult(it) | Statement::Coverage(it) => *it == counts && it.rated < it.total(),
+        Statement::UnratedEssentials(titles) => {
+            let questions = ledger.framework.questions().into_iter();
+            let unrated = questions.filter(|it| it.essential && now.level(&it.id).is_none());
+            tier.is_none() && unrated.map(|it| ledger.framework.short_title(it)).eq(titles)
+        }
         Statement::TierChange { now: new, before: old, last, trend } => {
             let (tier, earlier) = (tier.unwrap(), before.unwrap().outcome.tier.as_ref().unwrap());
             (new, old) == (&tier.name, &earlier.name)

@@ -288,7 +288,7 @@ def changed_rules(signer, reader):
     ana.answer("LSPTM", 3)
     ana.run("review", "finish", "--yes")
     report = ana.run("report", "-", "--full")
-    expect_text(report, "difference in how the results were calculated")
+    expect_text(report, "A change in the rules")
     expect(re.findall("up from|down from|has improved|has risen|has fallen|which questions were rated", report), [])
 
 

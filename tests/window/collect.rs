@@ -323,7 +323,7 @@ fn in_a_read_only_workspace_the_page_stays_and_decisions_are_disabled() {
 }
 
 #[test]
-fn the_details_list_the_history_and_changes_without_effect() {
+fn messages_list_the_history_and_changes_without_effect() {
     let mut test_review = blind();
     Arc::make_mut(&mut test_review.workspace.events).push(HistoryLine {
         op: EnvelopeId::from_bytes([9; 32]),
@@ -337,7 +337,7 @@ fn the_details_list_the_history_and_changes_without_effect() {
         reject_reason: Some(RejectReason::AlreadyRevealed),
     });
     let (mut window, _) = open_page(test_review.node_state());
-    press_key(&mut window, egui::Key::F4);
+    press(&mut window, "Show messages");
     assert!(shows(&window, "Mara Okafor ended collecting in “2026 H2”"));
     assert!(shows_text(&window, " · no effect: collecting has already ended"));
 }
@@ -407,8 +407,6 @@ fn the_page_fits_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, _) = open_sized(blind().node_state(), size);
         open_workspace_on(&mut window, Screen::Collect);
-        assert_fits(&window);
-        press_key(&mut window, egui::Key::F4);
         assert_fits(&window);
     }
 }

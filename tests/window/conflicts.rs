@@ -120,7 +120,7 @@ fn two_agreed_answers_are_shown_with_reason_and_dissent_and_a_facilitator_choose
     let (mut window, fake_node) = open_page(conflicting_agreements(Role::Facilitator));
     assert!(shows(&window, "The agreed answer: two people recorded it at the same time"));
     assert!(shows_text(&window, "“to be careful”"));
-    assert!(shows_text(&window, "Mara Okafor dissents"));
+    assert!(shows_text(&window, "Mara Okafor disagrees"));
     press_anywhere(&mut window, "Keep that: Level 2");
     let requested = fake_node.requested();
     assert!(

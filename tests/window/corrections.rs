@@ -104,6 +104,23 @@ fn all_of_my_answers_can_be_taken_back() {
 }
 
 #[test]
+fn a_guests_answers_are_withdrawn_in_the_dialog_that_removes_them() {
+    let mut test_review = test_review().answer(JONAS, "leadership.ownership", level(5));
+    let jonas = person(&test_review.workspace, JONAS);
+    let member = test_review.workspace.members.get_mut(&jonas).unwrap();
+    member.guest = true;
+    member.devices.clear();
+    let (mut window, fake_node) = open_page(test_review.node_state(), Screen::Collect);
+    for name in ["More for Jonas Weber", "Remove", "Only withdraw their answers"] {
+        super::press_anywhere(&mut window, name);
+    }
+    assert!(shows(&window, "Undo"));
+    let requested = fake_node.requested();
+    assert!(requested.iter().any(|it| it.contains("Guest(Answer {")), "{requested:?}");
+    assert!(requested.iter().all(|it| !it.contains("Remove(")), "{requested:?}");
+}
+
+#[test]
 fn an_owner_renames_a_workspace_on_home() {
     let (mut window, fake_node) = open_page(test_review().node_state(), Screen::Home);
     press(&mut window, "More about Northwind Hospitals");
@@ -142,7 +159,9 @@ fn more_people_can_be_asked_after_a_team_has_finished() {
     );
     let (mut window, fake_node) = open_page(finished.node_state(), Screen::Result);
     assert!(!shows(&window, "Ask more people"));
-    super::press_anywhere(&mut window, "Review menu");
-    super::press_anywhere(&mut window, "Ask more people");
+    press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::K);
+    window.get_by_label("Search").type_text("Ask more people");
+    window.run();
+    press_key(&mut window, egui::Key::Enter);
     assert!(fake_node.requested()[0].contains("ExtendReview"));
 }

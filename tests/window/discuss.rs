@@ -37,7 +37,7 @@ const LEAVE_UNDECIDED: Key = Key::L;
 /// Key that chooses “not applicable” instead of a level.
 const NOT_APPLICABLE: Key = Key::N;
 const NO_LEVEL_YET: &str = "Choose the level that the group agrees on";
-const DETAILS: &str = "Details and comments";
+const DETAILS: &str = "Details";
 
 fn open_page(test_review: TestReview) -> (Harness<'static, App>, FakeNode) {
     let (mut window, fake_node) = open(test_review.node_state());
@@ -89,7 +89,7 @@ fn only_disagreements_that_matter_are_on_the_agenda() {
             && shows(&window, "1 to 3")
             && shows_text(&window, ": among the weakest")
     );
-    assert!(shows_text(&window, "1 other difference needs no decision"));
+    assert!(shows_text(&window, "1 other difference needs no discussion"));
     press(&mut window, DETAILS);
     assert!(shows_text(&window, "n = 4, median 3 · From 1 to 3"));
 }
@@ -154,7 +154,7 @@ fn without_a_majority_the_decision_is_the_facilitators_and_needs_no_reason() {
     press_key(&mut window, Key::Num4);
     press(&mut window, "Jonas Weber disagrees");
     press(&mut window, "Li Na disagrees");
-    assert!(shows(&window, "Decide on level 4"));
+    assert!(shows(&window, "Agree on level 4"));
     press_shortcut(&mut window, egui::Modifiers::COMMAND, Key::Enter);
     let requested = fake_node.requested();
     assert!(requested[0].contains("Facilitator, reason: \"\""), "{requested:?}");
@@ -213,9 +213,9 @@ fn not_applicable_needs_a_reason() {
 fn an_agreed_answer_is_shown_with_reason_and_dissent() {
     let (window, _) = open_page(with_agreement(disagreement()));
     for text in [
-        " · majority with dissent",
+        " · agreed by a majority",
         "The board has not met since spring.",
-        "Dissent from Priya Raman: We did meet in May",
+        "Priya Raman disagrees: We did meet in May",
     ] {
         assert!(shows_text(&window, text), "{text}");
     }

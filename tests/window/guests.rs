@@ -289,7 +289,7 @@ fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
     );
     assert!(shows_text(&window, in_panel));
     press(&mut window, "Discuss this question");
-    press(&mut window, "Details and comments");
+    press(&mut window, "Details");
     assert!(shows_text(&window, in_panel));
 }
 

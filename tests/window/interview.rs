@@ -180,7 +180,7 @@ fn discuss_marks_a_private_note_and_keeps_every_note_off_the_full_screen() {
         }
         let (mut window, _) = open(test.node_state());
         open_question_on(&mut window, Screen::Discuss, Some(FIRST));
-        press_anywhere(&mut window, "Details and comments");
+        press_anywhere(&mut window, "Details");
         let texts = ["Don't quote me", "Omar's warning", "dismissal"];
         assert_eq!(texts.map(|it| shows_text(&window, it)), [true; 3]);
         assert_eq!(shows_text(&window, "Private note"), is_private);

@@ -229,7 +229,7 @@ fn revealed_answers_are_compared_and_agreed_on_with_dissent() {
     press_anywhere(&mut window, "Jonas disagrees");
     type_into(&mut window, "In the words of Jonas", "The new rota works");
     type_into(&mut window, "Reason", "It has not been through a winter.");
-    press_anywhere(&mut window, "Decide on level 2");
+    press_anywhere(&mut window, "Agree on level 2");
     wait_until(&mut window, |it| {
         let node_state = it.state().node_state();
         let workspace = &node_state.workspaces[&devices.workspace].workspace;

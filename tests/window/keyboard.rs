@@ -200,7 +200,7 @@ fn a_required_reason_gets_the_focus_and_a_typed_comment_is_sent_with_the_agreeme
     send_in_one_frame(&mut window, keys("n"));
     send_in_one_frame(&mut window, keys("it is urgent"));
     assert_eq!(field_value(&window, "Reason"), "it is urgent");
-    press(&mut window, "Details and comments");
+    press(&mut window, "Details");
     window.get(By::new().label("Your comment").predicate(|it| it.value().is_some())).focus();
     window.run();
     send_in_one_frame(&mut window, keys("ask again"));

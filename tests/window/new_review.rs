@@ -430,16 +430,21 @@ fn the_page_fits_a_small_window() {
 }
 
 #[test]
-fn the_next_review_begins_with_what_became_of_each_finding() {
-    let node_state = TestReview::begin(Secrecy::Open, ReviewState::Closed)
-        .answer_all(1)
-        .open_finding("technology.backup")
-        .node_state();
-    let (mut window, _) = open_new_review_page(node_state);
-    assert!(shows_text(&window, "Status of earlier findings"));
-    assert!(shows_text(&window, "Critical · Open"));
-    press_containing(&mut window, "Update the plan first");
-    assert!(shows(&window, "Share"));
+fn one_click_starts_the_next_review() {
+    let finished = TestReview::begin(Secrecy::Open, ReviewState::Closed).answer_all(1);
+    let (mut window, fake_node) = open(finished.node_state());
+    open_workspace_on(&mut window, Screen::Result);
+    super::press_anywhere(&mut window, "Start the next review");
+    assert!(fake_node.requested()[0].contains("OpenReview"), "{:?}", fake_node.requested());
+}
+
+#[test]
+fn no_review_starts_beside_an_estimate_with_answers() {
+    let estimate = TestReview::begin(Secrecy::Open, ReviewState::Open).short_form().answer_all(1);
+    let (mut window, fake_node) = open_new_review_page(estimate.node_state());
+    assert!(shows_text(&window, "Your estimate becomes the first review"));
+    press(&mut window, "Continue with all questions");
+    assert!(fake_node.requested()[0].contains("Baselines"), "{:?}", fake_node.requested());
 }
 
 #[test]

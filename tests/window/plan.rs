@@ -279,8 +279,9 @@ fn a_title_has_more_room_than_its_owner_in_a_new_window() {
 fn an_action_is_moved_to_a_finding_and_keeps_its_title() {
     let (mut window, fake_node) = open_page(test_review().node_state());
     open_details(&mut window, "Rehearse the alarm");
-    press_anywhere(&mut window, "More for Rehearse the alarm");
-    press_anywhere(&mut window, "Move to “Incident response plan”");
+    press_anywhere(&mut window, "Choose its finding");
+    window.get_by_role_and_label(Role::Button, "Incident response plan").click_accesskit();
+    window.run();
     let request = &changes(&fake_node)[0];
     assert!(request.contains("AddressedFinding") && !request.contains("Title"), "{request}");
 }
@@ -513,7 +514,7 @@ fn conflicting_values_of_an_action_are_listed_on_the_page_conflicts() {
 
 #[test]
 fn a_disagreement_becomes_an_action() {
-    for place in ["All questions", "Details and comments"] {
+    for place in ["All questions", "Details"] {
         let (mut window, fake_node) = open_page(test_review().node_state());
         go_to(&mut window, Screen::Discuss);
         press_anywhere(&mut window, place);

@@ -140,7 +140,7 @@ fn an_unrated_essential_makes_rating_it_the_next_step() {
     {
         let review = review_with(state, |_| 3).clear_answer("technology.backup");
         let mut window = open_page(review.node_state());
-        assert!(shows(&window, "Backup and restore needs a rating"));
+        assert!(shows_text(&window, "No tier yet: Backup and restore needs a rating"));
         window.get_by_label("Rate it").click();
         window.run();
         let shown = window.state().state();

@@ -190,6 +190,15 @@ impl TestReview {
         self
     }
 
+    /// Narrows the review to the short form.
+    pub(super) fn short_form(mut self) -> Self {
+        let value = Some(["short".parse().unwrap()].into());
+        let now = AuthoredSetting { value, by: None, at: NOW };
+        self.review.settings.baselines =
+            Some(EffectiveSetting { now, conflicting_values: Vec::new(), since: None });
+        self
+    }
+
     /// Stores an open finding about `question`, which was at level 1 then.
     pub(super) fn open_finding(mut self, question: &str) -> Self {
         let id = node_id(question);

@@ -314,7 +314,7 @@ fn an_unfinished_agreement_and_a_comment_survive_a_restart() {
         TestReview::begin(Secrecy::Blind, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
     let (mut window, fake_node) = open(test_review.node_state());
     open_question_on(&mut window, Screen::Discuss, Some("leadership.ownership"));
-    press(&mut window, "Details and comments");
+    press(&mut window, "Details");
     for (field, text) in [("Reason", "the board said so"), ("Your comment", "ask again")] {
         window.get(By::new().label(field).predicate(|it| it.value().is_some())).focus();
         window.run();

@@ -7,6 +7,7 @@ pub mod screen;
 use muster_base::time::Date;
 use muster_model::{
     control::{ReviewState, op::Secrecy},
+    rights::Permission,
     snapshot::{Review, Workspace, progress::Progress},
 };
 
@@ -77,6 +78,15 @@ pub fn first_page(workspace: &Workspace, review: Option<&Review>) -> Screen {
         }
         (UserPart::Alone | UserPart::Leads | UserPart::TakesPart, Some(_)) => Screen::Result,
     }
+}
+
+/// Returns the page on which the user can give a question of `review` its rating; `None` if there is none.
+pub fn rating_page(workspace: &Workspace, review: &Review) -> Option<Screen> {
+    let is_collecting = review.state == ReviewState::Open || workspace.is_alone();
+    if is_collecting && workspace.may(Permission::Answer(review.id, None)).is_ok() {
+        return Some(Screen::Answer);
+    }
+    workspace.may(Permission::Agree(review.id)).is_ok().then_some(Screen::Discuss)
 }
 
 /// Returns the user's progress with the questions that are assigned to them.

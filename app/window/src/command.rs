@@ -325,6 +325,9 @@ impl WindowCommand {
             Self::NormalSize => {
                 (state.settings.text_percent == 100).then_some(tr!("command-why-size-normal"))
             }
+            Self::Details => {
+                (!state.screen.shows_a_question()).then_some(tr!("command-why-question-first"))
+            }
             Self::FollowSystem => already_chosen(state, Appearance::System),
             Self::Light => already_chosen(state, Appearance::Light),
             Self::Dark => already_chosen(state, Appearance::Dark),
@@ -332,7 +335,6 @@ impl WindowCommand {
             | Self::Find
             | Self::Help
             | Self::Messages
-            | Self::Details
             | Self::Contrast
             | Self::OpenFile
             | Self::Quit => None,

@@ -45,6 +45,8 @@ pub struct Drafts {
 #[derive(Debug, Default)]
 pub struct DiscussDraft {
     tab: DiscussTab,
+    /// The tab that another page has asked for.
+    requested_tab: Option<DiscussTab>,
     pub(crate) checks: checks::ChecksDraft,
     forms: BTreeMap<AgreePlace, AgreementForm>,
     comments: BTreeMap<AgreePlace, String>,
@@ -65,7 +67,7 @@ pub struct DiscussDraft {
 
 /// A part of the page.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-enum DiscussTab {
+pub(crate) enum DiscussTab {
     #[default]
     ToDecide,
     AllQuestions,
@@ -130,9 +132,9 @@ pub(crate) fn show_question(cx: &mut PageContext<'_, Drafts>, question: &NodeId)
     cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
 }
 
-/// Goes to the checks.
-pub(crate) fn show_checks(cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.checks.is_requested = true;
+/// Goes to `tab`.
+pub(crate) fn show_tab(cx: &mut PageContext<'_, Drafts>, tab: DiscussTab) {
+    cx.drafts.page.requested_tab = Some(tab);
     cx.push_effect(Effect::Go(Screen::Discuss));
 }
 
@@ -140,8 +142,8 @@ pub(crate) fn show_checks(cx: &mut PageContext<'_, Drafts>) {
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     handle_keys(ui, cx);
     evidence::poll_file_tasks(ui.ctx(), cx);
-    if std::mem::take(&mut cx.drafts.page.checks.is_requested) {
-        cx.drafts.page.tab = DiscussTab::Checks;
+    if let Some(tab) = cx.drafts.page.requested_tab.take() {
+        cx.drafts.page.tab = tab;
     }
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
         return rights::draw_no_review(ui, cx, icon::HANDSHAKE, tr!("agree-no-review"));

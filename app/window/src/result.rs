@@ -18,13 +18,8 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
-    navigation::screen::Screen,
-    result::{
-        brief::{Brief, Statement},
-        page::BoardSummary,
-        remarks,
-        seal::SealNotice,
-    },
+    navigation::{self, screen::Screen},
+    result::{brief::Brief, page::BoardSummary, remarks, seal::SealNotice},
     text::i18n::tr,
 };
 use muster_model::{control::ReviewState, rights::Permission, snapshot::visible::Reading};
@@ -229,9 +224,9 @@ fn draw_actions(
     let is_early = workspace.reading(review) == Ok(Reading::Early);
     let may_finish = workspace.may(Permission::CloseReview(review.id)).is_ok();
     let deciding = brief.explanation.unrated.iter().find(|it| it.decides_tier);
-    let to_rate = why::rating_page(shown).zip(deciding);
+    let to_rate = navigation::rating_page(workspace, review).zip(deciding);
     let needs_answers = to_rate.is_some()
-        || (matches!(brief.headline, Statement::NoResult(_))
+        || (!brief.has_result()
             && review.state == ReviewState::Open
             && workspace.may(Permission::Answer(review.id, None)).is_ok());
     let needs_review = review.is_imported() && more::may_start_next(cx, shown);

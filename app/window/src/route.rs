@@ -19,6 +19,8 @@ pub enum Route {
     Share,
     /// Goes to the checks on Discuss.
     Checks,
+    /// Goes to the answers to all questions on Discuss.
+    AllQuestions,
     /// Opens the form for a check of this question above the page shown.
     RecordCheck(NodeId),
     /// Opens a row on Plan in which a new finding is typed.
@@ -42,7 +44,7 @@ pub enum Route {
     Remedy(Remedy, ReviewId),
     /// Opens the dialog that clears a member's answers in the review shown.
     ClearAnswers(MemberId),
-    /// Goes to New review, with the site of the review shown.
+    /// Starts the review after the one shown.
     NextReview,
     /// Replaces the recovery code, and shows the new one.
     ReplaceRecoveryCode(WorkspaceId),

@@ -129,7 +129,7 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     versions::draw_needed_update(ui, cx);
     draw_missed_news(ui, cx);
     erasures::ui(ui, cx);
-    if cx.state.details && cx.state.screen.needs_workspace() {
+    if cx.state.details && cx.state.screen.shows_a_question() {
         Panel::right("details")
             .default_size(300.0)
             .size_range(240.0..=420.0)

@@ -18,22 +18,24 @@ agree-earlier-level = früher vereinbart
 agree-context = { $dimension } · zuletzt { $level }
 agree-unlisted =
     { $n ->
-        [one] { $n } weitere Abweichung braucht keine Entscheidung.
-       *[other] { $n } weitere Abweichungen brauchen keine Entscheidung.
+        [one] { $n } weitere Abweichung braucht keine Besprechung.
+       *[other] { $n } weitere Abweichungen brauchen keine Besprechung.
     }
-agree-nothing-to-decide = Keine Frage muss entschieden werden.
+agree-nothing-to-decide = Keine Frage muss besprochen werden.
 agree-still-collecting = Die Antworten werden noch gesammelt. Danach beginnt die Besprechung.
 agree-to-result = Zum Ergebnis
 agree-continue = Weiter
 agree-choose = Wählen Sie den Reifegrad, auf den sich die Gruppe einigt
 agree-on = Reifegrad { $level } vereinbaren
-agree-decide-on = Reifegrad { $level } festlegen
 agree-on-not-applicable = Nicht anwendbar vereinbaren
 agree-leave = Nicht entscheiden
 agree-leave-hint = Hält fest, dass es keine Einigung gab. Die Antworten zählen unverändert
 agree-dissent-count = Dagegen: { $n }
-agree-details = Details und Kommentare
-agree-details-comments = Details und Kommentare ({ $n })
+agree-details = Details
+agree-details-comments = Details · { $n ->
+    [one] 1 Kommentar
+   *[other] { $n } Kommentare
+}
 agree-all = Alle Fragen
 agree-nobody = Noch hat niemand geantwortet, oder die Antworten sind noch unterwegs.
 agree-answer = Fragen beantworten
@@ -75,7 +77,7 @@ agree-state-rivals = { $n } widersprüchliche Ergebnisse
 agree-no-na = Dieses Rahmenwerk erlaubt hier kein „nicht anwendbar“
 
 agree-lacks-na-reason = Begründen Sie, warum die Frage nicht anwendbar ist
-agree-state-carried = Früher entschieden
+agree-state-carried = Früher vereinbart
 agree-state-checked = Geprüft
 
 # Checks and quotations.

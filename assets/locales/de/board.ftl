@@ -55,7 +55,7 @@ board-rated-imported = Importierte Bewertungen für { $n ->
    *[other] { $n } Fragen
 }, Stand { $month }
 board-rated-groups = Importierte Werte für ganze Gruppen, Stand { $month }
-board-n-unanswered = { $n } unbeantwortet
+board-n-unanswered = { $n } unbeantwortet oder unbekannt
 board-checked-none = Antworten sind Selbstauskünfte.
 board-checked = Wir haben { $n } geprüft.
 board-checked-before = { $n } haben wir vor diesem Durchgang geprüft.

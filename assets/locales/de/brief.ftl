@@ -8,6 +8,10 @@ brief-headline-too-few = Kein Ergebnis: { $n } von { $of } Fragen { $n ->
     [one] ist
    *[other] sind
 } bewertet
+brief-headline-essentials = Noch keine Stufe: { $names } { $n ->
+    [one] braucht
+   *[other] brauchen
+} eine Bewertung
 brief-headline-nothing-applies = Es gibt kein Ergebnis, weil keine Frage anwendbar ist
 brief-falls-short = Nicht erreicht
 brief-requirement-at = { $level }: „{ $text }“
@@ -73,47 +77,6 @@ brief-firm-missing = { $n ->
    *[other] { $n } fehlende Antworten könnten zur Stufe { $tier } führen.
 }
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
-
-# Reasons.
-brief-why-reached = { $tier } ist erreicht. { $reasons }
-brief-why-enough = { $title } liegt bei mindestens { $min }.
-brief-why-too-low = { $title } liegt unter { $min }.
-brief-why-none-below = Keine Dimension liegt unter { $min }.
-brief-why-essentials-met = Jedes Kernthema erreicht mindestens Reifegrad { $min }.
-brief-why-essentials-below = { $n ->
-    [one] Ein Kernthema liegt
-   *[other] { $n } Kernthemen liegen
-} unter Reifegrad { $min }: { $names }.
-brief-why-essentials-unrated = { $n ->
-    [one] Ein Kernthema ist
-   *[other] { $n } Kernthemen sind
-} noch nicht bewertet: { $names }.
-brief-why-tier-open = Die Stufe hängt von den Kernthemen ab. { $reasons }
-brief-why-excused = { $names } { $n ->
-    [one] liegt
-   *[other] liegen
-} unter { $min }; { $except ->
-    [0] das ist nirgends zulässig
-    [one] eine Ausnahme ist zulässig
-   *[other] { $except } Ausnahmen sind zulässig
-}.
-brief-why-below = { $names } { $n ->
-    [one] liegt
-   *[other] liegen
-} unter { $min }; { $except ->
-    [0] das ist nirgends zulässig
-    [one] nur eine Ausnahme ist zulässig
-   *[other] nur { $except } Ausnahmen sind zulässig
-}.
-brief-why-evidence = { $n ->
-    [one] Nötig ist ein datierter Nachweis
-   *[other] Nötig sind { $n } datierte Nachweise
-} aus den letzten { $days } Tagen zu { $place }: { $kind }.
-brief-why-any-question = einer beliebigen Frage
-brief-why-not-deferrable = Einige nicht erfüllte Anforderungen lassen sich nicht aufschieben.
-brief-why-share = Nur { $n } der { $of } dafür maßgeblichen Anforderungen sind erfüllt.
-brief-why-needs = Nötig ist: { $condition }.
-brief-why-blocked = { $title }: Für { $tier } fehlen noch { $n }. { $names }.
 
 # Beside other organisations.
 brief-barriers = Was bremst
@@ -209,9 +172,9 @@ brief-cause = Ursache
 brief-cause-questions = Veränderte Auswahl bewerteter Fragen
 brief-cause-evidence = Nachweise geändert oder abgelaufen
 brief-cause-people = Veränderter Kreis der Antwortenden
-brief-cause-answers = Dieselben Personen antworten anders
+brief-cause-answers = Geänderte Antworten
 brief-cause-recheck = Erneut geprüft
-brief-cause-judgement = Entscheidungen und Prüfungen
+brief-cause-judgement = Vereinbarungen und Prüfungen
 brief-cause-source = Ursache unbekannt, da ein Durchgang importiert wurde
 brief-cause-other = Sonstige Ursachen
 brief-cause-slight = { $cause }, ohne nennenswerte Wirkung auf den Gesamtwert.
@@ -224,12 +187,14 @@ brief-firm-one-person = Die Stufe hängt von den Antworten einer einzelnen Perso
 brief-firm-carried = { $n } von { $of } Bewertungen { $n ->
     [one] wurde
    *[other] wurden
-} in einem früheren Durchgang entschieden oder geprüft.
+} in einem früheren Durchgang vereinbart oder geprüft.
 brief-firm-carried-changed = { $n } von { $of } Bewertungen { $n ->
     [one] wurde
    *[other] wurden
-} in einem früheren Durchgang entschieden oder geprüft; bei { $changed } haben sich die Antworten seither geändert, und nicht alle stimmen mit der Bewertung überein.
-brief-why-not-reached = { $tier } ist nicht erreicht. { $reasons }
+} in einem früheren Durchgang vereinbart oder geprüft; bei { $changed } haben sich die Antworten seither geändert, und nicht alle stimmen mit der Bewertung überein.
+brief-not-reached = { $tier } ist nicht erreicht. { $held_back }.
+brief-essentials-will-count = Ab dem nächsten Durchgang zählen auch die Kernthemen. Diese Bewertungen ergäben dann { $tier }.
+brief-essentials-count-now = In { $last } zählten die Kernthemen noch nicht für die Stufe.
 
 # Findings over time.
 brief-state-resolved = behoben
@@ -254,7 +219,7 @@ brief-check-why-changed = Eine Antwort hat sich seit der Prüfung geändert
 brief-check-why-essential = Kernthema, laut Antworten erfüllt
 brief-check-why-tier = Entscheidet über die Stufe
 brief-checked-earlier = Geprüft am { $day }: { $level }
-brief-decided-earlier = In { $review } entschieden: { $level }
+brief-decided-earlier = In { $review } vereinbart: { $level }
 brief-refusal-check-incomplete = eine Prüfung braucht einen Reifegrad und ein paar Worte dazu, was getestet oder eingesehen wurde
 brief-refusal-check-superseded = zu dieser Frage gibt es eine jüngere Prüfung aus einem früheren Durchgang
 brief-check-why-conflict = Zwei Prüfungen weichen ab; die niedrigere zählt
@@ -282,6 +247,6 @@ brief-n-in-groups = nur Werte für ganze Gruppen, die { $n } von { $of } Fragen 
 brief-from-groups = aus den importierten Gruppenwerten
 brief-in-file = In der Datei: { $score }
 brief-in-file-target = In der Datei: { $score }, Ziel { $target }
-brief-cause-rules = Unterschiedliche Berechnung der Ergebnisse
+brief-cause-rules = Geänderte Regeln
 brief-refusal-retest = Diese Feststellung stammt aus einer Prüfung und braucht eine Nachprüfung
 brief-refusal-no-better = Die Nachprüfung ergab keine höhere Stufe, daher bleibt die Feststellung offen

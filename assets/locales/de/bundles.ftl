@@ -38,8 +38,8 @@ bundles-n-reviews =
     }
 bundles-n-decisions =
     { $n ->
-        [one] { $n } Entscheidung oder Kommentar
-       *[other] { $n } Entscheidungen und Kommentare
+        [one] { $n } Vereinbarung oder Kommentar
+       *[other] { $n } Vereinbarungen und Kommentare
     }
 bundles-n-conflicts =
     { $n ->

@@ -26,13 +26,14 @@ command-go-settings = Einstellungen öffnen
 command-why-workspace-first = Zuerst eine Organisation öffnen
 command-why-no-conflicts = Keine Konflikte
 command-why-review-first = Zuerst einen Durchgang starten
+command-why-question-first = Öffnen Sie zuerst eine Frage zum Beantworten oder Besprechen
 command-why-closed-since = Die letzte Änderung gehört zu einem Durchgang, der inzwischen abgeschlossen ist
 
 command-do-palette = Befehl suchen
 command-do-find = Diese Liste filtern
 command-do-keys = Hilfe und Tasten zeigen
 command-do-bell = Meldungen zeigen
-command-do-details = Details zeigen oder verbergen
+command-do-details = Verlauf dieser Frage
 command-do-undo = Rückgängig
 command-do-redo = Wiederholen
 command-do-sync-now = Jetzt abgleichen

@@ -5,5 +5,4 @@ details-agreed = Vereinbarte Antworten
 details-late = Zu spät, zählt nicht · { $when } · { $from }
 details-counts = Zählt · { $when } · { $from }
 details-nothing = Noch nichts.
-details-happened = Aktivität
 details-no-effect = { $when } · ohne Wirkung: { $why }

@@ -63,8 +63,8 @@ labels-role-means-facilitator = Moderiert Durchgänge: teilt zu, beendet das Sam
 labels-role-means-owner = Verwaltet die Mitglieder und alles Weitere
 
 labels-decision-agreed = vereinbart
-labels-decision-majority = Mehrheit mit Gegenstimme
-labels-decision-facilitator = Entscheidung der Moderation
+labels-decision-majority = mehrheitlich vereinbart
+labels-decision-facilitator = von der Moderation festgelegt
 labels-decision-left-open = offen gelassen
 
 labels-review-of = { $review } von „{ $assessment }“

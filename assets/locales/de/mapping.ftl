@@ -1,6 +1,8 @@
 # Die Seite, die eine Tabelle vor dem Import zeigt.
 
 mapping-title = Was steht in dieser Tabelle?
+mapping-responses = Antworten aus dem Formular
+mapping-show-table = Tabelle zeigen
 mapping-choose = Auswählen
 mapping-choose-for = Auswählen: { $doubt }
 mapping-proposed = Von Muster vorgeschlagen

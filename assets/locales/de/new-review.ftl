@@ -97,5 +97,3 @@ new-review-part-cadence = wiederkehrende Aufgaben
 new-review-part-baselines = Fragenauswahl
 new-review-start = Empfohlen
 new-review-all-questions = Alle Fragen
-new-review-earlier-findings = Was aus den früheren Feststellungen wurde
-new-review-go-to-plan = Zuerst den Plan aktualisieren

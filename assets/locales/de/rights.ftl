@@ -41,8 +41,8 @@ rights-answers-fixed = die Antworten stehen seit dem Ende des Sammelns fest
 rights-foreign-answer = nur { $name } kann wählen, weil die Antwort von dieser Person stammt
 rights-agreed-without-value = wählen Sie den vereinbarten Reifegrad oder lassen Sie die Frage offen
 rights-left-open-with-value = eine offen gelassene Frage hat keinen vereinbarten Reifegrad
-rights-agreed-with-dissent = bei Widerspruch sind sich nicht alle einig: als Mehrheitsentscheidung festhalten
-rights-majority-without-dissent = eine Mehrheitsentscheidung muss nennen, wer widerspricht
+rights-agreed-with-dissent = es gibt eine Gegenstimme: als mehrheitlich vereinbart festhalten
+rights-majority-without-dissent = eine mehrheitliche Vereinbarung muss nennen, wer widerspricht
 
 ## Members, devices and invitations
 

@@ -56,7 +56,7 @@ shell-close = Schließen
 
 shell-bell = Meldungen
 shell-bell-about = Aus dieser Sitzung, neueste zuerst.
-shell-bell-empty = Noch keine Meldungen. Muster meldet sich nur, wenn etwas zu entscheiden ist.
+shell-bell-empty = Keine Meldungen in dieser Sitzung.
 
 shell-default-looks = Muster verwendet die Standardeinstellungen
 shell-default-looks-why = Grund: { $why }. Ihre Daten sind nicht betroffen

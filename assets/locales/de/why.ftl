@@ -5,10 +5,6 @@ why-held-back-most = Vor allem gebremst durch { $names }
 why-held-back-score = Gebremst durch den Gesamtwert
 why-unknown = Unbekannt
 why-not-applicable = entfällt
-why-needs-rating = { $names } { $n ->
-    [one] braucht
-   *[other] brauchen
-} noch eine Bewertung
 why-and-more = { $names } und { $n } weitere
 why-to-reach = Für { $tier } nötig
 why-to-reach-everywhere = Für { $tier } in allen Dimensionen nötig

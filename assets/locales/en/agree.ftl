@@ -18,22 +18,24 @@ agree-earlier-level = agreed earlier
 agree-context = { $dimension } · last time { $level }
 agree-unlisted =
     { $n ->
-        [one] { $n } other difference needs no decision.
-       *[other] { $n } other differences need no decision.
+        [one] { $n } other difference needs no discussion.
+       *[other] { $n } other differences need no discussion.
     }
-agree-nothing-to-decide = No question needs a decision.
+agree-nothing-to-decide = No question needs discussion.
 agree-still-collecting = Discussion starts when collecting ends.
 agree-to-result = See the result
 agree-continue = Continue
 agree-choose = Choose the level that the group agrees on
 agree-on = Agree on level { $level }
-agree-decide-on = Decide on level { $level }
 agree-on-not-applicable = Agree: not applicable
 agree-leave = Leave undecided
 agree-leave-hint = Records that the group couldn't agree. The answers count as given
 agree-dissent-count = Disagree: { $n }
-agree-details = Details and comments
-agree-details-comments = Details and comments ({ $n })
+agree-details = Details
+agree-details-comments = Details · { $n ->
+    [one] 1 comment
+   *[other] { $n } comments
+}
 agree-all = All questions
 agree-nobody = There are no answers yet, or they haven't synced to this device.
 agree-answer = Answer questions
@@ -58,10 +60,10 @@ agree-comment-empty = Enter a comment first
 agree-last-time = Agreed last time, { $told }
 agree-rival-first = Recorded at the same time as another outcome. This one counts until a new one is recorded.
 agree-rival = Recorded at the same time. It does not count now.
-agree-dissent-of = Dissent from { $who }
+agree-dissent-of = { $who } disagrees
 agree-recorded-by = Recorded by { $who }
 agree-moved = Answer changed since: { $who }
-agree-dissent-why = Dissent from { $who }: { $why }
+agree-dissent-why = { $who } disagrees: { $why }
 
 agree-state-open = not agreed yet
 agree-state-begun = started, not recorded
@@ -75,7 +77,7 @@ agree-state-rivals = { $n } conflicting outcomes
 agree-no-na = This framework does not allow “not applicable” here
 
 agree-lacks-na-reason = Explain why it does not apply
-agree-state-carried = Decided earlier
+agree-state-carried = Agreed earlier
 agree-state-checked = Checked
 
 # Checks and quotations.

@@ -55,7 +55,7 @@ board-rated-imported = Imported ratings of { $n ->
    *[other] { $n } questions
 }, as of { $month }
 board-rated-groups = Imported scores for whole groups, as of { $month }
-board-n-unanswered = { $n } unanswered
+board-n-unanswered = { $n } unanswered or not known
 board-checked-none = Answers are self-reported.
 board-checked = We checked { $n }.
 board-checked-before = We checked { $n } before this review.

@@ -8,6 +8,10 @@ brief-headline-too-few = No result: { $n } of { $of } questions { $n ->
     [one] is
    *[other] are
 } rated
+brief-headline-essentials = No tier yet: { $names } { $n ->
+    [one] needs
+   *[other] need
+} a rating
 brief-headline-nothing-applies = There is no result, because no question applies
 brief-falls-short = Falls short
 brief-requirement-at = { $level }: “{ $text }”
@@ -76,47 +80,6 @@ brief-firm-claims = { $n } of { $of } ratings { $n ->
     [one] is
    *[other] are
 } without evidence or a recorded check.
-
-# Reasons.
-brief-why-reached = { $tier } is reached. { $reasons }
-brief-why-enough = { $title } is at least { $min }.
-brief-why-too-low = { $title } is below { $min }.
-brief-why-none-below = No dimension is below { $min }.
-brief-why-essentials-met = Every essential is at level { $min } or higher.
-brief-why-essentials-below = { $n ->
-    [one] One essential is
-   *[other] { $n } essentials are
-} below level { $min }: { $names }.
-brief-why-essentials-unrated = { $n ->
-    [one] One essential isn't
-   *[other] { $n } essentials aren't
-} rated yet: { $names }.
-brief-why-tier-open = The tier depends on the essentials. { $reasons }
-brief-why-excused = { $names } { $n ->
-    [one] is
-   *[other] are
-} below { $min }; { $except ->
-    [0] the tier allows no exception
-    [one] the tier allows one exception
-   *[other] the tier allows { $except } exceptions
-}.
-brief-why-below = { $names } { $n ->
-    [one] is
-   *[other] are
-} below { $min }; { $except ->
-    [0] the tier allows no exception
-    [one] the tier allows only one exception
-   *[other] the tier allows only { $except } exceptions
-}.
-brief-why-evidence = { $n ->
-    [one] It needs dated evidence
-   *[other] It needs { $n } pieces of dated evidence
-} from the last { $days } days for { $place }: { $kind }.
-brief-why-any-question = any question
-brief-why-not-deferrable = Some unmet requirements can't be deferred.
-brief-why-share = Only { $n } of the { $of } requirements that count for it are met.
-brief-why-needs = It needs: { $condition }.
-brief-why-blocked = { $title }: { $tier } needs { $n } more. { $names }.
 
 # Beside other organisations.
 brief-barriers = Barriers to progress
@@ -212,9 +175,9 @@ brief-cause = Cause
 brief-cause-questions = A change in which questions were rated
 brief-cause-evidence = Evidence changed or expired
 brief-cause-people = A change in who answered
-brief-cause-answers = The same people answered differently
+brief-cause-answers = Changed answers
 brief-cause-recheck = Checked again
-brief-cause-judgement = Decisions and checks
+brief-cause-judgement = Agreements and checks
 brief-cause-source = Cause unknown, as a review was imported
 brief-cause-other = Other causes
 brief-cause-slight = { $cause }, with little or no effect on the score.
@@ -227,12 +190,14 @@ brief-firm-one-person = The tier depends on one person's answers.
 brief-firm-carried = { $n } of { $of } ratings { $n ->
     [one] was
    *[other] were
-} decided or checked in an earlier review.
+} agreed or checked in an earlier review.
 brief-firm-carried-changed = { $n } of { $of } ratings { $n ->
     [one] was
    *[other] were
-} decided or checked in an earlier review; the answers to { $changed } have changed since, and not all match the rating.
-brief-why-not-reached = { $tier } isn't reached. { $reasons }
+} agreed or checked in an earlier review; the answers to { $changed } have changed since, and not all match the rating.
+brief-not-reached = { $tier } isn't reached. { $held_back }.
+brief-essentials-will-count = From the next review on, the essentials count too. These ratings would then give { $tier }.
+brief-essentials-count-now = In { $last }, the essentials didn't count for the tier yet.
 
 # Findings over time.
 brief-state-resolved = fixed
@@ -257,7 +222,7 @@ brief-check-why-changed = An answer changed since the last check
 brief-check-why-essential = Essential, and said to be in place
 brief-check-why-tier = Decides the tier
 brief-checked-earlier = Checked on { $day }: { $level }
-brief-decided-earlier = Decided in { $review }: { $level }
+brief-decided-earlier = Agreed in { $review }: { $level }
 brief-refusal-check-incomplete = a check needs a level, and a few words on what was tested or seen
 brief-refusal-check-superseded = this question has a more recent check from an earlier review
 brief-check-why-conflict = Two checks differ; the lower one counts
@@ -285,6 +250,6 @@ brief-n-in-groups = scores for whole groups only, which cover { $n } of { $of } 
 brief-from-groups = from the imported group scores
 brief-in-file = In the file: { $score }
 brief-in-file-target = In the file: { $score }, target { $target }
-brief-cause-rules = A difference in how the results were calculated
+brief-cause-rules = A change in the rules
 brief-refusal-retest = This finding came from a check, so it needs a retest
 brief-refusal-no-better = The retest found no higher level, so the finding stays open

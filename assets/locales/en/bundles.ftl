@@ -38,8 +38,8 @@ bundles-n-reviews =
     }
 bundles-n-decisions =
     { $n ->
-        [one] { $n } decision or comment
-       *[other] { $n } decisions and comments
+        [one] { $n } agreement or comment
+       *[other] { $n } agreements and comments
     }
 bundles-n-conflicts =
     { $n ->

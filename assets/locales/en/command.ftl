@@ -26,13 +26,14 @@ command-go-settings = Open settings
 command-why-workspace-first = Open an organisation first
 command-why-no-conflicts = There are no conflicts
 command-why-review-first = Start a review first
+command-why-question-first = Open a question on My answers or Discuss first
 command-why-closed-since = The last change is in a review that has since been finished
 
 command-do-palette = Find a command
 command-do-find = Filter this list
 command-do-keys = Show help and shortcuts
 command-do-bell = Show messages
-command-do-details = Show or hide details
+command-do-details = History of this question
 command-do-undo = Undo
 command-do-redo = Redo
 command-do-sync-now = Sync now

@@ -34,6 +34,6 @@ conflicts-you = You
 conflicts-unknown = Unknown person
 conflicts-this-device = this device
 conflicts-no-device = a removed device
-conflicts-dissents = { $name } dissents: “{ $what }”
+conflicts-dissents = { $name } disagrees: “{ $what }”
 conflicts-action = { $field } of “{ $title }”
 conflicts-action-torn = Two people changed this at the same time

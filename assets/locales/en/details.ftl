@@ -5,5 +5,4 @@ details-agreed = What was agreed
 details-late = Too late to count · { $when } · { $from }
 details-counts = Counts · { $when } · { $from }
 details-nothing = Nothing yet.
-details-happened = Activity
 details-no-effect = { $when } · no effect: { $why }

@@ -28,8 +28,8 @@ labels-role-means-facilitator = Runs reviews: assigns, ends collecting, finishes
 labels-role-means-owner = Manages members and everything else
 
 labels-decision-agreed = agreed
-labels-decision-majority = majority with dissent
-labels-decision-facilitator = facilitator's decision
+labels-decision-majority = agreed by a majority
+labels-decision-facilitator = set by the facilitator
 labels-decision-left-open = left open
 
 labels-review-of = { $review } of “{ $assessment }”

@@ -1,6 +1,8 @@
 # The page that shows a table before it is imported.
 
 mapping-title = What is in this table?
+mapping-responses = Responses to the form
+mapping-show-table = Show the table
 mapping-choose = Choose
 mapping-choose-for = Choose: { $doubt }
 mapping-proposed = Proposed by Muster

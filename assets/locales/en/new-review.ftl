@@ -98,5 +98,3 @@ new-review-part-cadence = recurring activities
 new-review-part-baselines = baselines
 new-review-start = Recommended
 new-review-all-questions = All questions
-new-review-earlier-findings = Status of earlier findings
-new-review-go-to-plan = Update the plan first

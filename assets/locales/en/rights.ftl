@@ -41,8 +41,8 @@ rights-answers-fixed = answers are fixed now that collecting has ended
 rights-foreign-answer = only { $name } can choose: it is their answer
 rights-agreed-without-value = choose the agreed level, or leave the question open
 rights-left-open-with-value = a question that is left open has no agreed level
-rights-agreed-with-dissent = not everyone agrees if there is dissent: record it as a majority decision
-rights-majority-without-dissent = a majority decision has to name who disagrees
+rights-agreed-with-dissent = someone disagrees, so record it as agreed by a majority
+rights-majority-without-dissent = an agreement by a majority has to name who disagrees
 
 ## Members, devices and invitations
 

@@ -56,7 +56,7 @@ shell-close = Close
 
 shell-bell = Messages
 shell-bell-about = From this session, newest first.
-shell-bell-empty = No messages yet. Muster notifies you only when a decision is needed.
+shell-bell-empty = No messages in this session.
 
 shell-default-looks = Muster is using its default settings
 shell-default-looks-why = Because { $why }. No work is affected

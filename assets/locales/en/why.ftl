@@ -5,10 +5,6 @@ why-held-back-most = Held back most by { $names }
 why-held-back-score = Held back by the overall score
 why-unknown = Not known
 why-not-applicable = n/a
-why-needs-rating = { $names } { $n ->
-    [one] needs
-   *[other] need
-} a rating
 why-and-more = { $names } and { $n } more
 why-to-reach = To reach { $tier }
 why-to-reach-everywhere = To reach { $tier } everywhere

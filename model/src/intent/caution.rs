@@ -41,6 +41,8 @@ pub enum Caution {
     DecisionOutdated(ReviewId, NodeId),
     /// Tests of this question contradict each other, or its rating.
     NeedsCheck(ReviewId, NodeId),
+    /// This essential has no rating, which leaves the tier undetermined.
+    UnratedEssential(ReviewId, NodeId),
     /// Answers of this member come from a device that they haven't approved.
     UnapprovedDevice(MemberId),
     /// The summary to sign was written for another result.

@@ -15,7 +15,7 @@ use crate::{
         Permission,
         refusal::{LimitedText, Refusal},
     },
-    snapshot::{Review, Workspace, checks::CheckReason},
+    snapshot::{Review, Workspace, basis::deciding_essentials, checks::CheckReason},
 };
 
 /// Signs the result that the snapshot shows, and closes the review. Other members can still sign afterwards.
@@ -72,6 +72,9 @@ impl Intent for FinishReview {
 
 /// Returns a caution about the question that most needs another look.
 fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution> {
+    if let Some(essential) = deciding_essentials(framework, review.result.as_ref()?).first() {
+        return Some(Caution::UnratedEssential(review.id, essential.id.clone()));
+    }
     let agreed = &review.dossier.agreed;
     let mut disputed = review.disagreements.iter().filter(|it| {
         review.stake_of(it).is_some()

@@ -69,6 +69,7 @@ impl ReviewedAssessment {
 /// - the refusals of [`Permission::OpenReview`], and those of [`CreateAssessment`] or [`Migrate`] if it includes one
 /// - [`Refusal::BadName`] or [`Refusal::NameTaken`] for the title
 /// - [`Refusal::ReviewInFuture`] for the date
+/// - [`Refusal::EstimateToContinue`]
 /// - for an assignment, those of [`Workspace::may_be_assigned`], and [`Refusal::AssignedUnknown`]
 #[derive(Debug, Clone)]
 pub struct OpenReview {
@@ -170,7 +171,15 @@ impl OpenReview {
 
 impl Intent for OpenReview {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let workspace = context.workspace;
         let mut edit = self.checked_edit(context)?;
+        if let Some(last) = self.assessment.last_review(workspace)
+            && self.date.is_none()
+            && workspace.is_first_estimate(last)
+            && !last.respondents().is_empty()
+        {
+            return Err(Refusal::EstimateToContinue);
+        }
         if let Some(day) = self.date {
             edit = Edit::OpenPastReview { open: Box::new(edit), day, imported: None };
         }

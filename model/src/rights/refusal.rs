@@ -96,6 +96,8 @@ pub enum Refusal {
     NothingToSign,
     /// A first estimate is shared, not signed.
     EstimateToSign,
+    /// A first estimate with answers grows into the first review, so no review follows it.
+    EstimateToContinue,
     ResultMoved {
         fingerprint: String,
     },

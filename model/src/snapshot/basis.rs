@@ -2,7 +2,7 @@
 
 use muster_scoring::{
     answer::{Answer, judgement::CheckMethod},
-    framework::Framework,
+    framework::{Framework, Node},
     score::{QuestionValue, ReviewOutcome, ScoringInputs, explanation::ValueSource},
 };
 use serde::Serialize;
@@ -70,6 +70,24 @@ impl QuestionCounts {
         };
         is_enough && rated > 0
     }
+}
+
+/// Returns the unrated essentials if they alone leave the tier of `outcome` undetermined.
+pub fn deciding_essentials<'a>(framework: &'a Framework, outcome: &ReviewOutcome) -> Vec<&'a Node> {
+    let lacks_only_tier = framework.has_tier_headline()
+        && outcome.tier.is_none()
+        && outcome.rated_groups.is_empty()
+        && QuestionCounts::new(framework, outcome).suffices(framework)
+        && outcome.overall().is_some_and(|it| it.value.is_some());
+    if !lacks_only_tier {
+        return Vec::new();
+    }
+    let is_unrated = |question: &Node| {
+        outcome.questions.get(&question.id).is_some_and(|it| it.value == QuestionValue::Blank)
+    };
+    let mut questions = framework.questions();
+    questions.retain(|it| it.essential && is_unrated(it));
+    questions
 }
 
 /// Numbers of rated questions by the strongest support that each has.

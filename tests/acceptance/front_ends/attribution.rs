@@ -194,7 +194,7 @@ fn second_interview(locale: Locale, unfold: &str) -> String {
 fn an_interview_shows_last_times_decision_and_other_answers_without_names() {
     let shown = second_interview(Locale::English, "Show: What others said");
     for text in
-        ["The plan reaches IT only.", "decided earlier", "Only facilitators and owners read this"]
+        ["The plan reaches IT only.", "agreed earlier", "Only facilitators and owners read this"]
     {
         assert!(shown.contains(text), "{text}: {shown}");
     }
@@ -203,6 +203,6 @@ fn an_interview_shows_last_times_decision_and_other_answers_without_names() {
 #[test]
 fn an_interview_is_in_german_too() {
     assert!(
-        second_interview(Locale::German, "Anzeigen: Was andere").contains("Letzte Entscheidung")
+        second_interview(Locale::German, "Anzeigen: Was andere").contains("Letzte Vereinbarung")
     );
 }

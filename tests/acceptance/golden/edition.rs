@@ -34,6 +34,7 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
     offline(&ana, &["review", "finish", "--yes"]);
     let signed = offline(&ana, &["result"]);
     assert_eq!(signed["tier_id"], "strategic");
+    assert_says(&ana.page(), &["These ratings would then give Early-Stage."]);
     // The steps to the next tier already meet the rules of the next edition.
     let steps = signed["brief"]["explanation"]["steps"].as_array().unwrap();
     assert_eq!(steps[0]["question"], "processes.emergency-communication");
@@ -58,11 +59,11 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
     for text in &texts {
         assert_says(
             &text.replace('\n', " "),
-            &["One essential is below level 2: Emergency communication."],
+            &["Held back by Emergency communication.", "In Second, the essentials didn't count"],
         );
         assert!(["down from", "fallen", "fell"].iter().all(|it| !text.contains(it)), "{text}");
     }
-    assert_says(&texts[1], &["A difference in how the results were calculated"]);
+    assert_says(&texts[1], &["A change in the rules"]);
     assert_eq!(offline(&ana, &["result"])["tier_id"], "early-stage");
     let second = offline(&ana, &["result", "--review", "Second"]);
     assert_eq!(second["fingerprint"], signed["fingerprint"]);
@@ -87,8 +88,7 @@ fn an_essential_that_was_left_out_or_did_not_apply_is_asked_again() {
     offline(&ana, &["review", "end", "--yes"]);
     let left_out = ana.review().inputs.as_ref().unwrap().left_out.clone();
     assert_eq!(left_out, ["technology.premises".parse().unwrap()].into());
-    let unrated = "One essential isn't rated yet: Emergency communication.";
-    assert_says(&ana.page(), &["No result", unrated]);
+    assert_says(&ana.page(), &["No tier yet: Emergency communication needs a rating"]);
     let refused = ana.run(&["--offline", "agree", "P6", "--na", "Still", "--reason", "As before"]);
     assert_says(&refused.err, &["be “not applicable”"]);
 }

@@ -8,11 +8,12 @@ use crate::support::devices::Device;
 /// Beginnings of retired words and phrases, in both languages.
 const RETIRED: &str = "workspace, ticket, reveal, unrevealed, submit, unsubmitted, submission, \
     sign off, signs off, signed off, signing off, create an action, bundle, somebody, bündel, \
-    revok, admit, admission, revision, coverage, respondents, reply code, abdeckung, \
+    dissent, overrul, revok, admit, admission, revision, coverage, respondents, reply code, abdeckung, \
     arbeitsbereich, aufdeck, aufgedeckt, aufzudecken, abgabe, abgeben, abgegeben, abzugeben";
 
-/// Two file extensions and an option of Cargo.
-const FIXED_NAMES: [&str; 3] = [".muster-ticket", ".muster-bundle", "cargo build --workspace"];
+/// Two file extensions, an option whose name stays, and an option of Cargo.
+const FIXED_NAMES: [&str; 4] =
+    [".muster-ticket", ".muster-bundle", "--dissent", "cargo build --workspace"];
 
 /// Returns the sentences of `text` that contain a retired word.
 fn outdated_sentences(text: &str) -> Vec<String> {

@@ -125,7 +125,7 @@ fn the_summary_says_why_a_score_that_is_enough_does_not_reach_the_tier() {
         ana.ok(&["answer", question, "1", "--for", "Ben"]);
     }
     ana.ok(&["review", "edit", "--summary", "We are close."]);
-    let reason = "Strategic isn't reached. Measurement and Staffing are below 2.6; the tier allows only one exception.";
+    let reason = "Strategic isn't reached. Held back by Measurement and Staffing.";
     assert!(ana.page().contains(reason), "{}", brief(&ana)["note"]);
     answer_all(&ana, "five-dimensions", "Ben", 0);
     assert_eq!(brief(&ana)["note"], "");
@@ -298,7 +298,7 @@ fn a_full_review_after_an_estimate_has_no_direction() {
         }
         ana.ok(&["review", "edit", "--questions", "short", "--yes"]);
         assert_eq!(ana.run(&["review", "finish", "--yes"]).code == 0, is_signed);
-        ana.ok(&["review", "open", "H2"]);
+        assert_eq!(ana.run(&["review", "open", "H2"]).code == 0, is_signed);
         ana.ok(&["review", "edit", "--questions", "all"]);
         answer_all(&ana, "five-dimensions", "me", 1);
         let page = ana.page();
@@ -311,14 +311,25 @@ fn a_full_review_after_an_estimate_has_no_direction() {
 #[test]
 fn the_sentences_about_the_tier_name_the_essentials() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
-    assert_says(&report(&ana, &[]), &["Every essential is at level 2 or higher."]);
+    assert_says(&report(&ana, &[]), &["Every essential at level 3 or more"]);
     for question in ["T5", "T8"] {
         ana.ok(&["answer", question, "1", "--for", "Ben"]);
     }
-    let reason = "Strategic isn't reached. 2 essentials are below level 2: Backup and restore; Second factor and access rights.";
+    let reason = "Strategic isn't reached. Held back by Backup and restore; Second factor and access rights.";
     for text in [ana.page(), report(&ana, &[]), ana.ok(&["result"]).replace('\n', " ")] {
         assert_says(&text, &["Early-Stage", reason]);
     }
+}
+
+#[test]
+fn an_unrated_essential_is_named_and_holds_up_the_signature() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    ana.ok(&["answer", "T5", "--dont-know", "--for", "Ben"]);
+    ana.ok(&["review", "end", "--yes"]);
+    assert_eq!(brief(&ana)["headline"], "No tier yet: Backup and restore needs a rating");
+    let finishing = ana.run(&["review", "finish"]);
+    assert_says(&finishing.err, &["There is no tier without a rating for"]);
+    assert!(ana.review().can_be_amended());
 }
 
 #[test]

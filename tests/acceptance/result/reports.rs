@@ -308,7 +308,7 @@ fn every_text_a_person_can_enter_is_in_the_record() {
             || needle.chars().all(|it| it.is_ascii_hexdigit());
         assert!(has_other_form || text.contains(&needle), "“{needle}” is missing: {text}");
     }
-    for needle in ["majority", "level 2", "in progress", "Assessment created", "Scope", "Sent"] {
+    for needle in ["majority", "level 2", "in progress", "Site created", "Scope", "Sent"] {
         assert!(text.contains(needle), "{needle}");
     }
 }

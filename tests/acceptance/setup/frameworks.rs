@@ -93,7 +93,7 @@ fn assess(temp_dir: &tempfile::TempDir, framework: &str) -> String {
         let title = measure["title"].as_str().unwrap();
         assert!(explained.contains(title), "{framework}: “{title}” is not explained");
     }
-    assert!(device.ok(&["discuss"]).contains("No question needs a decision"));
+    assert!(device.ok(&["discuss"]).contains("No question needs discussion"));
     let screen = device.ok(&["result"]);
     assert!(
         screen.lines().count() <= 28 && screen.lines().all(|it| it.chars().count() <= 80),

@@ -24,9 +24,9 @@ use crate::{
 enum DecisionKind {
     /// Everyone agrees
     Agreed,
-    /// Most agree; the others' dissent is kept
+    /// Most agree; those who don't are named
     Majority,
-    /// The facilitator decided
+    /// The facilitator sets the level
     Facilitator,
     /// The question is left open
     LeftOpen,
@@ -45,8 +45,7 @@ impl From<DecisionKind> for Decision {
 
 /// Record what the group agreed on
 ///
-/// Each person's own answer stays as it is. The decision also counts in later reviews, until it is made again or
-/// withdrawn.
+/// Each person's own answer stays as it is. The agreement lasts until someone answers differently.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Example:\n  muster agree S2 3 --reason \"The rota is in place\" --dissent \"Ben: not at night\""
@@ -60,10 +59,10 @@ pub(crate) struct Args {
     /// The group's reason why the question doesn't apply
     #[arg(long, value_name = "REASON", conflicts_with = "clear")]
     na: Option<String>,
-    /// Kind of decision [default: it follows from the dissent]
+    /// How it was agreed [default: it follows from who disagrees]
     #[arg(long, value_enum)]
     kind: Option<DecisionKind>,
-    /// Reason for the decision
+    /// Reason for the agreement
     #[arg(long, default_value = "")]
     reason: String,
     /// Member who disagrees, with their reason; can be repeated

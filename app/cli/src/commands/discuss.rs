@@ -25,7 +25,7 @@ use crate::{
 pub(crate) struct Args {
     /// Show everyone's answer to this question, and the agreed ones
     question: Option<String>,
-    /// Also list questions that need no decision
+    /// Also list questions that need no discussion
     #[arg(long, conflicts_with = "question")]
     all: bool,
     /// Read other people's answers although you haven't sent yours yet
@@ -46,7 +46,7 @@ pub(super) async fn run(
     let mut questions = DisputedQuestion::list(workspace, &context.framework, review);
     questions.retain(|it| args.all || it.is_on_agenda);
     if questions.is_empty() {
-        out.line("No question needs a decision.")?;
+        out.line("No question needs discussion.")?;
     }
     for question in &questions {
         print_question(question, out)?;

@@ -31,6 +31,9 @@ pub(crate) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::EstimateToSign => {
             "`muster report FILE.pdf` writes it; `muster review edit --questions all` continues with all questions"
         }
+        Refusal::EstimateToContinue => {
+            "`muster review edit --questions all` continues with all questions"
+        }
         Refusal::RetestNoBetter => "Use --state open to record the retest",
         Refusal::NeedsRetest => "Add --retest LEVEL --seen TEXT, or report its action as done",
         Refusal::AcceptedWithoutResponse => "Add --reason TEXT",
@@ -96,6 +99,7 @@ pub(crate) fn for_caution(caution: &Caution) -> Option<&'static str> {
         Caution::Disagreement(..) | Caution::DecisionOutdated(..) => {
             "`muster discuss` shows the answers."
         }
+        Caution::UnratedEssential(..) => "`muster answer` or `muster agree` rates it.",
         Caution::NeedsCheck(..) => "`muster check` settles it.",
 
         // Answers and agreed answers.

@@ -19,6 +19,8 @@ pub struct MappingView {
     pub columns: Vec<Selector>,
     /// The rows below the headings.
     pub rows: Vec<MappedRow>,
+    /// Each person with the number of their new answers, if the table is a form that needs no mapping.
+    pub responses: Option<Vec<FormResponse>>,
     pub words: Vec<WordGroup>,
     /// The most urgent first.
     pub doubts: Vec<MappingDoubt>,
@@ -48,6 +50,14 @@ impl MappingView {
     pub fn position(&self, column: usize) -> usize {
         self.positions.get(column).copied().unwrap_or(column)
     }
+}
+
+/// One person's response to a form.
+#[derive(Debug, Clone)]
+pub struct FormResponse {
+    pub name: String,
+    /// Number of answers that the import writes.
+    pub answers: usize,
 }
 
 /// A choice among options.

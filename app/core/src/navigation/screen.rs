@@ -102,6 +102,11 @@ impl Screen {
         matches!(self, Self::Answer | Self::Discuss | Self::Plan)
     }
 
+    /// Returns whether the page works on one question at a time.
+    pub fn shows_a_question(self) -> bool {
+        matches!(self, Self::Answer | Self::Discuss)
+    }
+
     /// Returns whether the page shows the content of a workspace.
     pub fn needs_workspace(self) -> bool {
         match self {

@@ -10,15 +10,16 @@ mod calculation;
 mod change;
 mod context;
 mod dimension;
+mod edition;
 mod examination;
 mod explanation;
 mod findings;
 mod firmness;
 mod fix_title;
 mod headline;
+mod ladder;
 mod overall;
 mod rating;
-mod reasons;
 mod recalculation;
 mod wording;
 
@@ -37,6 +38,8 @@ use muster_scoring::{
     score::{ReviewOutcome, ScoringInputs},
 };
 use serde::Serialize;
+
+use crate::text::{i18n::tr, labels::join_filled};
 
 pub use self::{
     calculation::{Calculation, Figure, RungRules, TierCondition, TierRules, holds_label},
@@ -93,6 +96,9 @@ pub struct Brief {
     /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score
     /// suggests.
     pub note: String,
+    /// A sentence about the essentials, if the tier depends on the edition in which they began to count.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub new_rule: String,
     /// Both results, if this version calculates another tier or score than was signed; without the last full stop.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub recalculation: String,
@@ -120,8 +126,6 @@ pub struct Brief {
     pub checks: Vec<BriefCheck>,
     /// Up to three reasons to doubt the result, the weightiest first.
     pub firmness: Vec<Statement>,
-    /// Sentences about the tier that was reached, then about the next one.
-    pub reasons: Vec<String>,
     /// The way to the next tier.
     pub explanation: Explanation,
     /// Barriers that apply.
@@ -212,10 +216,7 @@ impl Brief {
         let (source, framework) = (BriefSource { workspace, now, before, plan }, now.framework);
         let ranked = review.standings_for_findings(framework);
         let (scores, details) = scores::score_tables(&source);
-        let note = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));
-        let note =
-            [note.unwrap_or_default(), &reasons::describe_held_back(now).unwrap_or_default()]
-                .join(" ");
+        let explanation = Explanation::new(now, &ranked);
         let (peers, peer_sources) = context::compare_with_peers(now, &ranked);
         Some(Self {
             subtitle: subject::describe_subject(workspace, now),
@@ -224,7 +225,8 @@ impl Brief {
             change: change::describe_change(&source),
             coverage: examination::describe_coverage(now),
             basis: examination::describe_basis(&source),
-            note: note.trim().to_owned(),
+            note: write_note(now, &explanation),
+            new_rule: edition::describe_new_rule(&source).unwrap_or_default(),
             recalculation: describe_recalculation(workspace, review).unwrap_or_default(),
             summary: workspace.written_summary(review).map(|it| it.text).unwrap_or_default(),
             essentials: examination::list_essentials(now, &ranked),
@@ -239,8 +241,7 @@ impl Brief {
             trend: change::trend_points(&source),
             checks: examination::describe_checks(&source),
             firmness: firmness::describe_firmness(now),
-            reasons: reasons::describe_reasons(now),
-            explanation: Explanation::new(now, &ranked),
+            explanation,
             barriers: context::applying_barriers(now, &ranked),
             featured: context::featured_answers(&source),
             peers,
@@ -262,9 +263,41 @@ impl Brief {
         if !self.recalculation.is_empty() {
             sentences.push(format!("{}.", self.recalculation));
         }
-        sentences.push(self.note.clone());
+        sentences.push(join_filled(&[&self.note, &self.new_rule], " "));
         sentences.join(" ").trim().to_owned()
     }
+
+    /// Returns the one remark that stands beside the tier: on the new rule for essentials, or on missing answers.
+    pub fn caveat(&self) -> Option<String> {
+        if !self.new_rule.is_empty() {
+            return Some(self.new_rule.clone());
+        }
+        if !self.has_result() {
+            return None;
+        }
+        let is_incomplete =
+            |it: &&Statement| matches!(it, Statement::Coverage(it) if it.unanswered > 0);
+        let doubt = self.firmness.iter().find(|it| matches!(it, Statement::MissingAnswers { .. }));
+        doubt.or_else(|| self.coverage.iter().find(is_incomplete)).map(Statement::to_string)
+    }
+
+    /// Returns whether enough is rated for the headline to state a result.
+    pub fn has_result(&self) -> bool {
+        !matches!(self.headline, Statement::NoResult(_) | Statement::UnratedEssentials(_))
+    }
+}
+
+/// Returns the framework's reservation about its result, and why the tier is lower than its score suggests.
+fn write_note(now: ScoredReview<'_>, explanation: &Explanation) -> String {
+    let framework = now.framework;
+    let reservation = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));
+    let held_back = match ladder::expected_tier(now) {
+        Some(tier) if framework.has_tier_headline() && !explanation.held_back.is_empty() => {
+            tr!("brief-not-reached", tier = tier, held_back = &explanation.held_back)
+        }
+        Some(_) | None => String::new(),
+    };
+    join_filled(&[reservation.unwrap_or_default(), &held_back], " ")
 }
 
 /// Returns `review` with the targets that it had when it was signed.

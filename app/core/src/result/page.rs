@@ -25,7 +25,7 @@ pub use self::{
     open::OpenItem,
     standing::{Standing, TierStep},
 };
-use super::brief::{Brief, BriefFinding, Essential, ScoreTable, Statement};
+use super::brief::{Brief, BriefFinding, Essential, ScoreTable};
 use crate::{
     charts::scores::ScoreChart,
     plan::{PlanAction, PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
@@ -282,8 +282,7 @@ impl PageSource<'_> {
 
     fn count_open(&self) -> String {
         let critical = self.open_findings().filter(|it| it.severity == Severity::Critical).count();
-        let is_unrated =
-            matches!(self.brief.headline, Statement::NoResult(_)) || self.review.rates_groups();
+        let is_unrated = !self.brief.has_result() || self.review.rates_groups();
         let open = match (critical, self.open_findings().count()) {
             (_, 0) if is_unrated => String::new(),
             (_, 0) => tr!("board-none-open").to_owned(),

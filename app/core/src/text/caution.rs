@@ -78,6 +78,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::NeedsCheck(review, id) => {
             Advice::new(tr!("caution-needs-check", subject = subject(review, id)), "")
         }
+        Caution::UnratedEssential(review, id) => {
+            Advice::new(tr!("caution-unrated-essential", subject = subject(review, id)), "")
+        }
         Caution::UnapprovedDevice(it) => {
             Advice::new(tr!("caution-unapproved", name = labels::member_name(workspace, *it)), "")
         }

@@ -22,7 +22,7 @@ use crate::{
 
 /// Returns whether `event` is announced to every member. A revocation is announced only if it names another member as
 /// the device's user.
-pub fn is_news(event: &HistoryLine) -> bool {
+fn is_news(event: &HistoryLine) -> bool {
     event.reject_reason.is_none()
         && matches!(
             event.what.kind,

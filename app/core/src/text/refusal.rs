@@ -69,6 +69,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::OtherFramework => tr!("explain-refusal-other-framework"),
         Refusal::NothingToSign => tr!("explain-refusal-nothing-to-sign"),
         Refusal::EstimateToSign => tr!("explain-refusal-estimate-to-sign"),
+        Refusal::EstimateToContinue => tr!("explain-refusal-estimate-to-continue"),
         Refusal::ResultMoved { fingerprint } => return describe_moved_result(fingerprint),
         Refusal::NoKey => tr!("explain-refusal-no-key"),
         Refusal::LastOwner => tr!("explain-refusal-last-owner"),
@@ -276,7 +277,7 @@ pub fn describe_answer_error(it: &AnswerError) -> String {
             tr!("explain-answer-open", question = id.as_str(), what = input_name(*what))
         }
         AnswerError::LevelRequired(id) => tr!("explain-answer-not-open", question = id.as_str()),
-        AnswerError::NotApplicableDenied(id) => tr!("explain-answer-no-na", question = id.as_str()),
+        AnswerError::NotApplicableDenied(_) => tr!("explain-answer-no-na").to_owned(),
         AnswerError::NoReason(id) => tr!("explain-answer-no-reason", question = id.as_str()),
         AnswerError::WrongKindOfInput(id, what) => {
             tr!("explain-answer-no-number", question = id.as_str(), what = input_name(*what))

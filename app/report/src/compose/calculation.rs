@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_core::{
-    result::brief::{Figure, Statement, TierRules, holds_label},
+    result::brief::{Figure, TierRules, holds_label},
     text::i18n::tr,
 };
 
@@ -14,7 +14,7 @@ use crate::document::{Block, CellAlign, DocumentCell};
 pub(super) fn compose_calculation(facts: &ReportFacts) -> Vec<Block> {
     let mut out = Vec::new();
     let Some(brief) = &facts.brief else { return out };
-    if matches!(brief.headline, Statement::NoResult(_)) {
+    if !brief.has_result() {
         return out;
     }
     let shows_tiers = facts.full_framework.has_tier_headline()

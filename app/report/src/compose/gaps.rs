@@ -8,10 +8,15 @@ use crate::document::{Block, CellAlign, DocumentCell, ScalePosition};
 /// Maximum number of gaps in a deliverable.
 const MAX_GAPS: usize = 10;
 
-/// Composes the most important gaps that no finding covers.
+/// Composes the most important gaps that no finding covers. Beside steps to the next tier, those are the gaps to targets.
 pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
     let mut gaps: Vec<&GapAdvice> = brief.gaps.iter().collect();
+    let explanation = &brief.explanation;
+    gaps.retain(|gap| {
+        let is_step = explanation.steps.iter().any(|it| it.question == gap.question);
+        !gap.target.is_empty() || (is_step && explanation.next_tier.is_none())
+    });
     gaps.retain(|gap| !brief.findings.iter().any(|it| it.questions.contains(&gap.question)));
     let of = gaps.len();
     gaps.truncate(MAX_GAPS);

@@ -2,8 +2,14 @@
 
 use muster_core::{
     charts::{scores, trend},
-    result::brief::{Brief, ScoreRow, Statement, TrendPoint, cause_label, to_lines},
-    text::i18n::tr,
+    result::brief::{
+        Brief, ChecklistItem, ScoreRow, Statement, Step, TrendPoint, cause_label, holds_label,
+        to_lines,
+    },
+    text::{
+        i18n::tr,
+        labels::{capitalize, join_filled},
+    },
 };
 use muster_model::content::retrospect::Cause;
 
@@ -12,15 +18,18 @@ use crate::document::{Block, CellAlign, DocumentCell};
 
 /// Width of a chart. Pages scale it to three quarters, which gives its text the size of the other text.
 pub(super) const CHART_WIDTH: f32 = 640.0;
+/// Maximum number of steps towards the next tier.
+const MAX_STEPS: usize = 10;
 
-/// Composes the section with the reasons for the tier, the scores of the dimensions, and a chart of each one's groups.
+/// Composes the section with the scores of the dimensions, the way to the next tier, and a chart of each one's groups.
 pub(super) fn compose_result(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
-    let mut out: Vec<Block> = brief.reasons.iter().cloned().map(Block::Text).collect();
+    let mut out = Vec::new();
     if !brief.scores.rows.is_empty() {
         out.push(score_table(facts, brief));
     }
     out.extend(explain_blanks(brief).map(Block::Aside));
+    out.extend(explain_tier(brief));
     if !brief.firmness.is_empty() {
         out.extend([
             Block::Heading(tr!("brief-firmness").to_owned()),
@@ -32,6 +41,50 @@ pub(super) fn compose_result(facts: &ReportFacts) -> Vec<Block> {
         out.push(Block::Chart(scores::draw_scores(&it.chart(), CHART_WIDTH)));
     }
     out
+}
+
+/// Lists the conditions of the next tier, and the steps that would meet them.
+fn explain_tier(brief: &Brief) -> Vec<Block> {
+    let explanation = &brief.explanation;
+    let mut out = Vec::new();
+    if !brief.has_result() || brief.overall.rank.is_none() && explanation.next_tier.is_none() {
+        return out;
+    }
+    let header = columns(&[
+        (tr!("reports-condition"), 60, CellAlign::Start),
+        (tr!("reports-now"), 24, CellAlign::Start),
+        (tr!("reports-state"), 16, CellAlign::Start),
+    ]);
+    let row = |it: &ChecklistItem| {
+        cells([it.text.clone(), it.figure.clone(), holds_label(it.is_met).to_owned()])
+    };
+    out.push(Block::Heading(explanation.checklist_heading.clone()));
+    out.push(table("", header, explanation.checklist.iter().map(row).collect()));
+    if explanation.next_tier.is_some() {
+        out.push(Block::Heading(explanation.steps_heading.clone()));
+        out.push(step_table(brief));
+        let n = explanation.steps.len().saturating_sub(MAX_STEPS);
+        out.extend((n > 0).then(|| Block::Aside(capitalize(&tr!("brief-more", n = n)))));
+    }
+    out
+}
+
+/// Lists the first steps. One that has an open finding refers to it.
+fn step_table(brief: &Brief) -> Block {
+    let header = columns(&[
+        (tr!("brief-subject"), 28, CellAlign::Start),
+        (tr!("why-rating"), 19, CellAlign::Start),
+        (tr!("brief-next-step"), 56, CellAlign::Start),
+    ]);
+    let row = |step: &Step| {
+        let finding = brief.open_findings().find(|it| it.questions.contains(&step.question));
+        let work = match finding {
+            Some(it) => join_filled(&[&step.fix, &tr!("slides-finding", n = it.number)], " · "),
+            None => step.advice.clone(),
+        };
+        cells([step.title.clone(), step.describe_levels(), work])
+    };
+    table("", header, brief.explanation.steps.iter().take(MAX_STEPS).map(row).collect())
 }
 
 /// Names the dimensions and groups that have no earlier score, if others have one.

@@ -125,7 +125,9 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
         to_lines(&brief.firmness),
     ]
     .concat();
-    notes.extend(brief.reasons.iter().chain(chart.rows.iter().map(|it| &it.description)).cloned());
+    notes.push(brief.explanation.checklist_heading.clone());
+    notes.extend(brief.explanation.checklist.iter().map(ToString::to_string));
+    notes.extend(chart.rows.iter().map(|it| it.description.clone()));
     let figures = brief.featured.iter().filter(|it| !it.figure.is_empty());
     notes.extend(figures.map(|it| format!("{}: {}.", it.title, it.figure)));
     let of = chart.rows.len();

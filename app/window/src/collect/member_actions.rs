@@ -15,6 +15,7 @@ use muster_model::{
     people::{
         CreateTicket, InvitationTerms, Invitee, MakeOwner, RemoveMember, RevokeDevice, SetRole,
     },
+    review::ClearAnswers,
     snapshot::Workspace,
 };
 use muster_sync::node::command::SyncSummary;
@@ -98,10 +99,12 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     texts.add_cautions(workspace, cautions);
     texts.details.extend(folder_warning.clone());
     let syncing = open.exchange.is_running().then_some(tr!("people-syncing-first"));
+    let mut has_withdrawn = false;
     let result = dialog::show(ui, &texts.title, 420.0, |ui| {
         dialog::head(ui, &texts.title, &texts.opening());
         dialog::scrolled(ui, |ui| {
             open.draw_choices(ui, cx, &texts);
+            has_withdrawn = offer_withdrawal(ui, cx, open.action);
             if let Some(warning) = &texts.warning {
                 feedback::warning_card(ui, &warning.headline, &warning.remedy);
             }
@@ -112,7 +115,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         dialog::confirm(ui, Button::primary(&texts.button).ignores_enter().why_not(why_not))
     });
     match (result, request) {
-        (DialogResult::Open, _) => cx.drafts.member_dialog = Some(open),
+        (DialogResult::Open, _) if !has_withdrawn => cx.drafts.member_dialog = Some(open),
         (DialogResult::With(true), Ok(request)) => {
             send_request(cx, request);
             if let Some(sentence) = folder_warning {
@@ -120,8 +123,21 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
                 cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, sentence));
             }
         }
-        (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
+        (DialogResult::Open | DialogResult::With(_) | DialogResult::Dismissed, _) => {}
     }
+}
+
+/// Offers to withdraw a guest's answers instead of removing the guest. Returns whether the user chose that.
+fn offer_withdrawal(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, action: MemberAction) -> bool {
+    let (MemberAction::Remove(guest), Some(shown)) = (action, cx.shown()) else { return false };
+    let clear = ClearAnswers { review: shown.review.id, guest: Some(guest) };
+    let is_pressed = shown.workspace.is_guest(guest)
+        && clear.questions(shown.workspace).is_ok_and(|it| !it.is_empty())
+        && Button::link(tr!("correct-clear-guest")).ui(ui).clicked();
+    if is_pressed {
+        cx.route(Route::ClearAnswers(guest));
+    }
+    is_pressed
 }
 
 fn send_request(cx: &mut PageContext<'_, Drafts>, request: MemberRequest) {

@@ -15,7 +15,6 @@ use muster_model::{
     rights::Permission,
     snapshot::Review,
 };
-use muster_scoring::answer::judgement::Decision;
 
 use super::{
     Drafts,
@@ -332,7 +331,6 @@ fn describe_next_step(
     question: &CurrentQuestion<'_>,
     form: &AgreementForm,
 ) -> String {
-    let decision = form.intent(question.review, question.card).decision;
     match &form.choice {
         Some(AgreementChoice::Level(_)) | None
             if question.is_unrated() && question.awaits_decision() =>
@@ -347,11 +345,7 @@ fn describe_next_step(
                 return tr!("agree-on-named", label = &level.label);
             }
             let level = level.map_or("", |it| it.key.as_str());
-            if decision == Decision::Facilitator {
-                tr!("agree-decide-on", level = level)
-            } else {
-                tr!("agree-on", level = level)
-            }
+            tr!("agree-on", level = level)
         }
         Some(AgreementChoice::NotApplicable) => tr!("agree-on-not-applicable").to_owned(),
         None if question.awaits_decision() => tr!("agree-record").to_owned(),

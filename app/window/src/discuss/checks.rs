@@ -54,8 +54,6 @@ const BUTTON_WIDTH: f32 = 110.0;
 /// Input and running tasks of the tab.
 #[derive(Debug, Default)]
 pub struct ChecksDraft {
-    /// Whether Discuss switches to this tab when it is drawn next.
-    pub(super) is_requested: bool,
     /// The open form of each review. It stays until its check is on disk, or the user cancels.
     forms: BTreeMap<ReviewId, CheckForm>,
     saving: Option<(ReviewId, Task<Committed>)>,

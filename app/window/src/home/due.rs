@@ -163,7 +163,7 @@ fn take_step(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem) {
         DueStep::ChooseOwner => (Screen::Plan, None),
         DueStep::Answer => (Screen::Answer, Some(Route::AnswersOf(None))),
         DueStep::Collect => (Screen::Collect, None),
-        DueStep::StartReview => (Screen::NewReview, Some(Route::NextReview)),
+        DueStep::StartReview => (Screen::Home, Some(Route::NextReview)),
     };
     cx.push_effect(Effect::Go(screen));
     cx.effects.extend(route.map(Effect::Route));

@@ -2,10 +2,10 @@
 
 use std::{mem, sync::Arc};
 
-use egui::{Context, Frame, Id, Key, Label, Margin, Modifiers, RichText, Ui};
+use egui::{Context, Frame, Id, Key, Label, Margin, Modifiers, RichText, ScrollArea, Ui};
 use muster_core::{
     import::{
-        mapping::{MappingDoubt, MappingView, Selector, SelectorState, one_line},
+        mapping::{FormResponse, MappingDoubt, MappingView, Selector, SelectorState, one_line},
         table_import::{TableChoice, TableImport},
     },
     text::i18n::tr,
@@ -16,11 +16,11 @@ use crate::{
     task::Task,
     theme::{self, icon},
     widgets::{
-        Button, dialog, feedback, layout,
+        Button, card, dialog, feedback, layout,
         mapped_table::{self, TableState},
         picker,
         selector::{self, SelectorPlace},
-        text,
+        table, text,
     },
 };
 
@@ -33,6 +33,8 @@ const MORE_ITEMS: usize = 100;
 const MAX_BUTTONS: usize = 3;
 /// Height that the table gives up at most for the lines below the doubts.
 const LINES_HEIGHT: f32 = 72.0;
+/// Least width of a person in the list of responses.
+const RESPONSE_WIDTH: f32 = 200.0;
 /// Height of the two lines in the footer.
 const EFFECT_HEIGHT: f32 = 38.0;
 
@@ -70,6 +72,8 @@ pub struct MappingPage {
     /// The mapper before each choice.
     earlier: Vec<Arc<TableImport>>,
     table: Box<TableState>,
+    /// Whether the cells are shown. The responses to a form begin as a list of people.
+    shows_cells: bool,
     /// Height of the parts below the table in the last frame.
     height_below: f32,
 }
@@ -87,8 +91,10 @@ pub fn is_shown(ctx: &Context) -> bool {
 impl MappingPage {
     /// Creates the page. It describes the whole table, so call it in the background.
     pub fn new(mapper: TableImport) -> Self {
+        let view = mapper.view();
         Self {
-            shown: Box::new(Reading { view: mapper.view(), mapper: Arc::new(mapper) }),
+            shows_cells: view.responses.is_none() || view.doubts.iter().any(|it| it.cell.is_some()),
+            shown: Box::new(Reading { view, mapper: Arc::new(mapper) }),
             next: Task::Idle,
             waiting: Vec::new(),
             earlier: Vec::new(),
@@ -165,18 +171,25 @@ impl MappingPage {
 
     fn draw_content(&mut self, ui: &mut Ui, height: f32, fields: impl FnOnce(&mut Ui)) {
         let (view, top, chosen) = (&self.shown.view, ui.cursor().top(), &mut self.waiting);
-        chosen.extend(draw_head(ui, view).cloned());
+        let responses = view.responses.as_ref().filter(|_| !self.shows_cells);
+        match responses {
+            Some(_) => self.shows_cells = draw_form_head(ui, view),
+            None => chosen.extend(draw_head(ui, view).cloned()),
+        }
         if let Some(sentence) = self.next.error() {
             feedback::error_card(ui, sentence, "", None);
         }
         layout::keyed(ui, PagePart::Fields, fields);
         let room = (height - (ui.cursor().top() - top) - self.height_below).floor();
-        layout::keyed(ui, PagePart::Table, |ui| {
-            chosen.extend(mapped_table::ui(ui, view, &mut self.table, room).cloned());
+        layout::keyed(ui, PagePart::Table, |ui| match responses {
+            Some(responses) => draw_responses(ui, responses, room),
+            None => chosen.extend(mapped_table::ui(ui, view, &mut self.table, room).cloned()),
         });
         let table_end = ui.cursor().top();
         ui.add_space(theme::XS);
-        layout::keyed(ui, PagePart::Words, |ui| chosen.extend(draw_words(ui, view).cloned()));
+        if responses.is_none() {
+            layout::keyed(ui, PagePart::Words, |ui| chosen.extend(draw_words(ui, view).cloned()));
+        }
         layout::keyed(ui, PagePart::Doubts, |ui| {
             // A doubt about a cell is also marked in the table, so it may be folded away.
             let last = view.doubts.iter().take(FIRST_WORDS).rposition(|it| it.cell.is_none());
@@ -276,6 +289,38 @@ fn draw_head<'a>(ui: &mut Ui, view: &'a MappingView) -> Option<&'a TableChoice> 
         });
     }
     chosen
+}
+
+/// Draws the title above the responses to a form. Returns whether the user asks for the table.
+fn draw_form_head(ui: &mut Ui, view: &MappingView) -> bool {
+    let mut is_pressed = false;
+    layout::stack(ui, 0.0, |ui| {
+        layout::title_with_controls(ui, tr!("mapping-responses"), |ui| {
+            is_pressed = Button::ghost(tr!("mapping-show-table")).ui(ui).clicked();
+        });
+        text::announce(&text::muted(ui, &view.subtitle), &view.subtitle);
+    });
+    is_pressed
+}
+
+/// Draws each person with the number of their answers, in as many columns as fit.
+fn draw_responses(ui: &mut Ui, responses: &[FormResponse], height: f32) {
+    card(ui, |ui| {
+        let width = ui.available_width();
+        let columns = (1..=4_u8).rfind(|it| width / f32::from(*it) >= RESPONSE_WIDTH).unwrap_or(1);
+        let widths = vec![width / f32::from(columns); usize::from(columns)];
+        ScrollArea::vertical().max_height(height - 2.0 * theme::XL).show(ui, |ui| {
+            for row in responses.chunks(widths.len()) {
+                table::cells(ui, &widths, |ui, column| {
+                    let Some(response) = row.get(column) else { return };
+                    layout::stack(ui, 0.0, |ui| {
+                        text::strong(ui, &response.name);
+                        text::muted(ui, &tr!("bundles-n-answers", n = response.answers));
+                    });
+                });
+            }
+        });
+    });
 }
 
 fn draw_words<'a>(ui: &mut Ui, view: &'a MappingView) -> Option<&'a TableChoice> {

@@ -90,9 +90,11 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
             cx.route(Route::EditReview);
         }
         for it in remedies::offers(cx) {
-            // Edit review and Result offer these.
-            if matches!(it.remedy, Remedy::ChangeFramework | Remedy::AllQuestions)
-                || (it.remedy == Remedy::EraseNotes && it.review == shown.id)
+            // Edit review, Result and the palette offer these.
+            if matches!(
+                it.remedy,
+                Remedy::ChangeFramework | Remedy::AllQuestions | Remedy::AskOthers
+            ) || (it.remedy == Remedy::EraseNotes && it.review == shown.id)
             {
                 continue;
             }

@@ -185,6 +185,7 @@ impl Rows<'_, '_> {
         }
         draw_links(ui, |ui| {
             if stored.routine.is_none() {
+                self.draw_finding_choice(ui, action);
                 let more = Button::icon_only(
                     icon::ELLIPSIS,
                     &tr!("collect-more-for", name = &action.title),
@@ -213,19 +214,25 @@ impl Rows<'_, '_> {
         if picker::list_entry(ui, false, tr!("plan-delete-action")).clicked() {
             self.set(action, ActionEntry::Removed, tr!("plan-deleted"));
         }
-        for row in
-            self.view.findings_in(FindingState::Open).filter(|it| !it.actions.contains(action))
-        {
-            if picker::list_entry(ui, false, &tr!("plan-move-to", title = &row.finding.title))
-                .clicked()
-            {
-                self.commit(
-                    &self.view.change_action(action.id, row.finding.link_entries()),
-                    tr!("plan-moved"),
-                    &action.title,
-                );
-            }
+    }
+
+    /// Draws the list of the open findings that `action` can join.
+    fn draw_finding_choice(&mut self, ui: &mut Ui, action: &PlanAction) {
+        let mut findings: Vec<_> = self.view.findings_in(FindingState::Open).collect();
+        findings.retain(|it| !it.actions.contains(action));
+        if findings.is_empty() {
+            return;
         }
+        let name = tr!("plan-choose-finding");
+        let button = Button::link(name).ui(ui);
+        draw_menu(ui, button, name, |ui| {
+            for row in findings {
+                if picker::list_entry(ui, false, &row.finding.title).clicked() {
+                    let change = self.view.change_action(action.id, row.finding.link_entries());
+                    self.commit(&change, tr!("plan-moved"), &action.title);
+                }
+            }
+        });
     }
 
     fn draw_paragraph(&mut self, ui: &mut Ui, cell: &Cell, subject: &str, value: &str) {

@@ -6,7 +6,7 @@ use egui::{
 };
 use muster_core::{
     result::{
-        brief::{Brief, Statement},
+        brief::Statement,
         page::{BoardSummary, TierStep},
     },
     text::{i18n::tr, labels},
@@ -123,20 +123,9 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
     if !remark.is_empty() {
         label(ui, remark, FontId::proportional(15.5), Color32::WHITE);
     }
-    if let Some(doubt) = find_doubt(brief) {
-        label(ui, &doubt.to_string(), FontId::proportional(14.0), STEP.ink);
+    if let Some(caveat) = brief.caveat() {
+        label(ui, &caveat, FontId::proportional(14.0), STEP.ink);
     }
-}
-
-/// Returns the remark on missing answers, if there are any.
-fn find_doubt(brief: &Brief) -> Option<&Statement> {
-    if matches!(brief.headline, Statement::NoResult(_)) {
-        return None;
-    }
-    let is_incomplete =
-        |it: &&Statement| matches!(it, Statement::Coverage(it) if it.unanswered > 0);
-    let doubt = brief.firmness.iter().find(|it| matches!(it, Statement::MissingAnswers { .. }));
-    doubt.or_else(|| brief.coverage.iter().find(is_incomplete))
 }
 
 /// Draws the tiers as steps that fill `area`, with a mark above those of now and last time.

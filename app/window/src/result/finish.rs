@@ -6,7 +6,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    navigation::screen::Screen,
+    navigation::{self, screen::Screen},
     plan::PlanView,
     text::{advice::Advice, caution::describe_caution, i18n::tr},
 };
@@ -239,6 +239,10 @@ fn show_cause(cx: &mut PageContext<'_, Drafts>, caution: Option<&Caution>) {
                 Effect::ShowQuestion(Some(question.clone())),
                 Effect::Go(Screen::Discuss),
             ]);
+        }
+        Some(Caution::UnratedEssential(_, question)) => {
+            let page = cx.shown().and_then(|it| navigation::rating_page(it.workspace, it.review));
+            super::why::go_to(cx, page.unwrap_or(Screen::Discuss), question);
         }
         Some(Caution::ConflictingAgreements(..)) => cx.push_effect(Effect::Go(Screen::Discuss)),
         None if has_rival_edits(cx) => cx.push_effect(Effect::Go(Screen::Conflicts)),

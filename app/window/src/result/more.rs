@@ -52,6 +52,12 @@ pub(super) fn draw_footer(
 /// Draws the button that opens the menu.
 pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     popup::show(&Button::icon_only(icon::ELLIPSIS, tr!("results-more")).ui(ui), |ui| {
+        if shown.review.respondents().len() > 1
+            && picker::list_entry(ui, false, tr!("agree-all")).clicked()
+        {
+            cx.route(Route::AllQuestions);
+            ui.close();
+        }
         for dialog in [ResultDialog::Signatures, ResultDialog::ReadAs] {
             if picker::list_entry(ui, false, dialog.title()).clicked() {
                 cx.drafts.page.open(dialog);

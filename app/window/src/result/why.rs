@@ -3,11 +3,11 @@
 use egui::{Stroke, Ui};
 use muster_base::ids::{Name, NodeId};
 use muster_core::{
-    navigation::screen::Screen,
+    navigation::{self, screen::Screen},
     result::brief::{self, ChecklistItem, Explanation, Step, UnratedQuestion},
     text::{i18n::tr, labels},
 };
-use muster_model::{content::finding::FindingState, control::ReviewState, rights::Permission};
+use muster_model::{content::finding::FindingState, rights::Permission};
 use muster_sync::format::randomness::new_action_id;
 
 use super::{Drafts, ResultPage, ShownReview, cards, questions};
@@ -167,16 +167,6 @@ pub(super) fn draw_finding_link(
     }
 }
 
-/// Returns the page on which the user can give a question of the review its rating; `None` if there is none.
-pub(super) fn rating_page(shown: ShownReview<'_>) -> Option<Screen> {
-    let ShownReview { workspace, review, .. } = shown;
-    let is_collecting = review.state == ReviewState::Open || workspace.is_alone();
-    if is_collecting && workspace.may(Permission::Answer(review.id, None)).is_ok() {
-        return Some(Screen::Answer);
-    }
-    workspace.may(Permission::Agree(review.id)).is_ok().then_some(Screen::Discuss)
-}
-
 /// Shows `question` on `screen`.
 pub(super) fn go_to(cx: &mut PageContext<'_, Drafts>, screen: Screen, question: &NodeId) {
     cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
@@ -191,7 +181,7 @@ pub(super) fn draw_rate_link(
     title: &str,
 ) {
     let name = tr!("why-rate-named", title = title);
-    if let Some(screen) = rating_page(shown)
+    if let Some(screen) = navigation::rating_page(shown.workspace, shown.review)
         && Button::link(tr!("why-rate")).name(&name).ui(ui).clicked()
     {
         go_to(cx, screen, question);

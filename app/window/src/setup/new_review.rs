@@ -2,7 +2,6 @@
 
 mod choices;
 pub mod data;
-mod follow_up;
 mod migration;
 
 use std::{
@@ -11,11 +10,12 @@ use std::{
 };
 
 use egui::Ui;
-use muster_base::{
-    ids::{ReviewId, WorkspaceId},
-    time::Date,
+use muster_base::ids::{Name, ReviewId, WorkspaceId};
+use muster_core::{
+    navigation::screen::Screen,
+    setup::defaults,
+    text::{advice::Advice, i18n::tr},
 };
-use muster_core::{navigation::screen::Screen, plan::PlanView, setup::defaults, text::i18n::tr};
 use muster_model::{
     intent::Changeset, review::RemoveReview, rights::Permission, series::ChangeSettings,
     snapshot::Workspace,
@@ -27,8 +27,9 @@ use muster_system::local_time;
 use super::Drafts;
 use crate::{
     command::Effect,
-    page::{PageContext, cautions, memo::PageMemo, remedies, rights},
+    page::{PageContext, cautions, remedies, rights},
     route::{Remedy, Route},
+    state::toasts::ToastKind,
     task::Task,
     theme,
     widgets::{
@@ -54,19 +55,33 @@ const FIELD_WIDTH: f32 = 320.0;
 pub struct NewReviewDraft {
     /// Choices that differ from the defaults.
     forms: BTreeMap<WorkspaceId, NewReviewForm>,
-    /// The commit that opens a review.
-    opening: Option<(WorkspaceId, Task<Committed>)>,
+    opening: Option<Opening>,
     /// Preview of the chosen migration, with the inputs it was computed from.
     migration: Option<(MigrationKey, MigrationPreview)>,
-    /// The state of the last review's findings on a day.
-    follow_up: PageMemo<(ReviewId, Date), PlanView>,
     /// Whether all frameworks are listed.
     lists_frameworks: bool,
     /// Whether the user has said that others will take part, although none is added yet.
     pub(crate) asks_others: bool,
 }
 
+/// A review that is being written.
+#[derive(Debug)]
+struct Opening {
+    workspace: WorkspaceId,
+    /// The page on which it was started. The user is led on only from there.
+    screen: Screen,
+    /// The questions to ask, if the user chose them.
+    baselines: Option<BTreeSet<Name>>,
+    /// A sentence for the message that the review has started; may be empty.
+    remark: &'static str,
+    commit: Task<Committed>,
+}
+
 impl NewReviewDraft {
+    fn is_opening(&self) -> bool {
+        self.opening.as_ref().is_some_and(|it| it.commit.is_running())
+    }
+
     /// Returns the form of `workspace`, if the user has entered something.
     pub fn unsaved(&self, workspace: WorkspaceId) -> Option<NewReviewForm> {
         self.forms.get(&workspace).filter(|it| it.is_begun()).cloned()
@@ -103,24 +118,36 @@ pub fn open_default(cx: &mut PageContext<'_, Drafts>, questions: QuestionSet) {
     cx.commit(&review);
 }
 
-/// Shows the page for the review after the one shown. Among several sites, it chooses that review's.
-pub fn begin_next(cx: &mut PageContext<'_, Drafts>) {
+/// Starts the review after the one shown, with the defaults. `baselines` replace those of the last review.
+///
+/// The page is shown instead if there is something to read first.
+pub fn start_next(cx: &mut PageContext<'_, Drafts>, baselines: Option<BTreeSet<Name>>) {
     let Some(shown) = cx.shown() else { return };
     let workspace = shown.workspace;
-    let site = workspace.assessments.get(&shown.review.assessment);
-    if let Some(site) = site.map(|it| workspace.latest_in_series(it))
-        && workspace.latest_assessments().len() > 1
-    {
-        cx.drafts.new_review.form(workspace).choose_site(workspace, site);
+    let Some(site) = workspace.assessments.get(&shown.review.assessment) else { return };
+    if cx.drafts.new_review.is_opening() {
+        return;
     }
-    cx.push_effect(Effect::Go(Screen::NewReview));
-}
-
-/// Shows the page with all questions chosen for the review after the one shown.
-pub fn begin_with_all_questions(cx: &mut PageContext<'_, Drafts>) {
-    begin_next(cx);
-    if let Some(workspace) = cx.workspace() {
-        cx.drafts.new_review.form(workspace).baselines = Some(BTreeSet::new());
+    let site = workspace.latest_in_series(site);
+    let assessment = defaults::next_assessment(workspace, site);
+    let remark = defaults::describe_next_edition(workspace, &assessment);
+    let review = defaults::review(workspace, assessment, local_time::local_day(cx.now));
+    match cx.prepare(&review) {
+        Ok(changeset) if changeset.cautions().is_empty() => {
+            cx.drafts.new_review.opening = Some(Opening {
+                workspace: workspace.id,
+                screen: cx.state.screen,
+                baselines,
+                remark: remark.unwrap_or_default(),
+                commit: cx.commit_task(changeset),
+            });
+        }
+        Ok(_) | Err(_) => {
+            let form = cx.drafts.new_review.form(workspace);
+            form.choose_site(workspace, site);
+            form.baselines = baselines;
+            cx.push_effect(Effect::Go(Screen::NewReview));
+        }
     }
 }
 
@@ -132,7 +159,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let page =
         NewReviewPage::new(workspace, &available, cx.drafts.new_review.form(workspace), today);
     let last = data::last_review(workspace);
-    let title = if last.is_some() { tr!("new-review-next") } else { tr!("new-review-first") };
+    let title = tr!("new-review-first");
     let page = match (cx.why_not(Permission::OpenReview), page) {
         (None, Some(page)) => page,
         (why_not, _) => return draw_unavailable(ui, title, why_not.as_deref()),
@@ -153,7 +180,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
                 remedies::draw_links(ui, cx, &[Remedy::Restore]);
             }
             form::begin(ui, "new review");
-            draw_refusal(ui, workspace, &cx.drafts.new_review);
             if last.is_none() && !shows_more {
                 choices::draw_frameworks(ui, cx, workspace, &page);
             } else {
@@ -169,9 +195,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             }
             ui.add_space(theme::S);
             ui.vertical_centered(|ui| draw_buttons(ui, cx, workspace, &changeset));
-            if let Some(last) = page.intent.assessment.last_review(workspace) {
-                follow_up::ui(ui, cx, last);
-            }
         });
     };
     if shows_more {
@@ -214,18 +237,6 @@ fn draw_summary(ui: &mut Ui, form: &mut NewReviewForm, page: &NewReviewPage) {
     ui.add_space(theme::L);
 }
 
-/// Draws the error of the last attempt to open the review.
-fn draw_refusal(ui: &mut Ui, workspace: &Workspace, draft: &NewReviewDraft) {
-    if let Some((id, task)) = &draft.opening
-        && *id == workspace.id
-        && let Some(error) = task.error()
-    {
-        let headline = tr!("new-review-not-opened", why = &error.headline);
-        feedback::error_card(ui, &headline, &error.remedy, None);
-        ui.add_space(theme::S);
-    }
-}
-
 /// Draws the buttons, and the reason why the review can't be started.
 fn draw_buttons(
     ui: &mut Ui,
@@ -233,7 +244,7 @@ fn draw_buttons(
     workspace: &Workspace,
     changeset: &Result<Changeset, String>,
 ) {
-    let is_opening = cx.drafts.new_review.opening.as_ref().is_some_and(|it| it.1.is_running());
+    let is_opening = cx.drafts.new_review.is_opening();
     let problem = changeset.as_ref().err().map(String::as_str);
     let why_not = if is_opening { Some(tr!("new-review-being-opened")) } else { problem };
     let form = cx.drafts.new_review.form(workspace);
@@ -254,46 +265,61 @@ fn draw_buttons(
     } else if let Some(problem) = problem {
         let problem = egui::RichText::new(problem).color(theme::colors(ui).bad.ink);
         ui.add(egui::Label::new(problem).wrap());
+        remedies::draw_links(ui, cx, &[Remedy::AllQuestions]);
     }
     if starts && let Ok(changeset) = changeset {
-        cx.drafts.new_review.opening = Some((workspace.id, cx.commit_task(changeset.clone())));
+        cx.drafts.new_review.opening = Some(Opening {
+            workspace: workspace.id,
+            screen: Screen::NewReview,
+            baselines: cx.drafts.new_review.form(workspace).baselines.clone(),
+            remark: "",
+            commit: cx.commit_task(changeset.clone()),
+        });
     }
 }
 
 /// Reports when the review is open. Called in every frame.
 pub fn continue_opening(cx: &mut PageContext<'_, Drafts>) {
-    let Some((id, task)) = &mut cx.drafts.new_review.opening else { return };
-    let (id, Some(committed)) = (*id, task.take_value()) else { return };
-    cx.drafts.new_review.opening = None;
-    let form = cx.drafts.new_review.forms.remove(&id).unwrap_or_default();
-    if let Some(synced) = cx.node_state.workspaces.get(&id)
-        && let Some(review) = defaults::opened_review(&synced.workspace, &committed.envelopes)
-    {
-        finish_opening(cx, &synced.workspace, review, form);
+    let Some(mut opening) = cx.drafts.new_review.opening.take() else { return };
+    match opening.commit.take() {
+        None => cx.drafts.new_review.opening = Some(opening),
+        Some(Err(error)) => {
+            let headline = tr!("new-review-not-opened", why = &error.headline);
+            cx.show_failure(Advice::new(headline, error.remedy));
+        }
+        Some(Ok(committed)) => {
+            cx.drafts.new_review.forms.remove(&opening.workspace);
+            if let Some(synced) = cx.node_state.workspaces.get(&opening.workspace)
+                && let Some(id) = defaults::opened_review(&synced.workspace, &committed.envelopes)
+            {
+                finish_opening(cx, &synced.workspace, id, opening);
+            }
+        }
     }
 }
 
-/// Applies the chosen questions to a review of an existing assessment, and shows the review if this page is still shown.
+/// Applies the chosen questions to a review of an existing assessment, and shows the review unless the user has moved on.
 fn finish_opening(
     cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     id: ReviewId,
-    form: NewReviewForm,
+    opening: Opening,
 ) {
     let Some(review) = workspace.reviews.get(&id) else { return };
-    if let Some(baselines) = form.baselines.filter(|it| *it != review.settings.baselines()) {
+    if let Some(baselines) = opening.baselines.filter(|it| *it != review.settings.baselines()) {
         let (assessment, settings) = (review.assessment, vec![Setting::Baselines(baselines)]);
         cx.commit_in(workspace.id, &ChangeSettings { assessment, review: Some(id), settings });
     }
     if let Some(review) = defaults::abandoned_review(workspace, review) {
         cx.commit_in(workspace.id, &RemoveReview { review });
     }
-    if cx.state.workspace == Some(workspace.id) && cx.state.screen == Screen::NewReview {
+    if cx.state.workspace == Some(workspace.id) && cx.state.screen == opening.screen {
         let asks_others = std::mem::take(&mut cx.drafts.new_review.asks_others);
         let next =
             if workspace.is_alone() && !asks_others { Screen::Answer } else { Screen::Collect };
         cx.push_effect(Effect::ShowReview(id));
         cx.push_effect(Effect::Go(next));
     }
-    cx.show_done(tr!("new-review-is-open", title = &review.title));
+    let headline = tr!("new-review-is-open", title = &review.title);
+    cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, opening.remark.to_owned()));
 }

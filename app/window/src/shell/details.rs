@@ -1,4 +1,4 @@
-//! The details panel beside a page: the history of the current question, and events of the workspace.
+//! The details panel beside My answers and Discuss: the history of the current question.
 
 use egui::{ScrollArea, Ui};
 use muster_base::ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId};
@@ -14,15 +14,11 @@ use super::drafts::ShellContext;
 use crate::{
     bridge::requests::History,
     page::ShownReview,
-    shell::timeline,
     state::sync_status,
     task::Task,
     theme,
     widgets::{feedback, layout, prose::prose, text},
 };
-
-/// Largest number of events listed.
-const MAX_LISTED: usize = 60;
 
 /// The question whose history was last requested from the node, with the `HistoryKey` at that time.
 #[derive(Debug, Default)]
@@ -42,7 +38,6 @@ enum HistoryKey {
 
 /// Draws the details beside `screen`.
 pub fn ui(screen: Screen, ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    let Some(workspace) = cx.workspace() else { return };
     ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
         if let Some(shown) = cx.shown()
             && let Some(question) =
@@ -50,12 +45,12 @@ pub fn ui(screen: Screen, ui: &mut Ui, cx: &mut ShellContext<'_>) {
         {
             if screen == Screen::Answer {
                 draw_answer_history(ui, cx, shown, question);
-            } else if screen == Screen::Discuss {
+            } else {
                 draw_agreement_history(ui, cx, shown, question);
             }
+        } else {
+            text::muted(ui, tr!("details-nothing"));
         }
-        text::heading(ui, tr!("details-happened"));
-        timeline::ui(ui, workspace, workspace.events.iter(), MAX_LISTED);
     });
 }
 

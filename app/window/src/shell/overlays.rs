@@ -3,10 +3,7 @@
 
 use egui::Ui;
 use muster_base::ids::WorkspaceId;
-use muster_core::{
-    navigation::help,
-    text::{i18n::tr, news},
-};
+use muster_core::{navigation::help, text::i18n::tr};
 
 use super::{drafts::ShellContext, guide, search};
 use crate::{
@@ -153,16 +150,10 @@ fn draw_messages(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             if cx.state.toasts.all().next().is_none() {
                 text::muted(ui, tr!("shell-bell-empty"));
             }
-            if let Some(workspace) = cx.workspace().filter(|it| it.events.iter().any(news::is_news))
-            {
+            if let Some(workspace) = cx.workspace() {
                 ui.add_space(theme::M);
                 text::heading(ui, tr!("shell-bell-workspace"));
-                timeline::ui(
-                    ui,
-                    workspace,
-                    workspace.events.iter().filter(|it| news::is_news(it)),
-                    MAX_EVENTS,
-                );
+                timeline::ui(ui, workspace, MAX_EVENTS);
             }
         });
         dialog::only_button(ui, Button::secondary(tr!("shell-close")))

@@ -8,7 +8,7 @@ use crate::{
     bridge::requests::ReplaceRecoveryCode,
     collect::{self, SyncActivity, ask, invite},
     command::Effect,
-    discuss::{self, conflicts},
+    discuss::{self, DiscussTab, conflicts},
     home,
     intake::{answer_table, replies},
     page::{cautions, early_reading},
@@ -153,7 +153,8 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
             cx.push_effect(Effect::Go(Screen::Collect));
         }
         Route::Share => cx.drafts.result.share.open(),
-        Route::Checks => discuss::show_checks(&mut cx.for_discuss()),
+        Route::Checks => discuss::show_tab(&mut cx.for_discuss(), DiscussTab::Checks),
+        Route::AllQuestions => discuss::show_tab(&mut cx.for_discuss(), DiscussTab::AllQuestions),
         Route::RecordCheck(question) => discuss::checks::begin(&mut cx.for_discuss(), &question),
         Route::NewFinding => plan::add_finding(&mut cx.for_plan()),
         Route::AddPeople => collect::add::open(&mut cx.for_collect()),
@@ -171,7 +172,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::ReplaceRecoveryCode(workspace) => {
             cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
         }
-        Route::NextReview => new_review::begin_next(&mut cx.for_setup()),
+        Route::NextReview => new_review::start_next(&mut cx.for_setup(), None),
         Route::ContinueWorkspace => continuation::open_dialog(cx),
         Route::ChooseSharedFolder => folders::choose_shared(ctx, &mut cx.for_setup()),
         Route::RestoreLocked(path) => restore::open_for_locked(&mut cx.for_setup(), path),

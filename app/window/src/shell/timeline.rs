@@ -6,15 +6,10 @@ use muster_model::{control::history_event::HistoryLine, snapshot::Workspace};
 
 use crate::widgets::{layout, list, text};
 
-/// Draws the latest `max` of `events`, each with its day and time, and offers the others.
-pub fn ui<'a>(
-    ui: &mut Ui,
-    workspace: &Workspace,
-    events: impl DoubleEndedIterator<Item = &'a HistoryLine>,
-    max: usize,
-) {
-    let events: Vec<&HistoryLine> = events.rev().collect();
-    list::shortened(ui, tr!("details-happened"), &events, max, |ui, event| {
+/// Draws the latest `max` events, each with its day and time, and offers the others.
+pub fn ui(ui: &mut Ui, workspace: &Workspace, max: usize) {
+    let events: Vec<&HistoryLine> = workspace.events.iter().rev().collect();
+    list::shortened(ui, tr!("shell-bell-workspace"), &events, max, |ui, event| {
         layout::rule(ui);
         let time = labels::format_moment(event.at);
         let why = event.reject_reason.map(explain::describe_reject_reason);

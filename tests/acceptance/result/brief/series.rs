@@ -28,15 +28,12 @@ fn a_decision_and_its_finding_stand_in_the_next_review() {
         &["as it was in H1", "× Backup and restore", "1. Backup and restore"],
     );
     assert!(!ana.ok(&["result", "--explain"]).contains("Improved"));
-    assert_says(&ana.ok(&["answer", "T5", "--for", "Ben"]), &["Decided in H1: level 1"]);
+    assert_says(&ana.ok(&["answer", "T5", "--for", "Ben"]), &["Agreed in H1: level 1"]);
 
     ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
     decide(&ana, "T5", "3");
     ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
-    assert_says(
-        &report(&ana, &[]),
-        &["The same people answered differently", ": 1 of 1\n- ✓ Backup and restore"],
-    );
+    assert_says(&report(&ana, &[]), &["Changed answers", ": 1 of 1\n- ✓ Backup and restore"]);
     assert_says(
         &export(&ana, "pptx", &[]),
         &[": 1 of 1<", ">Fixed<", "Answers are self-reported."],

@@ -350,9 +350,13 @@ fn a_long_step_is_printed_once_and_further_steps_are_few() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["action", "add", "--finding", "T3"]);
     let report =
-        sections(&export(&ana, "md", &[]), &["Findings", "Gaps and next steps", "Action plan"]);
+        sections(&export(&ana, "md", &[]), &["Findings", "Scores and reasons", "Action plan"]);
     assert_eq!(report.matches("Introduce an alerting service that sends").count(), 1, "{report}");
-    assert_has(&report, &[" · finding 3 |", "first (10 of "]);
+    assert_has(&report, &[" · finding 3 |", "would get you there"]);
+    let steps = report.matches(" → ").count();
+    let of_result =
+        ana.json(&["result"])["brief"]["explanation"]["steps"].as_array().unwrap().len();
+    assert_eq!(steps, of_result.min(10), "{report}");
 }
 
 #[test]

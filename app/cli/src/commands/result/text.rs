@@ -4,7 +4,7 @@ use muster_core::{
     charts::scores::ScoreChartRow,
     collect::late,
     result::{
-        brief::{Brief, ChecklistItem, Figure, Step, TierRules, holds_label, to_lines},
+        brief::{Brief, Figure, Step, TierRules, holds_label, to_lines},
         page::{BoardSummary, OpenItem},
         remarks, sign_off,
     },
@@ -51,7 +51,8 @@ pub(super) fn print_screen(
         out.line(wrap(&format!("{}.", view.brief.recalculation)))?;
     }
     let brief = view.brief;
-    let note = wrap(if brief.note.is_empty() { &brief.explanation.held_back } else { &brief.note });
+    let reason = if brief.note.is_empty() { &brief.explanation.held_back } else { &brief.note };
+    let note = join_filled(&[&wrap(reason), &wrap(&brief.new_rule)], "\n");
     out.lines(note.lines())?;
     let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
@@ -174,10 +175,7 @@ pub(super) fn print_explanation(
         steps.push(tr!("brief-more", n = explanation.steps.len() - MAX_STEPS));
     }
     for (heading, lines) in [
-        (
-            explanation.checklist_heading.as_str(),
-            explanation.checklist.iter().map(describe_item).collect(),
-        ),
+        (explanation.checklist_heading.as_str(), to_lines(&explanation.checklist)),
         (explanation.steps_heading.as_str(), steps),
         (
             tr!("brief-since"),
@@ -192,15 +190,6 @@ pub(super) fn print_explanation(
     }
     brief.calculation.ladders.iter().try_for_each(|it| print_ladder(it, out))?;
     brief.calculation.measures.iter().try_for_each(|it| print_figure(it, out))
-}
-
-fn describe_item(item: &ChecklistItem) -> String {
-    let mark = match item.is_met {
-        Some(true) => '✓',
-        Some(false) => '✗',
-        None => '–',
-    };
-    format!("{mark} {}", join_filled(&[&item.text, &item.figure], ": "))
 }
 
 fn describe_step(framework: &Framework, step: &Step) -> String {

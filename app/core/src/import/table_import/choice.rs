@@ -83,6 +83,7 @@ impl TableImport {
             settings: self.settings(),
             columns: self.column_selectors(),
             rows: self.mapped_rows(),
+            responses: self.form_responses(),
             words: self.word_groups(),
             doubts: self.mapping_doubts(),
             left_out: self.omissions(),

@@ -25,7 +25,10 @@ use muster_system::local_time;
 use super::TableImport;
 use crate::{
     collect::last_time::unanswered_rest,
-    import::merge::{AnswerImport, MergeOutcome, MergedAnswer, OlderValues},
+    import::{
+        mapping::FormResponse,
+        merge::{AnswerImport, MergeOutcome, MergedAnswer, OlderValues},
+    },
 };
 
 /// The answers of one person that differ from the recorded ones.
@@ -74,6 +77,24 @@ impl TableImport {
             Some(_) => self.changes.iter().map(|it| it.answers.len()).sum(),
             None => self.reading.answers(),
         }
+    }
+
+    /// Lists the responses to a form; `None` for another table, or if a column or cell isn't understood.
+    pub(super) fn form_responses(&self) -> Option<Vec<FormResponse>> {
+        let reading = &self.reading;
+        let is_understood = reading.inexact.is_empty()
+            && reading.rival_columns.is_empty()
+            && reading.open_cells().next().is_none()
+            && !reading.is_scale_open()
+            && !self.needs_respondent();
+        if !self.is_form() || !is_understood || self.changes.is_empty() {
+            return None;
+        }
+        let describe = |person: &PersonChanges| FormResponse {
+            name: person.contact.name.clone(),
+            answers: person.answers.len(),
+        };
+        Some(self.changes.iter().map(describe).collect())
     }
 
     fn route(&self) -> AnswerRoute {

@@ -7,6 +7,7 @@ mod conditions;
 use std::cmp::Reverse;
 
 use muster_base::{exact::Exact, ids::NodeId};
+use muster_model::snapshot::basis::deciding_essentials;
 use muster_scoring::{
     advice::{QuestionStanding, find_standing, gaps, steps::steps_to_rung},
     framework::{Framework, HeadlineField, Node},
@@ -19,7 +20,7 @@ use serde::Serialize;
 
 pub use self::conditions::ChecklistItem;
 use super::{
-    PublishedFigures, ScoredReview, dimension, findings, fix_title, format_score, headline, reasons,
+    PublishedFigures, ScoredReview, dimension, findings, fix_title, format_score, headline, ladder,
 };
 use crate::{
     setup::defaults,
@@ -92,7 +93,7 @@ impl Explanation {
         if !headline::has_result(now) {
             return explainer.without_result();
         }
-        let ladder = reasons::main_ladder(now).filter(|_| now.framework.has_tier_headline());
+        let ladder = ladder::main_ladder(now).filter(|_| now.framework.has_tier_headline());
         let explanation = match ladder {
             _ if headline::has_field(now, HeadlineField::Levels) => explainer.by_dimensions(),
             Some(ladder) if now.outcome.tier.is_some() => explainer.by_tier(ladder),
@@ -110,25 +111,17 @@ struct Explainer<'a> {
 impl Explainer<'_> {
     fn without_result(&self) -> Explanation {
         let ScoredReview { framework, outcome, .. } = self.now;
-        let is_nearly_known = framework.has_tier_headline()
-            && self.now.counts().suffices(framework)
-            && outcome.overall().is_some_and(|it| it.value.is_some());
+        let deciding = deciding_essentials(framework, outcome);
         let mut questions = framework.questions();
         questions.retain(|it| it.scale.is_some() && self.is_unrated(it));
         questions.sort_by_key(|it| !it.essential);
         let describe = |question: &Node| UnratedQuestion {
             question: question.id.clone(),
             title: framework.short_title(question).to_owned(),
-            decides_tier: is_nearly_known && question.essential,
+            decides_tier: deciding.iter().any(|it| it.id == question.id),
         };
         let unrated: Vec<_> = questions.into_iter().map(describe).collect();
-        let deciding: Vec<&str> =
-            unrated.iter().filter(|it| it.decides_tier).map(|it| it.title.as_str()).collect();
         Explanation {
-            held_back: match deciding.len() {
-                0 => String::new(),
-                n => tr!("why-needs-rating", names = name_some(&deciding), n = n),
-            },
             checklist_heading: tr!("why-ratings").to_owned(),
             checklist: conditions::count_ratings(self.now, self.ranked),
             steps_heading: tr!("why-unrated", n = unrated.len()),
@@ -312,7 +305,7 @@ impl Explainer<'_> {
             let essentials =
                 conditions.iter().filter(|it| matches!(it.text, ConditionText::Essentials(_)));
             let names: Vec<_> =
-                essentials.flat_map(|it| reasons::titles_below(framework, it)).collect();
+                essentials.flat_map(|it| ladder::titles_below(framework, it)).collect();
             if names.is_empty() {
                 return self.describe_weakest();
             }
@@ -321,7 +314,7 @@ impl Explainer<'_> {
         let mut unmet: Vec<_> = conditions.iter().filter(|it| it.holds == Some(false)).collect();
         unmet.sort_by_key(|it| !matches!(it.text, ConditionText::Essentials(_)));
         let mut names: Vec<&str> = Vec::new();
-        for title in unmet.into_iter().flat_map(|it| reasons::titles_below(framework, it)) {
+        for title in unmet.into_iter().flat_map(|it| ladder::titles_below(framework, it)) {
             if !names.contains(&title) {
                 names.push(title);
             }
@@ -401,9 +394,13 @@ fn dimensions_of<'a, 'q>(
 }
 
 /// Joins `names`, and counts those for which there is no room.
-fn name_some(names: &[&str]) -> String {
+pub(super) fn name_some(names: &[impl AsRef<str>]) -> String {
+    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
+    // “Backup and restore and Staffing” would read as three subjects.
+    let conjunction = labels::join_names(&["", ""]);
     match names.split_at_checked(MAX_NAMED - 1).filter(|_| names.len() > MAX_NAMED) {
         Some((first, rest)) => tr!("why-and-more", names = first.join(", "), n = rest.len()),
-        None => labels::join_names(names),
+        None if names.iter().any(|it| it.contains(&conjunction)) => names.join("; "),
+        None => labels::join_names(&names),
     }
 }

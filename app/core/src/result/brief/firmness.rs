@@ -3,7 +3,7 @@
 use muster_base::exact::Exact;
 use muster_model::snapshot::basis::EvidenceCounts;
 
-use super::{ScoredReview, Statement, headline, reasons};
+use super::{ScoredReview, Statement, headline, ladder};
 use crate::text::labels::format_figure;
 
 /// Maximum number of sentences.
@@ -55,16 +55,16 @@ fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
     let score = format.rounded(now.outcome.overall()?.value.as_ref()?);
     let (rank, near) =
         (now.outcome.tier.as_ref()?.rank, Exact::whole(3).checked_div(&Exact::whole(10))?);
-    if let Some((tier, limit)) = reasons::score_limit(now, rank)
+    if let Some((tier, limit)) = ladder::score_limit(now, rank)
         && score >= limit
         && &score - &limit <= near
     {
         let by = if score == limit { String::new() } else { format_figure(&(&score - &limit)) };
         return Some(Statement::AboveLimit { by, tier });
     }
-    let (tier, limit) = reasons::score_limit(now, rank + 1)?;
+    let (tier, limit) = ladder::score_limit(now, rank + 1)?;
     let by = &limit - &score;
-    (score < limit && by <= near && reasons::lacks_one_condition(now))
+    (score < limit && by <= near && ladder::lacks_one_condition(now))
         .then(|| Statement::BelowLimit { by: format_figure(&by), tier })
 }
 

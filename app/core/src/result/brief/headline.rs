@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::snapshot::{Review, Workspace, basis::QuestionCounts};
+use muster_model::snapshot::{
+    Review, Workspace,
+    basis::{QuestionCounts, deciding_essentials},
+};
 use muster_scoring::{
     framework::{Framework, HeadlineField},
     score::{QuestionValue, ReviewOutcome, ScoringInputs, score_review},
@@ -47,7 +50,12 @@ pub(super) fn fill_headline(framework: &Framework, outcome: &ReviewOutcome) -> O
 pub(super) fn qualified_headline(now: ScoredReview<'_>) -> Statement {
     let counts = now.counts();
     let Some(result) = fill_headline(now.framework, now.outcome) else {
-        return Statement::NoResult(counts);
+        let essentials = deciding_essentials(now.framework, now.outcome);
+        if essentials.is_empty() {
+            return Statement::NoResult(counts);
+        }
+        let titles = essentials.into_iter().map(|it| now.framework.short_title(it).to_owned());
+        return Statement::UnratedEssentials(titles.collect());
     };
     // A headline that counts hides every question that doesn't apply. For others, the footnote counts them.
     let hides_some =

@@ -3,7 +3,7 @@
 use muster_base::exact::Exact;
 use muster_scoring::framework::HeadlineField;
 
-use super::{BriefSource, ScoredReview, headline, reasons};
+use super::{BriefSource, ScoredReview, headline, ladder};
 use crate::text::labels;
 
 /// The overall score and the tiers. Fields are empty where the headline states no result, or the framework has none such.
@@ -29,9 +29,9 @@ impl OverallScore {
             return overall;
         }
         if framework.has_tier_headline()
-            && let Some(ladder) = reasons::main_ladder(source.now)
+            && let Some(ladder) = ladder::main_ladder(source.now)
         {
-            let limits = (0..).map(|rank| reasons::score_limit(source.now, rank).map(|it| it.1));
+            let limits = (0..).map(|rank| ladder::score_limit(source.now, rank).map(|it| it.1));
             overall.tiers = ladder.rungs.iter().map(|it| it.name.clone()).zip(limits).collect();
             overall.rank = outcome.tier.as_ref().map(|it| it.rank);
         }

@@ -7,7 +7,7 @@ use std::fmt;
 use muster_model::{content::retrospect::Cause, snapshot::basis::QuestionCounts};
 use serde::{Serialize, Serializer};
 
-use super::{change::cause_label, scores::NO_CHANGE};
+use super::{change::cause_label, explanation::name_some, scores::NO_CHANGE};
 use crate::text::{i18n::tr, labels};
 
 /// Maximum number of questions that a sentence names. Their titles may be whole sentences.
@@ -47,6 +47,8 @@ pub enum Statement {
     },
     /// The headline if too few questions are rated.
     NoResult(QuestionCounts),
+    /// The headline if only these essentials, by their titles, keep the tier undetermined.
+    UnratedEssentials(Vec<String>),
     TierChange {
         now: String,
         before: String,
@@ -169,6 +171,9 @@ impl fmt::Display for Statement {
                 tr!("brief-headline-nothing-applies").to_owned()
             }
             Self::NoResult(it) => tr!("brief-headline-too-few", n = it.rated, of = it.asked()),
+            Self::UnratedEssentials(titles) => {
+                tr!("brief-headline-essentials", names = name_some(titles), n = titles.len())
+            }
             Self::TierChange { now, before, last, trend } => tier_change(now, before, last, *trend),
             Self::ScoreChange { now, before, last, trend } => {
                 score_change(now, before, last, *trend)

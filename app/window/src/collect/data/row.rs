@@ -509,14 +509,10 @@ fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
     {
         menu.push(Offer::new(tr!("notes-read"), CollectAction::Answer(Some(id))));
     }
-    let clear = ClearAnswers { review: review.id, guest: (!is_me).then_some(id) };
-    if clear.questions(workspace).is_ok_and(|it| !it.is_empty()) {
-        let label = if is_me {
-            tr!("correct-clear").to_owned()
-        } else {
-            tr!("correct-clear-guest", name = &member.name)
-        };
-        menu.push(Offer::new(label, CollectAction::ClearAnswers(id)));
+    // For a guest, the dialog Remove offers it.
+    let clear = ClearAnswers { review: review.id, guest: None };
+    if is_me && clear.questions(workspace).is_ok_and(|it| !it.is_empty()) {
+        menu.push(Offer::new(tr!("correct-clear"), CollectAction::ClearAnswers(id)));
     }
     menu.extend(roster::member_menu(synced, member));
     menu

@@ -1,6 +1,6 @@
 //! Carries out the remedies for a review, with the dialogs for a new version and for another framework.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
 use egui::Ui;
 use muster_base::ids::{FrameworkHash, NodeId, ReviewId};
@@ -58,7 +58,9 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
                     Err(reason) => return cx.show_warning(tr!("shell-no-change"), &reason),
                 }
             }
-            Some(_) | None => return new_review::begin_with_all_questions(&mut cx.for_setup()),
+            Some(_) | None => {
+                return new_review::start_next(&mut cx.for_setup(), Some(BTreeSet::new()));
+            }
         },
         Remedy::AskOthers => return ask_others(cx),
     };

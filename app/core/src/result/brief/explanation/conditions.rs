@@ -1,6 +1,6 @@
 //! The conditions of a tier as a checklist.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, fmt};
 
 use muster_base::{exact::Exact, ids::MeasureId};
 use muster_scoring::{
@@ -14,7 +14,7 @@ use muster_scoring::{
 use serde::Serialize;
 
 use crate::{
-    result::brief::{ScoredReview, findings, format_score, reasons, scores::ScoreFormat},
+    result::brief::{ScoredReview, findings, format_score, ladder, scores::ScoreFormat},
     text::{
         explain,
         i18n::tr,
@@ -30,6 +30,17 @@ pub struct ChecklistItem {
     pub is_met: Option<bool>,
     /// The figure that decides it; may be empty.
     pub figure: String,
+}
+
+impl fmt::Display for ChecklistItem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mark = match self.is_met {
+            Some(true) => '✓',
+            Some(false) => '✗',
+            None => '–',
+        };
+        write!(f, "{mark} {}", labels::join_filled(&[&self.text, &self.figure], ": "))
+    }
 }
 
 impl ChecklistItem {
@@ -85,7 +96,7 @@ fn describe_condition(
         }
         (Condition::Each(rule), _) => describe_each(now, rule),
         (_, ConditionText::RungEverywhere { rung, .. }) => {
-            let below = reasons::titles_below(now.framework, outcome).len();
+            let below = ladder::titles_below(now.framework, outcome).len();
             let figure = if below > 0 { tr!("why-n-below", n = below) } else { String::new() };
             Some((tr!("why-every-dimension-reaches", tier = rung), figure))
         }

@@ -184,6 +184,7 @@ fn refusals_exist_in_both_languages() {
         Refusal::OtherFramework,
         Refusal::NothingToSign,
         Refusal::EstimateToSign,
+        Refusal::EstimateToContinue,
         Refusal::ResultMoved { fingerprint: text("x") },
         Refusal::NoKey,
         Refusal::LastOwner,
