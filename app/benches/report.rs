@@ -21,7 +21,7 @@ use muster_base::{
     ids::{AssessmentId, DeviceId, EditId, MemberId, NodeId, ReviewId, WorkspaceId},
     time::Timestamp,
 };
-use muster_core::result::brief::Brief;
+use muster_core::brief::Brief;
 use muster_model::{
     control::{
         Assessment, Member, ReviewState,

@@ -296,6 +296,10 @@ const LAYERS: &[(&str, &[&str])] = &[
         "editions", "control", "content", "document", "snapshot", "rights", "intent",
         "series", "findings", "review", "people", "plan",
     ]),
+    ("app/core/src", &[
+        "text", "charts", "use_case", "setup", "people", "collect", "brief", "plan", "navigation", "result", "discuss",
+        "import", "caution",
+    ]),
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/src", &["format", "store", "replica", "transport", "node"]),
     ("sync/src/format", &[

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use muster_base::{ids::MemberId, time::Timestamp};
-use muster_core::result::brief::Brief;
+use muster_core::brief::Brief;
 use muster_model::{
     content::edit::Edit,
     control::op::Secrecy,

@@ -7,7 +7,7 @@ use muster_base::{
     ids::{AssessmentId, NodeId},
     time::Date,
 };
-use muster_core::result::brief::{Brief, Statement};
+use muster_core::brief::{Brief, Statement};
 use muster_model::{
     content::{
         edit::{Edit, ImportedContent},

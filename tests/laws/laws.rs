@@ -6,7 +6,7 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::result::brief::{Brief, EarlierSource, ObservationSource, Statement, Trend};
+use muster_core::brief::{Brief, EarlierSource, ObservationSource, Statement, Trend};
 use muster_model::{
     content::retrospect::{Cause, Causes},
     snapshot::Workspace,

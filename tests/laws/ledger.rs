@@ -14,7 +14,7 @@ use muster_base::{
     money::Money,
     time::Date,
 };
-use muster_core::result::brief::Brief;
+use muster_core::brief::Brief;
 use muster_model::{
     content::action::{ActionState, Estimate},
     snapshot::basis::QuestionCounts,

@@ -3,11 +3,9 @@
 use std::collections::BTreeMap;
 
 use muster_core::{
+    brief::{Brief, Statement, Trend},
     plan::PlanView,
-    result::{
-        brief::{Brief, Statement, Trend},
-        page::BoardSummary,
-    },
+    result::page::BoardSummary,
     text::day::format_near_day,
 };
 use muster_model::{content::finding::FindingState, snapshot::Workspace};

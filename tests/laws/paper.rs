@@ -10,7 +10,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    result::brief::Brief,
+    brief::Brief,
     text::{i18n::Locale, money::format_sums},
 };
 use muster_model::{

@@ -13,7 +13,7 @@ use muster_base::{
     ids::{AssessmentId, MemberId, Name, NodeId, ReviewId},
     time::{Date, Timestamp},
 };
-use muster_core::result::brief::Brief;
+use muster_core::brief::Brief;
 use muster_model::{
     content::{
         action::{ActionEntry, ActionState},
@@ -209,7 +209,7 @@ impl Series {
         for round in rounds {
             laws::signed_stays_as_signed(&workspace, round);
             let review = &workspace.reviews[&round.review];
-            assert_eq!(muster_core::result::brief::list_differences(&workspace, review), [""; 0]);
+            assert_eq!(muster_core::brief::list_differences(&workspace, review), [""; 0]);
         }
         paper::check_fit(&workspace, last, self.ledger.day);
     }

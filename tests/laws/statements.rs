@@ -6,7 +6,7 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::result::brief::{Statement, Trend};
+use muster_core::brief::{Statement, Trend};
 use muster_scoring::{
     answer::judgement::CheckMethod,
     framework::{Condition, ConditionLimit, RulePlace},

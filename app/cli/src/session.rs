@@ -15,10 +15,10 @@ use std::{
 
 use muster_base::ids::{MemberId, NodeId, WorkspaceId};
 use muster_core::{
+    caution::describe_caution,
     collect::answer::AskedQuestion,
     text::{
         advice::Advice,
-        caution::describe_caution,
         i18n::tr,
         labels::{self, join_names},
     },

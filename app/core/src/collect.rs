@@ -2,12 +2,9 @@
 
 pub mod answer;
 pub mod delivery;
-pub mod duration;
 pub mod file_status;
 pub mod interview;
 pub mod last_time;
 pub mod late;
 pub mod participation;
-pub mod promise;
-pub mod recording;
 pub mod status;

@@ -11,6 +11,4 @@ pub mod make_owner;
 pub mod marked_devices;
 pub mod member;
 pub mod members;
-pub mod removals;
-pub mod updates;
 pub mod waiting;

@@ -10,6 +10,7 @@ mod finding;
 pub mod history;
 pub mod owners;
 mod routines;
+pub mod sites;
 
 use std::collections::BTreeMap;
 
@@ -37,7 +38,7 @@ pub use self::{
     routines::{FigureText, PlanRoutine, RoutineRun, RoutineTest},
 };
 use crate::{
-    result::brief::describe_findings,
+    brief::describe_findings,
     text::{
         day::format_near_day,
         i18n::tr,

@@ -1,6 +1,5 @@
 //! The result of a review, as the window draws it and as the command line and reports print it.
 
-pub mod brief;
 pub mod crosswalk_reading;
 pub mod export;
 pub mod overview;
@@ -9,4 +8,3 @@ pub mod remarks;
 pub mod seal;
 pub mod sign_off;
 pub mod site_comparison;
-pub mod source_numbers;

@@ -12,3 +12,4 @@ pub mod organisation;
 pub mod restore;
 pub mod safety;
 pub mod silence;
+pub mod updates;

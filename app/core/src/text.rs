@@ -1,15 +1,20 @@
-//! Text that every part of the product needs: translations, labels, and the sentences for refusals, cautions and errors.
+//! Text that every part of the product needs: translations, labels, and the sentences for refusals and errors.
+//!
+//! **Invariant:** it uses no other module of this package.
 
 pub mod advice;
-pub mod caution;
 pub mod day;
+pub mod duration;
 pub mod explain;
 pub mod i18n;
 pub mod labels;
 pub mod money;
 pub mod news;
 pub mod number;
+pub mod promise;
+pub mod recording;
 pub mod refusal;
+pub mod removals;
 pub mod rich_text;
 pub mod unfinished;
 pub mod versions;

@@ -1,7 +1,7 @@
 //! The plan from the second review, and what has become of it half a year later.
 
 use muster_base::{exact::Exact, ids::WorkspaceId};
-use muster_core::result::brief::{Brief, BriefFinding};
+use muster_core::brief::{Brief, BriefFinding};
 use muster_model::{
     content::action::{self, ActionAssignee, ActionEntry, ActionState},
     plan::{ChangeActions, CompleteRoutine},

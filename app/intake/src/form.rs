@@ -11,11 +11,10 @@ use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, MemberId, NodeId};
 use muster_core::{
-    collect::promise,
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
-        labels,
+        labels, promise,
     },
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };

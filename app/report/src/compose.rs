@@ -22,7 +22,7 @@ pub(super) use self::{
     slides::compose_slides,
 };
 use muster_core::{
-    result::brief::Brief,
+    brief::Brief,
     text::{
         i18n::tr,
         labels::{self, join_filled, lower_first},

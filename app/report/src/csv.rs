@@ -1,8 +1,8 @@
 //! All answers as a CSV sheet, which Muster can import again.
 
-use muster_core::{
-    collect::recording,
-    text::i18n::{self, tr},
+use muster_core::text::{
+    i18n::{self, tr},
+    recording,
 };
 use muster_formats::answers::sheet::{
     self, COLUMNS, INFO_COLUMNS, REMARK, RESPONDENT, SheetLanguage,

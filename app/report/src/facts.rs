@@ -12,14 +12,9 @@ use std::sync::Arc;
 
 use muster_base::{ids::FrameworkHash, time::Date};
 use muster_core::{
+    brief::{Brief, BriefCheck, with_signed_targets},
     plan::PlanView,
-    result::{
-        brief::{Brief, BriefCheck, with_signed_targets},
-        page::BoardSummary,
-        remarks,
-        seal::SealNotice,
-        site_comparison::SiteComparison,
-    },
+    result::{page::BoardSummary, remarks, seal::SealNotice, site_comparison::SiteComparison},
     text::{i18n::tr, labels},
 };
 use muster_model::{

@@ -14,13 +14,11 @@ use std::sync::Arc;
 
 use muster_base::time::Date;
 use muster_core::{
-    collect::{late::DecisionFormatter, promise},
+    brief::{Brief, BriefCheck, Calculation, describe_recalculation, with_signed_targets},
+    collect::late::DecisionFormatter,
     plan::{PlanAction, PlanView},
-    result::{
-        brief::{Brief, BriefCheck, Calculation, describe_recalculation, with_signed_targets},
-        remarks,
-    },
-    text::{i18n::tr, labels},
+    result::remarks,
+    text::{i18n::tr, labels, promise},
 };
 use muster_model::snapshot::LaneView;
 use muster_scoring::framework::Framework;

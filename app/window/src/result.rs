@@ -18,8 +18,9 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
+    brief::Brief,
     navigation::{self, screen::Screen},
-    result::{brief::Brief, page::BoardSummary, remarks, seal::SealNotice},
+    result::{page::BoardSummary, remarks, seal::SealNotice},
     text::i18n::tr,
 };
 use muster_model::{control::ReviewState, rights::Permission, snapshot::visible::Reading};

@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path};
 
-use muster_core::collect::promise;
+use muster_core::text::promise;
 
 use crate::support::devices::Device;
 

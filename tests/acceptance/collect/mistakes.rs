@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use muster_core::{collect::promise, setup::defaults};
+use muster_core::{setup::defaults, text::promise};
 use muster_model::{control::op::Secrecy, review::RestoreReview};
 use serde_json::Value;
 use tempfile::TempDir;

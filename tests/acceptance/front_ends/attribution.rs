@@ -2,9 +2,9 @@
 
 use std::{fs, path::Path};
 
-use muster_core::{
-    collect::promise,
-    text::i18n::{Locale, with_locale},
+use muster_core::text::{
+    i18n::{Locale, with_locale},
+    promise,
 };
 use muster_model::control::op::Secrecy;
 use muster_scoring::answer::judgement::{JudgementKey, JudgementValue};

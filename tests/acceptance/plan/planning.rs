@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use muster_core::{
+    brief::quotable_answers,
+    caution::describe_caution,
     import::{
         import_table::RecordTable,
         table_import::{TableContext, TableImport, TableUse},
     },
     plan::{PlanView, add_action::AddAction},
-    result::brief::quotable_answers,
-    text::caution::describe_caution,
 };
 use muster_formats::SourceFile;
 use muster_model::{

@@ -9,8 +9,9 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_core::{
+    brief::Brief,
     plan::{PlanAction, PlanFinding, PlanView},
-    result::{brief::Brief, page::BoardSummary},
+    result::page::BoardSummary,
     setup::defaults,
 };
 use muster_model::{

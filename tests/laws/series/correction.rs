@@ -1,6 +1,6 @@
 //! The correction of a signed review, after later checks and reviews.
 
-use muster_core::result::brief::Brief;
+use muster_core::brief::Brief;
 use muster_model::review::CorrectReview;
 
 use super::Series;

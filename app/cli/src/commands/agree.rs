@@ -2,7 +2,7 @@
 
 use clap::ValueEnum;
 use muster_base::ids::MemberId;
-use muster_core::{discuss::discussion::decision_with_dissent, result::brief, text::labels};
+use muster_core::{brief, discuss::discussion::decision_with_dissent, text::labels};
 use muster_model::{
     review::{Agree, WithdrawAgreement},
     rights::Permission,

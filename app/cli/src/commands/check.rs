@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use muster_base::time::Date;
 use muster_core::{
+    brief::{BriefCheck, describe_check_reason, listed_checks},
     plan::PlanFinding,
-    result::brief::{BriefCheck, describe_check_reason, listed_checks},
     text::{i18n::tr, labels::question_label},
 };
 use muster_model::{

@@ -1,12 +1,11 @@
 //! `muster discuss`.
 
 use muster_core::{
-    collect::promise,
     discuss::{
         discussion::{self, describe_stake, describe_unlisted},
         disputed::DisputedQuestion,
     },
-    text::labels,
+    text::{labels, promise},
 };
 use muster_system::local_time;
 use serde_json::json;

@@ -4,11 +4,8 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use muster_core::{
     discuss::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
-    people::{
-        removals,
-        waiting::{WaitingItem, WaitingSubject, waiting_items},
-    },
-    text::labels,
+    people::waiting::{WaitingItem, WaitingSubject, waiting_items},
+    text::{labels, removals},
 };
 use muster_model::{
     control::fold::DisputeState, people::ChooseSide, rights::refusal::Refusal, snapshot::Workspace,

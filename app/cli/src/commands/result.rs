@@ -7,8 +7,8 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
+    brief::{Brief, BriefFinding, Calculation, QuestionRating},
     result::{
-        brief::{Brief, BriefFinding, Calculation, QuestionRating},
         page::BoardSummary,
         seal::{self, SealNotice},
     },

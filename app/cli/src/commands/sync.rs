@@ -110,7 +110,7 @@ pub(super) async fn run(
         .iter()
         .filter(|it| sync.peers.is_empty() || it.kind == FolderKind::Shared);
     let failed =
-        folders.find_map(|it| Some(folder_text::on_problem(&it.path, it.problem.as_ref()?)));
+        folders.find_map(|it| Some(advice::folder::on_problem(&it.path, it.problem.as_ref()?)));
     failed.map_or(Ok(()), |it| Err(Failure::Failed(it)))
 }
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use muster_core::{
-    result::brief,
+    brief,
     text::{explain, i18n::tr, labels, versions},
 };
 use muster_model::snapshot::Workspace;

@@ -6,8 +6,7 @@ use muster_base::ids::MemberId;
 use muster_core::{
     collect::delivery::{self, AnswerStatus, DeliveryNote, EmailOffer, ResultPart},
     import::file_kind::FileKind,
-    people::updates,
-    setup::silence::Silence,
+    setup::{silence::Silence, updates},
     text::labels,
 };
 use muster_model::snapshot::{Review, Workspace};

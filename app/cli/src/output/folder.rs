@@ -1,6 +1,9 @@
 //! The state of shared folders and backups, as commands show it.
 
-use muster_core::{setup::folder, text::advice::Advice};
+use muster_core::{
+    setup::folder,
+    text::advice::{self, Advice},
+};
 use muster_model::snapshot::Workspace;
 use muster_sync::{
     node::{
@@ -17,7 +20,7 @@ use crate::output::{CliOutput, end_sentence, quote_for_shell};
 /// Describes a folder in one line: its problem, or its place and state.
 pub(crate) fn describe_status(synced: &SyncedWorkspace, status: &FolderStatus) -> String {
     if let Some(problem) = &status.problem {
-        return folder::on_problem(&status.path, problem).headline;
+        return advice::folder::on_problem(&status.path, problem).headline;
     }
     let kind = match status.kind {
         FolderKind::Shared => "Shared folder",
@@ -93,7 +96,7 @@ pub(crate) fn warn_of_failures(node_state: &NodeState) -> Vec<String> {
     });
     let warnings = folders.filter_map(|status| {
         let problem =
-            status.problem.as_ref().map(|it| folder::on_problem(&status.path, it).headline);
+            status.problem.as_ref().map(|it| advice::folder::on_problem(&status.path, it).headline);
         match problem {
             None if status.is_current => None,
             None => Some(format!(

@@ -10,12 +10,9 @@ pub(crate) mod table;
 use std::collections::BTreeMap;
 
 use muster_base::ids::NodeId;
-use muster_core::{
-    collect::promise,
-    text::{
-        i18n::{SystemLocale, tr, with_locale},
-        labels,
-    },
+use muster_core::text::{
+    i18n::{SystemLocale, tr, with_locale},
+    labels, promise,
 };
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerState},

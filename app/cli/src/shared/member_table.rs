@@ -1,7 +1,7 @@
 //! Prints members as a table.
 
 use muster_base::names::is_same_name;
-use muster_core::{people::member::MemberView, result::remarks, text::labels};
+use muster_core::{people::member::MemberView, text::labels};
 use muster_model::{control::Member, snapshot::Workspace};
 
 use crate::{
@@ -61,7 +61,7 @@ pub(crate) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
     for (earlier, later) in
         lookalikes.into_iter().filter(|it| !is_same_name(&it.0.name, &it.1.name))
     {
-        let (sentence, id) = (remarks::describe_lookalike(earlier, later), later.id.short());
+        let (sentence, id) = (labels::describe_lookalike(earlier, later), later.id.short());
         warnings
             .push(format!("{sentence}. Tell them apart: `muster member edit {id} --name NAME`"));
     }

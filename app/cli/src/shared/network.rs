@@ -7,8 +7,7 @@ use std::{sync::Arc, time::Duration};
 
 use muster_base::ids::{DeviceId, WorkspaceId};
 use muster_core::{
-    people::updates,
-    setup::network_mode,
+    setup::{network_mode, updates},
     text::{advice, labels},
 };
 use muster_sync::{

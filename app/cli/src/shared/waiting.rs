@@ -2,8 +2,8 @@
 
 use muster_base::ids::DeviceId;
 use muster_core::{
-    people::{removals, waiting::waiting_items},
-    text::news,
+    people::waiting::waiting_items,
+    text::{news, removals},
 };
 use muster_model::{control::fold::DisputeState, snapshot::Workspace};
 

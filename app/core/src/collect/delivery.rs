@@ -21,12 +21,8 @@ use muster_sync::{
 use muster_system::background::BackgroundState;
 
 use crate::{
-    people::updates,
-    setup::{
-        folder,
-        silence::{Silence, format_day_of},
-    },
-    text::{i18n::tr, labels},
+    setup::{folder, silence::Silence, updates},
+    text::{day::format_day_of, i18n::tr, labels},
 };
 
 /// Description of where answers or changes are, with the file that would take them further.

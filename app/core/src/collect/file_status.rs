@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, FileId, MemberId};
 use muster_model::control::Member;
-use muster_scoring::answer::evidence::{Evidence, EvidenceContent, size_in_words};
 use muster_sync::{
     node::state::{FileAvailability, SyncedWorkspace},
     transport::attachments::FileStatus,
@@ -20,15 +19,6 @@ pub struct FileStatusText {
     pub sentence: String,
     /// Whether the file can be opened on this device.
     pub is_here: bool,
-}
-
-/// Describes a piece of evidence. An attached file has its name and size, without its id.
-pub fn describe_evidence(piece: &Evidence) -> String {
-    let EvidenceContent::File(file) = piece.content() else { return piece.to_string() };
-    let date = piece.date().map(|it| it.to_string());
-    let parts = [size_in_words(file.size), piece.kind(), date.unwrap_or_default()];
-    let parts: Vec<String> = parts.into_iter().filter(|it| !it.is_empty()).collect();
-    format!("{} ({})", file.name, parts.join(", "))
 }
 
 /// Returns the status of the file `id` that the member `attached_by` attached.

@@ -18,9 +18,10 @@ use muster_scoring::{
     framework::Framework,
 };
 
-use crate::{
-    result::sign_off::{NameOfMember, short_node_title},
-    text::{explain, i18n::tr, labels},
+use crate::text::{
+    explain,
+    i18n::tr,
+    labels::{self, NameOfMember, short_node_title},
 };
 
 /// Maximum number of changes named in one sentence.

@@ -17,10 +17,12 @@ use muster_scoring::{
 };
 
 use crate::{
-    collect::duration::Workload,
-    result::brief::list_some,
     setup::framework::questions_below,
-    text::{i18n::tr, labels},
+    text::{
+        duration::Workload,
+        i18n::tr,
+        labels::{self, list_some},
+    },
 };
 
 /// Largest number of dimensions or questions that a sentence names.

@@ -13,12 +13,12 @@ use muster_sync::{node::state::SyncedWorkspace, transport::net::Transport};
 use serde::Serialize;
 
 use crate::{
-    people::{members::peers, updates},
     setup::{
         folder,
-        silence::{Silence, format_day_of},
+        silence::{Silence, peers},
+        updates,
     },
-    text::i18n::tr,
+    text::{day::format_day_of, i18n::tr},
 };
 
 /// The devices of all current members, compared with this one.

@@ -7,10 +7,7 @@ use muster_sync::format::{
     ticket::{PackSource, Questionnaire, Ticket},
 };
 
-use crate::{
-    collect::{duration::Workload, promise},
-    text::{i18n::tr, labels},
-};
+use crate::text::{duration::Workload, i18n::tr, labels, promise};
 
 /// An invitation as its holder sees it before they join.
 #[derive(Debug, Clone, PartialEq, Eq)]

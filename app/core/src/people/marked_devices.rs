@@ -9,9 +9,9 @@ use muster_model::{
 use muster_sync::format::ticket;
 use muster_system::local_time;
 
-use crate::{
-    result::{remarks::plain_name, sign_off::NameOfMember},
-    text::{i18n::tr, labels},
+use crate::text::{
+    i18n::tr,
+    labels::{self, NameOfMember, plain_name},
 };
 
 /// A device that the user is asked to approve.

@@ -13,10 +13,7 @@ use muster_sync::node::state::SyncedWorkspace;
 use serde::Serialize;
 
 use super::assignment;
-use crate::{
-    people::members::{describe_presence, peers},
-    text::labels,
-};
+use crate::{people::members::describe_presence, setup::silence::peers, text::labels};
 
 /// A member or guest.
 #[derive(Debug, Clone, Serialize)]

@@ -1,25 +1,14 @@
 //! Members and invitations, as the window and the command line list them.
 
 use muster_base::time::Timestamp;
-use muster_model::{
-    control::{Invite, Member},
-    snapshot::Workspace,
-};
-use muster_sync::{
-    node::state::{PeerDevice, SyncState},
-    transport::net::Transport,
-};
+use muster_model::{control::Member, snapshot::Workspace};
+use muster_sync::{node::state::SyncState, transport::net::Transport};
 use muster_system::local_time;
 
 use crate::{
-    collect::recording,
-    text::{i18n::tr, labels},
+    setup::silence::peers,
+    text::{i18n::tr, labels, recording},
 };
-
-/// Returns the known sync state of each device of `member`.
-pub fn peers<'a>(sync: &'a SyncState, member: &'a Member) -> impl Iterator<Item = &'a PeerDevice> {
-    member.devices.iter().filter_map(|it| sync.peers.get(&it.device))
-}
 
 /// Describes in a few words whether `member` is connected, or when they were removed. For a guest, it names the members
 /// who record their answers. `format_time` formats the time of the last connection.
@@ -63,18 +52,6 @@ pub fn describe_online(transport: Option<Transport>) -> String {
     match transport {
         Some(transport) => tr!("people-online-way", way = transport_label(transport)),
         None => tr!("people-online").to_owned(),
-    }
-}
-
-/// Returns the reason why no device can join with `invite` at `now`, if so.
-pub fn why_unusable(invite: &Invite, now: Timestamp) -> Option<String> {
-    if !invite.joined.is_empty() {
-        Some(tr!("invite-used").to_owned())
-    } else if invite.revoked {
-        Some(tr!("invite-revoked").to_owned())
-    } else {
-        let day = labels::format_day(local_time::local_day(invite.expires));
-        (invite.expires <= now).then(|| tr!("invite-expired", day = day))
     }
 }
 

@@ -13,9 +13,12 @@ use muster_sync::format::ticket::verification_words;
 use serde::Serialize;
 
 use crate::{
-    people::{marked_devices::devices_to_approve, removals},
-    result::remarks::plain_name,
-    text::{i18n::tr, labels, refusal},
+    people::marked_devices::devices_to_approve,
+    text::{
+        i18n::tr,
+        labels::{self, plain_name},
+        refusal, removals,
+    },
 };
 
 /// An entry of the list.

@@ -14,7 +14,7 @@ use muster_model::{
 use serde::Serialize;
 
 use crate::{
-    result::overview::{full_site_name, last_reviews, next_review_day},
+    plan::sites::{full_site_name, last_reviews},
     text::{day::format_near_day, i18n::tr, labels},
 };
 
@@ -258,4 +258,13 @@ pub fn weekday(day: Date) -> &'static str {
 /// Joins those of `parts` that aren't empty.
 pub fn join_parts(parts: &[&str]) -> String {
     parts.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" · ")
+}
+
+/// Returns the day of the review after `review`, once that is finished.
+pub(crate) fn next_review_day(workspace: &Workspace, review: &Review, today: Date) -> Option<Date> {
+    let next = workspace.next_review(review, today)?;
+    let is_over =
+        review.state == ReviewState::Closed || workspace.covering_signature(review).is_some();
+    // A review that was never finished must not hide that the next one is due.
+    (is_over || next.days <= 0).then_some(next.due)
 }

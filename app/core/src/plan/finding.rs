@@ -15,7 +15,7 @@ use muster_model::{
 use serde::Serialize;
 
 use super::PlanAction;
-use crate::result::brief::BriefFinding;
+use crate::brief::BriefFinding;
 
 /// A finding with its actions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

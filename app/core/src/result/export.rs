@@ -16,8 +16,11 @@ use muster_scoring::{
 use serde::Serialize;
 use serde_json::Value;
 
-use super::brief::{Brief, BriefFinding};
-use crate::{plan::PlanView, text::labels};
+use crate::{
+    brief::{Brief, BriefFinding},
+    plan::PlanView,
+    text::labels,
+};
 
 type Fields = Vec<(String, ExportedValue)>;
 

@@ -5,7 +5,7 @@
 use std::iter::successors;
 
 use muster_base::{
-    ids::{AssessmentId, ReviewId, WorkspaceId},
+    ids::{ReviewId, WorkspaceId},
     time::Date,
 };
 use muster_model::{
@@ -16,10 +16,14 @@ use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
 use serde::Serialize;
 
-use super::brief::{Brief, ShortRating};
 use crate::{
+    brief::{Brief, ShortRating},
     navigation::{self, UserPart},
-    plan::{PlanView, dates::join_parts},
+    plan::{
+        PlanView,
+        dates::{join_parts, next_review_day},
+        sites::{full_site_name, last_reviews},
+    },
     text::{day::format_near_day, i18n::tr},
 };
 
@@ -151,42 +155,6 @@ fn describe_stage(workspace: &Workspace, review: &Review, today: Date) -> String
             tr!("home-open-review").to_owned()
         }
     }
-}
-
-/// Returns the day of the review after `review`, once that is finished.
-pub(crate) fn next_review_day(workspace: &Workspace, review: &Review, today: Date) -> Option<Date> {
-    let next = workspace.next_review(review, today)?;
-    let is_over =
-        review.state == ReviewState::Closed || workspace.covering_signature(review).is_some();
-    // A review that was never finished must not hide that the next one is due.
-    (is_over || next.days <= 0).then_some(next.due)
-}
-
-/// Returns the last review of each site, in the order of their names.
-pub fn last_reviews(workspace: &Workspace) -> Vec<&Review> {
-    let sites = workspace.latest_assessments().into_iter();
-    let mut reviews: Vec<_> = sites.filter_map(|it| workspace.last_review(it)).collect();
-    reviews.sort_by_cached_key(|it| site_name(workspace, it.assessment));
-    reviews
-}
-
-/// Returns the shortest name that tells a site from the others of its workspace; empty if there are no others.
-pub fn site_name(workspace: &Workspace, assessment: AssessmentId) -> String {
-    let Some(own) = workspace.assessments.get(&assessment) else { return String::new() };
-    let others: Vec<_> =
-        workspace.assessments.values().filter(|it| !workspace.is_same_series(own, it)).collect();
-    if others.is_empty() {
-        String::new()
-    } else if !own.scope.is_empty() && others.iter().all(|it| it.scope != own.scope) {
-        own.scope.clone()
-    } else {
-        join_parts(&[&own.title, &own.scope])
-    }
-}
-
-/// Returns the name of the workspace, followed by the [`site_name`].
-pub(crate) fn full_site_name(workspace: &Workspace, assessment: AssessmentId) -> String {
-    join_parts(&[&workspace.name, &site_name(workspace, assessment)])
 }
 
 /// Returns the latest review with a final result in the series of `review`. It may be earlier or later than `review`.

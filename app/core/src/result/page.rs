@@ -25,8 +25,8 @@ pub use self::{
     open::OpenItem,
     standing::{Standing, TierStep},
 };
-use super::brief::{Brief, BriefFinding, Essential, ScoreTable};
 use crate::{
+    brief::{Brief, BriefFinding, Essential, ScoreTable},
     charts::scores::ScoreChart,
     plan::{PlanAction, PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
     text::{day::format_month, i18n::tr, labels::join_filled},

@@ -13,9 +13,11 @@ use muster_system::local_time;
 
 use crate::{
     people::marked_devices,
-    result::sign_off::NameOfMember,
-    setup::silence::format_day_of,
-    text::{i18n::tr, labels},
+    text::{
+        day::format_day_of,
+        i18n::tr,
+        labels::{self, NameOfMember, plain_name},
+    },
 };
 
 /// Returns the remarks about `review` for the screen. A guest's late reply is ordinary, and only in the record.
@@ -38,12 +40,6 @@ fn remarks_with(workspace: &Workspace, review: &Review, amendments: &[Amendment]
     remarks.extend(describe_lookalikes_in(workspace, review));
     remarks.extend(describe_origin(workspace, review));
     remarks
-}
-
-/// Returns the name of `member` without a note on their removal.
-pub fn plain_name(workspace: &Workspace, member: MemberId) -> String {
-    let known = workspace.members.get(&member).map(|it| it.name.clone());
-    known.unwrap_or_else(|| labels::member_label(workspace, member).name)
 }
 
 /// Describes `amendments`, with one sentence for each kind and deciding member.
@@ -121,7 +117,7 @@ pub fn describe_lookalikes_in(workspace: &Workspace, review: &Review) -> Vec<Str
     });
     pairs
         .into_iter()
-        .map(|(earlier, later)| describe_lookalike(earlier, later))
+        .map(|(earlier, later)| labels::describe_lookalike(earlier, later))
         .chain(passed_on)
         .collect()
 }
@@ -150,17 +146,6 @@ pub fn describe_origin(workspace: &Workspace, review: &Review) -> Option<String>
         sentences.push(tr!("continue-differs", title = &review.title));
     }
     Some(sentences.join(". "))
-}
-
-/// Points out current members whose names look alike.
-pub(crate) fn describe_lookalikes(workspace: &Workspace) -> Vec<String> {
-    let pairs = workspace.lookalikes(|it| it.removed.is_none());
-    pairs.into_iter().map(|(earlier, later)| describe_lookalike(earlier, later)).collect()
-}
-
-/// Points out that the names of two members look alike.
-pub fn describe_lookalike(earlier: &Member, later: &Member) -> String {
-    tr!("explain-lookalikes", earlier = &earlier.name, later = &later.name)
 }
 
 /// Describes a clock that is far from the records.

@@ -1,21 +1,20 @@
 //! Sentences about the sign-off of a review, for the window, the command line and reports.
 
-use muster_base::ids::{MemberId, NodeId};
+use muster_base::ids::MemberId;
 use muster_model::snapshot::{
     Review, Workspace,
     signing::{MissingInput, SignOff, SignOffProgress, Signature, SignatureStatus},
 };
-use muster_scoring::framework::Framework;
 use muster_system::local_time;
 use serde::Serialize;
 
 use crate::{
     people::marked_devices,
-    text::{i18n::tr, labels},
+    text::{
+        i18n::tr,
+        labels::{self, NameOfMember},
+    },
 };
-
-/// Function that returns the name of a member, as it should be shown.
-pub(crate) type NameOfMember<'a> = &'a dyn Fn(MemberId) -> String;
 
 /// One person's part in a sign-off.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -176,18 +175,5 @@ pub fn missing_data(missing: MissingInput) -> &'static str {
         MissingInput::Key => tr!("results-lack-key"),
         MissingInput::NewerMuster => tr!("versions-needs-newer"),
         MissingInput::Framework => tr!("results-lack-framework"),
-    }
-}
-
-/// Returns the short name of a question, or the title of a dimension.
-pub(crate) fn short_node_title(framework: &Framework, id: &NodeId) -> String {
-    let Some(node) = framework.node(id) else { return id.to_string() };
-    let title = framework.localized(&node.text);
-    if !node.is_question() && !title.is_empty() {
-        title.to_owned()
-    } else if node.reference.is_empty() {
-        node.id.to_string()
-    } else {
-        node.reference.clone()
     }
 }

@@ -5,12 +5,13 @@
 use muster_model::snapshot::{Review, Workspace, signing::SignOffProgress};
 use muster_system::local_time;
 
-use super::{
-    brief::{Brief, ShortRating},
-    overview::{last_reviews, latest_finished, site_name},
-};
 use crate::{
-    plan::dates::join_parts,
+    brief::{Brief, ShortRating},
+    plan::{
+        dates::join_parts,
+        sites::{last_reviews, site_name},
+    },
+    result::overview::latest_finished,
     text::{i18n::tr, labels},
 };
 

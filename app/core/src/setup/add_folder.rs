@@ -17,9 +17,8 @@ use muster_sync::{
 use serde::Serialize;
 
 use crate::{
-    people::members::why_unusable,
     setup::{folder, safety::SafetyFinding},
-    text::{advice, i18n::tr},
+    text::{advice, i18n::tr, labels::why_unusable},
     use_case::{CaseContext, CaseError, Outcome, UseCase},
 };
 

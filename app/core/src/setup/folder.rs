@@ -6,13 +6,11 @@ use muster_base::time::Timestamp;
 use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{
     node::state::{FolderStatus, SyncState},
-    transport::folder::{
-        FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, PendingErasure, SkippedFile,
-    },
+    transport::folder::{FileFlaw, FolderKind, FolderNotice, PendingErasure, SkippedFile},
 };
 
-use super::silence::{Silence, format_day_of};
-use crate::text::{advice::Advice, i18n::tr, labels};
+use super::silence::Silence;
+use crate::text::{advice::Advice, day::format_day_of, i18n::tr, labels};
 
 /// Returns the last part of `path`, by which colleagues know a folder.
 pub fn name(path: &Path) -> String {
@@ -138,55 +136,6 @@ pub fn describe_pending_erasure(workspace: &Workspace, pending: &PendingErasure)
 /// Says which copies of a folder an erasure doesn't reach; `None` without a folder.
 pub fn describe_erasure_limits(sync: &SyncState) -> Option<&'static str> {
     (!sync.folders.is_empty()).then(|| tr!("folder-erasure-limits"))
-}
-
-/// Explains why the folder at `path` can't be used at the moment.
-pub fn on_problem(path: &Path, problem: &FolderProblem) -> Advice {
-    let path = path.display().to_string();
-    match problem {
-        FolderProblem::Missing => {
-            Advice::new(tr!("folder-missing", path = path), tr!("folder-missing-remedy"))
-        }
-        FolderProblem::TooSlow => {
-            Advice::new(tr!("folder-too-slow", path = path), tr!("folder-too-slow-remedy"))
-        }
-        FolderProblem::Unreadable(why) => Advice::new(
-            tr!("folder-unreadable", path = path, why = why),
-            tr!("folder-unreadable-remedy"),
-        ),
-        FolderProblem::Unwritable(why) => Advice::new(
-            tr!("folder-unwritable", path = path, why = why),
-            tr!("folder-unwritable-remedy"),
-        ),
-    }
-}
-
-/// Explains why a folder wasn't added, removed or joined through.
-pub fn on_error(err: &FolderError) -> Advice {
-    match err {
-        FolderError::Unusable { path, problem: FolderProblem::Missing } => Advice::new(
-            tr!("folder-not-found", path = path.display().to_string()),
-            tr!("folder-not-found-remedy"),
-        ),
-        FolderError::Unusable { path, problem } => on_problem(path, problem),
-        FolderError::NotThisWorkspace(path) => Advice::new(
-            tr!("folder-not-this-workspace", path = path.display().to_string()),
-            tr!("folder-not-this-workspace-remedy"),
-        ),
-        FolderError::Incomplete(path) => Advice::new(
-            tr!("folder-incomplete", path = path.display().to_string()),
-            tr!("folder-incomplete-remedy"),
-        ),
-        FolderError::InsideDataFolder(path) => Advice::new(
-            tr!("folder-inside-data", path = path.display().to_string()),
-            tr!("folder-inside-data-remedy"),
-        ),
-        FolderError::HoldsRecoveryCode(file) => super::safety::code_beside_data(file),
-        FolderError::NotAdded(path) => Advice::new(
-            tr!("folder-not-added", path = path.display().to_string()),
-            tr!("folder-not-added-remedy"),
-        ),
-    }
 }
 
 /// Returns the skipped files to tell the user about.

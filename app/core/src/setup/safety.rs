@@ -20,7 +20,7 @@ use muster_system::{
 };
 
 use crate::text::{
-    advice::{self, Advice},
+    advice::{self, Advice, folder::code_beside_data},
     i18n::tr,
 };
 
@@ -297,12 +297,6 @@ pub fn check_code_file<'a>(
         }
     }
     Ok(())
-}
-
-/// Returns the advice for a recovery code in the file or folder at `path`, which also has the data.
-pub(crate) fn code_beside_data(path: &Path) -> Advice {
-    let headline = tr!("safety-code-in-folder", path = path.display().to_string());
-    Advice::new(headline, tr!("safety-code-in-folder-remedy"))
 }
 
 /// Explains why the key didn't move into the keychain, without a full stop.

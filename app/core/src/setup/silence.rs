@@ -18,8 +18,8 @@ use muster_system::local_time;
 
 use super::folder;
 use crate::{
-    people::{members::peers, updates},
-    text::{advice::Advice, i18n::tr, labels},
+    setup::updates,
+    text::{advice::Advice, day::format_day_of, i18n::tr, labels},
 };
 
 /// Time without a receipt after which Muster no longer assumes that changes travel. It is longer than a weekend.
@@ -30,11 +30,6 @@ const OUTDATED_MS: u64 = 30 * 24 * 3_600_000;
 
 fn is_long_ago(then: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(then.0) >= MAX_SILENCE_MS
-}
-
-/// Formats the user's day at `time`.
-pub fn format_day_of(time: Timestamp) -> String {
-    labels::format_day(local_time::local_day(time))
 }
 
 /// A workspace with the reports of other devices, at one moment.
@@ -219,4 +214,9 @@ impl<'a> Silence<'a> {
             && self.is_colleague(member)
             && review.lanes.get(&member.id).is_some_and(|it| it.submitted.is_none())
     }
+}
+
+/// Returns the known sync state of each device of `member`.
+pub fn peers<'a>(sync: &'a SyncState, member: &'a Member) -> impl Iterator<Item = &'a PeerDevice> {
+    member.devices.iter().filter_map(|it| sync.peers.get(&it.device))
 }

@@ -1,5 +1,6 @@
 //! Explanations of errors for users: a headline that names the problem, and a remedy.
 
+pub mod folder;
 pub mod headlines;
 
 use std::io::ErrorKind;
@@ -92,7 +93,7 @@ pub fn on_command(err: &CommandError) -> Advice {
         CommandError::DataDir { path, source } => return on_data_dir(&english, path, source),
         CommandError::Bundle(err) => return on_bundle(err),
         CommandError::Restore(err) => return on_restore(err),
-        CommandError::Folder(err) => return crate::setup::folder::on_error(err),
+        CommandError::Folder(err) => return folder::on_error(err),
         CommandError::Store(err) => return on_store(err),
         CommandError::File(err) => return on_file(err),
         CommandError::Identity(err) => return on_identity(err),
@@ -134,7 +135,7 @@ pub fn english_error(err: &CommandError) -> String {
     } else if let CommandError::Bundle(why) = err {
         in_english(|| headlines::bundle_headline(why))
     } else if let CommandError::Folder(why) = err {
-        in_english(|| crate::setup::folder::on_error(why).headline)
+        in_english(|| folder::on_error(why).headline)
     } else if let CommandError::Restore(why) = err {
         in_english(|| on_restore(why).headline)
     } else {

@@ -1,7 +1,8 @@
 //! Parses days in the notations that users type, and writes them briefly.
 
-use muster_base::time::Date;
+use muster_base::time::{Date, Timestamp};
 pub use muster_formats::parse_day;
+use muster_system::local_time;
 
 use super::{i18n::tr, labels};
 
@@ -71,6 +72,11 @@ fn add_units(from: Date, n: i64, unit: &str) -> Option<Date> {
         "mon" => from.plus_months(n),
         _ => None,
     }
+}
+
+/// Formats the user's day at `time`.
+pub fn format_day_of(time: Timestamp) -> String {
+    labels::format_day(local_time::local_day(time))
 }
 
 #[cfg(test)]

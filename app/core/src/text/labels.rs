@@ -20,7 +20,7 @@ use muster_model::{
         finding::{FindingField, FindingState},
     },
     control::{
-        ReviewState,
+        Invite, Member, ReviewState,
         op::{Role, Secrecy},
     },
     snapshot::{Review, Workspace, succession::NextReview},
@@ -28,6 +28,7 @@ use muster_model::{
 use muster_scoring::{
     answer::{
         Answer, AnswerBasis, AnswerValue,
+        evidence::{Evidence, EvidenceContent, size_in_words},
         judgement::{Decision, FindingStatus, JudgementKey, JudgementValue, Severity},
         setting::{Setting, TargetLevel, supported::AvailableTarget},
     },
@@ -36,9 +37,9 @@ use muster_scoring::{
 };
 use muster_system::local_time;
 
-use crate::{
-    collect::recording,
-    text::i18n::{self, Locale, tr},
+use crate::text::{
+    i18n::{self, Locale, tr},
+    recording,
 };
 
 /// Name and colour of a person on pages.
@@ -459,7 +460,7 @@ pub fn answer_details(answer: &Answer) -> String {
     if !answer.note.is_empty() {
         parts.push(tr!("labels-quoted", text = &answer.note));
     }
-    parts.extend(answer.evidence.iter().map(crate::collect::file_status::describe_evidence));
+    parts.extend(answer.evidence.iter().map(describe_evidence));
     parts.join(" · ")
 }
 
@@ -678,9 +679,7 @@ pub fn question_name(framework: &Framework, id: &NodeId) -> String {
 /// Returns the reference of a question with its short title, or the reference alone if the title is a whole sentence.
 pub fn question_label(framework: &Framework, id: &NodeId) -> String {
     match framework.node(id) {
-        Some(it) if crate::result::brief::is_short_title(framework.short_title(it)) => {
-            question_subject(framework, it)
-        }
+        Some(it) if is_short_title(framework.short_title(it)) => question_subject(framework, it),
         Some(_) | None => question_name(framework, id),
     }
 }
@@ -905,6 +904,72 @@ pub(crate) fn with_full_stop(text: &str) -> String {
 /// Joins the `parts` that aren't empty.
 pub fn join_filled(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(separator)
+}
+
+/// Describes a piece of evidence. An attached file has its name and size, without its id.
+pub fn describe_evidence(piece: &Evidence) -> String {
+    let EvidenceContent::File(file) = piece.content() else { return piece.to_string() };
+    let date = piece.date().map(|it| it.to_string());
+    let parts = [size_in_words(file.size), piece.kind(), date.unwrap_or_default()];
+    let parts: Vec<String> = parts.into_iter().filter(|it| !it.is_empty()).collect();
+    format!("{} ({})", file.name, parts.join(", "))
+}
+
+/// Longest text that counts as a short title, in characters. Imported frameworks may have only whole sentences.
+const MAX_SUBJECT: usize = 50;
+
+/// Returns whether `title` is short enough to be quoted in a sentence or a heading.
+pub fn is_short_title(title: &str) -> bool {
+    title.chars().count() <= MAX_SUBJECT
+}
+
+/// Returns the name of `member` without a note on their removal.
+pub fn plain_name(workspace: &Workspace, member: MemberId) -> String {
+    let known = workspace.members.get(&member).map(|it| it.name.clone());
+    known.unwrap_or_else(|| member_label(workspace, member).name)
+}
+
+/// Function that returns the name of a member, as it should be shown.
+pub(crate) type NameOfMember<'a> = &'a dyn Fn(MemberId) -> String;
+
+/// Returns the short name of a question, or the title of a dimension.
+pub(crate) fn short_node_title(framework: &Framework, id: &NodeId) -> String {
+    let Some(node) = framework.node(id) else { return id.to_string() };
+    let title = framework.localized(&node.text);
+    if !node.is_question() && !title.is_empty() {
+        title.to_owned()
+    } else if node.reference.is_empty() {
+        node.id.to_string()
+    } else {
+        node.reference.clone()
+    }
+}
+
+/// Points out that the names of two members look alike.
+pub fn describe_lookalike(earlier: &Member, later: &Member) -> String {
+    tr!("explain-lookalikes", earlier = &earlier.name, later = &later.name)
+}
+
+/// Lists the first `items`, and counts the others. A single other one is named too.
+pub(crate) fn list_some<T: ToString>(items: &[T], separator: &str, most: usize) -> String {
+    let most = if items.len() == most + 1 { items.len() } else { most };
+    let names = items.iter().take(most).map(T::to_string).collect::<Vec<_>>().join(separator);
+    match items.len().saturating_sub(most) {
+        0 => names,
+        n => tr!("brief-and-more", names = names, n = n),
+    }
+}
+
+/// Returns the reason why no device can join with `invite` at `now`, if so.
+pub fn why_unusable(invite: &Invite, now: Timestamp) -> Option<String> {
+    if !invite.joined.is_empty() {
+        Some(tr!("invite-used").to_owned())
+    } else if invite.revoked {
+        Some(tr!("invite-revoked").to_owned())
+    } else {
+        let day = format_day(local_time::local_day(invite.expires));
+        (invite.expires <= now).then(|| tr!("invite-expired", day = day))
+    }
 }
 
 #[cfg(test)]

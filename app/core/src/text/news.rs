@@ -15,10 +15,7 @@ use muster_model::{
     snapshot::{Review, Workspace, signing::Signature},
 };
 
-use crate::{
-    setup::silence::format_day_of,
-    text::{explain, i18n::tr, labels},
-};
+use crate::text::{day::format_day_of, explain, i18n::tr, labels};
 
 /// Returns whether `event` is announced to every member. A revocation is announced only if it names another member as
 /// the device's user.

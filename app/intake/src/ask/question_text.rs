@@ -6,9 +6,9 @@ use std::{
 };
 
 use muster_base::ids::{NodeId, OptionId};
-use muster_core::{
-    collect::promise,
-    text::i18n::{Locale, tr, with_locale},
+use muster_core::text::{
+    i18n::{Locale, tr, with_locale},
+    promise,
 };
 use muster_model::control::op::Secrecy;
 use muster_scoring::{

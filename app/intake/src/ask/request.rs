@@ -11,8 +11,8 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    collect::{duration, last_time::last_answers, promise},
-    text::{i18n::tr, labels},
+    collect::last_time::last_answers,
+    text::{duration, i18n::tr, labels, promise},
 };
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{

@@ -1,10 +1,11 @@
 //! Mails that are the same for many people: the link to a form, and the thanks with the result.
 
 use muster_core::{
-    collect::duration,
+    brief::Brief,
     plan::{PlanAction, PlanView},
-    result::{brief::Brief, page::BoardSummary},
+    result::page::BoardSummary,
     text::{
+        duration,
         i18n::{self, tr},
         workspace_language::translate_workspace,
     },

@@ -5,9 +5,9 @@ mod sample_replies;
 
 use std::sync::Arc;
 
-use muster_core::{
-    collect::promise,
-    text::i18n::{Locale, tr, with_locale},
+use muster_core::text::{
+    i18n::{Locale, tr, with_locale},
+    promise,
 };
 use muster_model::control::op::Secrecy;
 use muster_scoring::{

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_core::{
-    result::brief::{Figure, TierRules, holds_label},
+    brief::{Figure, TierRules, holds_label},
     text::i18n::tr,
 };
 

@@ -1,7 +1,7 @@
 //! Section about the organisation beside others: barriers, featured open questions and published figures.
 
 use muster_core::{
-    result::brief::{BarrierText, PeerComparison},
+    brief::{BarrierText, PeerComparison},
     text::i18n::tr,
 };
 

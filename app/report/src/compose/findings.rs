@@ -3,11 +3,9 @@
 use std::cmp::Reverse;
 
 use muster_core::{
+    brief::BriefCheck,
     plan::{PlanAction, PlanFinding},
-    result::{
-        brief::BriefCheck,
-        page::{DECISION_ROOM, SUMMARY_ROOM},
-    },
+    result::page::{DECISION_ROOM, SUMMARY_ROOM},
     text::{
         i18n::tr,
         labels::{self, join_filled},

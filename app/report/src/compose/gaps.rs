@@ -1,6 +1,6 @@
 //! Section with gaps and their advice.
 
-use muster_core::{result::brief::GapAdvice, text::i18n::tr};
+use muster_core::{brief::GapAdvice, text::i18n::tr};
 
 use super::{ReportFacts, cells, columns, table};
 use crate::document::{Block, CellAlign, DocumentCell, ScalePosition};

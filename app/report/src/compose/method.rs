@@ -1,7 +1,7 @@
 //! Section about the calculation of the figures: the framework, its settings and rules.
 
 use muster_core::{
-    result::brief::{Statement, to_lines},
+    brief::{Statement, to_lines},
     text::{i18n::tr, labels},
 };
 

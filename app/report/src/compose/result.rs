@@ -1,11 +1,11 @@
 //! Sections about the result: scores and reasons, the conditions of the tiers, and the trend since earlier reviews.
 
 use muster_core::{
-    charts::{scores, trend},
-    result::brief::{
+    brief::{
         Brief, ChecklistItem, ScoreRow, Statement, Step, TrendPoint, cause_label, holds_label,
         to_lines,
     },
+    charts::{scores, trend},
     text::{
         i18n::tr,
         labels::{capitalize, join_filled},

@@ -4,10 +4,8 @@
 mod plan;
 
 use muster_core::{
-    result::{
-        brief::{Brief, to_lines},
-        page::{BoardSummary, OpenItem},
-    },
+    brief::{Brief, to_lines},
+    result::page::{BoardSummary, OpenItem},
     text::{
         i18n::{self, tr},
         labels,

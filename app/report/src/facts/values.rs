@@ -2,8 +2,8 @@
 
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_core::{
+    brief::source_numbers,
     people::assignment::LeftOut,
-    result::source_numbers,
     text::{i18n::tr, labels},
 };
 use muster_model::snapshot::Review;

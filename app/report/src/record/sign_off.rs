@@ -5,8 +5,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    collect::recording,
     result::sign_off::{self, SignOffRow, SignOffRowState},
+    text::recording,
 };
 use muster_model::snapshot::signing::{SignOffProgress, Signature, SignatureClaim};
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! The sheets of the record. Each holds one kind of data, and none repeats another.
 
 use muster_core::{
-    result::brief::{Figure, method_label},
+    brief::{Figure, method_label},
     text::{i18n::tr, labels},
 };
 use muster_formats::answers::sheet::find_option;

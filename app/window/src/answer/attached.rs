@@ -4,10 +4,7 @@ use std::path::PathBuf;
 
 use egui::{Context, Ui};
 use muster_base::ids::{NodeId, ReviewId};
-use muster_core::{
-    collect::file_status,
-    text::{advice::Advice, i18n::tr, refusal},
-};
+use muster_core::text::{advice::Advice, i18n::tr, labels, refusal};
 use muster_model::{
     review::{AddEvidence, RecordAnswers},
     rights::refusal::Refusal,
@@ -89,7 +86,7 @@ fn draw_remove_button(
     index: usize,
     piece: &Evidence,
 ) {
-    let name = tr!("answer-take-out", file = file_status::describe_evidence(piece));
+    let name = tr!("answer-take-out", file = labels::describe_evidence(piece));
     if Button::icon_only(icon::TRASH_2, &name).why_not(question.read_only).ui(ui).clicked()
         && let Some(mut answer) = question.card.answer.clone()
         && index < answer.evidence.len()

@@ -8,9 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
-    collect::promise,
     setup::framework::questions_below,
-    text::{i18n::tr, labels, refusal},
+    text::{i18n::tr, labels, promise, refusal},
 };
 use muster_model::{
     control::ReviewState,

@@ -6,10 +6,10 @@
 use egui::Ui;
 use muster_base::{ids::NodeId, time::Timestamp};
 use muster_core::{
+    brief::{describe_recalculation, settled_tier},
     collect::delivery::{self, EmailOffer},
     navigation::{UserPart, screen::Screen},
     people::devices::DeviceAgreement,
-    result::brief::{describe_recalculation, settled_tier},
     setup::silence::Silence,
     text::{i18n::tr, labels},
 };

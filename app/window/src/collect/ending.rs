@@ -2,9 +2,10 @@
 
 use egui::Ui;
 use muster_core::{
+    caution::describe_caution,
     discuss::discussion,
     navigation::screen::Screen,
-    text::{advice::Advice, caution::describe_caution, i18n::tr, labels},
+    text::{advice::Advice, i18n::tr, labels},
 };
 use muster_intake::response::waiting;
 use muster_model::{

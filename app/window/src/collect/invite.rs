@@ -13,11 +13,12 @@ use egui::{Context, Ui};
 use muster_base::ids::{InviteId, NodeId};
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
-    people::{assignment, invitation, invite::InvitePerson, members::why_unusable},
+    people::{assignment, invitation, invite::InvitePerson},
     setup::safety,
     text::{
         advice::Advice,
         i18n::{self, tr},
+        labels::why_unusable,
         refusal,
     },
 };

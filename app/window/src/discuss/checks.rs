@@ -5,8 +5,8 @@ use std::{collections::BTreeMap, sync::Arc};
 use egui::Ui;
 use muster_base::ids::{NodeId, OptionId, ReviewId};
 use muster_core::{
+    brief::{BriefCheck, describe_check_reason, listed_checks, method_label},
     plan::RoutineTest,
-    result::brief::{BriefCheck, describe_check_reason, listed_checks, method_label},
     text::{advice::Advice, day::parse_past_day, i18n::tr, labels, refusal},
 };
 use muster_model::{

@@ -7,10 +7,9 @@ use std::collections::BTreeMap;
 
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{
-    collect::promise,
+    brief::quotable_answers,
     discuss::discussion::{self, AgreementState, agreement_state},
-    result::brief::quotable_answers,
-    text::{i18n::tr, labels},
+    text::{i18n::tr, labels, promise},
 };
 use muster_model::{
     control::ReviewState,

@@ -1,10 +1,7 @@
 //! Cautions of a changeset: as lines in a page's own dialog, or in a dialog of their own.
 
 use egui::Ui;
-use muster_core::{
-    text::{caution::describe_caution, i18n::tr},
-    use_case::Doubt,
-};
+use muster_core::{caution::describe_caution, text::i18n::tr, use_case::Doubt};
 use muster_model::{
     intent::{Caution, Changeset},
     snapshot::Workspace,

@@ -6,7 +6,7 @@ use egui::{Context, Ui};
 use muster_base::ids::{FileId, MemberId};
 use muster_core::{
     collect::file_status,
-    text::{advice::Advice, i18n::tr},
+    text::{advice::Advice, i18n::tr, labels},
 };
 use muster_scoring::answer::evidence::{Evidence, EvidenceContent};
 use muster_sync::node::{command::OpenedFile, state::SyncedWorkspace};
@@ -52,7 +52,7 @@ struct AttachmentRow {
 }
 
 fn attachment_row(synced: &SyncedWorkspace, by: MemberId, piece: &Evidence) -> AttachmentRow {
-    let text = file_status::describe_evidence(piece);
+    let text = labels::describe_evidence(piece);
     let without_file = |link| AttachmentRow {
         text: text.clone(),
         status: String::new(),

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
-use muster_core::{navigation::screen::Screen, result::overview::site_name, text::i18n::tr};
+use muster_core::{navigation::screen::Screen, plan::sites::site_name, text::i18n::tr};
 use muster_model::{control::op::RenameTarget, rights::Permission, snapshot::Review};
 
 use crate::{

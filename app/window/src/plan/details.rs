@@ -3,8 +3,8 @@
 use egui::Ui;
 use muster_base::ids::{ActionId, NodeId};
 use muster_core::{
+    brief::BriefCheck,
     plan::{PlanAction, PlanFinding, history},
-    result::brief::BriefCheck,
     text::{
         day::format_near_day,
         i18n::tr,

@@ -6,8 +6,8 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
+    brief::BriefFinding,
     plan::PlanFinding,
-    result::brief::BriefFinding,
     text::{day::parse_past_day, i18n::tr, labels, refusal},
 };
 use muster_model::{

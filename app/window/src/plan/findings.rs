@@ -2,8 +2,8 @@
 
 use egui::{TextStyle, Ui};
 use muster_core::{
+    brief::BriefFinding,
     plan::{PlanAction, PlanFinding, PlanTotal, Progress},
-    result::brief::BriefFinding,
     text::{i18n::tr, labels},
 };
 use muster_model::{

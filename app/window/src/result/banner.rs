@@ -5,10 +5,8 @@ use egui::{
     RichText, Role, Stroke, Ui, WidgetInfo, pos2, text::LayoutJob, vec2,
 };
 use muster_core::{
-    result::{
-        brief::Statement,
-        page::{BoardSummary, TierStep},
-    },
+    brief::Statement,
+    result::page::{BoardSummary, TierStep},
     text::{i18n::tr, labels},
 };
 use muster_scoring::answer::judgement::Severity;

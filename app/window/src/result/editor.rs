@@ -7,10 +7,7 @@ use std::collections::BTreeMap;
 
 use egui::Ui;
 use muster_base::ids::{NodeId, ReviewId};
-use muster_core::{
-    result::{brief::Brief, page::SUMMARY_ROOM},
-    text::i18n::tr,
-};
+use muster_core::{brief::Brief, result::page::SUMMARY_ROOM, text::i18n::tr};
 use muster_model::{
     findings::{HideJudgement, WriteJudgement},
     intent::Changeset,

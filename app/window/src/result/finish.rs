@@ -6,9 +6,10 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
+    caution::describe_caution,
     navigation::{self, screen::Screen},
     plan::PlanView,
-    text::{advice::Advice, caution::describe_caution, i18n::tr},
+    text::{advice::Advice, i18n::tr},
 };
 use muster_intake::response::waiting;
 use muster_model::{

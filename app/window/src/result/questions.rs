@@ -5,7 +5,7 @@ use egui::{
 };
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
-    result::brief::{self, DimensionRatings, PublishedFigures, QuestionRating},
+    brief::{self, DimensionRatings, PublishedFigures, QuestionRating},
     text::{i18n::tr, labels},
 };
 use muster_scoring::framework::Framework;

@@ -3,8 +3,8 @@
 use egui::{Stroke, Ui};
 use muster_base::ids::{Name, NodeId};
 use muster_core::{
+    brief::{self, ChecklistItem, Explanation, Step, UnratedQuestion},
     navigation::{self, screen::Screen},
-    result::brief::{self, ChecklistItem, Explanation, Step, UnratedQuestion},
     text::{i18n::tr, labels},
 };
 use muster_model::{content::finding::FindingState, rights::Permission};

@@ -10,7 +10,10 @@ use muster_core::{
         folder,
         silence::Silence,
     },
-    text::{advice::Advice, i18n::tr},
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
     use_case::Outcome,
 };
 use muster_model::snapshot::Workspace;
@@ -174,7 +177,7 @@ fn report_exchange(
 }
 
 fn describe_problem(status: &FolderStatus) -> Option<Advice> {
-    Some(folder::on_problem(&status.path, status.problem.as_ref()?))
+    Some(advice::folder::on_problem(&status.path, status.problem.as_ref()?))
 }
 
 /// Returns a shared folder that has stopped working, or else a folder with a notice. A slow one usually recovers by

@@ -1,7 +1,10 @@
 //! Banners for the decisions that a removal can leave: the side to follow, and late work.
 
 use egui::{Frame, Margin, Panel, RichText, Ui};
-use muster_core::{navigation::screen::Screen, people::removals, text::i18n::tr};
+use muster_core::{
+    navigation::screen::Screen,
+    text::{i18n::tr, removals},
+};
 use muster_model::{
     control::fold::{Dispute, DisputeState},
     people::ChooseSide,

@@ -2,8 +2,8 @@
 
 use egui::{Frame, Panel, ScrollArea, TextStyle, Ui};
 use muster_core::{
+    brief::settled_tier,
     navigation::{self, UserPart, screen::Screen},
-    result::brief::settled_tier,
     text::i18n::tr,
 };
 use muster_model::{

@@ -3,7 +3,7 @@
 use egui::{Frame, Panel, Ui};
 use muster_core::{
     navigation::screen::Screen,
-    people::updates,
+    setup::updates,
     text::{refusal, versions},
 };
 use muster_model::{

@@ -5,11 +5,8 @@ use std::collections::BTreeMap;
 use muster_base::time::Timestamp;
 use muster_core::{
     navigation::screen::Screen,
-    setup::{
-        folder,
-        silence::{Silence, format_day_of},
-    },
-    text::i18n::tr,
+    setup::{folder, silence::Silence},
+    text::{day::format_day_of, i18n::tr},
 };
 use muster_model::snapshot::Workspace;
 use muster_sync::{

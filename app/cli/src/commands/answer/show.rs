@@ -1,6 +1,6 @@
 //! Prints a question and the respondent's answer.
 
-use muster_core::{result::brief, text::labels};
+use muster_core::{brief, text::labels};
 use muster_model::editions::QuestionChange;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},

@@ -32,7 +32,7 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
                 let text = format!("“{}”: {}", workspace.name, describe_status(synced, status));
                 findings.push(match &status.problem {
                     Some(problem) => bad_finding("folder", text)
-                        .with_remedy(folder::on_problem(&status.path, problem).remedy),
+                        .with_remedy(advice::folder::on_problem(&status.path, problem).remedy),
                     None if silence_now(synced).folder_silent_since(status).is_some() => {
                         good_finding("folder", text)
                             .with_remedy("If they have used Muster since, check your sync program")

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use muster_core::setup::{
-    add_folder::{AddFolder, is_same_place},
-    folder,
+use muster_core::{
+    setup::add_folder::{AddFolder, is_same_place},
+    text::advice,
 };
 use muster_model::rights::Permission;
 use muster_sync::transport::folder::{FolderError, FolderKind};
@@ -46,7 +46,7 @@ pub(super) async fn run(
     if let Some(old) = args.replace {
         let Some(status) = synced.sync.folders.iter().find(|it| is_same_place(&it.path, &old))
         else {
-            return Err(Failure::Failed(folder::on_error(&FolderError::NotAdded(old))));
+            return Err(Failure::Failed(advice::folder::on_error(&FolderError::NotAdded(old))));
         };
         (case.kind, case.replaces) = (status.kind, Some(status.path.clone()));
     }

@@ -1,6 +1,6 @@
 //! `muster folder list`.
 
-use muster_core::setup::folder;
+use muster_core::{setup::folder, text::advice};
 use serde_json::json;
 
 use crate::{
@@ -26,7 +26,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
         out.line(describe_status(&synced, status))?;
         print_notice(&synced.workspace, status, out)?;
         if let Some(problem) = &status.problem {
-            out.line(format!("  {}", folder::on_problem(&status.path, problem).remedy))?;
+            out.line(format!("  {}", advice::folder::on_problem(&status.path, problem).remedy))?;
         }
         for file in folder::skipped_files(&synced.workspace, status) {
             out.line(format!("  {}", folder::describe_skipped(file)))?;

@@ -3,7 +3,11 @@
 use std::collections::BTreeSet;
 
 use muster_base::ids::{DeviceId, MemberId};
-use muster_core::{people::marked_devices, result::remarks, setup::folder, text::explain};
+use muster_core::{
+    people::marked_devices,
+    setup::folder,
+    text::{explain, labels},
+};
 use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{format::ticket, node::clock};
 use serde_json::json;
@@ -51,7 +55,7 @@ fn list_marked_devices(
     let mut json = Vec::new();
     for (device, mark) in &workspace.marks {
         let text =
-            marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it));
+            marked_devices::describe_admission(mark, &|it| labels::plain_name(workspace, it));
         if *device == workspace.device && has_approver {
             out.line(format!(
                 "{text}. It is this one, and its verification words are: {}",

@@ -1,10 +1,10 @@
 //! A result as text: one screen of 80 × 30 characters, and the explanation behind it.
 
 use muster_core::{
+    brief::{Brief, Figure, Step, TierRules, holds_label, to_lines},
     charts::scores::ScoreChartRow,
     collect::late,
     result::{
-        brief::{Brief, Figure, Step, TierRules, holds_label, to_lines},
         page::{BoardSummary, OpenItem},
         remarks, sign_off,
     },

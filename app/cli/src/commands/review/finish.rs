@@ -1,8 +1,8 @@
 //! `muster review finish`.
 
 use muster_core::{
+    brief::describe_headline,
     plan::PlanFinding,
-    result::brief::describe_headline,
     text::{i18n::tr, labels},
 };
 use muster_model::{

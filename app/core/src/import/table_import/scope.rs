@@ -14,8 +14,8 @@ use muster_system::local_time;
 
 use super::{TableChoice, TableImport, TableUse};
 use crate::{
+    brief::preview_headline,
     import::mapping::{MappingDoubt, Offer},
-    result::brief::preview_headline,
     text::i18n::tr,
     use_case::DoubtKind,
 };

@@ -10,8 +10,8 @@ use muster_system::local_time;
 
 use super::{TableImport, TableUse};
 use crate::{
+    brief::preview_headline,
     import::mapping::{column_name, one_line},
-    result::brief::preview_headline,
     text::{advice::Advice, explain, i18n::tr, labels},
 };
 

@@ -4,7 +4,7 @@ use muster_system::local_time;
 
 use super::PageSource;
 use crate::{
-    result::brief::{Statement, join_counts},
+    brief::{Statement, join_counts},
     text::{day::format_month, i18n::tr, labels::join_filled},
 };
 

@@ -10,8 +10,8 @@ use serde::Serialize;
 
 use super::PageSource;
 use crate::{
+    brief::ObservationSource,
     plan::{PlanAction, PlanFinding, PlanTotal},
-    result::brief::ObservationSource,
     text::{day::format_near_day, i18n::tr, money::format_sums},
 };
 

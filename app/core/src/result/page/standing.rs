@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::{
-    result::brief::{Brief, EarlierSource, Statement, Trend},
+    brief::{Brief, EarlierSource, Statement, Trend},
     text::{i18n::tr, labels},
 };
 

@@ -5,6 +5,12 @@
 //!   invitations that admitted more people than they allow.
 //! - *Problems* are the findings of a verification of the whole log.
 
+/// Points out current members whose names look alike.
+fn describe_lookalikes(workspace: &Workspace) -> Vec<String> {
+    let pairs = workspace.lookalikes(|it| it.removed.is_none());
+    pairs.into_iter().map(|(earlier, later)| labels::describe_lookalike(earlier, later)).collect()
+}
+
 #[cfg(test)]
 mod tests;
 
@@ -21,11 +27,7 @@ use muster_model::{
 use muster_sync::replica::{BundleRefusal, VerifyProblem, VerifyReport};
 
 use super::{describe_event, describe_reject_reason, events::list_first_names};
-use crate::{
-    people::removals,
-    result::remarks,
-    text::{i18n::tr, labels, versions},
-};
+use crate::text::{i18n::tr, labels, removals, versions};
 
 /// Maximum number of questions named in one sentence.
 const MAX_LISTED: usize = 5;
@@ -38,7 +40,7 @@ pub fn describe_notes(workspace: &Workspace) -> Vec<String> {
         workspace.reviews.values().filter_map(|it| versions::describe_newer_review(workspace, it));
     notes.extend(newer.map(|it| it.headline));
     notes.extend(describe_exceeded_invitations(workspace));
-    notes.extend(remarks::describe_lookalikes(workspace));
+    notes.extend(describe_lookalikes(workspace));
     notes.extend(warnings);
     notes
 }

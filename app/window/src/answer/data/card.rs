@@ -2,9 +2,9 @@
 
 use muster_base::ids::{NodeId, OptionId};
 use muster_core::{
+    brief,
     collect::interview::EarlierRating,
     plan::RoutineTest,
-    result::brief,
     setup::defaults,
     text::{i18n::tr, labels},
 };

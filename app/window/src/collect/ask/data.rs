@@ -1,10 +1,7 @@
 //! Model of the dialog for asking: the people, and the mails that they get.
 
 use muster_base::{ids::MemberId, time::Date};
-use muster_core::{
-    collect::duration::Workload,
-    text::{i18n::tr, labels},
-};
+use muster_core::text::{duration::Workload, i18n::tr, labels};
 use muster_intake::{
     ask::{self, contact::ContactStatus, describe_wrong_address, request},
     form::uses_form,

@@ -4,9 +4,12 @@ use std::collections::BTreeMap;
 
 use muster_base::time::Timestamp;
 use muster_core::{
-    people::{devices, invite::open_invitation, members::why_unusable},
+    people::{devices, invite::open_invitation},
     setup::folder::shared_folder,
-    text::{i18n::tr, labels},
+    text::{
+        i18n::tr,
+        labels::{self, why_unusable},
+    },
 };
 use muster_model::{
     control::{Invite, Member, op::RenameTarget},

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{InviteId, MemberId, NodeId};
 use muster_core::{
-    people::{
-        assignment, devices,
-        members::{peers, why_unusable},
+    people::{assignment, devices},
+    setup::silence::{Silence, peers},
+    text::{
+        i18n::tr,
+        labels::{self, why_unusable},
     },
-    setup::silence::Silence,
-    text::{i18n::tr, labels},
 };
 use muster_intake::ask::{
     contact::ContactStatus,

@@ -2,11 +2,11 @@
 
 use muster_base::ids::{DeviceId, MemberId};
 use muster_core::{
+    caution::describe_caution,
     people::make_owner,
     setup::folder,
     text::{
         advice::{Advice, RemovedAuthor},
-        caution::describe_caution,
         i18n::tr,
         labels,
     },

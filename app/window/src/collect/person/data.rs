@@ -7,10 +7,13 @@ use muster_base::{ids::DeviceId, time::Timestamp};
 use muster_core::{
     people::{
         marked_devices,
-        members::{describe_online, describe_presence, peers, why_unusable},
+        members::{describe_online, describe_presence},
     },
-    result::remarks,
-    text::{i18n::tr, labels},
+    setup::silence::peers,
+    text::{
+        i18n::tr,
+        labels::{self, why_unusable},
+    },
 };
 use muster_model::{
     control::{Invite, Member, op::DeviceCard},
@@ -121,7 +124,7 @@ fn device_row(
     {
         Some(mark) => format!(
             "{presence} · {}",
-            marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it))
+            marked_devices::describe_admission(mark, &|it| labels::plain_name(workspace, it))
         ),
         None => presence,
     };

@@ -6,7 +6,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    result::brief::BriefCheck,
+    brief::BriefCheck,
     text::{
         i18n::tr,
         labels::{self, PersonLabel},

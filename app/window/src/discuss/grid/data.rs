@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use muster_base::ids::{MemberId, NodeId, OptionId};
 use muster_core::{
-    collect::{file_status, participation, recording},
+    collect::participation,
     discuss::discussion::{AgreementState, agreement_state, describe_disagreement},
     text::{
         i18n::tr,
         labels::{self, PersonLabel},
-        rich_text,
+        recording, rich_text,
     },
 };
 use muster_model::snapshot::{
@@ -419,12 +419,12 @@ fn compare_answer(
     let level = chosen_option(answer).and_then(|it| labels::level_at(framework, node, it));
     let mut basis = Vec::from_iter(describe_recording(workspace, answer, names));
     basis.push(labels::describe_basis(answer.basis, &answer.evidence));
-    let evidence = answer.evidence.iter().map(file_status::describe_evidence);
+    let evidence = answer.evidence.iter().map(labels::describe_evidence);
     let (files, listed): (Vec<_>, Vec<_>) = answer
         .evidence
         .iter()
         .partition(|it| names == NameDisplay::Shown && it.file_ref().is_some());
-    basis.extend(listed.into_iter().map(file_status::describe_evidence));
+    basis.extend(listed.into_iter().map(labels::describe_evidence));
     let comment = quote_on_one_line(&answer.note);
     let changed_by =
         answer.recording.filter(|_| names == NameDisplay::Shown).and_then(|it| it.changed_by);

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{Name, NodeId};
 use muster_core::{
+    brief::Brief,
     charts::scores::{ScoreChart, ScoreChartRow},
     people::assignment::count_selected,
-    result::brief::Brief,
     setup::framework::questions_below,
     text::{i18n::tr, labels},
 };

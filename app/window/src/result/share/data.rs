@@ -5,7 +5,7 @@ use std::{path::PathBuf, sync::Arc};
 use muster_base::time::Date;
 use muster_core::{
     import::file_kind::client_file_name,
-    result::overview::site_name,
+    plan::sites::site_name,
     text::i18n::{self, Locale, tr},
 };
 use muster_formats::slide_template::SlideTemplate;

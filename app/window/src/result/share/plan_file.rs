@@ -3,9 +3,7 @@
 use std::path::PathBuf;
 
 use egui::Ui;
-use muster_core::{
-    import::file_kind::client_file_name, result::overview::site_name, text::i18n::tr,
-};
+use muster_core::{import::file_kind::client_file_name, plan::sites::site_name, text::i18n::tr};
 use muster_report::actions::{self, PlanFormat};
 use muster_system::local_time;
 

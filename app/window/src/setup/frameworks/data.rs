@@ -3,12 +3,10 @@
 use std::sync::Arc;
 
 use muster_base::ids::NodeId;
-use muster_core::{
-    collect::duration,
-    text::{
-        i18n::{self, tr},
-        labels,
-    },
+use muster_core::text::{
+    duration,
+    i18n::{self, tr},
+    labels,
 };
 use muster_model::snapshot::progress::required_questions;
 use muster_scoring::framework::{Framework, Node, OpenAnswerKind, RulePlace, shipped_framework};

@@ -1,6 +1,6 @@
 //! The brief: the one view of a result, with its findings, reasons, causes and exact figures.
 //!
-//! The window, the terminal, JSON and all reports are made from it. [`super::page`] lays it out with the plan
+//! The window, the terminal, JSON and all reports are made from it. [`crate::result::page`] lays it out with the plan
 //! of a day.
 //!
 //! **Invariant:** it never says who answered what, and has no words of a respondent but those that a facilitator picked.
@@ -21,11 +21,11 @@ mod ladder;
 mod overall;
 mod rating;
 mod recalculation;
-mod wording;
-
 mod scores;
+pub mod source_numbers;
 mod statement;
 mod subject;
+mod wording;
 
 use std::{borrow::Cow, sync::Arc};
 
@@ -63,19 +63,7 @@ pub use self::{
     statement::{EarlierSource, Statement, Trend, to_lines},
     wording::{BriefFinding, ObservationSource},
 };
-pub(crate) use self::{
-    scores::format_score,
-    statement::{join_counts, list_some},
-    wording::describe_findings,
-};
-
-/// Longest text that counts as a short title, in characters. Imported frameworks may have only whole sentences.
-const MAX_SUBJECT: usize = 50;
-
-/// Returns whether `title` is short enough to be quoted in a sentence or a heading.
-pub fn is_short_title(title: &str) -> bool {
-    title.chars().count() <= MAX_SUBJECT
-}
+pub(crate) use self::{scores::format_score, statement::join_counts, wording::describe_findings};
 
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -6,10 +6,7 @@ use muster_model::{
     snapshot::{Workspace, warning::LateWork},
 };
 
-use crate::{
-    result::remarks::plain_name,
-    text::{advice::Advice, explain::describe_event, i18n::tr},
-};
+use crate::text::{advice::Advice, explain::describe_event, i18n::tr, labels::plain_name};
 
 /// Most steps of late work that are listed.
 const MAX_STEPS: usize = 8;

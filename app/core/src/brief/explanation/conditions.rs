@@ -14,7 +14,7 @@ use muster_scoring::{
 use serde::Serialize;
 
 use crate::{
-    result::brief::{ScoredReview, findings, format_score, ladder, scores::ScoreFormat},
+    brief::{ScoredReview, findings, format_score, ladder, scores::ScoreFormat},
     text::{
         explain,
         i18n::tr,

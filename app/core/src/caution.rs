@@ -6,8 +6,11 @@ use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_model::{intent::Caution, snapshot::Workspace};
 use muster_scoring::framework::Framework;
 
-use super::{advice::Advice, i18n::tr, labels};
-use crate::result::{brief, remarks};
+use crate::{
+    brief,
+    result::remarks,
+    text::{advice::Advice, i18n::tr, labels},
+};
 
 /// Describes a caution. The headline has no full stop. The remedy names the consequence or the alternative, in words
 /// that fit both front ends, and may be empty.
@@ -125,11 +128,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             Advice::new(tr!("caution-new-code"), tr!("caution-new-code-means"))
         }
         Caution::WorkOfRemovedDevice(member) => {
-            crate::people::removals::caution_accept(workspace, *member)
+            crate::text::removals::caution_accept(workspace, *member)
         }
-        Caution::DeclinesWork(member) => {
-            crate::people::removals::caution_decline(workspace, *member)
-        }
+        Caution::DeclinesWork(member) => crate::text::removals::caution_decline(workspace, *member),
         Caution::CodeForSuccessor => Advice::new(tr!("succession-new-code"), ""),
         Caution::ErasesInterviews => {
             Advice::new(tr!("succession-erases"), tr!("succession-erases-means"))
@@ -139,7 +140,7 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::DiscardsCorrection => {
             Advice::new(tr!("correct-discards"), tr!("correct-discards-means"))
         }
-        Caution::FollowsSide(op) => crate::people::removals::caution_follow(workspace, *op),
+        Caution::FollowsSide(op) => crate::text::removals::caution_follow(workspace, *op),
         Caution::Removal(member) => members::removal(workspace, *member),
         Caution::AnswersStay { member, .. } => members::answers_stay(workspace, *member),
         Caution::AnswersExcluded(member) => members::answers_excluded(workspace, *member),

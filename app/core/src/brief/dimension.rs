@@ -22,7 +22,7 @@ use serde::Serialize;
 
 use super::{Brief, ScoredReview, context, explanation::format_rating, findings, fix_title};
 use crate::{
-    result::source_numbers,
+    brief::source_numbers,
     setup::framework::questions_below,
     text::{i18n::tr, labels},
 };

@@ -16,8 +16,8 @@ use serde::Serialize;
 
 use super::{BriefSource, ScoredReview, headline};
 use crate::{
+    brief::source_numbers,
     charts::scores::{ScoreChart, ScoreChartRow},
-    result::source_numbers,
     text::{
         i18n::{self, tr},
         labels,

@@ -8,7 +8,10 @@ use muster_model::{content::retrospect::Cause, snapshot::basis::QuestionCounts};
 use serde::{Serialize, Serializer};
 
 use super::{change::cause_label, explanation::name_some, scores::NO_CHANGE};
-use crate::text::{i18n::tr, labels};
+use crate::text::{
+    i18n::tr,
+    labels::{self, list_some},
+};
 
 /// Maximum number of questions that a sentence names. Their titles may be whole sentences.
 const MAX_LISTED: usize = 2;
@@ -247,16 +250,6 @@ impl fmt::Display for Statement {
 /// Joins the texts whose counts aren't zero.
 pub(crate) fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String {
     parts.into_iter().filter(|it| it.0 > 0).map(|it| it.1).collect::<Vec<_>>().join(", ")
-}
-
-/// Lists the first `items`, and counts the others. A single other one is named too.
-pub(crate) fn list_some<T: ToString>(items: &[T], separator: &str, most: usize) -> String {
-    let most = if items.len() == most + 1 { items.len() } else { most };
-    let names = to_lines(items.iter().take(most)).join(separator);
-    match items.len().saturating_sub(most) {
-        0 => names,
-        n => tr!("brief-and-more", names = names, n = n),
-    }
 }
 
 fn tier_change(now: &str, before: &str, last: &str, trend: Trend) -> String {

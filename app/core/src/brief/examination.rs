@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use super::{BriefSource, ScoredReview, Statement};
 use crate::{
-    result::source_numbers,
+    brief::source_numbers,
     text::{i18n::tr, labels},
 };
 

@@ -25,14 +25,14 @@ use serde::Serialize;
 use super::{
     ScoredReview,
     findings::{advice_at, describe_level, level_label, level_numbers, own_anchor, reached_label},
-    fix_title, is_short_title,
+    fix_title,
 };
 use crate::{
-    result::{brief::BriefCheck, source_numbers},
+    brief::{BriefCheck, source_numbers},
     text::{
         day::format_near_day,
         i18n::tr,
-        labels::{self, join_filled, with_full_stop},
+        labels::{self, is_short_title, join_filled, with_full_stop},
     },
 };
 

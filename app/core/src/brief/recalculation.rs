@@ -8,8 +8,11 @@ use muster_scoring::{
     score::{ReviewOutcome, StoredResult},
 };
 
-use super::{ScoredReview, headline, is_short_title, list_some, scores::ScoreFormat};
-use crate::text::{i18n::tr, labels};
+use super::{ScoredReview, headline, scores::ScoreFormat};
+use crate::text::{
+    i18n::tr,
+    labels::{self, is_short_title, list_some},
+};
 
 /// Maximum number of dimensions and questions in the sentence that every output prints.
 const MAX_PRINTED: usize = 1;

@@ -24,10 +24,13 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, is_short_title};
+use super::{BriefSource, ScoredReview};
 use crate::{
-    result::{brief::BriefFinding, source_numbers},
-    text::{i18n::tr, labels},
+    brief::{BriefFinding, source_numbers},
+    text::{
+        i18n::tr,
+        labels::{self, is_short_title},
+    },
 };
 
 /// Maximum number of strengths.

@@ -13,7 +13,7 @@ use crate::text::i18n::tr;
 /// The title of each piece of advice, by question and level.
 static TITLES: LazyLock<BTreeMap<NodeId, BTreeMap<OptionId, LocalizedText>>> =
     LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../../../../assets/advice/five-dimensions.json"))
+        serde_json::from_str(include_str!("../../../../assets/advice/five-dimensions.json"))
             .unwrap_or_default()
     });
 

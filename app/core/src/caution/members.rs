@@ -5,8 +5,7 @@ use muster_model::snapshot::Workspace;
 
 use crate::{
     people::marked_devices,
-    result::remarks::plain_name,
-    text::{advice::Advice, i18n::tr},
+    text::{advice::Advice, i18n::tr, labels::plain_name},
 };
 
 pub(super) fn new_owner(workspace: &Workspace, member: MemberId) -> Advice {
