@@ -15,6 +15,7 @@
 
 mod answers;
 mod closed_reviews;
+mod edits;
 mod members;
 mod names;
 mod planning;
@@ -153,17 +154,13 @@ impl Workspace {
     pub fn may(&self, permission: Permission) -> Result<(), Refusal> {
         let role = self.current_role()?;
         self.check_readable_for(permission)?;
-        if self.is_provisional
-            && !matches!(
-                permission,
-                Permission::Answer(..) | Permission::Submit(..) | Permission::ClearAnswers(..)
-            )
-        {
-            return Err(Refusal::NotAdmitted);
+        if !matches!(
+            permission,
+            Permission::Answer(..) | Permission::Submit(..) | Permission::ClearAnswers(..)
+        ) {
+            self.check_admitted()?;
         }
-        if self.dispute().is_some_and(|it| it.state == DisputeState::Undecided) {
-            return Err(Refusal::Undecided);
-        }
+        self.check_decided()?;
         let at_least = |needed: Role| {
             if role >= needed { Ok(()) } else { Err(Refusal::RoleTooLow(permission)) }
         };
@@ -281,6 +278,18 @@ impl Workspace {
                 self.may_report_status(assessment, action)
             }
         }
+    }
+
+    /// Checks that the user is a member who has been accepted.
+    fn check_admitted(&self) -> Result<(), Refusal> {
+        self.current_role()?;
+        if self.is_provisional { Err(Refusal::NotAdmitted) } else { Ok(()) }
+    }
+
+    /// Checks that no dispute between owners waits for the user's choice.
+    fn check_decided(&self) -> Result<(), Refusal> {
+        let is_undecided = self.dispute().is_some_and(|it| it.state == DisputeState::Undecided);
+        if is_undecided { Err(Refusal::Undecided) } else { Ok(()) }
     }
 
     /// Returns whether the user is a facilitator or owner, also while the version of the workspace allows no change.

@@ -41,7 +41,7 @@ use muster_window::{
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
-    open, open_sized, open_workspace_on, press, press_key, reply, shows, shows_text,
+    open, open_sized, open_workspace_on, press, reply, shows, shows_text,
     test_review::{JONAS, LI_NA, MARA, PEOPLE, PRIYA, TestReview, level, person},
 };
 

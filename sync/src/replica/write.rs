@@ -1,4 +1,4 @@
-//! Edits as envelopes: each edit is checked first, then written in one transaction.
+//! Edits as envelopes. A transaction asks the model whether the user may write them, and checks that what they name exists.
 //!
 //! An [`Edit`] is a change that the user asks for. It becomes *operations* of the control history (members, reviews,
 //! keys), changes to a lane or dossier, or both. An operation gets an envelope of its own; changes may wait as
@@ -23,7 +23,7 @@ mod sign_off;
 pub(super) mod submission;
 pub(super) mod unsent;
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, iter};
 
 use muster_base::{
     ids::{AssessmentId, EnvelopeId, FrameworkHash, Name, NodeId, ReviewId, StreamId},
@@ -140,19 +140,20 @@ impl Replica {
         self.in_transaction(|it| {
             let mut envelopes = Vec::new();
             let mut edits = edits.into_iter().peekable();
-            while let Some(edit) = edits.next() {
-                if edit.concluded_review().is_some_and(|id| it.state.views.needs_newer_program(id))
-                {
-                    return refuse_edit(Refusal::NeedsNewerMuster);
+            let mut workspace = it.snapshot();
+            let mut has_written_operations = false;
+            while let Some(first) = edits.next() {
+                // Only operations change rights, and the fold checks those that follow them.
+                if has_written_operations && !workspace.permissions_for(&first).is_empty() {
+                    workspace = it.snapshot();
+                    has_written_operations = false;
                 }
-                if !matches!(edit, Edit::ChooseSide(_)) {
-                    it.require_chosen_side()?;
+                let similar = guest_batches::take_similar(&first, &mut edits);
+                iter::once(&first).chain(&similar).try_for_each(|it| workspace.may_write(it))?;
+                has_written_operations |= !is_document_edit(&first);
+                if !is_taken(it, &first)? {
+                    envelopes.extend(it.write_with_similar(first, similar, now)?);
                 }
-                if is_taken(it, &edit)? {
-                    continue;
-                }
-
-                envelopes.extend(it.write_with_similar(edit, &mut edits, now)?);
             }
             // An edit that was sealed meanwhile precedes one of the other envelopes in its log.
             envelopes.retain(|id| it.is_unsent(id) || it.state.index.contains(id));
@@ -200,12 +201,9 @@ impl Replica {
 
     #[expect(clippy::too_many_lines, reason = "one arm for each edit")]
     pub(super) fn write_edit(&mut self, edit: Edit, now: Timestamp) -> WriteResult {
-        // The choice of a side decides whether this device is a member's, and who may read its unsent edits.
-        if !matches!(edit, Edit::ChooseSide(_)) {
-            self.check_edit(&edit)?;
-            if !is_document_edit(&edit) {
-                self.write_unsent_edits()?;
-            }
+        // The choice of a side decides who may read this device's unsent edits.
+        if !matches!(edit, Edit::ChooseSide(_)) && !is_document_edit(&edit) {
+            self.write_unsent_edits()?;
         }
         if let Some(review) = edit.changed_review().or_else(|| amended_review(&edit)) {
             self.read_review(review)?;
@@ -280,29 +278,6 @@ impl Replica {
             Edit::Finish { review, fingerprint, note } => {
                 self.finish_review(review, &fingerprint, note.trim(), now)
             }
-        }
-    }
-
-    /// Refuses texts that are too long, and every edit by a removed member or a revoked device.
-    fn check_edit(&self, edit: &Edit) -> Result<(), WriteError> {
-        if self.is_provisional()
-            && !matches!(
-                edit,
-                Edit::Answer { .. } | Edit::FreeText(FreeTextEdit::Note { .. }) | Edit::Submit(_)
-            )
-        {
-            return refuse_edit(Refusal::NotAdmitted);
-        }
-        let (control, device) = (self.control(), self.identity.device_id());
-        if control.current_member_of(&device).is_some() {
-            return Ok(());
-        }
-        let member = control.member_id_of(&device).and_then(|it| control.members.get(&it));
-        match member {
-            // Not admitted yet: the individual write refuses that with its own reason.
-            None => Ok(()),
-            Some(it) if it.removed.is_some() => refuse_edit(Refusal::MemberRemoved),
-            Some(_) => refuse_edit(Refusal::DeviceRevoked),
         }
     }
 

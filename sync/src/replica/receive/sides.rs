@@ -18,15 +18,6 @@ use crate::{
 pub(in crate::replica) const APPLIED_HEADS: &str = "applied heads";
 
 impl Replica {
-    /// Refuses to write while a dispute is undecided.
-    pub(in crate::replica) fn require_chosen_side(&self) -> Result<(), WriteError> {
-        // A device outside the workspace gets a more helpful refusal from the write itself.
-        if self.my_role().is_some() && self.control().is_undecided() {
-            return Err(Refusal::Undecided.into());
-        }
-        Ok(())
-    }
-
     pub(in crate::replica) fn read_applied_heads(&mut self) -> Result<(), StoreError> {
         let heads = self.store.read_local_value(APPLIED_HEADS)?.and_then(|it| decode_exact(&it));
         self.state.views.set_applied_heads(heads.unwrap_or_default());

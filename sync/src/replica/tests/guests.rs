@@ -3,7 +3,7 @@
 //! Each device that records for a guest holds a stand-in device for them, which is listed in the guest's `devices`.
 
 use muster_base::time::Date;
-use muster_model::{content::edit::GuestEdit, control::Member};
+use muster_model::{content::edit::GuestEdit, control::Member, rights::Permission};
 use muster_scoring::answer::{AnswerRoute, Recording};
 
 use super::*;
@@ -116,7 +116,7 @@ fn two_facilitators_record_for_one_guest() {
     sync(&mut ana, &mut ben);
     let levels = levels();
     let refused = refusal(record_answer(&mut ben, jana, review, &levels[1]));
-    assert_eq!(refused, RejectReason::NotFacilitator.into());
+    assert_eq!(refused, Refusal::RoleTooLow(Permission::Answer(review, Some(jana))));
     ana.commit_edit(Edit::SetRole { member: ben_id, role: Role::Facilitator }, NOW).unwrap();
     record_answer(&mut ana, jana, review, &levels[1]).unwrap();
     sync(&mut ana, &mut ben);

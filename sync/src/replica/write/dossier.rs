@@ -8,13 +8,13 @@ use muster_base::{
 };
 use muster_model::{
     content::{
-        action::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
+        action::{self, ActionAssignee, ActionEntry, FollowUpEntry, PlanError},
         agreement::Agreement,
         free_text::Subject,
     },
-    control::{FreeTextScope, ReviewState, op::Role},
+    control::{FreeTextScope, op::Role},
     document::{DocumentKind, Dossier, DossierEdit, SharedDocument},
-    rights::{Permission, refusal::Refusal},
+    rights::refusal::Refusal,
 };
 use muster_scoring::answer::{Answer, setting::Setting};
 
@@ -45,7 +45,8 @@ impl Replica {
             }
             edits.push(DossierEdit::Agree { review, question, agreed });
         }
-        let mut ids = self.write_review_edits(review, &edits, now)?;
+        let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
+        let mut ids = self.write_dossier(assessment, &edits, now)?;
         for (member, question, text) in dissent {
             ids.extend(self.append_text(
                 FreeTextScope::Discussion(review).of(member),
@@ -55,32 +56,6 @@ impl Replica {
             )?);
         }
         Ok(ids)
-    }
-
-    /// Writes agreed answers of `review` to its assessment's dossier. They need a facilitator, and
-    /// a review that is neither closed nor secret: every member can read the dossier.
-    fn write_review_edits(
-        &mut self,
-        review: ReviewId,
-        edits: &[DossierEdit],
-        now: Timestamp,
-    ) -> WriteResult {
-        let control = self.control();
-        let folded_review = control.review(review).ok_or(Refusal::NoReview)?;
-        let assessment = folded_review.assessment;
-        let role = self.my_role();
-        if role < Some(Role::Facilitator) {
-            return refuse_edit(Refusal::RoleTooLow(Permission::Agree(review)));
-        }
-        if folded_review.state == ReviewState::Closed {
-            return refuse_edit(Refusal::ReviewClosed);
-        }
-        let sets_agreement =
-            |it: &DossierEdit| matches!(it, DossierEdit::Agree { agreed: Some(_), .. });
-        if folded_review.is_secret() && edits.iter().any(sets_agreement) {
-            return refuse_edit(Refusal::AgreedBeforeReveal);
-        }
-        self.write_dossier(assessment, edits, now)
     }
 
     /// Writes settings in one edit: of a review, or of the whole assessment.
@@ -98,29 +73,18 @@ impl Replica {
     }
 
     fn check_settings(
-        &mut self,
+        &self,
         assessment: AssessmentId,
         review: Option<ReviewId>,
         settings: &[Setting],
     ) -> Result<(), WriteError> {
         let control = self.control();
-        if self.my_role() < Some(Role::Facilitator) {
-            return refuse_edit(Refusal::RoleTooLow(Permission::SetTargets(review)));
-        }
         let belongs =
             |it: &ReviewId| control.review(*it).is_some_and(|it| it.assessment == assessment);
         if review.as_ref().is_some_and(|it| !belongs(it)) {
             return refuse_edit(Refusal::NoReviewInAssessment);
         }
-        let folded_review = review.and_then(|it| control.reviews.get(&it));
-        let is_closed = folded_review.is_some_and(|it| it.state == ReviewState::Closed);
         let framework = self.assessment_framework(assessment)?;
-        // In a closed review only targets can still change, unless the framework computes the result with them.
-        let may_change =
-            |it: &Setting| matches!(it, Setting::Target { .. }) && !framework.counts_targets();
-        if is_closed && !settings.iter().all(may_change) {
-            return refuse_edit(Refusal::ClosedToSettings);
-        }
         for setting in settings {
             framework.check_setting(setting, review).map_err(Refusal::from)?;
         }
@@ -129,7 +93,7 @@ impl Replica {
 
     /// Writes entries of the action plan in one edit. An entry sets one field of one action.
     ///
-    /// Members below facilitator may only set the status of actions that are assigned to them.
+    /// For a member below facilitator, it reports the status of their actions.
     pub(super) fn write_plan(
         &mut self,
         assessment: AssessmentId,
@@ -138,11 +102,7 @@ impl Replica {
     ) -> WriteResult {
         let control = self.control();
         if self.my_role() < Some(Role::Facilitator) {
-            let edits = self.as_status_updates(assessment, entries);
-            return match edits {
-                Some(edits) => self.write_dossier(assessment, &edits, now),
-                None => refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan)),
-            };
+            return self.write_dossier(assessment, &as_status_reports(entries), now);
         }
         let dossier = self.state.views.dossier(assessment);
         let framework = self.assessment_framework(assessment)?;
@@ -180,9 +140,6 @@ impl Replica {
         entries: Vec<FollowUpEntry>,
         now: Timestamp,
     ) -> WriteResult {
-        if self.my_role() < Some(Role::Facilitator) {
-            return refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan));
-        }
         self.assessment_framework(assessment)?;
         let edits: Vec<DossierEdit> = entries.into_iter().map(DossierEdit::FollowUp).collect();
         let mut ids = Vec::new();
@@ -190,26 +147,6 @@ impl Replica {
             ids.extend(self.write_dossier(assessment, part, now)?);
         }
         Ok(ids)
-    }
-
-    /// Converts `entries` to the only plan edits that members below facilitator may write. `None` unless every entry
-    /// sets the status of an action assigned to this member, and none drops the action.
-    fn as_status_updates(
-        &self,
-        assessment: AssessmentId,
-        entries: &[(ActionId, ActionEntry)],
-    ) -> Option<Vec<DossierEdit>> {
-        let control = self.control();
-        let me = self.me();
-        let dossier = self.state.views.dossier(assessment)?;
-        let plan = dossier.plan(&|device| control.member_id_of(device));
-        let to_status_update = |(action, entry): &(ActionId, ActionEntry)| {
-            let (action, is_mine) = (*action, plan.actions.get(action)?.is_assigned_to(me));
-            let ActionEntry::Status(status) = *entry else { return None };
-            let is_allowed = is_mine && !matches!(status, ActionState::Dropped(_));
-            is_allowed.then_some(DossierEdit::ReportStatus { action, status })
-        };
-        entries.iter().map(to_status_update).collect()
     }
 
     pub(super) fn comment_action(
@@ -247,4 +184,13 @@ impl Replica {
         let target = EditTarget { review: None, stream, key };
         Ok(vec![self.write_document_edit(target, payload, now)?])
     }
+}
+
+/// Converts the entries that set a status to the only edits of the plan that receivers accept from members below facilitator.
+fn as_status_reports(entries: &[(ActionId, ActionEntry)]) -> Vec<DossierEdit> {
+    let to_report = |(action, entry): &(ActionId, ActionEntry)| {
+        let ActionEntry::Status(status) = *entry else { return None };
+        Some(DossierEdit::ReportStatus { action: *action, status })
+    };
+    entries.iter().filter_map(to_report).collect()
 }

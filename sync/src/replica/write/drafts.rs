@@ -13,7 +13,6 @@ use muster_base::{
 };
 use muster_model::{
     content::{edit::Edit, free_text::FreeTextEdit},
-    control::ReviewState,
     rights::refusal::Refusal,
     snapshot::{
         LaneView, Workspace,
@@ -23,7 +22,7 @@ use muster_model::{
 };
 use muster_scoring::answer::Answer;
 
-use super::{WriteResult, refuse_edit};
+use super::WriteResult;
 use crate::{
     format::envelope::{draft::DraftRecord, unsent::record_id},
     replica::{Replica, WriteError, erasure::WIPE_PENDING},
@@ -83,7 +82,6 @@ impl Replica {
         if let Edit::Answer { review, answers } = edit
             && self.keeps_drafts(*review)
         {
-            self.check_edit(edit)?;
             self.draft_answers(*review, answers, now)?;
             Ok(true)
         } else if let Edit::FreeText(FreeTextEdit::Note { review, member, question, text }) = edit
@@ -136,14 +134,11 @@ impl Replica {
         Ok(())
     }
 
-    /// Returns the user's lane without drafts, unless the review is finished.
+    /// Returns the user's lane without drafts.
     fn lane_to_change(&mut self, review: ReviewId) -> Result<LaneView, WriteError> {
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
         let snapshot = self.snapshot();
         let review = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
-        if review.state == ReviewState::Closed {
-            return refuse_edit(Refusal::ReviewClosed);
-        }
         Ok(review.lanes.get(&me).cloned().unwrap_or_else(|| LaneView::empty(me)))
     }
 

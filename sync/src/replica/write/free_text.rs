@@ -11,7 +11,7 @@ use muster_model::{
     control::{
         FreeTextScope, FreeTextStream,
         fold::{FoldedReview, RejectReason},
-        op::{ControlOp, Role, Secrecy},
+        op::{ControlOp, Secrecy},
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
     intent::check_answer,
@@ -322,9 +322,6 @@ impl Replica {
     }
 
     fn write_unclear_line(&mut self, line: UnclearLine) -> WriteResult {
-        if self.my_role() < Some(Role::Facilitator) {
-            return refuse_edit(RejectReason::NotFacilitator);
-        }
         self.state.views.process_pending();
         let stream = FreeTextScope::Confidential(line.review).of(line.member);
         self.append_text(stream, Subject::Unclear(line.topic), line.text, line.sent)
@@ -423,12 +420,6 @@ impl Replica {
     }
 
     fn erase_member(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
-        if self.my_role() != Some(Role::Owner) {
-            return refuse_edit(RejectReason::NotOwner);
-        }
-        if self.me() == Some(member) {
-            return refuse_edit(RejectReason::StillMember);
-        }
         let mut ids = Vec::new();
         if self.control().members.get(&member).is_some_and(|it| it.removed.is_none()) {
             ids = self.remove_member(member, now)?;

@@ -15,7 +15,6 @@ use muster_base::{
 };
 use muster_model::{
     content::edit::{Contact, Edit, GuestEdit},
-    control::ReviewState,
     rights::refusal::{NamedItem, Refusal},
 };
 
@@ -25,30 +24,39 @@ use crate::replica::Replica;
 /// Most guests whose routes are written in one edit of the dossier, which has a size limit.
 const MAX_ROUTES: usize = 500;
 
+/// Takes the edits that directly follow `first` and are written with it: further assignments, or further edits for guests.
+pub(super) fn take_similar(
+    first: &Edit,
+    rest: &mut Peekable<impl Iterator<Item = Edit>>,
+) -> Vec<Edit> {
+    let is_similar = |next: &Edit| {
+        matches!(
+            (first, next),
+            (Edit::Guest(_), Edit::Guest(_)) | (Edit::Assign { .. }, Edit::Assign { .. })
+        )
+    };
+    iter::from_fn(|| rest.next_if(is_similar)).collect()
+}
+
 impl Replica {
-    /// Writes `first`. An assignment or an edit for a guest takes those of its kind along that directly follow in `rest`.
+    /// Writes `first` and the [`similar`](take_similar) edits.
     pub(super) fn write_with_similar(
         &mut self,
         first: Edit,
-        rest: &mut Peekable<impl Iterator<Item = Edit>>,
+        similar: Vec<Edit>,
         now: Timestamp,
     ) -> WriteResult {
-        match (first, rest.peek()) {
-            (Edit::Guest(first), Some(Edit::Guest(_))) if self.me().is_some() => {
-                let mut edits = vec![first];
-                while let Some(Edit::Guest(next)) = rest.next_if(|it| matches!(it, Edit::Guest(_)))
-                {
-                    edits.push(next);
-                }
-                self.write_guest_edits(edits, now)
-            }
-            (first @ Edit::Assign { .. }, Some(Edit::Assign { .. })) => {
-                let others = iter::from_fn(|| rest.next_if(|it| matches!(it, Edit::Assign { .. })));
-                self.write_in_batch(iter::once(first).chain(others), |it, edit| {
-                    it.write_edit(edit, now)
-                })
-            }
-            (first, _) => self.write_edit(first, now),
+        if similar.is_empty() {
+            return self.write_edit(first, now);
+        }
+        let is_for_guests = matches!(first, Edit::Guest(_));
+        let edits = iter::once(first).chain(similar);
+        if is_for_guests {
+            let edits =
+                edits.filter_map(|it| if let Edit::Guest(it) = it { Some(it) } else { None });
+            self.write_guest_edits(edits.collect(), now)
+        } else {
+            self.write_in_batch(edits, |it, edit| it.write_edit(edit, now))
         }
     }
 
@@ -90,10 +98,7 @@ impl Replica {
             });
             ids.extend(self.write_in_batch(parts, write)?);
         }
-        let mut lanes: BTreeSet<_> = answers.iter().filter_map(|it| self.lane_of(it)).collect();
-        lanes.retain(|it| {
-            self.control().review(it.1).is_some_and(|it| it.state != ReviewState::Closed)
-        });
+        let lanes: BTreeSet<_> = answers.iter().filter_map(|it| self.lane_of(it)).collect();
         ids.extend(self.prepare_lanes(&lanes, now)?);
         answers.sort_by_key(|it| matches!(it, GuestEdit::Submit { .. }));
         ids.extend(self.write_in_batch(answers, write)?);

@@ -13,18 +13,13 @@ use muster_base::{
 };
 use muster_model::{
     content::{action::ActionAssignee, edit::Contact, free_text::Subject},
-    control::{
-        FreeTextScope,
-        fold::{ControlState, RejectReason},
-        op::Role,
-    },
+    control::{FreeTextScope, fold::ControlState, op::Role},
     document::DossierEdit,
-    rights::refusal::Refusal,
+    rights::{Permission, refusal::Refusal},
 };
 use muster_scoring::answer::AnswerRoute;
 use serde::{Deserialize, Serialize};
 
-use super::refuse_edit;
 use crate::{
     format::{
         encoding::decode_exact,
@@ -136,7 +131,7 @@ impl Replica {
     ) -> Result<RequestBook, WriteError> {
         let opening = settings.opening.map(|it| it.trim().to_owned());
         self.in_transaction(|it| {
-            it.require_chosen_side()?;
+            it.snapshot().may(Permission::ImportReplies)?;
             let batch =
                 RequestBatch { opening, form: settings.form, ..it.new_batch(review, asked, now)? };
             it.write_batch(review, batch, now)
@@ -166,7 +161,7 @@ impl Replica {
             status.push(StatusRequest { sent, name, written: now, actions });
         }
         self.in_transaction(|it| {
-            it.require_chosen_side()?;
+            it.snapshot().may(Permission::ImportReplies)?;
             let batch = RequestBatch { status, ..it.new_batch(review, &members, now)? };
             it.write_batch(review, batch, now)
         })?;
@@ -236,9 +231,6 @@ impl Replica {
         mut batch: RequestBatch,
         now: Timestamp,
     ) -> Result<(), WriteError> {
-        if self.my_role() < Some(Role::Facilitator) {
-            return refuse_edit(RejectReason::NotFacilitator);
-        }
         let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
         if batch.requests.is_empty()
             && batch.notes.is_empty()

@@ -220,9 +220,6 @@ impl Replica {
         ids: &mut Vec<EnvelopeId>,
     ) -> Result<Identity, WriteError> {
         let control = self.control();
-        if self.my_role() < Some(Role::Facilitator) {
-            return refuse_edit(RejectReason::NotFacilitator);
-        }
         let Some(guest) = control.members.get(&member) else {
             return refuse_edit(RejectReason::NoSuchMember);
         };
