@@ -46,26 +46,11 @@ impl Limits {
         length: 12,
     };
 
-    /// Values of the [parts](Self::parts). Each stage is reached before the next begins, so that no part vanishes while
-    /// another is long. The first three cut nothing that a person wrote.
-    const STAGES: [[usize; 13]; 10] = [
-        [0, 0, 5, 5, 8, 8, 8, 3, 6, 8, 12, 8, 14],
-        [0, 0, 3, 3, 8, 8, 8, 2, 6, 8, 12, 8, 14],
-        [0, 0, 3, 3, 0, 0, 8, 2, 6, 8, 12, 8, 14],
-        [0, 0, 3, 3, 0, 0, 2, 2, 4, 5, 10, 6, 14],
-        [0, 0, 3, 3, 0, 0, 0, 2, 3, 3, 10, 5, 10],
-        [0, 0, 3, 3, 0, 0, 0, 2, 3, 2, 8, 4, 10],
-        [0, 0, 3, 3, 0, 0, 0, 1, 2, 1, 6, 3, 10],
-        [0, 0, 3, 3, 0, 0, 0, 1, 1, 0, 3, 3, 6],
-        [0, 0, 2, 2, 0, 0, 0, 0, 1, 0, 3, 2, 5],
-        [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 2, 1, 1],
-    ];
-
     /// Tightens the limits until the page `fits`, and then takes back the cuts that gained nothing.
     pub(super) fn widest(fits: impl Fn(Self) -> bool) -> Self {
         let mut limits = Self::WIDEST;
         while !fits(limits) && limits.tighten() {}
-        for part in (0..limits.parts().len()).rev() {
+        for part in Part::BY_IMPORTANCE {
             while let Some(wider) = limits.widened(part).filter(|it| fits(*it)) {
                 limits = wider;
             }
@@ -73,30 +58,16 @@ impl Limits {
         limits
     }
 
-    /// Raises one of the [parts](Self::parts) by one, unless it is at its widest.
-    fn widened(mut self, part: usize) -> Option<Self> {
-        let mut widest = Self::WIDEST;
-        let (limit, _) = self
-            .parts()
-            .into_iter()
-            .zip(widest.parts())
-            .nth(part)
-            .filter(|(now, most)| now < most)?;
-        *limit += 1;
-        Some(self)
-    }
-
     /// Returns the maximum number of characters in a title or line.
     pub(super) fn characters(self) -> usize {
         20 * self.length
     }
 
-    /// Lowers one limit by one. Returns `false` if all are at their lowest.
+    /// Lowers a limit by one, for the first cut that isn't complete. Returns `false` if all are.
     fn tighten(&mut self) -> bool {
-        for stage in Self::STAGES {
-            if let Some((limit, _)) =
-                self.parts().into_iter().zip(stage).find(|(now, lowest)| **now > *lowest)
-            {
+        for (part, lowest) in CUTS {
+            let limit = self.limit_mut(*part);
+            if *limit > *lowest {
                 *limit -= 1;
                 return true;
             }
@@ -104,22 +75,121 @@ impl Limits {
         false
     }
 
-    /// Returns the limits in the order in which they are lowered within a stage.
-    fn parts(&mut self) -> [&mut usize; 13] {
-        [
-            &mut self.strengths,
-            &mut self.passed,
-            &mut self.essentials,
-            &mut self.stock_rows,
-            &mut self.stock_details,
-            &mut self.stock_advice,
-            &mut self.evidence,
-            &mut self.names,
-            &mut self.lines,
-            &mut self.details,
-            &mut self.length,
-            &mut self.rows,
-            &mut self.dimensions,
-        ]
+    /// Raises the limit of `part` by one; `None` if it is at its widest.
+    fn widened(mut self, part: Part) -> Option<Self> {
+        let mut widest = Self::WIDEST;
+        let limit = self.limit_mut(part);
+        if *limit == *widest.limit_mut(part) {
+            return None;
+        }
+        *limit += 1;
+        Some(self)
+    }
+
+    fn limit_mut(&mut self, part: Part) -> &mut usize {
+        match part {
+            Part::Dimensions => &mut self.dimensions,
+            Part::Rows => &mut self.rows,
+            Part::Length => &mut self.length,
+            Part::Details => &mut self.details,
+            Part::Lines => &mut self.lines,
+            Part::Names => &mut self.names,
+            Part::Evidence => &mut self.evidence,
+            Part::StockAdvice => &mut self.stock_advice,
+            Part::StockDetails => &mut self.stock_details,
+            Part::StockRows => &mut self.stock_rows,
+            Part::Essentials => &mut self.essentials,
+            Part::Passed => &mut self.passed,
+            Part::Strengths => &mut self.strengths,
+        }
     }
 }
+
+/// A field of [`Limits`].
+#[derive(Debug, Clone, Copy)]
+enum Part {
+    Dimensions,
+    Rows,
+    Length,
+    Details,
+    Lines,
+    Names,
+    Evidence,
+    StockAdvice,
+    StockDetails,
+    StockRows,
+    Essentials,
+    Passed,
+    Strengths,
+}
+
+impl Part {
+    /// The order in which the parts get room back.
+    const BY_IMPORTANCE: [Self; 13] = [
+        Self::Dimensions,
+        Self::Rows,
+        Self::Length,
+        Self::Details,
+        Self::Lines,
+        Self::Names,
+        Self::Evidence,
+        Self::StockAdvice,
+        Self::StockDetails,
+        Self::StockRows,
+        Self::Essentials,
+        Self::Passed,
+        Self::Strengths,
+    ];
+}
+
+/// Each part with the limit that it is cut to, in order. A part is cut in several steps, so that none vanishes while
+/// another is long.
+const CUTS: &[(Part, usize)] = &[
+    // Good news, and the framework's own words.
+    (Part::Strengths, 0),
+    (Part::Passed, 0),
+    (Part::Essentials, 5),
+    (Part::StockRows, 5),
+    (Part::Names, 3),
+    (Part::Essentials, 3),
+    (Part::StockRows, 3),
+    (Part::Names, 2),
+    (Part::StockDetails, 0),
+    (Part::StockAdvice, 0),
+    // Words that a person wrote, down to five rows.
+    (Part::Evidence, 2),
+    (Part::Lines, 4),
+    (Part::Details, 5),
+    (Part::Length, 10),
+    (Part::Rows, 6),
+    (Part::Evidence, 0),
+    (Part::Lines, 3),
+    (Part::Details, 3),
+    (Part::Rows, 5),
+    (Part::Dimensions, 10),
+    // Down to three rows without second lines.
+    (Part::Details, 2),
+    (Part::Length, 8),
+    (Part::Rows, 4),
+    (Part::Names, 1),
+    (Part::Lines, 2),
+    (Part::Details, 1),
+    (Part::Length, 6),
+    (Part::Rows, 3),
+    (Part::Lines, 1),
+    (Part::Details, 0),
+    (Part::Length, 3),
+    (Part::Dimensions, 6),
+    // The last resort, if the titles and the summary are very long.
+    (Part::Essentials, 2),
+    (Part::StockRows, 2),
+    (Part::Names, 0),
+    (Part::Rows, 2),
+    (Part::Dimensions, 5),
+    (Part::Essentials, 0),
+    (Part::StockRows, 1),
+    (Part::Lines, 0),
+    (Part::Length, 2),
+    (Part::Rows, 1),
+    (Part::Dimensions, 1),
+];

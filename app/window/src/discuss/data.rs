@@ -16,7 +16,10 @@ use muster_model::{
     review::stake::Stake,
     snapshot::{Review, Workspace},
 };
-use muster_scoring::{advice::disagreement::Disagreement, framework::Framework};
+use muster_scoring::{
+    advice::disagreement::Disagreement,
+    framework::{Framework, Node},
+};
 
 use crate::{
     discuss::grid::data::{GridCard, NameDisplay, review_note},
@@ -114,42 +117,49 @@ impl Agenda {
         requested: Option<&NodeId>,
         order: &[NodeId],
     ) -> Self {
-        let agenda = if review.is_secret() { Vec::new() } else { discussion::agenda(review) };
+        let mut on_agenda = Vec::new();
+        if !review.is_secret() {
+            on_agenda.extend(discussion::agenda(review).into_iter().map(|(id, _)| id));
+        }
+        let is_agreed = |id: &NodeId| review.dossier.agreed.contains_key(id);
+        let requested = requested.filter(|id| {
+            on_agenda.contains(id) || answers_to(review, id).is_some() || is_agreed(id)
+        });
+
+        // A question that was agreed on since the page was opened keeps its row.
+        let mut listed = on_agenda.clone();
+        for id in order.iter().filter(|id| is_agreed(id)).chain(requested) {
+            if !listed.contains(&id) {
+                listed.push(id);
+            }
+        }
+        listed.sort_by_cached_key(|id| order.iter().position(|it| it == *id).unwrap_or(usize::MAX));
+
         let stakes = BTreeMap::from_iter(review.stakes());
-        let answers_to = |id: &NodeId| review.disagreements.iter().find(|it| it.question == *id);
-        let is_on_agenda = |id: &NodeId| agenda.iter().any(|it| it.0 == id);
-        let row = |id: &NodeId| {
-            let node = framework.node(id).filter(|it| framework.scale_of(it).is_some())?;
-            let state = agreement_state(review, node);
-            let is_closed = review.state == ReviewState::Closed;
-            Some(AgendaRow {
+        let can_decide = review.state != ReviewState::Closed;
+        let mut rows = Vec::new();
+        for id in listed {
+            let Some(question) = framework.node(id).filter(|it| it.scale.is_some()) else {
+                continue;
+            };
+            let state = agreement_state(review, question);
+            rows.push(AgendaRow {
                 id: id.clone(),
-                title: framework.short_title(node).to_owned(),
-                range: if labels::has_named_levels(framework, node) {
-                    String::new()
-                } else {
-                    answers_to(id).and_then(describe_range).unwrap_or_default()
-                },
+                title: framework.short_title(question).to_owned(),
+                range: describe_range(review, framework, question).unwrap_or_default(),
                 stake: stakes.get(id).copied(),
                 state,
-                is_undecided: state.is_pending() && is_on_agenda(id) && !is_closed,
-            })
-        };
-        let is_agreed = |id: &NodeId| review.dossier.agreed.contains_key(id);
-        let requested =
-            requested.filter(|it| is_on_agenda(it) || answers_to(it).is_some() || is_agreed(it));
-        // An outdated decision stays listed after it was made again.
-        let decided = order.iter().filter(|it| is_agreed(it) && Some(*it) != requested);
-        let others = decided.chain(requested).filter(|it| !is_on_agenda(it));
-        let ids = agenda.iter().map(|it| it.0).chain(others);
-        let mut rows: Vec<AgendaRow> = ids.filter_map(row).collect();
-        rows.sort_by_cached_key(|row| {
-            order.iter().position(|it| *it == row.id).unwrap_or(usize::MAX)
-        });
-        let current = rows.iter().find(|it| Some(&it.id) == requested);
-        let current = current.or_else(|| rows.iter().find(|it| it.is_undecided)).or(rows.first());
-        let unlisted = discussion::describe_unlisted(review);
-        Self { current: current.map(|it| it.id.clone()), rows, unlisted }
+                is_undecided: can_decide && state.is_pending() && on_agenda.contains(&id),
+            });
+        }
+
+        let current = rows
+            .iter()
+            .find(|it| Some(&it.id) == requested)
+            .or_else(|| rows.iter().find(|it| it.is_undecided))
+            .or(rows.first())
+            .map(|it| it.id.clone());
+        Self { current, rows, unlisted: discussion::describe_unlisted(review) }
     }
 
     /// Returns the row of the current question, with its index.
@@ -159,17 +169,28 @@ impl Agenda {
 
     /// Returns the next undecided question after the current one, continuing at the top.
     pub fn next_undecided(&self) -> Option<&NodeId> {
-        let (before, after) = self.rows.split_at_checked(self.current_row()?.0)?;
+        let (index, _) = self.current_row()?;
+        let (before, after) = self.rows.split_at_checked(index)?;
         after.iter().skip(1).chain(before).find(|it| it.is_undecided).map(|it| &it.id)
     }
 
     /// Returns the question `steps` after the current one.
     pub fn step(&self, steps: isize) -> Option<&NodeId> {
-        Some(&self.rows.get(self.current_row()?.0.checked_add_signed(steps)?)?.id)
+        let (index, _) = self.current_row()?;
+        Some(&self.rows.get(index.checked_add_signed(steps)?)?.id)
     }
 }
 
-fn describe_range(answers: &Disagreement) -> Option<String> {
+fn answers_to<'a>(review: &'a Review, question: &NodeId) -> Option<&'a Disagreement> {
+    review.disagreements.iter().find(|it| it.question == *question)
+}
+
+/// Names the lowest and the highest level that were chosen, if they differ and are known by their numbers.
+fn describe_range(review: &Review, framework: &Framework, question: &Node) -> Option<String> {
+    if labels::has_named_levels(framework, question) {
+        return None;
+    }
+    let answers = answers_to(review, &question.id)?;
     let (low, high) = answers.range.as_ref().filter(|_| answers.is_any())?;
     Some(tr!("agree-range", low = labels::format_figure(low), high = labels::format_figure(high)))
 }

@@ -1,20 +1,24 @@
 //! Proposing a level for each distinct value of a table.
+//!
+//! The label of a level, and a number on a known scale, are read with certainty. All else is a guess that the user confirms.
+
+mod numbers;
+mod status;
 
 use muster_base::{exact::Exact, ids::NodeId};
-use muster_scoring::framework::{Scale, ScaleOption};
+use muster_scoring::framework::Scale;
 use serde::{Deserialize, Serialize};
 
-use super::{TableFile, is_one_of, sheet, survey, words};
+pub use self::numbers::SourceScale;
+pub(super) use self::{
+    numbers::NumberRule,
+    status::{by_word, is_sentence, without_level, yes_or_no},
+};
+use super::{TableFile, is_one_of, sheet, words};
 use crate::table::cell_values;
 
 /// Joins the labels of a row that has marks in several columns. No level is proposed for it.
 pub(super) const SEVERAL_MARKS: &str = " + ";
-/// Words for the two ends of a status.
-const NOT_MET: &str = "no not non none missing absent gap noncompliant nonconformity nonconforming unmet fail failed ineffective nein nicht offen";
-const MET: &str = "yes full fully compliant conformant conforming conforms implemented complete completed done demonstrated met meets achieved \
-    effective pass passed ja erfüllt umgesetzt";
-/// Most words of a status, such as “not yet fully implemented”.
-const MAX_STATUS_WORDS: usize = 4;
 
 /// Meaning of a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -52,104 +56,6 @@ pub struct MappedValue {
     pub number: Option<Exact>,
 }
 
-/// The ends of the scale on which a table gives numbers. For grades, `worst` is the higher number.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-pub struct SourceScale {
-    pub worst: usize,
-    pub best: usize,
-}
-
-impl SourceScale {
-    pub(super) const PERCENT: Self = Self { worst: 0, best: 100 };
-
-    /// Returns the numbers of the first and the last level of `scale`.
-    pub(super) fn of_levels(scale: &Scale) -> Option<Self> {
-        Some(Self {
-            worst: scale.numbered_levels().next()?.0,
-            best: scale.numbered_levels().last()?.0,
-        })
-    }
-
-    /// Returns the values of the first and the last level, if they are whole numbers.
-    pub(super) fn of_values(scale: &Scale) -> Option<Self> {
-        let value = |level: Option<&ScaleOption>| level?.value.as_ref()?.to_string().parse().ok();
-        Some(Self { worst: value(scale.levels().next())?, best: value(scale.levels().last())? })
-    }
-
-    /// Reads the scale that a heading states: “Maturity (0-5)” or “Grade (1 = best, 6 = worst)”.
-    pub(super) fn in_heading(heading: &str, scale: &Scale) -> Option<Self> {
-        let heading = heading.to_lowercase();
-        let tokens = heading.split(|it: char| !it.is_alphanumeric() && it != '.');
-        let tokens: Vec<&str> = tokens.filter(|it| !it.is_empty()).collect();
-        let numbers =
-            tokens.iter().filter_map(|it| it.parse::<usize>().ok()).filter(|it| *it <= 100);
-        let (lowest, highest) = (numbers.clone().min()?, numbers.max()?);
-        let means = |number: usize, level: Option<&ScaleOption>, usual: &str| {
-            let mut rest = tokens.iter().skip_while(|it| it.parse() != Ok(number));
-            let name = rest.nth(1).copied().unwrap_or_default();
-            let mut labels = level.into_iter().flat_map(|it| it.label.values());
-            is_one_of(name, usual) || labels.any(|it| words(it).next().as_deref() == Some(name))
-        };
-        let is_reversed = means(lowest, scale.levels().last(), "best beste highest good gut")
-            || means(highest, scale.levels().next(), "worst lowest poor schlecht");
-        let (worst, best) = if is_reversed { (highest, lowest) } else { (lowest, highest) };
-        (lowest <= 1 && highest > 1).then_some(Self { worst, best })
-    }
-
-    /// Returns the number of steps between its ends.
-    pub(super) fn steps(self) -> usize {
-        self.worst.abs_diff(self.best)
-    }
-
-    /// Returns the place of `number` from 0 (worst) to 1 (best); `None` if it is outside.
-    pub fn share(self, number: &Exact) -> Option<Exact> {
-        let (worst, best) = (Exact::count(self.worst), Exact::count(self.best));
-        (number - &worst)
-            .checked_div(&(&best - &worst))
-            .filter(|it| !it.is_negative() && *it <= Exact::one())
-    }
-}
-
-/// The way in which the numbers of a table become levels.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum NumberRule {
-    /// They get no level: they are amounts, their scale isn't known, or the levels are states.
-    Unread,
-    /// They are the numbers of the levels.
-    Levels,
-    /// They are the values of the levels, such as 0, 0.25, 0.5 and 1.
-    Values,
-    /// This scale is stretched over the levels.
-    Stretched(SourceScale),
-}
-
-impl NumberRule {
-    /// Returns the highest level that `number` reaches.
-    pub(super) fn level(self, scale: &Scale, number: &Exact) -> Option<usize> {
-        let source = match self {
-            Self::Unread => return None,
-            Self::Values => {
-                return Some(
-                    scale.numbered_levels().find(|it| it.1.value.as_ref() == Some(number))?.0,
-                );
-            }
-            Self::Levels => {
-                SourceScale::of_levels(scale)?.share(number)?;
-                return scale
-                    .numbered_levels()
-                    .map(|it| it.0)
-                    .filter(|it| Exact::count(*it) <= *number)
-                    .max();
-            }
-            Self::Stretched(source) => source,
-        };
-        let steps =
-            &source.share(number)? * &Exact::count(scale.levels().count().saturating_sub(1));
-        let reached = scale.numbered_levels().enumerate().filter(|it| Exact::count(it.0) <= steps);
-        reached.map(|(_, level)| level.0).max()
-    }
-}
-
 /// Proposes levels for the values of one table.
 pub(super) struct LevelProposer<'a> {
     pub(super) file: &'a TableFile,
@@ -170,14 +76,28 @@ impl LevelProposer<'_> {
         }
         let (level, is_certain) = match number {
             _ if text.contains(SEVERAL_MARKS) => (None, false),
-            Some(_) if self.rule == NumberRule::Unread && has_states(scale) => {
-                (by_word(scale, text), false)
+            Some(number) if self.reads_numbers(scale) => {
+                (self.rule.level(scale, &number), !text.contains('?'))
             }
-            Some(number) => (self.rule.level(scale, &number), !text.contains('?')),
-            None if alternatives(text).count() > 1 => (self.by_lookup(scale, text), false),
-            None => (self.by_lookup(scale, text).or_else(|| by_word(scale, text)), false),
+            Some(_) => (by_word(scale, text), false),
+            None => (self.guess(scale, text), false),
         };
-        level.map_or((LevelChoice::LeaveOut, false), |it| (LevelChoice::Level(it), is_certain))
+        match level {
+            Some(level) => (LevelChoice::Level(level), is_certain),
+            None => (LevelChoice::LeaveOut, false),
+        }
+    }
+
+    /// Returns whether the number in a value decides, and not its words. “2 - Partial” for a state is read by its word.
+    fn reads_numbers(&self, scale: &Scale) -> bool {
+        self.rule != NumberRule::Unread || !has_states(scale)
+    }
+
+    /// Guesses the level of a text without a number: from a legend in the file, or else by its words.
+    fn guess(&self, scale: &Scale, text: &str) -> Option<usize> {
+        let in_legend = self.by_lookup(scale, text);
+        let names_several = alternatives(text).count() > 1;
+        if in_legend.is_some() || names_several { in_legend } else { by_word(scale, text) }
     }
 
     /// Finds `text` in a row that lists one answer for each level, followed by their rising weights.
@@ -265,7 +185,7 @@ pub(super) fn resemblance(scale: &Scale, text: &str) -> usize {
 
 /// Returns the number in `2.5`, `85%`, `L3`, `3 - Defined` or `Tier 2`, but not in `HR-02`, `2 or 3` or a sentence.
 pub(super) fn leading_number(text: &str) -> Option<Exact> {
-    Some(split_number(text)?.0)
+    split_number(text).map(|(number, _)| number)
 }
 
 /// Returns the number of a value, and the words that go with it.
@@ -296,83 +216,4 @@ fn split_number(text: &str) -> Option<(Exact, &str)> {
     let (first, name) = label.split_once(' ')?;
     (words(name).nth(2).is_none() && !name.contains(char::is_numeric))
         .then_some((parse(first)?, name))
-}
-
-/// Returns whether `text` has too many words for a status.
-pub(super) fn is_sentence(text: &str) -> bool {
-    words(text).nth(MAX_STATUS_WORDS).is_some()
-}
-
-/// Returns whether `text` is a plain yes or a plain no; `None` if it is neither.
-pub(super) fn yes_or_no(text: &str) -> Option<bool> {
-    match text.trim().trim_end_matches('.').to_lowercase().as_str() {
-        "yes" | "y" | "ja" | "true" => Some(true),
-        "no" | "n" | "nein" | "false" => Some(false),
-        _ => None,
-    }
-}
-
-/// Reads the usual words for “not applicable” and “don't know”.
-pub(super) fn without_level(text: &str) -> Option<LevelChoice> {
-    match words(text).collect::<String>().as_str() {
-        "na" | "notapplicable" | "nanotapplicable" | "notapplicablena" | "excluded"
-        | "nichtanwendbar" | "trifftnichtzu" | "entfällt" => Some(LevelChoice::NotApplicable),
-        "unknown" | "dk" | "idontknow" | "weißichnicht" | "dontknow" | "unbekannt"
-        | "weißnicht" | "idonotknow" | "donotknow" | "notknown" | "noidea" | "notsure"
-        | "iamnotsure" | "imnotsure" | "noopinion" | "ichweißnicht" | "ichweißesnicht" => {
-            Some(LevelChoice::DontKnow)
-        }
-        _ => None,
-    }
-}
-
-/// Reads the usual words for a status.
-pub(super) fn by_word(scale: &Scale, text: &str) -> Option<usize> {
-    let words: Vec<String> = words(text).collect();
-    let has = |list: &str| words.iter().any(|word| list.split(' ').any(|it| it == word));
-    let top = scale.levels().count().checked_sub(1)?;
-    let named = |start: &str| {
-        scale
-            .levels()
-            .position(|it| it.label.values().any(|it| it.to_lowercase().starts_with(start)))
-    };
-    let has_initials = |label: &String| {
-        let initials: String = super::words(label).filter_map(|it| it.chars().next()).collect();
-        initials.len() > 1 && words == [initials]
-    };
-    let partly = named("part").filter(|it| *it > 0).unwrap_or(top / 2);
-    let step = survey::find_step(text).filter(|_| scale.levels().count() == survey::STEPS.len());
-    let position = if let Some(step) = step {
-        step
-    } else if let Some(is_yes) = yes_or_no(text) {
-        if is_yes { top } else { 0 }
-    } else if let Some(position) = scale.levels().position(|it| it.label.values().any(has_initials))
-    {
-        position
-    } else if is_sentence(text)
-        || has("answer response data rated asked")
-        || has(
-            "tested verified required scope assessed evaluated reviewed answered applicable but aber bewertet",
-        )
-        || (has("yes ja") && has("no not nein nicht"))
-    {
-        return None;
-    } else if is_one_of(text, "nogap nogaps inplace") {
-        top
-    } else if has("partial partially partly teilweise") || has("not") && has("fully") {
-        partly
-    } else if has(NOT_MET) {
-        0
-    } else if has("planned geplant") {
-        named("plan").unwrap_or(0)
-    } else if has("part parts progress some improvement teils") {
-        partly
-    } else if has("most substantially largely mostly almost nearly fast weitgehend überwiegend") {
-        top.saturating_sub(1)
-    } else if has(MET) {
-        top
-    } else {
-        return None;
-    };
-    scale.numbered_levels().nth(position).map(|(number, _)| number)
 }

@@ -1,0 +1,124 @@
+//! The usual words for a status, such as “partly implemented”, in English and German.
+
+use muster_scoring::framework::Scale;
+
+use super::LevelChoice;
+use crate::answers::{is_one_of, survey, words};
+
+/// Most words of a status, such as “not yet fully implemented”.
+const MAX_WORDS: usize = 4;
+
+/// Words that show a text to be about the assessment itself, or to have a reservation.
+const NO_STATUS: &str = "answer response data rated asked tested verified required scope assessed evaluated reviewed answered \
+    applicable but aber bewertet";
+
+/// The words for each status. The first line with a word of the text decides, so “not implemented” isn't met.
+const STATUS_WORDS: [(Status, &str); 6] = [
+    (Status::Partly, "partial partially partly teilweise"),
+    (
+        Status::NotMet,
+        "no not non none missing absent gap noncompliant nonconformity nonconforming unmet fail failed ineffective nein nicht offen",
+    ),
+    (Status::Planned, "planned geplant"),
+    (Status::Partly, "part parts progress some improvement teils"),
+    (Status::Mostly, "most substantially largely mostly almost nearly fast weitgehend überwiegend"),
+    (
+        Status::Met,
+        "yes full fully compliant conformant conforming conforms implemented complete completed done demonstrated met meets achieved \
+        effective pass passed ja erfüllt umgesetzt",
+    ),
+];
+
+/// The state of a requirement, whatever the scale.
+#[derive(Debug, Clone, Copy)]
+enum Status {
+    NotMet,
+    Planned,
+    Partly,
+    Mostly,
+    Met,
+}
+
+impl Status {
+    /// Reads a short phrase.
+    fn of_phrase(text: &str) -> Option<Self> {
+        let words: Vec<String> = words(text).collect();
+        let has = |list: &str| list.split(' ').any(|it| words.iter().any(|word| word == it));
+        let says_yes_and_no = has("yes ja") && has("no not nein nicht");
+        if is_sentence(text) || has(NO_STATUS) || says_yes_and_no {
+            return None;
+        }
+        if is_one_of(text, "nogap nogaps inplace") {
+            return Some(Self::Met);
+        }
+        if has("not") && has("fully") {
+            return Some(Self::Partly);
+        }
+        STATUS_WORDS.into_iter().find(|(_, list)| has(list)).map(|(status, _)| status)
+    }
+
+    /// Returns the position of its level on `scale`, from 0.
+    fn position(self, scale: &Scale) -> usize {
+        let top = scale.levels().count().saturating_sub(1);
+        let with_label = |start: &str| {
+            let is_match = |label: &String| label.to_lowercase().starts_with(start);
+            scale.levels().position(|level| level.label.values().any(is_match))
+        };
+        match self {
+            Self::NotMet => 0,
+            Self::Planned => with_label("plan").unwrap_or(0),
+            Self::Partly => with_label("part").filter(|it| *it > 0).unwrap_or(top / 2),
+            Self::Mostly => top.saturating_sub(1),
+            Self::Met => top,
+        }
+    }
+}
+
+/// Returns the number of the level that `text` stands for. It tries the steps of a survey, a plain yes or no, the initials
+/// of a label, and then the words for a status.
+pub(in crate::answers) fn by_word(scale: &Scale, text: &str) -> Option<usize> {
+    let step = survey::find_step(text).filter(|_| scale.levels().count() == survey::STEPS.len());
+    let plain = yes_or_no(text).map(|is_yes| if is_yes { Status::Met } else { Status::NotMet });
+    let position = step
+        .or_else(|| Some(plain?.position(scale)))
+        .or_else(|| position_by_initials(scale, text))
+        .or_else(|| Some(Status::of_phrase(text)?.position(scale)))?;
+    scale.numbered_levels().nth(position).map(|(number, _)| number)
+}
+
+/// Finds “Largely implemented” for “LI”.
+fn position_by_initials(scale: &Scale, text: &str) -> Option<usize> {
+    let has_initials = |label: &String| {
+        let initials: String = words(label).filter_map(|it| it.chars().next()).collect();
+        initials.len() > 1 && words(text).eq([initials])
+    };
+    scale.levels().position(|level| level.label.values().any(has_initials))
+}
+
+/// Returns whether `text` has too many words for a status.
+pub(in crate::answers) fn is_sentence(text: &str) -> bool {
+    words(text).nth(MAX_WORDS).is_some()
+}
+
+/// Returns whether `text` is a plain yes or a plain no; `None` if it is neither.
+pub(in crate::answers) fn yes_or_no(text: &str) -> Option<bool> {
+    match text.trim().trim_end_matches('.').to_lowercase().as_str() {
+        "yes" | "y" | "ja" | "true" => Some(true),
+        "no" | "n" | "nein" | "false" => Some(false),
+        _ => None,
+    }
+}
+
+/// Reads the usual words for “not applicable” and “don't know”.
+pub(in crate::answers) fn without_level(text: &str) -> Option<LevelChoice> {
+    match words(text).collect::<String>().as_str() {
+        "na" | "notapplicable" | "nanotapplicable" | "notapplicablena" | "excluded"
+        | "nichtanwendbar" | "trifftnichtzu" | "entfällt" => Some(LevelChoice::NotApplicable),
+        "unknown" | "dk" | "idontknow" | "weißichnicht" | "dontknow" | "unbekannt"
+        | "weißnicht" | "idonotknow" | "donotknow" | "notknown" | "noidea" | "notsure"
+        | "iamnotsure" | "imnotsure" | "noopinion" | "ichweißnicht" | "ichweißesnicht" => {
+            Some(LevelChoice::DontKnow)
+        }
+        _ => None,
+    }
+}
