@@ -99,7 +99,8 @@ fn measure_view(source: ReportSource<'_>) {
     let firmness = median_duration(|| Firmness::new(framework, inputs));
     let disagreements = median_duration(|| disagreement::find_disagreements(framework, inputs));
     let brief = median_duration(|| Brief::new(workspace, review).unwrap());
-    let (title, total) = ("view of the result", firmness + disagreements + brief);
+    let title = "view of the result";
+    let total = firmness + disagreements + brief;
     println!(
         "  {title:32} {total:7.2?}: firmness {firmness:.2?}, disagreements {disagreements:.2?}, brief {brief:.2?}"
     );

@@ -171,7 +171,8 @@ impl Window {
             let egui::Shape::Text(text) = &it.shape else { return None };
             (text.galley.text() == label).then(|| text.visual_bounding_rect().center())
         })?;
-        let (button, modifiers) = (egui::PointerButton::Primary, egui::Modifiers::NONE);
+        let button = egui::PointerButton::Primary;
+        let modifiers = egui::Modifiers::NONE;
         let event = |pressed| Event::PointerButton { pos, button, pressed, modifiers };
         self.draw_frame(vec![Event::PointerMoved(pos)]);
         self.draw_frame(vec![event(true)]);

@@ -38,7 +38,8 @@ type LaneWithEdits = (SharedDocument, Vec<Vec<u8>>);
 /// Lanes by their number of answers.
 static LANES: LazyLock<BTreeMap<usize, LaneWithEdits>> = LazyLock::new(|| {
     let fill_lane = |size: usize| {
-        let (mut lane, mut edits) = (SharedDocument::new(DocumentKind::Lane), Vec::new());
+        let mut lane = SharedDocument::new(DocumentKind::Lane);
+        let mut edits = Vec::new();
         for question in 0..size {
             let answer = answer(question, question % 5);
             let edit = Lane(&lane).prepare_edit(Timestamp(1), &answer).unwrap();

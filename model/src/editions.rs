@@ -79,7 +79,8 @@ pub struct QuestionMatch {
 /// is ignored.
 pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMatch> {
     let links = VersionLinks::new(before, after);
-    let (old, new) = (question_positions(before), question_positions(after));
+    let old = question_positions(before);
+    let new = question_positions(after);
     let in_order = |ids: BTreeSet<&NodeId>, positions: &BTreeMap<&NodeId, usize>| {
         let mut ids: Vec<&NodeId> = ids.into_iter().collect();
         ids.sort_by_key(|it| positions.get(it));
@@ -117,7 +118,8 @@ pub fn unique_successors(before: &Framework, after: &Framework) -> BTreeMap<Node
 /// Returns whether `after` and `before` are versions of one framework. They are if their packs have the same id, or if
 /// more than half of the questions of the smaller one are also in the other.
 pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
-    let (old, new) = (before.pack(), after.pack());
+    let old = before.pack();
+    let new = after.pack();
     if old.id == new.id && (old.version != new.version || before.hash() == after.hash()) {
         return true;
     }
@@ -183,7 +185,8 @@ impl<'a> VersionLinks<'a> {
     /// Returns all questions that are connected with the later question `id`, directly or through others. The first set
     /// holds those of the earlier version, the second those of the later one, including `id`.
     fn linked_questions(&self, id: &NodeId) -> (BTreeSet<&'a NodeId>, BTreeSet<&'a NodeId>) {
-        let (mut old_ids, mut new_ids) = (BTreeSet::new(), BTreeSet::new());
+        let mut old_ids = BTreeSet::new();
+        let mut new_ids = BTreeSet::new();
         let mut to_visit: Vec<&NodeId> = existing_question(self.after, id).into_iter().collect();
         new_ids.extend(&to_visit);
         while let Some(new) = to_visit.pop() {
@@ -311,7 +314,9 @@ pub fn migrate_answers(
     after: &Framework,
     inputs: &ScoringInputs,
 ) -> AnswerMigration {
-    let (answers, agreed, assigned) = (BTreeMap::new(), BTreeMap::new(), Arc::default());
+    let answers = BTreeMap::new();
+    let agreed = BTreeMap::new();
+    let assigned = Arc::default();
     let mut next = ScoringInputs { answers, agreed, assigned, ..inputs.clone() };
     next.checks.clear();
     next.signed_ratings.clear();
@@ -410,7 +415,8 @@ impl AnswerMigrator<'_> {
                     .push((question, Answer::new(agreed.clone())));
             }
         }
-        let (mut answers, mut taken_over) = (0, 0);
+        let mut answers = 0;
+        let mut taken_over = 0;
         for (member, values) in answers_by_member {
             answers += values.len();
             match carry_answer(self.after, &found, &values) {

@@ -404,7 +404,8 @@ impl Review {
         self.result = Some(result);
         self.inputs = Some(Arc::clone(&inputs));
         // The rest is computed on first use, because most snapshots are only asked for the result.
-        let (of_framework, of_inputs) = (Arc::clone(framework), Arc::clone(&inputs));
+        let of_framework = Arc::clone(framework);
+        let of_inputs = Arc::clone(&inputs);
         self.firmness = DerivedValue::new(move || Firmness::new(&of_framework, &of_inputs));
         let framework = Arc::clone(framework);
         self.disagreements =

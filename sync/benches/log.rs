@@ -92,7 +92,8 @@ fn open_six_thousand(bencher: divan::Bencher<'_, '_>) {
     let Ok(folder) = tempfile::tempdir() else { return };
     let path = folder.path().join("log.sqlite");
     let written = envelopes(ANSWERS);
-    let (workspace, local) = (workspace(&written), ann().local_key());
+    let workspace = workspace(&written);
+    let local = ann().local_key();
     let begun = SqliteStore::open(&path).map(|it| it.with_local_key(local.clone()));
     if begun.and_then(|mut it| it.append_envelopes(&written)).is_err() {
         return;

@@ -346,14 +346,16 @@ impl Replica {
 
     /// Verifies and indexes the new records of the log. Returns the records of the unsent edits.
     fn index_log(&mut self) -> Result<Vec<LogRecord>, StoreError> {
-        let (workspace, key) = (self.workspace, self.identity.local_key());
+        let workspace = self.workspace;
+        let key = self.identity.local_key();
         let verify =
             |page: &[LogRecord]| map_records(page, |it| (it.row, it.verify(workspace, &key)));
         self.read_applied_heads()?;
         self.read_sitting()?;
         // These are read first, so that an edit which another process seals meanwhile is found twice and not missed.
         let unsent = self.store.unsent_records()?;
-        let (mut page, mut verified) = (self.read_page(self.state.last_row)?, Vec::new());
+        let mut page = self.read_page(self.state.last_row)?;
+        let mut verified = Vec::new();
         // While other threads verify a full page, this one indexes the previous page and reads the next.
         while let Some(last) = page.get(PAGE - 1) {
             let previous = std::mem::take(&mut verified);
@@ -462,7 +464,8 @@ impl Replica {
         budget: usize,
     ) -> Result<(Vec<Vec<u8>>, usize), StoreError> {
         let mut records = Vec::new();
-        let (mut size, mut looked_up) = (0_usize, 0_usize);
+        let mut size = 0_usize;
+        let mut looked_up = 0_usize;
         for id in ids {
             if size >= budget {
                 break;
@@ -489,7 +492,9 @@ impl Replica {
     /// Adds an envelope of the log to the state. [`process_pending`](Self::process_pending) does the rest.
     fn apply_envelope(&mut self, envelope: VerifiedEnvelope) {
         let header = envelope.header();
-        let (id, author, seq) = (envelope.id(), header.author, header.seq);
+        let id = envelope.id();
+        let author = header.author;
+        let seq = header.seq;
         let is_control = header.kind.is_control();
         let entry = IndexEntry { id, author, seq, is_control };
         let DerivedState { index, device_logs, quota, erasures, views, .. } = &mut self.state;
@@ -556,7 +561,8 @@ impl Replica {
             Some(payload.map(|it| Text::decode(stream, author, &it)))
         });
         for (envelope, text) in envelopes.into_iter().zip(texts) {
-            let (id, EnvelopeHeader { key, author, .. }) = (envelope.id(), *envelope.header());
+            let id = envelope.id();
+            let EnvelopeHeader { key, author, .. } = *envelope.header();
             match text {
                 None => self.state.sealed.entry(key).or_default().push(envelope),
                 Some(Ok(Some(text))) => {
@@ -581,7 +587,8 @@ impl Replica {
                 }
                 Ok(body) => {
                     keys.add_operation(author, &body.op);
-                    let (id, sealing_key) = (envelope.id(), Some(key));
+                    let id = envelope.id();
+                    let sealing_key = Some(key);
                     join_requests
                         .extend(JoinRequest::in_op(self.workspace, &body.op).map(|it| (id, it)));
                     views.add_operation(ControlEntry { id, author, sealing_key, body });
@@ -678,7 +685,8 @@ impl Replica {
     }
 
     fn add_warning(&mut self, envelope: &VerifiedEnvelope, why: EnvelopeFlaw) {
-        let (envelope, device) = (envelope.id(), envelope.header().author);
+        let device = envelope.header().author;
+        let envelope = envelope.id();
         self.state.warnings.push(Warning::InvalidEnvelope { envelope, device, why });
     }
 
@@ -712,7 +720,8 @@ impl Replica {
         }
         out.extend(self.needs_recovery_code().then_some(Warning::NeedsRecoveryCode));
         out.extend(device_logs.forked_devices().map(Warning::ForkedLog));
-        let (waiting, missing) = (device_logs.waiting_count(), erasures.missing_payloads().count());
+        let waiting = device_logs.waiting_count();
+        let missing = erasures.missing_payloads().count();
         out.extend((waiting > 0).then_some(Warning::EnvelopesWait(waiting)));
         out.extend((missing > 0).then_some(Warning::MissingContent(missing)));
         out

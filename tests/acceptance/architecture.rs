@@ -253,7 +253,8 @@ const ABOVE_PAGES: &[&str] = &["app", "shell"];
 /// Returns the text from the beginning of each path in a group in braces, or `path` if it is no group.
 fn branches(path: &str) -> Vec<&str> {
     let Some(group) = path.strip_prefix('{') else { return vec![path] };
-    let (mut found, mut depth) = (vec![group], 0);
+    let mut found = vec![group];
+    let mut depth = 0;
     for (at, mark) in group.char_indices() {
         match mark {
             '{' => depth += 1,

@@ -195,7 +195,8 @@ impl Outcome {
 
 /// Runs the commands of a row, and checks that they end as the row says.
 fn run_commands(row: &Row, fixture: &Path, device: &Device, before: &Snapshot<'_>) -> Outcome {
-    let (mut headlines, mut last) = (Vec::new(), None);
+    let mut headlines = Vec::new();
+    let mut last = None;
     for command in &row.commands {
         let mut words = command.clone();
         let mut question = String::new();

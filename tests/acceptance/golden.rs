@@ -54,7 +54,8 @@ impl Golden {
     }
 
     fn restore(&self, source: &str) -> Device {
-        let (device, code) = (self.new_device(), self.path("recovery-code.txt"));
+        let device = self.new_device();
+        let code = self.path("recovery-code.txt");
         offline(&device, &["restore", &self.path(source), "--me", "Ana", "--code", &code]);
         device
     }
@@ -249,7 +250,8 @@ fn the_form_and_the_sitting_are_recorded() {
 #[test]
 fn the_pages_for_the_board_verify_without_a_workspace() {
     for golden in Golden::all() {
-        let (reader, code) = (golden.new_device(), golden.text("issuer-code.txt"));
+        let reader = golden.new_device();
+        let code = golden.text("issuer-code.txt");
         let checked = offline(&reader, &["verify", &golden.path("board.pdf"), "--from", &code]);
         assert_eq!(checked["ok"], true);
     }
@@ -266,7 +268,8 @@ fn older_data_is_refused_in_one_sentence_and_stays_as_it_was() {
             })
             .collect()
     };
-    let (before, ana) = (all_files(), old.ana());
+    let before = all_files();
+    let ana = old.ana();
     let assert_refused = |args: &[&str], what: &str| {
         let output = ana.run(&[&["--offline"], args].concat());
         let reason = "is from an older version of Muster and can't be opened with this one";
@@ -278,7 +281,8 @@ fn older_data_is_refused_in_one_sentence_and_stays_as_it_was() {
     };
     assert_refused(&["result"], "An organisation on this device");
     assert_refused(&["join", &old.path("dora.muster-ticket"), "--me", "Dora"], "This invitation");
-    let (code, bundle) = (old.path("recovery-code.txt"), old.path("ben.muster-bundle"));
+    let code = old.path("recovery-code.txt");
+    let bundle = old.path("ben.muster-bundle");
     for folder in ["data", "backup", "folder"] {
         assert_refused(&["restore", &old.path(folder), "--code", &code], "This folder");
     }

@@ -300,7 +300,8 @@ fn every_message_in_the_sources_exists_and_every_message_is_used() {
             match messages.get(&it.key) {
                 None => problems.push(format!("{name}:{} there is no {}", it.line, it.key)),
                 Some(message) if message.args != it.args => {
-                    let (given, wanted) = (&it.args, &message.args);
+                    let given = &it.args;
+                    let wanted = &message.args;
                     problems.push(format!(
                         "{name}:{} {} has {wanted:?}, not {given:?}",
                         it.line, it.key
@@ -319,7 +320,8 @@ fn every_message_in_the_sources_exists_and_every_message_is_used() {
 
 #[test]
 fn german_has_all_messages_with_the_same_arguments() {
-    let (english, german) = (read_messages("en"), read_messages("de"));
+    let english = read_messages("en");
+    let german = read_messages("de");
     let mut problems = german.problems;
     for (key, message) in &english.messages {
         match german.messages.get(key) {

@@ -74,7 +74,8 @@ struct ScoreCase<'a> {
 
 impl<'a> ScoreCase<'a> {
     fn read(file: &'a Value, input: &'a Value) -> Self {
-        let (name, options) = (input["tree"].as_str().unwrap(), &input["options"]);
+        let name = input["tree"].as_str().unwrap();
+        let options = &input["options"];
         Self {
             tree: &file["trees"][name],
             weights: &file["weights"][name],
@@ -131,7 +132,8 @@ impl<'a> ScoreCase<'a> {
         let scores = self.answers.values().chain(documentation).filter(|it| it.is_number());
         let scores: BTreeSet<Exact> = scores.map(parse_number).chain(self.target.clone()).collect();
         let scale_within = |range: &Value| {
-            let (low, high) = (parse_number(&range[0]), parse_number(&range[1]));
+            let low = parse_number(&range[0]);
+            let high = parse_number(&range[1]);
             let fits = scores.iter().filter(|it| **it >= low && **it <= high);
             range_scale(fits.cloned(), range)
         };
@@ -207,7 +209,8 @@ fn group_levels(tree: &Value) -> u32 {
 
 /// Checks the overall scores of a tree of items, those of its groups, and the highest score that it can reach.
 fn check_score(file: &Value, case: &Value) -> Result<(), String> {
-    let (score_case, expected) = (ScoreCase::read(file, &case["input"]), &case["expected"]);
+    let score_case = ScoreCase::read(file, &case["input"]);
+    let expected = &case["expected"];
     let outcome = score_case.build_review().outcome();
     for key in ["score", "documentation", "maturity"] {
         if let Some(expected) = expected.get(key) {
@@ -289,7 +292,8 @@ fn check_parsed_result(case: &Value) -> Result<(), String> {
 
 /// Checks the score and result of a questionnaire, in which every chosen answer has a score and a result.
 fn check_questionnaire(case: &Value) -> Result<(), String> {
-    let (input, expected) = (&case["input"], &case["expected"]);
+    let input = &case["input"];
+    let expected = &case["expected"];
     let questions = input["questions"].as_array().unwrap();
     let of_chosen_answers = |key: &str| -> Vec<Value> {
         questions.iter().map(|it| it["chosen"][0][key].clone()).collect()
@@ -341,7 +345,8 @@ fn check_visibility(case: &Value) -> Result<(), String> {
     let texts = |it: &Value| -> Vec<String> {
         it.as_array().unwrap().iter().map(|it| it.as_str().unwrap().to_owned()).collect()
     };
-    let (needed, given) = (texts(&rule["answers"]), texts(&case["input"]["dependency_answer"]));
+    let needed = texts(&rule["answers"]);
+    let given = texts(&case["input"]["dependency_answer"]);
     let depends_on = |node: &str, options: Value| json!({"kind": "all", "depends_on": {"node": node, "options": options}});
     let mut nodes: Vec<Value> = Vec::new();
     // Fields of the next question in the chain. The first one depends on nothing.
@@ -384,7 +389,8 @@ fn check_outcomes(case: &Value) -> Result<(), String> {
         .unwrap()
         .iter()
         .map(|rule| {
-            let (name, condition) = (rule[0].as_str().unwrap(), rule[1].as_str().unwrap());
+            let name = rule[0].as_str().unwrap();
+            let condition = rule[1].as_str().unwrap();
             // The condition `true` has no limit, and becomes a rung without conditions.
             let limit = condition.strip_prefix("score_sum >= ");
             let require: Vec<Value> =

@@ -53,7 +53,8 @@ fn profiles_have_the_scores_and_ratings_of_the_published_reports() {
 
 /// Checks the colour of a score, which depends on its share of the highest possible score.
 fn check_colour(case: &Value) -> Result<(), String> {
-    let (score, highest) = (&case["input"]["score"], &case["input"]["scale"]);
+    let score = &case["input"]["score"];
+    let highest = &case["input"]["scale"];
     let colours = [("red", None), ("yellow", Some("0.5")), ("green", Some("0.8"))];
     let mut review = TestReview::new(build_framework(json!({
         "nodes": [question("q", "score", json!({"kind": "all"}))],
@@ -194,7 +195,8 @@ fn check_ratings(outcome: &ReviewOutcome, expected: &Value) -> Result<(), String
 
 /// Checks the numbers and ratings of the audit report, with one decimal place.
 fn check_audit_report(case: &Value) -> Result<(), String> {
-    let (input, expected) = (&case["input"], &case["expected"]);
+    let input = &case["input"];
+    let expected = &case["expected"];
     let scores = input["scores"].as_object().unwrap().iter();
     let items: Vec<Item> = scores.map(|(id, it)| Item::new(id, it, &input["target"])).collect();
     let outcome = score_profile(&items, 1, &input["open_findings"]);
@@ -226,7 +228,8 @@ fn check_audit_report(case: &Value) -> Result<(), String> {
 
 /// Checks the numbers and ratings of a quarterly self-assessment, with two decimal places.
 fn check_quarter(case: &Value) -> Result<(), String> {
-    let (input, expected) = (&case["input"], &case["expected"]);
+    let input = &case["input"];
+    let expected = &case["expected"];
     let pairs = input["scores_and_targets"].as_object().unwrap().iter();
     let items: Vec<Item> = pairs.map(|(id, pair)| Item::new(id, &pair[0], &pair[1])).collect();
     let outcome = score_profile(&items, 2, &input["open_findings"]);
@@ -263,8 +266,8 @@ fn check_quarter(case: &Value) -> Result<(), String> {
 /// Checks a score that is limited to the range from 0 to the case's `scale`, and rounded to a quarter: it is multiplied
 /// by 4, rounded to a whole number and divided by 4.
 fn check_snapped_score(case: &Value) -> Result<(), String> {
-    let (score, highest) =
-        (parse_number(&case["input"]["score"]), parse_number(&case["input"]["scale"]));
+    let score = parse_number(&case["input"]["score"]);
+    let highest = parse_number(&case["input"]["scale"]);
     let mut review = TestReview::new(build_framework(json!({
         // The question `zero` makes sure that the maximum is never negative.
         "nodes": [question("score", "number", json!({"kind": "all"})), question("zero", "number", json!({"kind": "all"}))],

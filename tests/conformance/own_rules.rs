@@ -101,7 +101,8 @@ fn check_tier(framework: &Framework, case: &Value) -> Result<(), String> {
             review.insert_answer(&format!("{dimension}{number}"), 1, answer);
         }
     }
-    let (outcome, expected) = (review.outcome(), &case["expected"]);
+    let outcome = review.outcome();
+    let expected = &case["expected"];
     for it in DIMENSIONS {
         check_measure(&outcome, "score", it, &expected["dimensions"][it])?;
     }
@@ -112,7 +113,8 @@ fn check_tier(framework: &Framework, case: &Value) -> Result<(), String> {
 /// Checks the combined value of several respondents for every method of combining, and whether answers that lie far
 /// apart are reported.
 fn check_respondents(case: &Value) -> Result<(), String> {
-    let (input, expected) = (&case["input"], &case["expected"]);
+    let input = &case["input"];
+    let expected = &case["expected"];
     for combine in ["mean", "median", "min", "max"] {
         let mut review = TestReview::new(build_framework(json!({
             "nodes": [question("q", "level", json!({"kind": "dimension"}))],

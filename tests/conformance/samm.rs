@@ -139,7 +139,8 @@ fn version_2_has_the_scores_of_calculator_and_toolbox() {
         let values = ["0", "0.25", "0.5", "1"];
         samm_framework(&functions, &Rules { part_op: "sum", practice_op: "mean", blank, values })
     };
-    let (toolbox, calculator) = (framework("worst"), framework("block"));
+    let toolbox = framework("worst");
+    let calculator = framework("block");
     tally.run_cases("cases", |case| {
         let answers = case["input"]["answers"].as_array().unwrap();
         let score = |framework: &Framework| {

@@ -32,7 +32,8 @@ fn samm_gives_the_published_scores() {
 
 /// Plays the list `cases` of a file in a shipped framework. Exactly the cases named in `inapplicable` may be skipped.
 fn check_pack(pack: &str, vectors: &str, check_case: CheckCase, inapplicable: &[&str]) {
-    let (framework, file) = (shipped_framework(pack).unwrap(), read_vectors(vectors));
+    let framework = shipped_framework(pack).unwrap();
+    let file = read_vectors(vectors);
     for case in file["cases"].as_array().unwrap() {
         let id = case["id"].as_str().unwrap();
         let expected = if inapplicable.contains(&id) { None } else { Some(Ok(())) };
@@ -61,7 +62,8 @@ fn check_c2m2(framework: &Framework, _: &Value, case: &Value) -> Option<Result<(
 /// Checks the points and status of CMMC level 2. The case with evidence doesn't apply, because the framework leaves
 /// evidence to the assessor.
 fn check_cmmc(framework: &Framework, _: &Value, case: &Value) -> Option<Result<(), String>> {
-    let (input, expected) = (&case["input"], &case["expected"]);
+    let input = &case["input"];
+    let expected = &case["expected"];
     let mut review = TestReview::new(framework.clone());
     for node in framework.questions() {
         let value = input["answers"].get(node.id.as_str()).unwrap_or(&input["default"]);

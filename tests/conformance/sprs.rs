@@ -37,7 +37,8 @@ fn points_and_status_are_those_of_public_calculators() {
 
 /// Checks the points, the status and the numbers of requirements by answer.
 fn check_assessment(file: &Value, case: &Value) -> Result<(), String> {
-    let (input, expected) = (&case["input"], &case["expected"]);
+    let input = &case["input"];
+    let expected = &case["expected"];
     let ids = file["points"].as_object().unwrap().keys();
     let lacks_evidence =
         |id: &&String| input["answers"][id.as_str()]["evidence_ok"] == json!(false);

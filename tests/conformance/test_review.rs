@@ -117,7 +117,8 @@ pub(crate) fn number_scale(values: impl IntoIterator<Item = Exact>) -> Value {
 
 /// Builds a scale of these numbers and of the ends of its `range`, `[lowest, highest]`.
 pub(crate) fn range_scale(values: impl IntoIterator<Item = Exact>, range: &Value) -> Value {
-    let (low, high) = (parse_number(&range[0]), parse_number(&range[1]));
+    let low = parse_number(&range[0]);
+    let high = parse_number(&range[1]);
     let mut scale = number_scale(values.into_iter().chain([low.clone(), high.clone()]));
     scale["range"] = json!([low.to_string(), high.to_string()]);
     scale

@@ -84,7 +84,8 @@ fn answer(person: usize, nth: usize) -> (usize, &'static str) {
 
 /// Breaks lines after 72 characters at most, as plain text has them.
 fn wrap(text: &str) -> String {
-    let (mut wrapped, mut width) = (String::new(), 0);
+    let mut wrapped = String::new();
+    let mut width = 0;
     for word in text.split_inclusive([' ', '\n']) {
         if width + word.chars().count() > 72 {
             wrapped.push('\n');
@@ -99,7 +100,8 @@ fn wrap(text: &str) -> String {
 /// Writes a reply: in plain text above the request, or in Outlook inside it.
 fn write_reply(folder: &Path, person: usize, request: &str, references: &[String]) {
     let (name, above, below) = PEOPLE[person];
-    let (mut lines, mut filled) = (Vec::new(), request.to_owned());
+    let mut lines = Vec::new();
+    let mut filled = request.to_owned();
     for (nth, reference) in references.iter().enumerate() {
         let (level, reason) = answer(person, nth);
         lines.push(format!("{reference}: {level}{reason}"));
@@ -122,7 +124,8 @@ fn write_reply(folder: &Path, person: usize, request: &str, references: &[String
 
 /// Returns the reference of each scored question of `name`, and its recorded level and note.
 fn recorded(mara: &User, name: &str) -> Vec<(String, Option<(AnswerValue, String)>)> {
-    let (workspace, review) = (mara.workspace(), mara.workspace().current_review().unwrap());
+    let workspace = mara.workspace();
+    let review = mara.workspace().current_review().unwrap();
     let framework = workspace.framework_of(review).unwrap();
     let member = workspace.members.values().find(|it| it.name == name).unwrap().id;
     let scored = review
@@ -158,7 +161,8 @@ fn ask_all(home: &Path) -> User {
 
 #[test]
 fn one_click_records_ten_emails_with_every_level_and_reason() {
-    let (home, replies) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let home = tempfile::tempdir().unwrap();
+    let replies = tempfile::tempdir().unwrap();
     let mut mara = ask_all(home.path());
     let mut count = 0;
     for (person, (name, ..)) in PEOPLE.into_iter().enumerate() {

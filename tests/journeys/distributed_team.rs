@@ -64,7 +64,8 @@ fn run_review(team: &Team, level: usize) -> String {
     mara.click("Finish review");
     mara.click("Sign and finish");
     mara.sees("Start the next review");
-    let (tier, signed) = (mara.tier(), mara.workspace().current_review().unwrap().clone());
+    let tier = mara.tier();
+    let signed = mara.workspace().current_review().unwrap().clone();
     drop(mara);
 
     for name in COLLEAGUES {

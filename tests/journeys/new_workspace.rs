@@ -14,7 +14,8 @@ fn the_window_continues_in_a_new_workspace_with_a_code_of_its_own() {
     mara.sees("Start the next review");
     mara.click("Status: Set up a backup");
     mara.wait("the recovery code", |it| shown_code(it).is_some());
-    let (old, code) = (mara.workspace().id, shown_code(&mara.window));
+    let old = mara.workspace().id;
+    let code = shown_code(&mara.window);
     mara.window.key_press(egui::Key::Escape);
 
     mara.run_command("Continue in a new organisation");

@@ -166,7 +166,8 @@ fn a_pasted_status_reply_changes_nothing() {
 fn an_action_that_was_planned_after_signing_counts_as_postponed_too() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = return_to_plan(home.path());
-    let (list, mut dates) = (home.path().join("later.csv"), Vec::new());
+    let list = home.path().join("later.csv");
+    let mut dates = Vec::new();
     for _ in 0..2 {
         mara = mara.return_after(30);
         let due = in_days(10);

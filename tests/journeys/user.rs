@@ -487,7 +487,8 @@ fn find_level<'a>(window: &'a Harness<'_, App>, level: usize) -> Option<Node<'a>
 fn shown_warnings(window: &Harness<'_, App>) -> Vec<String> {
     let mut shapes: Vec<&Shape> = window.output().shapes.iter().map(|it| &it.shape).rev().collect();
     let colors = theme::ThemeColors::new(window.ctx.theme(), theme::Contrast::default());
-    let (mut is_marked, mut texts) = (false, Vec::new());
+    let mut is_marked = false;
+    let mut texts = Vec::new();
     while let Some(shape) = shapes.pop() {
         if let Shape::Vec(parts) = shape {
             shapes.extend(parts.iter().rev());

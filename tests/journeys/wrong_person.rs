@@ -32,7 +32,8 @@ fn collect_replies(mara: &mut User) {
         let draft = fs::read_to_string(drafts.join(format!("{name}.eml"))).unwrap();
         assert!(!draft.contains(".xlsx"), "a share fits into the text of an email");
     }
-    let (replies, high) = (write_replies(mara, 2), write_replies(mara, 5));
+    let replies = write_replies(mara, 2);
+    let high = write_replies(mara, 5);
     for file in ["Tom.eml", "Uma.eml"] {
         fs::copy(high.path().join(file), replies.path().join(file)).unwrap();
     }

@@ -29,7 +29,8 @@ fn table<'a>(
     nodes: impl IntoIterator<Item = &'a Node>,
     mut draw: impl FnMut() -> (usize, usize),
 ) -> ImportedContent {
-    let (mut scores, mut targets) = (BTreeMap::new(), BTreeMap::new());
+    let mut scores = BTreeMap::new();
+    let mut targets = BTreeMap::new();
     for node in nodes {
         let (score, target) = draw();
         scores.insert(node.id.clone(), Exact::count(score));
@@ -50,7 +51,8 @@ fn import(framework: &Arc<Framework>, tables: Vec<ImportedContent>) -> (Brief, u
     };
     let id = AssessmentId::of_op(world.edit(FACILITATOR, create).unwrap().pop().unwrap());
     for (content, year) in tables.into_iter().zip(2020..) {
-        let (assessment, day) = (ReviewedAssessment::Existing(id), Date::new(year, 1, 1).unwrap());
+        let assessment = ReviewedAssessment::Existing(id);
+        let day = Date::new(year, 1, 1).unwrap();
         let intent = ImportReview { assessment, title: year.to_string(), day, content };
         let workspace = &world.snapshot(FACILITATOR);
         let changeset =

@@ -206,7 +206,8 @@ fn worse_needs_a_whole_level_and_like_with_like(now: &Round, before: &Round) {
 }
 
 fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
-    let (new, old) = (&now.ledger, &before.ledger);
+    let new = &now.ledger;
+    let old = &before.ledger;
     let raters = |it: &Ledger, id| {
         it.answers[id].iter().map(|it| (*it.0, it.1.level().is_some())).collect::<Vec<_>>()
     };
@@ -339,7 +340,8 @@ fn what_was_seen_outranks_claims(now: &Round) {
 }
 
 fn the_page_does_not_contradict_itself(now: &Round) {
-    let (ledger, brief) = (&now.ledger, &now.brief);
+    let ledger = &now.ledger;
+    let brief = &now.brief;
     let height =
         |id| Exact::count(now.level(id)?).checked_div(&Exact::count(ledger.levels(id).len() - 1));
     for id in brief.strengths.iter().map(|it| &it.question) {
@@ -420,8 +422,9 @@ fn advice_is_that_of_the_level_reached(now: &Round) {
     let of_findings = of_findings.filter(|(id, _)| now.falls_short(id));
     let of_gaps = now.brief.gaps.iter().map(|it| (&it.question, &it.advice));
     for (id, advice) in of_findings.chain(of_gaps).filter(|it| !it.1.is_empty()) {
-        let (node, levels, level) =
-            (framework.node(id).unwrap(), now.ledger.levels(id), now.level(id).unwrap());
+        let node = framework.node(id).unwrap();
+        let levels = now.ledger.levels(id);
+        let level = now.level(id).unwrap();
         let text =
             node.recommendation.get(&levels[level].id).or(node.anchors.get(&levels[level + 1].id));
         assert!(advice.ends_with(framework.localized(text.unwrap())), "{id}: {advice}");
@@ -445,7 +448,8 @@ fn the_checklist_is_that_of_the_next_tier(now: &Round) {
 
 /// Checks that the sentences with the counts are there.
 fn every_count_has_its_whole(now: &Round) {
-    let (brief, counts) = (&now.brief, now.counts());
+    let brief = &now.brief;
+    let counts = now.counts();
     assert_eq!(
         brief.coverage.contains(&Statement::Coverage(counts)),
         counts.rated < counts.total(),

@@ -238,7 +238,8 @@ impl Ledger {
             .map_or("", |it| it.kind.as_str());
         let evidence =
             self.evidence.get(question).map(|it| Evidence::of_text(SECRET, kind, Some(*it)));
-        let (note, basis) = (SECRET.to_owned(), AnswerBasis::Documented);
+        let note = SECRET.to_owned();
+        let basis = AnswerBasis::Documented;
         Answer {
             note,
             basis,
@@ -307,7 +308,8 @@ impl Round {
     }
 
     pub(crate) fn counts(&self) -> QuestionCounts {
-        let (all, coverage) = (self.ledger.scored_questions(), self.outcome.coverage);
+        let all = self.ledger.scored_questions();
+        let coverage = self.outcome.coverage;
         let asked = all.iter().filter(|it| self.ledger.asks(&it.id)).count();
         QuestionCounts {
             rated: self.ratings.len(),

@@ -86,7 +86,8 @@ fn the_headline_has_a_verb_only_for_progress(page: &BoardSummary, now: &Round) {
 fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Covered<'_>) {
     let ledger = &now.ledger;
     for question in ledger.scored_questions().into_iter().filter(|it| it.essential) {
-        let (id, title) = (&question.id, ledger.framework.short_title(question));
+        let id = &question.id;
+        let title = ledger.framework.short_title(question);
         let texts = ["", ": not rated", ": since fixed", ": failed a later check"]
             .map(|it| format!("{title}{it}"));
         let entry = page.essentials.iter().find(|it| texts.contains(&it.text)).unwrap();

@@ -48,10 +48,8 @@ pub(crate) fn check_fit(workspace: &Workspace, review: ReviewId, today: Date) ->
         let options =
             ReportOptions { kind: ReportKind::Page, language, today, ..ReportOptions::default() };
         let make = |format| make_report(source, &options, format).unwrap();
-        let (pdf, text) = (
-            make(ReportFormat::Pdf),
-            String::from_utf8(make(ReportFormat::Markdown).bytes).unwrap(),
-        );
+        let pdf = make(ReportFormat::Pdf);
+        let text = String::from_utf8(make(ReportFormat::Markdown).bytes).unwrap();
         if let Some(folder) = std::env::var_os("MUSTER_PAGES") {
             let name = format!("{}-{today}-{}", source.framework.pack().id, language.code());
             fs::write(Path::new(&folder).join(format!("{name}.pdf")), pdf.bytes).unwrap();
@@ -139,7 +137,8 @@ fn forty_findings_with_long_names_are_listed_or_counted_on_one_page() {
         let page = check_fit(&workspace, review, NOW.date().plus_months(14).unwrap());
         let open =
             Brief::new(&workspace, &workspace.reviews[&review]).unwrap().open_findings().count();
-        let (listed, late) = (page.matches("| **").count(), page.matches(", overdue").count());
+        let listed = page.matches("| **").count();
+        let late = page.matches(", overdue").count();
         let cost = COST.parse().unwrap();
         let cost = format_sums(&CostTotal::new(vec![Some(&cost); 40 - late]));
         let rest =

@@ -264,7 +264,8 @@ impl Series {
 
     /// Draws up to `most` questions. Half of them are essential or were judged before, so that causes meet.
     fn some_questions(&mut self, most: usize) -> BTreeSet<NodeId> {
-        let (ledger, rng) = (&self.ledger, &mut self.rng);
+        let ledger = &self.ledger;
+        let rng = &mut self.rng;
         let all = ledger.scored_questions();
         let mut notable = all.clone();
         notable.retain(|it| {
@@ -286,7 +287,8 @@ impl Series {
 
     /// Lets `person` answer, with a bias of their own. Some answer only a part.
     fn draw_answers(&mut self, person: MemberId) {
-        let (bias, tenths) = (self.rng.below(3), [10, 10, 10, 8, 4, 1][self.rng.below(6)]);
+        let bias = self.rng.below(3);
+        let tenths = [10, 10, 10, 8, 4, 1][self.rng.below(6)];
         for (nth, id) in self.ledger.answers.clone().into_keys().enumerate() {
             let height = (self.maturity + bias + self.rng.below(3)).saturating_sub(2).min(4);
             let level = (height * (self.ledger.levels(&id).len() - 1)).div_ceil(4);
@@ -388,7 +390,8 @@ impl Series {
             self.declare_not_applicable();
         }
         if evidence {
-            let (questions, day) = (self.some_questions(60), self.ledger.day);
+            let questions = self.some_questions(60);
+            let day = self.ledger.day;
             self.ledger.evidence.extend(questions.into_iter().map(|it| (it, day)));
         }
         let review = self.write([self.opening(Secrecy::Blind)]).unwrap();
@@ -446,7 +449,8 @@ impl Series {
     }
 
     fn change_answers(&mut self) {
-        let (most, is_better) = ([4, 20, 200][self.rng.below(3)], self.rng.once_in(2));
+        let most = [4, 20, 200][self.rng.below(3)];
+        let is_better = self.rng.once_in(2);
         for id in self.some_questions(most) {
             let level =
                 if is_better { self.ledger.levels(&id).len() - 1 } else { self.any_level(&id) };
@@ -499,8 +503,8 @@ impl Series {
     }
 
     fn collect_answers(&mut self, review: ReviewId) {
-        let (framework, words) =
-            (Arc::clone(&self.ledger.framework), Answer::new(AnswerValue::Text(SECRET.to_owned())));
+        let framework = Arc::clone(&self.ledger.framework);
+        let words = Answer::new(AnswerValue::Text(SECRET.to_owned()));
         let open = framework
             .pack()
             .featured
@@ -515,7 +519,8 @@ impl Series {
             if answers.is_empty() {
                 continue;
             }
-            let (route, date) = (AnswerRoute::Interview, self.ledger.day);
+            let route = AnswerRoute::Interview;
+            let date = self.ledger.day;
             self.write([if self.importer == Some(guest) {
                 Edit::Answer { review, answers }
             } else {
@@ -531,7 +536,8 @@ impl Series {
                 .decisions
                 .insert(question.clone(), Judged { value: level, round: self.ledger.round });
             let value = Some(self.ledger.answer(&question, Said::Level(level)).value);
-            let (decision, reason) = (Decision::Facilitator, format!("{RESPONDENT} is right"));
+            let decision = Decision::Facilitator;
+            let reason = format!("{RESPONDENT} is right");
             self.commit(&Agree { review, question, value, decision, reason, dissent: Vec::new() });
         }
     }

@@ -81,7 +81,8 @@ pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String>
 
 #[expect(clippy::too_many_lines, reason = "one arm for each kind")]
 fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
-    let (ledger, counts) = (&now.ledger, now.counts());
+    let ledger = &now.ledger;
+    let counts = now.counts();
     let count = |is_counted: &dyn Fn(&NodeId) -> bool| {
         now.ratings.keys().filter(|it| is_counted(it)).count()
     };
@@ -105,7 +106,8 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             tier.is_none() && unrated.map(|it| ledger.framework.short_title(it)).eq(titles)
         }
         Statement::TierChange { now: new, before: old, last, trend } => {
-            let (tier, earlier) = (tier.unwrap(), before.unwrap().outcome.tier.as_ref().unwrap());
+            let tier = tier.unwrap();
+            let earlier = before.unwrap().outcome.tier.as_ref().unwrap();
             (new, old) == (&tier.name, &earlier.name)
                 && is_previous(last)
                 && fits_direction(*trend, tier.rank.cmp(&earlier.rank))
@@ -216,7 +218,9 @@ fn is_level_of(text: &str, round: &Round, question: &NodeId) -> bool {
         return text.eq_ignore_ascii_case(framework.localized(&reached.label));
     }
     let level = scale.level_number(&reached.id).unwrap();
-    let (stated, level, one) = (number(text), Exact::count(level), Exact::count(1));
+    let stated = number(text);
+    let level = Exact::count(level);
+    let one = Exact::count(1);
     &level - &one < stated && stated < &level + &one
 }
 

@@ -34,7 +34,8 @@ const FILE_LABEL: &str = "minutes.pdf (2.2 MiB)";
 
 /// Returns an answer with a typed remark, a file and a link as evidence.
 fn answer_with_evidence() -> Answer {
-    let (size, name) = (2_345_678, "minutes.pdf".to_owned());
+    let size = 2_345_678;
+    let name = "minutes.pdf".to_owned();
     let file = FileRef { id: FILE_ID, key: [7; 32], size, name };
     let link = Evidence::of_text("https://example.org/runs", "log", None);
     Answer {

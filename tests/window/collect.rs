@@ -243,7 +243,8 @@ fn a_person_who_asks_to_join_is_admitted_here() {
         name: "Phone".to_owned(),
         recorder: None,
     };
-    let (invite, name) = (InviteId::from_bytes([8; 32]), "Tom Brandt".to_owned());
+    let invite = InviteId::from_bytes([8; 32]);
+    let name = "Tom Brandt".to_owned();
     let invitation = muster_model::control::Invite {
         id: invite,
         role: Role::Respondent,
@@ -440,8 +441,8 @@ fn members_who_submitted_are_not_reminded_of_unanswered_questions() {
 fn a_reveal_by_another_member_shows_a_message_and_is_listed_under_messages() {
     let before = TestReview::begin(Secrecy::Blind, ReviewState::Open).node_state();
     let mut after = TestReview::begin(Secrecy::Blind, ReviewState::Revealed);
-    let (who, kind) =
-        (Some("Jonas Weber".to_owned()), EventKind::Revealed(Some("2026 H2".to_owned())));
+    let who = Some("Jonas Weber".to_owned());
+    let kind = EventKind::Revealed(Some("2026 H2".to_owned()));
     let by = Some(person(&after.workspace, JONAS));
     let what = HistoryEvent { who, kind };
     Arc::make_mut(&mut after.workspace.events).push(HistoryLine {

@@ -80,7 +80,8 @@ fn why_disabled(window: &Harness<'_, App>, name: &str) -> String {
 /// Returns a workspace that Tom's phone asks to join with `role`.
 pub(super) fn with_join_request(role: Role) -> (Workspace, DeviceId) {
     let mut workspace = workspace();
-    let (id, device) = (InviteId::from_bytes([8; 32]), DeviceId::from_bytes([90; 32]));
+    let id = InviteId::from_bytes([8; 32]);
+    let device = DeviceId::from_bytes([90; 32]);
     let invite = Invite {
         id,
         role,
@@ -302,7 +303,8 @@ fn an_owner_is_warned_against_leaving_before_the_successor_has_the_handover() {
         workspace.members.get_mut(&jonas).unwrap().role = Role::Owner;
         let (mut window, _) = open_page(node_state(workspace, NetworkMode::Lan, |sync| {
             let peer = sync.peers.values_mut().find(|it| it.member == jonas).unwrap();
-            (peer.online, peer.lacks) = (online, lacks);
+            peer.online = online;
+            peer.lacks = lacks;
         }));
         choose_for(&mut window, "Mara Okafor", "Leave");
         assert_eq!(shows_text(&window, "Jonas Weber may not have your latest changes"), is_warned);
@@ -377,7 +379,8 @@ fn a_member_without_devices_is_invited_back_with_the_same_identity() {
     choose_for(&mut window, "Li Na", "Invite again");
     assert!(shows_text(&window, "returns with the same identity"));
     press(&mut window, "Create the invitation");
-    let (requested, li_na) = (fake_node.requested(), Some(person(&workspace(), LI_NA)));
+    let requested = fake_node.requested();
+    let li_na = Some(person(&workspace(), LI_NA));
     let is_hers = requested[0].contains(&format!("member: {li_na:?}"));
     assert!(requested[0].starts_with("MakeTicket") && is_hers, "{requested:?}");
     assert!(shows(&window, "Preparing the invitation"));
@@ -390,7 +393,8 @@ pub(super) fn removal_by(by: MemberId) -> AuthoredOperation {
 #[test]
 fn a_removed_member_is_marked_and_can_be_invited_again() {
     let mut workspace = workspace();
-    let (mara, jonas) = (person(&workspace, MARA), person(&workspace, JONAS));
+    let mara = person(&workspace, MARA);
+    let jonas = person(&workspace, JONAS);
     let member = workspace.members.get_mut(&jonas).unwrap();
     member.devices.clear();
     member.removed = Some(removal_by(mara));
@@ -407,11 +411,13 @@ fn a_removed_member_is_marked_and_can_be_invited_again() {
 #[test]
 fn an_invitation_by_a_removed_member_can_be_made_again() {
     let mut workspace = with_join_request(Role::Respondent).0;
-    let (mara, jonas) = (person(&workspace, MARA), person(&workspace, JONAS));
+    let mara = person(&workspace, MARA);
+    let jonas = person(&workspace, JONAS);
     workspace.requests.clear();
     workspace.members.get_mut(&jonas).unwrap().removed = Some(removal_by(mara));
     for invite in workspace.invites.values_mut() {
-        (invite.by, invite.revoked) = (jonas, true);
+        invite.by = jonas;
+        invite.revoked = true;
     }
     let (mut window, fake_node) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
     press(&mut window, "Removed or withdrawn (2)");

@@ -39,8 +39,8 @@ fn with_conflict() -> TestReview {
 fn conflicting_agreements(role: Role) -> NodeState {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     set_own_role(&mut test_review.workspace, role);
-    let (mara, jonas) =
-        (person(&test_review.workspace, MARA), person(&test_review.workspace, JONAS));
+    let mara = person(&test_review.workspace, MARA);
+    let jonas = person(&test_review.workspace, JONAS);
     let agreement = |level: u32, by, reason: &str| ConflictingValue {
         content: ConflictContent::Agreed(Some(Agreement {
             value: Some(AnswerValue::Option(format!("level{level}").parse().unwrap())),

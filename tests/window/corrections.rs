@@ -134,7 +134,8 @@ fn an_owner_renames_a_workspace_on_home() {
 fn two_reviews_of_one_title_can_be_told_apart() {
     let mut test_review = test_review();
     let mut same_title = Review::clone(&test_review.review);
-    (same_title.id, same_title.ordinal) = (ReviewId::from_bytes([0x7e; 16]), 1);
+    same_title.id = ReviewId::from_bytes([0x7e; 16]);
+    same_title.ordinal = 1;
     test_review.workspace.reviews.insert(same_title.id, Arc::new(same_title));
     let (mut window, _) = open_page(test_review.node_state(), Screen::Collect);
     press(&mut window, "Review menu");

@@ -38,7 +38,8 @@ fn peer(sync: &mut SyncState, position: usize) -> &mut PeerDevice {
 
 /// Returns `test` on a device that is online. Jonas has the same result; Li Na has all changes, but another result.
 fn online(test: TestReview, change: impl FnOnce(&mut SyncState)) -> NodeState {
-    let (review, mut state) = (test.review.id, test.node_state());
+    let review = test.review.id;
+    let mut state = test.node_state();
     let SyncedWorkspace { workspace, sync } =
         Arc::make_mut(state.workspaces.values_mut().next().unwrap());
     sync.mode = NetworkMode::Public;
@@ -62,7 +63,8 @@ pub(super) fn collecting(secrecy: Secrecy) -> NodeState {
     }
     online(test, |sync| {
         let jonas = peer(sync, 1);
-        (jonas.online, jonas.transport) = (true, Some(Transport::Relay));
+        jonas.online = true;
+        jonas.transport = Some(Transport::Relay);
     })
 }
 

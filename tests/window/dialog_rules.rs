@@ -22,7 +22,9 @@ pub(crate) fn check(ui: &Ui, dialog: Option<FrontDialog>) {
         assert!(window.contains_rect(rect), "the dialog of {source} doesn't fit: {rect}");
     }
     let colors = theme::colors(ui);
-    let (mut fills, mut boxes, mut texts) = (Vec::new(), Vec::new(), Vec::new());
+    let mut fills = Vec::new();
+    let mut boxes = Vec::new();
+    let mut texts = Vec::new();
     ui.ctx().graphics(|layers| {
         for entry in layers.get(layer).into_iter().flat_map(egui::layers::PaintList::all_entries) {
             // Smaller rectangles are chips, ticks and bars.

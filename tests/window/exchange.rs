@@ -115,7 +115,8 @@ fn an_owner_can_replace_the_recovery_code() {
         "{:?}",
         fake_node.requested()
     );
-    let (workspace, text) = (fake_node::workspace_id(1), "amber-falcon-seven".to_owned());
+    let workspace = fake_node::workspace_id(1);
+    let text = "amber-falcon-seven".to_owned();
     let created = Ok(NewRecoveryCode { workspace, text });
     reply::<ReplaceRecoveryCode>(&mut window, &fake_node, created);
     assert!(shows(&window, "amber-falcon-seven"));

@@ -157,7 +157,9 @@ impl FakeNodeState {
             || self.answer(|_, _: ReadGuestHistory| Arc::default())
             || self.answer(|node, _: ReadRequestBook| node.request_book())
             || self.answer(|node, Run(it): Run<Ask>| {
-                let (workspace, review, settings) = (it.workspace.id, it.review.id, it.settings());
+                let workspace = it.workspace.id;
+                let review = it.review.id;
+                let settings = it.settings();
                 let request = RecordRequests { workspace, review, asked: it.requests(), settings };
                 it.write_files(node.record_requests(&request), &[].into()).unwrap()
             })

@@ -108,7 +108,8 @@ fn a_comment_can_be_selected_and_copied_while_clicks_still_open_rows() {
     press(&mut window, "All questions");
     let comment = "The mandate was never signed";
     let rect = window.get_by_label(comment).rect();
-    let (from, to) = (rect.left_center(), rect.right_center());
+    let from = rect.left_center();
+    let to = rect.right_center();
     window.hover_at(from + Vec2::new(1.0, 0.0));
     window.run();
     window.drag_at(from + Vec2::new(1.0, 0.0));

@@ -141,7 +141,9 @@ fn begin_with_folder(home: &Path, role: &str) -> (Harness<'static, App>, PathBuf
 #[test]
 fn a_colleague_joins_and_answers_through_a_folder_while_only_one_window_is_open() {
     let home = tempfile::tempdir().unwrap();
-    let (home, mara, ben) = (home.path(), home.path().join("mara"), home.path().join("ben"));
+    let mara = home.path().join("mara");
+    let ben = home.path().join("ben");
+    let home = home.path();
     let (mut window, _) = begin_with_folder(home, "Respondent");
     let invitation = copy_invitation(&mut window);
     assert!(invitation.contains("shared folder “Security review”"), "{invitation}");
@@ -285,7 +287,8 @@ fn a_replaced_folder_stays_until_the_new_one_works() {
     super::two_devices::block_on(async {
         let node = super::two_devices::start_online(data.path()).await;
         let created = node.create_workspace("Northwind".into(), "Mara".into(), "Laptop".into());
-        let (workspace, kind) = (created.await.unwrap().workspace, FolderKind::Shared);
+        let workspace = created.await.unwrap().workspace;
+        let kind = FolderKind::Shared;
         node.add_folder(workspace, old.path().to_owned(), kind).await.unwrap();
         for (path, used) in [
             (new.path().join("missing"), &old),

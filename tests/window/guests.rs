@@ -27,7 +27,8 @@ use super::{
 /// Returns a review in which Jonas Weber is a guest whose answers the user records.
 pub(super) fn with_guest(secrecy: Secrecy) -> TestReview {
     let mut test_review = TestReview::begin(secrecy, ReviewState::Open);
-    let (recorder, jonas) = (test_review.workspace.device, person(&test_review.workspace, JONAS));
+    let recorder = test_review.workspace.device;
+    let jonas = person(&test_review.workspace, JONAS);
     let guest = test_review.workspace.members.get_mut(&jonas).unwrap();
     guest.guest = true;
     // The guest's device is a stand-in, which the device `recorder` holds.
@@ -181,7 +182,8 @@ fn title_of(id: &str) -> String {
 #[test]
 fn several_replies_and_their_submission_are_one_changeset_even_without_the_open_questions() {
     let test_review = with_guest(Secrecy::Blind);
-    let (framework, jonas) = (framework(), person(&test_review.workspace, JONAS));
+    let framework = framework();
+    let jonas = person(&test_review.workspace, JONAS);
     let mut scored = test_review.review.questions_of(&framework, jonas);
     scored.retain(|it| framework.scale_of(it).is_some());
     let folder = tempfile::tempdir().unwrap();
@@ -271,7 +273,8 @@ fn a_reply_that_names_no_review_is_for_the_review_shown() {
 #[test]
 fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
-    let (by, date) = (person(&test_review.workspace, MARA), "2026-01-05".parse().unwrap());
+    let by = person(&test_review.workspace, MARA);
+    let date = "2026-01-05".parse().unwrap();
     let recording =
         Some(Recording { route: AnswerRoute::Mail, by, date, sent: None, changed_by: None });
     let test_review = test_review.answer(MARA, "leadership.ownership", level(1)).answer(
@@ -310,9 +313,10 @@ fn a_mail_that_is_opened_with_muster_is_previewed_as_a_reply() {
 #[test]
 fn a_guest_is_missing_only_until_every_scored_question_is_answered() {
     for left_out in [1, 0] {
-        let (mut test_review, framework) = (with_guest(Secrecy::Open), framework());
-        let (by, jonas) =
-            (person(&test_review.workspace, MARA), person(&test_review.workspace, JONAS));
+        let mut test_review = with_guest(Secrecy::Open);
+        let framework = framework();
+        let by = person(&test_review.workspace, MARA);
+        let jonas = person(&test_review.workspace, JONAS);
         let recording = Some(Recording {
             route: AnswerRoute::Mail,
             by,

@@ -96,7 +96,8 @@ fn a_damaged_sole_workspace_is_reported_after_loading() {
 
 #[test]
 fn a_damaged_workspace_is_removed_after_a_question() {
-    let (mut node_state, id) = (fake_node::several_workspaces(), fake_node::workspace_id(9));
+    let mut node_state = fake_node::several_workspaces();
+    let id = fake_node::workspace_id(9);
     node_state.unopened[0].path.set_file_name(id.to_string());
     let (mut window, fake_node) = open(node_state);
     press(&mut window, "Remove from this device");

@@ -98,7 +98,8 @@ fn workspace() -> Workspace {
 
 /// Returns that workspace with the invitation of [`ticket`], after `change`.
 fn with_invitation(change: impl FnOnce(&mut Invite)) -> Workspace {
-    let (mut workspace, id) = (workspace(), ticket().invite_id());
+    let mut workspace = workspace();
+    let id = ticket().invite_id();
     let mut invitation =
         Invite { dimensions: vec!["staffing".parse().unwrap()], ..invite(&workspace, id) };
     change(&mut invitation);
@@ -295,8 +296,8 @@ fn an_invitation_is_revoked_in_its_row_or_among_the_devices_of_its_member() {
     press(&mut window, "Show more about Mara Okafor");
     assert!(shows(&window, "Invited, valid until 28 November 2026"));
     press_anywhere(&mut window, "Withdraw the invitation");
-    let (requested, revoked) =
-        (fake_node.requested(), format!("RevokeInvite({:?})", ticket().invite_id()));
+    let requested = fake_node.requested();
+    let revoked = format!("RevokeInvite({:?})", ticket().invite_id());
     assert!(
         requested.len() == 2 && requested.iter().all(|it| it.contains(&revoked)),
         "{requested:?}"

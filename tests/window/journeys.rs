@@ -100,7 +100,8 @@ pub(super) fn create_empty_workspace(window: &mut Harness<'_, App>, organisation
 /// Creates a workspace whose user has already confirmed the recovery code.
 pub(super) fn create_workspace(window: &mut Harness<'_, App>, organisation: &str) {
     create_empty_workspace(window, organisation);
-    let (workspace, step) = (window.state().state().workspace.unwrap(), SafetyStep::Code);
+    let workspace = window.state().state().workspace.unwrap();
+    let step = SafetyStep::Code;
     let (call, _task) = Call::start(SecureWorkspace { workspace, has_code: true, key: None });
     window.state_mut().push_effect(Effect::Call(call));
     wait_until(window, |it| {
@@ -260,7 +261,8 @@ fn two_facilitators() -> TwoDevices {
     block_on(async {
         let laptop = start_online(&devices.data_dir(LAPTOP)).await;
         let snapshot = synced_workspace(&laptop);
-        let (member, role) = (member_named(&snapshot, "Jonas").id, Role::Facilitator);
+        let member = member_named(&snapshot, "Jonas").id;
+        let role = Role::Facilitator;
         edit(&laptop, devices.workspace, Edit::SetRole { member, role }).await;
         edit(&laptop, devices.workspace, Edit::Reveal(*snapshot.reviews.keys().next().unwrap()))
             .await;

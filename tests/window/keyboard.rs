@@ -34,7 +34,8 @@ fn focused_rect(window: &Harness<'_, App>) -> Rect {
 
 /// Panics if the widget that has the focus is scrolled out of sight.
 fn assert_focus_in_sight(window: &Harness<'_, App>) {
-    let (focused, visible) = (focused_rect(window), window.ctx.content_rect());
+    let focused = focused_rect(window);
+    let visible = window.ctx.content_rect();
     assert!(visible.contains_rect(focused), "{focused:?} in {visible:?}");
 }
 

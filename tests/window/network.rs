@@ -125,7 +125,8 @@ fn the_window_is_online_only_while_the_relay_is_connected() {
         let mut node_state = fake_node::several_workspaces();
         let shown = node_state.workspaces.get_mut(&fake_node::workspace_id(2)).unwrap();
         let sync = &mut Arc::make_mut(shown).sync;
-        (sync.mode, sync.relay_status) = (NetworkMode::Public, status);
+        sync.mode = NetworkMode::Public;
+        sync.relay_status = status;
         let (mut window, _) = open(node_state);
         open_workspace(&mut window, 2);
         super::open_sync_details(&mut window);

@@ -114,7 +114,8 @@ fn with_open_review(mut workspace: Workspace, op: EnvelopeId) -> Workspace {
     let (_, review) = workspace.reviews.pop_first().unwrap();
     let with_framework =
         workspace.assessments.values().find(|it| it.framework == framework().hash());
-    let (id, assessment) = (ReviewId::of_op(op), with_framework.unwrap().id);
+    let id = ReviewId::of_op(op);
+    let assessment = with_framework.unwrap().id;
     workspace.reviews.insert(id, Arc::new(Review { id, assessment, ..Review::clone(&review) }));
     workspace
 }
@@ -172,7 +173,8 @@ fn a_new_review_is_written_with_its_assessment_and_leads_to_the_next_step() {
         assert!(requested.contains("due: Some(Date(2026-12-15))"));
         assert!(shows(&window, "Starting the review"));
 
-        let (created, opened) = (EnvelopeId::from_bytes([5; 32]), EnvelopeId::from_bytes([6; 32]));
+        let created = EnvelopeId::from_bytes([5; 32]);
+        let opened = EnvelopeId::from_bytes([6; 32]);
         set_workspace(&fake_node, with_open_review(with_assessment(workspace(), created), opened));
         reply_saved(&mut window, &fake_node, opened);
         assert_eq!(window.state().state().screen, next);
@@ -355,7 +357,8 @@ fn moving_an_assessment_to_another_version_shows_the_consequences_first() {
 #[test]
 fn the_next_review_of_a_moved_assessment_uses_its_later_version() {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Closed);
-    let (earlier, latest) = (earlier_framework(), framework());
+    let earlier = earlier_framework();
+    let latest = framework();
     let earlier_assessment = test_review.workspace.assessments.values_mut().next().unwrap();
     earlier_assessment.framework = earlier.hash();
     let created = fake_node::NOW.plus_millis(1);

@@ -59,7 +59,8 @@ impl Picture {
     /// Writes a PNG file, and creates its folder.
     pub fn save(&self, path: &Path) {
         fs::create_dir_all(path.parent().unwrap()).unwrap();
-        let (file, height) = (fs::File::create(path).unwrap(), self.pixels.len() / self.width);
+        let file = fs::File::create(path).unwrap();
+        let height = self.pixels.len() / self.width;
         let mut encoder = png::Encoder::new(file, self.width as u32, height as u32);
         encoder.set_color(png::ColorType::Rgb);
         encoder.set_filter(png::Filter::NoFilter);

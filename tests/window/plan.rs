@@ -365,7 +365,8 @@ fn an_action_that_was_done_before_the_first_review_is_listed() {
 fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);
-    let (review, question) = (stored_review(&window).id, node_id("technology.backup"));
+    let review = stored_review(&window).id;
+    let question = node_id("technology.backup");
     let answers = vec![(question.clone(), Some(level(4)))];
     window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
     window.state_mut().state_mut().go(Screen::Plan);
@@ -465,8 +466,8 @@ fn a_respondent_can_read_but_not_change_the_plan() {
 fn every_member_can_comment_on_an_action() {
     for role in [op::Role::Respondent, op::Role::Facilitator] {
         let mut test_review = test_review();
-        let (me, by) =
-            (test_review.workspace.me.unwrap(), Some(person(&test_review.workspace, JONAS)));
+        let me = test_review.workspace.me.unwrap();
+        let by = Some(person(&test_review.workspace, JONAS));
         test_review.workspace.members.get_mut(&me).unwrap().role = role;
         let plan = test_review.workspace.plans.values_mut().next().unwrap();
         let action = Arc::make_mut(plan).actions.get_mut(&action_id(1)).unwrap();

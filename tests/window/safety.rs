@@ -88,7 +88,8 @@ fn postpone_first_dialog(data_dir: &Path) -> String {
 #[test]
 fn a_postponed_code_is_offered_again_and_erased_once_it_is_confirmed() {
     let home = tempfile::tempdir().unwrap();
-    let (data_dir, cloud) = (home.path().join("data"), home.path().join("OneDrive"));
+    let data_dir = home.path().join("data");
+    let cloud = home.path().join("OneDrive");
     fs::create_dir(&cloud).unwrap();
     let code = postpone_first_dialog(&data_dir);
 
@@ -230,7 +231,8 @@ fn a_shared_folder_counts_as_a_backup_if_it_is_current_and_the_user_has_the_code
         (true, CodeAccess::Known, true, false),
     ] {
         let (mut window, _) = open(lone_user(ReviewState::Closed, |sync| {
-            (sync.safety.code_access, sync.safety.keeps_recovery_code) = (code_access, keeps_code);
+            sync.safety.code_access = code_access;
+            sync.safety.keeps_recovery_code = keeps_code;
             sync.folders.push(FolderStatus { is_current, ..super::folders::shared_folder() });
         }));
         assert_eq!(shows(&window, "Status: Backed up"), is_backed_up);
@@ -260,8 +262,8 @@ fn the_recovery_code_replaces_a_lost_keychain_in_one_dialog() {
     let data_dir = tempfile::tempdir().unwrap();
     let code = postpone_first_dialog(data_dir.path());
     let folder = fs::read_dir(data_dir.path().join("workspaces")).unwrap().next().unwrap();
-    let (key, lost) =
-        (folder.unwrap().path().join("key"), Passphrase::new("four kettles on a hill"));
+    let key = folder.unwrap().path().join("key");
+    let lost = Passphrase::new("four kettles on a hill");
     Identity::load(&key).unwrap().set_keychain_passphrase(&key, &lost).unwrap();
 
     let mut window = open_offline(data_dir.path());

@@ -74,7 +74,8 @@ fn no_screen_depends_on_the_answers_of_others() {
         let [first, second] = windows.each_mut().map(|(window, _)| {
             let state = window.state_mut().state_mut();
             state.go(screen);
-            (state.details, state.question) = (true, Some(node_id(QUESTION)));
+            state.details = true;
+            state.question = Some(node_id(QUESTION));
             window.run_steps(3);
             let widgets = window.query_all(By::new().predicate(|_| true));
             let texts =

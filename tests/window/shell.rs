@@ -157,7 +157,8 @@ fn a_join_request_shows_a_message_and_routine_sync_does_not() {
     ]);
     window.step();
     assert_eq!(window.state().state().toasts.all().count(), 0);
-    let (device, name) = (from, "Tom".to_owned());
+    let device = from;
+    let name = "Tom".to_owned();
     let join_request = NodeEvent::JoinRequested { workspace, device, name, admitted: false };
     fake_node.state_mut().events.push(join_request);
     window.step();

@@ -40,7 +40,8 @@ fn sign_off<'a>(window: &'a Harness<'_, App>) -> Option<&'a SignOff> {
 fn open_answered_review(folder: &tempfile::TempDir) -> Harness<'static, App> {
     let mut window = open_new_workspace(&folder.path().join("data"));
     let pack = shipped_frameworks().remove(0).canonical_bytes();
-    let (title, scope) = ("Programme".to_owned(), String::new());
+    let title = "Programme".to_owned();
+    let scope = String::new();
     window.state_mut().push_effect(commit_unchecked(Edit::CreateAssessment { pack, title, scope }));
     wait_until(&mut window, |it| workspace(it).is_some_and(|it| !it.assessments.is_empty()));
     let assessment = *workspace(&window).unwrap().assessments.keys().next().unwrap();

@@ -50,7 +50,8 @@ fn open_collect(
     let sync = &mut Arc::make_mut(node_state.workspaces.values_mut().next().unwrap()).sync;
     sync.folders = vec![shared_folder()];
     for peer in sync.peers.values_mut() {
-        (peer.online, peer.last_seen) = (false, Some(NOW));
+        peer.online = false;
+        peer.last_seen = Some(NOW);
     }
     change(sync);
     let (mut window, fake_node) = open(node_state);
@@ -85,8 +86,8 @@ fn answers_that_wait_in_the_folder_for_three_days_call_for_an_email() {
     ] {
         let mut test = opened(900);
         set_own_role(&mut test.workspace, Role::Respondent);
-        let (review, [me, facilitator]) =
-            (test.review.id, [MARA, JONAS].map(|it| person(&test.workspace, it)));
+        let review = test.review.id;
+        let [me, facilitator] = [MARA, JONAS].map(|it| person(&test.workspace, it));
         test.review.lanes.get_mut(&me).unwrap().submitted = Some((hours_ago(hours), Vec::new()));
         let (mut window, _) = open_collect(test, |sync| {
             sync.deliveries.insert(review, Delivery { facilitator, stage });
@@ -106,7 +107,8 @@ fn answers_in_the_folder_may_be_late_while_the_user_is_not_admitted() {
     for is_provisional in [true, false] {
         let mut test = opened(1);
         test.workspace.is_provisional = is_provisional;
-        let (review, facilitator) = (test.review.clone(), person(&test.workspace, JONAS));
+        let review = test.review.clone();
+        let facilitator = person(&test.workspace, JONAS);
         let mut node_state = test.node_state();
         let synced = Arc::make_mut(node_state.workspaces.values_mut().next().unwrap());
         let delivery = Delivery { facilitator, stage: DeliveryStage::InFolder };

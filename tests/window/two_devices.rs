@@ -165,7 +165,8 @@ pub(super) async fn create_and_join(
     let NewRecoveryCode { workspace, .. } =
         laptop.create_workspace(name, me, device).await.unwrap();
     let pack = framework::shipped_framework("five-dimensions").unwrap().canonical_bytes();
-    let (title, scope) = ("Security".to_owned(), "all".to_owned());
+    let title = "Security".to_owned();
+    let scope = "all".to_owned();
     edit(&laptop, workspace, Edit::CreateAssessment { pack, title, scope }).await;
     let ticket = make_ticket(&laptop, workspace, joining, "Jonas").await;
     join_with(&pad, ticket).await;
@@ -192,7 +193,8 @@ pub(super) async fn make_ticket(
 
 /// Joins with a ticket. A ticket for the inviter's own device ignores `name`.
 pub(super) async fn join_with(device: &NodeHandle, ticket: Ticket) {
-    let (id, name) = (ticket.workspace, ticket.heading.invitee.clone());
+    let id = ticket.workspace;
+    let name = ticket.heading.invitee.clone();
     device.join(ticket, name, "Pad".to_owned()).await.unwrap();
     drop(
         device

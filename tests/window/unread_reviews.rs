@@ -12,7 +12,8 @@ use super::{fake_node, go_to, open, open_with_node, open_workspace_on, shows_tex
 fn no_page_reads_an_old_review_until_it_is_opened() {
     let mut series = Series::new(Team { people: 2, ..Team::ORDINARY }, 1);
     series.play_until(4);
-    let (saved, folder) = (series.save(), tempfile::tempdir().unwrap());
+    let saved = series.save();
+    let folder = tempfile::tempdir().unwrap();
     saved.install(folder.path());
     let mut window = open_with_node(NodeOptions {
         data_dir: folder.path().to_owned(),

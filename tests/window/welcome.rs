@@ -104,7 +104,8 @@ fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
     assert!(shows(&window, "Choose a file") && shows(&window, "Choose a backup or shared folder"));
     restore_from_colleague(&mut window);
     let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
-    let (workspace, mode) = (restored.id, muster_sync::format::address::NetworkMode::Off);
+    let workspace = restored.id;
+    let mode = muster_sync::format::address::NetworkMode::Off;
     fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));
     reply::<Run<Restore>>(&mut window, &fake_node, Ok(workspace));
     assert!(shows_text(&window, "It holds 1 person, 0 reviews, 0 answers and 0 attached files"));

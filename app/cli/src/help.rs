@@ -124,10 +124,12 @@ pub(crate) fn explain(muster: &Command, args: &[OsString], err: &clap::Error) ->
         .map(ToString::to_string);
     let (known, rest) =
         words.split_at(words.iter().take_while(|it| Some(**it) != unknown.as_deref()).count());
-    let (mut command, mut path) = (muster, String::new());
+    let mut command = muster;
+    let mut path = String::new();
     for word in known {
         if let Some(below) = command.find_subcommand(word) {
-            (command, path) = (below, format!("{path}{word} "));
+            command = below;
+            path = format!("{path}{word} ");
         }
     }
     let help = format!("See `muster {path}--help`");
@@ -156,7 +158,8 @@ pub(crate) fn explain(muster: &Command, args: &[OsString], err: &clap::Error) ->
 
 /// Names the command that `words` probably mean. `group` is empty, or the name of a group and a space.
 fn guess(muster: &Command, group: &str, words: &[&str]) -> Option<String> {
-    let (word, typed) = (*words.first()?, format!("{group}{} ", words.join(" ")));
+    let word = *words.first()?;
+    let typed = format!("{group}{} ", words.join(" "));
     let is_typed = |name: &str| typed.starts_with(&format!("{name} "));
     if IN_THE_WINDOW.into_iter().any(is_typed) {
         return Some("The window does this: run `muster` without a command".to_owned());

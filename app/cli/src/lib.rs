@@ -255,7 +255,8 @@ async fn run_data_command(
             "Check the data with `muster verify`",
         ));
     }
-    let (before, node_state) = (session.initial_state(), session.node().watch_state());
+    let before = session.initial_state();
+    let node_state = session.node().watch_state();
     // The folders are written after an error too. Its message comes last, and decides the exit code.
     let warned = session.close().await.iter().try_for_each(|it| out.note(it));
     let after = node_state.borrow().clone();

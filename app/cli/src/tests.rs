@@ -78,7 +78,8 @@ fn the_tree_has_these_commands_and_no_aliases() {
 
 #[test]
 fn each_command_has_a_file_and_imports_no_other() {
-    let (muster, folder) = (CliArgs::command(), root().join("app/cli/src/commands"));
+    let muster = CliArgs::command();
+    let folder = root().join("app/cli/src/commands");
     for path in help::command_paths(&muster) {
         let module = folder.join(path.replace(' ', "/").replace('-', "_"));
         let text = fs::read_to_string(module.with_extension("rs")).expect(&path);
@@ -112,7 +113,8 @@ fn every_example_in_the_help_parses() {
 
 /// Returns whether a quoted line names only commands and options that exist. It may have placeholders, or lack values.
 fn is_current(muster: &Command, line: &str) -> bool {
-    let (mut command, words) = (muster, words(line));
+    let mut command = muster;
+    let words = words(line);
     for word in words.iter().skip(1).map(|it| it.to_str().unwrap()) {
         if let Some(option) = word.strip_prefix("--") {
             let name = option.split(['=', '{']).next();
@@ -144,7 +146,8 @@ fn every_quoted_command_line_is_current() {
         assert!(!is_current(&muster, line), "{line}");
     }
     let places = ["README.md", ".github", "app", "assets", "model", "sync/src"];
-    let (mut count, mut outdated) = (0, Vec::new());
+    let mut count = 0;
+    let mut outdated = Vec::new();
     for (path, text) in places.iter().flat_map(|it| read_texts(&root().join(it))) {
         let joined =
             ["///", "//!", "\\\n", "\\"].iter().fold(text, |text, it| text.replace(it, ""));

@@ -143,7 +143,8 @@ struct ScoredReview<'a> {
 impl<'a> ScoredReview<'a> {
     fn new(workspace: &'a Workspace, review: &'a Review) -> Option<Self> {
         let framework = workspace.framework_of(review)?;
-        let (inputs, outcome) = (review.inputs.as_deref()?, review.result.as_deref()?);
+        let inputs = review.inputs.as_deref()?;
+        let outcome = review.result.as_deref()?;
         Some(Self { review, framework, inputs, outcome })
     }
 
@@ -201,7 +202,8 @@ impl Brief {
             Some(_) => workspace.retrospect(review),
             None => workspace.current_retrospect(review).map(Arc::new),
         };
-        let (source, framework) = (BriefSource { workspace, now, before, plan }, now.framework);
+        let source = BriefSource { workspace, now, before, plan };
+        let framework = now.framework;
         let ranked = review.standings_for_findings(framework);
         let (scores, details) = scores::score_tables(&source);
         let explanation = Explanation::new(now, &ranked);

@@ -49,7 +49,8 @@ impl Colleagues {
     /// [`DemoError::Command`] if a device doesn't start.
     pub async fn start(dir: &Path) -> Result<Self, DemoError> {
         let [_, colleagues @ ..] = &PEOPLE;
-        let (mut requests, mut tasks) = (BTreeMap::new(), JoinSet::new());
+        let mut requests = BTreeMap::new();
+        let mut tasks = JoinSet::new();
         for person in colleagues {
             let device = DemoDevice::start(dir, person, DemoNetwork::Loopback).await?;
             let (sender, receiver) = mpsc::channel(1);

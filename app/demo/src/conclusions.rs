@@ -136,7 +136,8 @@ async fn record_agreed_answers(
     facilitator: &DemoDevice,
     workspace: WorkspaceId,
 ) -> Result<(), DemoError> {
-    let (snapshot, review) = (facilitator.workspace(workspace)?, facilitator.review(workspace)?.id);
+    let snapshot = facilitator.workspace(workspace)?;
+    let review = facilitator.review(workspace)?.id;
     for agreed in &AGREED_ANSWERS {
         let answer = DemoAnswer::plain(agreed.question, DemoStatement::Level(agreed.level));
         let mut dissent = Vec::new();
@@ -159,8 +160,9 @@ async fn record_agreed_answers(
 async fn record_checks(facilitator: &DemoDevice, workspace: WorkspaceId) -> Result<(), DemoError> {
     let review = facilitator.review(workspace)?.id;
     for (question, level, method, seen) in CHECKS {
-        let (question, level, date) =
-            (find_node(question)?, find_node(level)?, clock::now().date());
+        let question = find_node(question)?;
+        let level = find_node(level)?;
+        let date = clock::now().date();
         let check = RecordCheck {
             review,
             question,
@@ -192,7 +194,8 @@ async fn write_judgement(
     facilitator: &DemoDevice,
     workspace: WorkspaceId,
 ) -> Result<(), DemoError> {
-    let (snapshot, review) = (facilitator.workspace(workspace)?, facilitator.review(workspace)?.id);
+    let snapshot = facilitator.workspace(workspace)?;
+    let review = facilitator.review(workspace)?.id;
     let text = "Approve €18,000 for on-call cover and €22,000 for an alerting service.".to_owned();
     facilitator.commit(workspace, RequestDecision { review, text }).await?;
     facilitator.commit(workspace, WriteSummary { review, text: SUMMARY.to_owned() }).await?;

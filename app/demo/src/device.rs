@@ -83,7 +83,8 @@ impl DemoDevice {
         id: WorkspaceId,
         intent: impl Intent,
     ) -> Result<(), DemoError> {
-        let (workspace, now) = (self.workspace(id)?, clock::now());
+        let workspace = self.workspace(id)?;
+        let now = clock::now();
         let failed = |err| DemoError::Command(self.person.name.to_owned(), err);
         let changeset =
             intent.prepare(&IntentContext { workspace: &workspace, now, today: now.date() });
@@ -161,7 +162,8 @@ pub(super) fn create_folder(dir: &Path) -> Result<(), DemoError> {
 
 /// Moves every workspace of one data directory to another.
 pub(super) fn move_workspaces(from: &Path, to: &Path) -> Result<(), DemoError> {
-    let (from, to): (PathBuf, PathBuf) = (from.join("workspaces"), to.join("workspaces"));
+    let from: PathBuf = from.join("workspaces");
+    let to: PathBuf = to.join("workspaces");
     create_folder(&to)?;
     for entry in fs::read_dir(&from).map_err(|err| folder_error(&from, &err))? {
         let entry = entry.map_err(|err| folder_error(&from, &err))?;

@@ -125,7 +125,8 @@ pub(super) async fn create(
     facilitator: &DemoDevice,
     workspace: WorkspaceId,
 ) -> Result<(), DemoError> {
-    let (snapshot, review) = (facilitator.workspace(workspace)?, facilitator.review(workspace)?);
+    let snapshot = facilitator.workspace(workspace)?;
+    let review = facilitator.review(workspace)?;
     let findings = Brief::new(&snapshot, &review).map(|it| it.findings).unwrap_or_default();
     let framework = default_framework()?;
     let mut entries = Vec::new();
@@ -168,8 +169,10 @@ pub(super) async fn record_progress(
     facilitator: &DemoDevice,
     workspace: WorkspaceId,
 ) -> Result<(), DemoError> {
-    let (snapshot, review) = (facilitator.workspace(workspace)?, facilitator.review(workspace)?);
-    let (assessment, review) = (review.assessment, Some(review.id));
+    let snapshot = facilitator.workspace(workspace)?;
+    let review = facilitator.review(workspace)?;
+    let assessment = review.assessment;
+    let review = Some(review.id);
     let plan = snapshot.plans.get(&assessment).ok_or_else(|| missing("the plan"))?;
     let mut entries = Vec::new();
     for DemoAction { title, progress, .. } in ACTIONS {
@@ -189,7 +192,8 @@ pub(super) async fn record_progress(
         let routine =
             plan.routines().find(|it| it.node == node).ok_or_else(|| missing(question))?.id;
         for (days_ago, figure) in runs {
-            let (day, figure) = (day_in(-days_ago), Some(Exact::whole(*figure)));
+            let day = day_in(-days_ago);
+            let figure = Some(Exact::whole(*figure));
             facilitator
                 .commit(workspace, CompleteRoutine { assessment, routine, day, figure })
                 .await?;

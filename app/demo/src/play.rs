@@ -156,7 +156,8 @@ fn read_result(
     device: &DemoDevice,
     workspace: WorkspaceId,
 ) -> Result<DeviceResult, DemoError> {
-    let (person, review) = (device.person, device.review(workspace)?);
+    let person = device.person;
+    let review = device.review(workspace)?;
     let tier = review.result.as_ref().and_then(|it| it.tier.as_ref());
     let (tier, fingerprint) = tier
         .zip(review.shared_fingerprint())

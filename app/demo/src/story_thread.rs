@@ -19,7 +19,8 @@ pub(super) async fn play(
     // The channel has room for all steps of the story.
     let (step_sender, mut steps) = mpsc::channel(256);
     let (result_sender, result) = oneshot::channel();
-    let (dir, offset) = (dir.to_owned(), clock::thread_offset());
+    let dir = dir.to_owned();
+    let offset = clock::thread_offset();
     let story = move || {
         clock::set_thread_offset(offset);
         let mut report_step = |step: &str| drop(step_sender.try_send(step.to_owned()));

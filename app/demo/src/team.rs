@@ -39,7 +39,8 @@ impl Team {
             [EXAMPLE_WORKSPACE, founder.name, founder.device].map(str::to_owned);
         let created = facilitator.run(async |node| node.create_workspace(name, me, device).await);
         let workspace = created.await?.workspace;
-        let (title, scope) = (ASSESSMENT.to_owned(), SCOPE.to_owned());
+        let title = ASSESSMENT.to_owned();
+        let scope = SCOPE.to_owned();
         let create = CreateAssessment { framework: default_framework()?, title, scope };
         facilitator.commit(workspace, create).await?;
         let mut colleagues = Vec::new();
@@ -107,7 +108,8 @@ impl Team {
     pub(super) async fn promote_colleagues(&self) -> Result<(), DemoError> {
         let snapshot = self.facilitator.workspace(self.workspace)?;
         for device in &self.colleagues {
-            let (member, role) = (find_member(&snapshot, device.person)?, Role::Facilitator);
+            let member = find_member(&snapshot, device.person)?;
+            let role = Role::Facilitator;
             self.facilitator.commit(self.workspace, SetRole { member, role }).await?;
         }
         Ok(())
@@ -119,7 +121,8 @@ async fn invite_member(
     workspace: WorkspaceId,
     person: &DemoPerson,
 ) -> Result<Ticket, DemoError> {
-    let (snapshot, now) = (facilitator.workspace(workspace)?, clock::now());
+    let snapshot = facilitator.workspace(workspace)?;
+    let now = clock::now();
     let suggested = CreateTicket::suggested(&snapshot, Invitee::DEFAULT);
     let ticket = CreateTicket { name: person.name.to_owned(), ..suggested };
     let terms = ticket.prepare(&IntentContext { workspace: &snapshot, now, today: now.date() });
@@ -130,7 +133,8 @@ async fn invite_member(
 }
 
 async fn join_workspace(device: &DemoDevice, ticket: Ticket) -> Result<(), DemoError> {
-    let (person, workspace) = (device.person, ticket.workspace);
+    let person = device.person;
+    let workspace = ticket.workspace;
     let join = async |node: &NodeHandle| {
         node.join(ticket, person.name.to_owned(), person.device.to_owned()).await?;
         node.sync_briefly(workspace, std::time::Duration::from_mins(1)).await

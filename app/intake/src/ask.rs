@@ -301,7 +301,8 @@ impl Ask {
         requests: &RequestBook,
         sync_files: &outbox::SyncFiles,
     ) -> io::Result<Vec<OutgoingFile>> {
-        let (workspace, review) = (&*self.workspace, &*self.review);
+        let workspace = &*self.workspace;
+        let review = &*self.review;
         let framework = &self.framework.in_language(self.language.code());
         let mut missing = request::missing(workspace, review, framework);
         missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
@@ -388,7 +389,8 @@ impl UseCase for Ask {
     }
 
     async fn run(&self, node: &NodeHandle) -> Result<RequestsWritten, CaseError> {
-        let (workspace, review) = (self.workspace.id, self.review.id);
+        let workspace = self.workspace.id;
+        let review = self.review.id;
         let book =
             node.record_requests(workspace, review, self.requests(), self.settings()).await?;
         let mut sync_files = outbox::SyncFiles::new();

@@ -168,7 +168,8 @@ struct FormQuestion {
 impl FormQuestion {
     fn new(framework: &Framework, question: &Node, reference: &str) -> Self {
         let one_line = |it: &str| it.split_whitespace().collect::<Vec<_>>().join(" ");
-        let (mut choices, mut comment) = (Vec::new(), None);
+        let mut choices = Vec::new();
+        let mut comment = None;
         if let Some(scale) = framework.scale_of(question) {
             for (number, level) in scale.numbered_levels() {
                 let text = question_text::level_line(framework, question, number, level);
@@ -251,8 +252,8 @@ impl WriteForm {
 
     fn compose(&self) -> Result<(FormOutline, Vec<u8>), Advice> {
         let framework = &self.framework.in_language(self.language.code());
-        let (outline, names) =
-            (self.to_outline(framework), question_text::question_names(framework));
+        let outline = self.to_outline(framework);
+        let names = question_text::question_names(framework);
         if outline.parts.is_empty() {
             return Err(Advice::new(tr!("ask-form-nobody"), ""));
         }
@@ -288,7 +289,8 @@ impl UseCase for WriteForm {
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         context.seen()?.may(Permission::Ask(self.review.id))?;
-        let (given, allowed) = (self.path.extension().unwrap_or_default(), extensions(self.tool));
+        let given = self.path.extension().unwrap_or_default();
+        let allowed = extensions(self.tool);
         if !allowed.iter().any(|it| given.eq_ignore_ascii_case(it)) {
             return Err(Advice::new(tr!("ask-form-extension", extension = allowed[0]), "").into());
         }

@@ -261,7 +261,8 @@ impl PartReader<'_> {
 /// Returns the parts between the lines `--boundary`, but at most one more than [`MAX_PARTS`].
 fn split_parts<'a>(body: &'a [u8], boundary: &str) -> Result<Vec<&'a [u8]>, MailError> {
     let mut parts = Vec::new();
-    let (mut begin, mut position) = (None, 0);
+    let mut begin = None;
+    let mut position = 0;
     for line in body.split_inclusive(|it| *it == b'\n') {
         let rest = line.strip_prefix(b"--").and_then(|it| it.strip_prefix(boundary.as_bytes()));
         if let Some(end @ (b"" | b"--")) = rest.map(<[u8]>::trim_ascii_end) {
@@ -303,7 +304,8 @@ fn find_unread_reason(headers: &[MailHeader<'_>], address: &str) -> Option<Unrea
         let raw = headers.get_first_header(name).map(MailHeader::get_value_raw).unwrap_or_default();
         String::from_utf8_lossy(raw).trim().to_lowercase()
     };
-    let (kind, address) = (value("Content-Type"), address.to_lowercase());
+    let kind = value("Content-Type");
+    let address = address.to_lowercase();
     let is_server = ["mailer-daemon@", "postmaster@"].iter().any(|it| address.starts_with(it));
     if is_server || kind.contains("delivery-status") || !value("X-Failed-Recipients").is_empty() {
         Some(UnreadReason::NotDelivered)
@@ -330,7 +332,8 @@ pub(crate) fn has_extension(name: &str, extensions: &[&str]) -> bool {
 fn join_flowed(text: &str) -> String {
     /// Least length of a wrapped line. A shorter one was typed with a space at its end.
     const MIN_WRAPPED: usize = 40;
-    let (mut joined, mut open) = (String::new(), None);
+    let mut joined = String::new();
+    let mut open = None;
     for line in text.lines() {
         let content = line.trim_start_matches(['>', ' ']);
         let marks = line.strip_suffix(content).unwrap_or_default().matches('>').count();
@@ -372,7 +375,9 @@ fn has_several_senders(headers: &[MailHeader<'_>]) -> bool {
 
 /// Returns the value of a header without its comments in brackets and its quoted strings (RFC 5322).
 fn without_comments(value: &str) -> String {
-    let (mut plain, mut depth, mut is_quoted) = (String::new(), 0_usize, false);
+    let mut plain = String::new();
+    let mut depth = 0_usize;
+    let mut is_quoted = false;
     let mut characters = value.chars();
     while let Some(character) = characters.next() {
         match character {
@@ -418,7 +423,9 @@ pub(crate) fn split_mailbox(bytes: &[u8]) -> Vec<&[u8]> {
     }
     let mut mails = Vec::new();
     // A line such as “From ben@example.com Tue Mar 2” after an empty line begins the next mail.
-    let (mut begin, mut position, mut follows_empty_line) = (0, 0, true);
+    let mut begin = 0;
+    let mut position = 0;
+    let mut follows_empty_line = true;
     for line in bytes.split_inclusive(|it| *it == b'\n') {
         if follows_empty_line && line.starts_with(b"From ") {
             mails.extend(bytes.get(begin..position).filter(|it| !it.is_empty()));

@@ -94,7 +94,8 @@ pub struct ResponseContext {
 impl ReceivedResponse {
     /// Gives the response to the member whom the user named.
     pub fn assign_to(&mut self, member: MemberId) {
-        (self.respondent, self.is_foreign) = (Some(member), false);
+        self.respondent = Some(member);
+        self.is_foreign = false;
     }
 
     /// Returns whether the user may take the response as their own answers: it is a sheet without anyone's code.

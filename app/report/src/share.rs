@@ -104,7 +104,8 @@ impl UseCase for ShareReport {
     const IS_CHANGE: bool = false;
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        let (seen, mut doubts) = (context.seen()?, Vec::new());
+        let seen = context.seen()?;
+        let mut doubts = Vec::new();
         let is_record = self.options.kind == ReportKind::Record;
         if self.review.shareable().is_err()
             && (is_record || seen.rated_review(&self.review).is_none())

@@ -58,7 +58,9 @@ struct WrappedText {
 }
 
 fn wrap_text(text: &str, max_width: i64, max_lines: usize) -> WrappedText {
-    let (mut lines, mut position, mut fitting) = (1_usize, 0_i64, 0_usize);
+    let mut lines = 1_usize;
+    let mut position = 0_i64;
+    let mut fitting = 0_usize;
     let mut breaks_word = false;
     for word in text.split_inclusive(char::is_whitespace) {
         let width: i64 = word.trim_end().chars().map(character_width).sum();

@@ -159,7 +159,8 @@ fn fill_sheet(worksheet: &mut Worksheet, sheet: &WorkbookSheet) -> Result<(), Xl
             }
         }
     }
-    let (rows, columns) = (sheet.rows.len(), sheet.header.len());
+    let rows = sheet.rows.len();
+    let columns = sheet.header.len();
     if let (Ok(rows @ 1..), Ok(columns @ 1..)) = (u32::try_from(rows), u16::try_from(columns)) {
         worksheet.autofilter(0, 0, rows, columns - 1)?;
     }

@@ -245,7 +245,8 @@ mod tests {
     #[test]
     fn a_link_into_a_cloud_folder_is_followed() {
         let home = tempfile::tempdir().unwrap();
-        let (target, link) = (home.path().join("Dropbox/data"), home.path().join("muster"));
+        let target = home.path().join("Dropbox/data");
+        let link = home.path().join("muster");
         fs::create_dir_all(&target).unwrap();
         std::os::unix::fs::symlink(target, &link).unwrap();
         assert_eq!(CloudSearch::default().service_of(&link), Some(DROPBOX));
@@ -253,7 +254,8 @@ mod tests {
 
     #[test]
     fn a_shared_folder_is_found_by_its_files_or_else_by_its_name() {
-        let (home, workspace) = (tempfile::tempdir().unwrap(), WorkspaceId::from_bytes([7; 32]));
+        let home = tempfile::tempdir().unwrap();
+        let workspace = WorkspaceId::from_bytes([7; 32]);
         let search = CloudSearch { home: Some(home.path().to_owned()), ..CloudSearch::default() };
         let create = |path: &str| {
             fs::create_dir_all(home.path().join(path)).unwrap();
@@ -273,10 +275,8 @@ mod tests {
     #[test]
     fn the_suggested_folder_exists_and_takes_files() {
         let home = tempfile::tempdir().unwrap();
-        let (company, google) = (
-            home.path().join("work"),
-            home.path().join("Library/CloudStorage/GoogleDrive-ana@example.com/My Drive"),
-        );
+        let company = home.path().join("work");
+        let google = home.path().join("Library/CloudStorage/GoogleDrive-ana@example.com/My Drive");
         let home_path = Some(home.path().to_owned());
         let search =
             CloudSearch { home: home_path, onedrive: vec![company.clone()], drives: vec![] };

@@ -86,7 +86,8 @@ fn with_path<'a>(
     prefix: &str,
     path: &Path,
 ) -> io::Result<&'a mut Command> {
-    let (mut argument, path) = (OsString::from(prefix), std::path::absolute(path)?);
+    let mut argument = OsString::from(prefix);
+    let path = std::path::absolute(path)?;
     // Explorer splits at commas outside quotes, and Rust only quotes for spaces. A path can't contain a quote there.
     #[cfg(windows)]
     {

@@ -84,7 +84,8 @@ pub fn list_files(root: &Path, max_files: usize) -> Result<FolderListing, Listin
         listing.files.push(root.to_owned());
         return Ok(listing);
     }
-    let (mut folders, mut entries) = (vec![root.to_owned()], 0_usize);
+    let mut folders = vec![root.to_owned()];
+    let mut entries = 0_usize;
     while let Some(folder) = folders.pop() {
         let unreadable = |err| ListingError::Unreadable(folder.clone(), err);
         for entry in fs::read_dir(&folder).map_err(unreadable)? {

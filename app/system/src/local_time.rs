@@ -32,7 +32,9 @@ pub fn judged_on(review: &Review) -> Date {
 /// Returns the moment at which the user's clock shows `time` (hour, minute, second) on `day`; `None` if it is no time.
 pub fn moment_on(day: Date, time: [i8; 3]) -> Option<Timestamp> {
     let (year, month, day) = day.parts();
-    let (year, month, day) = (year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?);
+    let year = year.try_into().ok()?;
+    let month = month.try_into().ok()?;
+    let day = day.try_into().ok()?;
     let [hour, minute, second] = time;
     let local = DateTime::new(year, month, day, hour, minute, second, 0).ok()?;
     let moment = TimeZone::system().to_timestamp(local).ok()?;
@@ -77,7 +79,9 @@ fn to_civil(zone: &TimeZone, at: Timestamp) -> Option<DateTime> {
 
 fn day_in(zone: &TimeZone, at: Timestamp) -> Date {
     let local = to_civil(zone, at).and_then(|it| {
-        let (year, month, day) = (it.year(), it.month(), it.day());
+        let year = it.year();
+        let month = it.month();
+        let day = it.day();
         Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?)
     });
     local.unwrap_or_else(|| at.date())
@@ -117,7 +121,8 @@ mod tests {
 
     #[test]
     fn only_an_answer_of_a_later_day_is_late() {
-        let (first, next) = (Timestamp(1_797_828_120_000), Timestamp(1_797_914_520_000));
+        let first = Timestamp(1_797_828_120_000);
+        let next = Timestamp(1_797_914_520_000);
         let late = |day| last_day_after(&TimeZone::UTC, day, [next, first].into_iter());
         assert_eq!([first.date(), next.date()].map(late), [Some(next.date()), None]);
     }
@@ -125,7 +130,8 @@ mod tests {
     #[test]
     fn evidence_is_judged_on_the_users_own_day() {
         // Opened the day before, revealed on 2026-12-22 at 04:42 UTC.
-        let (opened, revealed) = (Timestamp(1_797_828_120_000), Timestamp(1_797_914_520_000));
+        let opened = Timestamp(1_797_828_120_000);
+        let revealed = Timestamp(1_797_914_520_000);
         let judged = |hours| {
             let zone = TimeZone::fixed(tz::offset(hours));
             judged_in(&zone, revealed.date(), [opened, revealed].into_iter()).to_string()

@@ -141,7 +141,8 @@ mod tests {
     #[test]
     fn a_failed_write_leaves_no_temporary_file() {
         let folder = tempfile::tempdir().unwrap();
-        let (file, taken) = (folder.path().join("report"), folder.path().join("folder"));
+        let file = folder.path().join("report");
+        let taken = folder.path().join("folder");
         fs::create_dir_all(taken.join("inner")).unwrap();
         write_file(&file, b"first").unwrap();
         write_file(&taken, b"third").unwrap_err();

@@ -185,7 +185,8 @@ fn cached_page(
 ) -> Option<Arc<AnswerPage>> {
     let synced = cx.state.synced_workspace(cx.node_state)?;
     let draft = &mut *cx.drafts;
-    let (filter, flagged) = (draft.filter, &draft.flagged);
+    let filter = draft.filter;
+    let flagged = &draft.flagged;
     let key = |hidden_question: Option<&NodeId>| AnswerPageKey {
         review: context.review.id,
         guest: context.guest,

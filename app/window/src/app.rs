@@ -182,7 +182,8 @@ impl App {
     #[must_use]
     pub fn with_crash_notice(mut self) -> Self {
         i18n::with_locale(self.state.locale(), || {
-            let (headline, remedy) = (tr!("shell-not-closed"), tr!("shell-not-closed-means"));
+            let headline = tr!("shell-not-closed");
+            let remedy = tr!("shell-not-closed-means");
             self.state.toasts.show(ToastKind::Warning, headline, remedy, 0.0);
         });
         self
@@ -293,7 +294,8 @@ impl App {
         self.state.leave_missing_page(&self.node_state);
         self.follow_workspace();
         if fonts::report_missing_once() {
-            let (headline, remedy) = (tr!("shell-no-font"), tr!("shell-no-font-remedy"));
+            let headline = tr!("shell-no-font");
+            let remedy = tr!("shell-no-font-remedy");
             self.state.toasts.show(ToastKind::Warning, headline, remedy, now);
         }
         for effect in std::mem::take(&mut self.effects) {
@@ -419,7 +421,8 @@ impl App {
     /// Makes the window read-only after the node has stopped. Saved changes are safe.
     fn handle_node_failure(&mut self, now: f64) {
         self.state.read_only = Some(tr!("shell-stopped-why").to_owned());
-        let (headline, remedy) = (tr!("shell-stopped"), tr!("shell-stopped-remedy"));
+        let headline = tr!("shell-stopped");
+        let remedy = tr!("shell-stopped-remedy");
         self.state.toasts.show(ToastKind::Error, headline, remedy, now);
     }
 
@@ -446,8 +449,8 @@ impl App {
         let Some(file) = &self.settings_file else { return };
         if let Err(err) = self.state.settings.write(file) {
             tracing::warn!(%err, "the settings could not be saved");
-            let (headline, remedy) =
-                (tr!("shell-settings-not-saved"), tr!("shell-not-stored-remedy"));
+            let headline = tr!("shell-settings-not-saved");
+            let remedy = tr!("shell-not-stored-remedy");
             self.state.toasts.show(ToastKind::Warning, headline, remedy, now);
         }
     }

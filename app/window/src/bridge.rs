@@ -129,7 +129,8 @@ impl NodeThread {
                     Err(err) => return report_start(&start_sender, Err(BridgeError::Node(err))),
                 };
                 report_start(&start_sender, Ok((handle.watch_state(), handle.subscribe_events())));
-                let (node, wake_again) = (handle.clone(), Arc::clone(&wake));
+                let node = handle.clone();
+                let wake_again = Arc::clone(&wake);
                 runtime.spawn_blocking(move || {
                     tokio::runtime::Handle::current().block_on(keychain::open_locked(&node));
                     keychain_flag.store(true, Ordering::Release);
@@ -142,7 +143,9 @@ impl NodeThread {
             .map_err(BridgeError::Thread)?;
         let (node_state, events) =
             start_receiver.recv().unwrap_or(Err(BridgeError::Node(CommandError::Stopped)))?;
-        let (calls, drafts, thread) = (Some(calls), Some(drafts), Some(thread));
+        let calls = Some(calls);
+        let drafts = Some(drafts);
+        let thread = Some(thread);
         Ok(Self {
             calls,
             replies,
@@ -229,7 +232,8 @@ async fn store_drafts(handle: NodeHandle, mut drafts: watch::Receiver<StoredDraf
             if stored.get(workspace).is_some_and(|it| Arc::ptr_eq(it, draft)) {
                 continue;
             }
-            let (workspace, draft) = (*workspace, draft.to_vec());
+            let workspace = *workspace;
+            let draft = draft.to_vec();
             if let Err(err) = handle.save_draft(workspace, draft).await {
                 tracing::warn!(%err, "a draft can't be stored");
             }

@@ -128,14 +128,16 @@ pub fn ui(
         return draw_without_review(ui, cx, synced);
     };
     update_requests(ui, cx, synced);
-    let (now, draft) = (cx.now, &mut cx.drafts.page);
+    let now = cx.now;
+    let draft = &mut cx.drafts.page;
     if cx.state.saving == 0 && ui.input(|it| it.time) > draft.sent_at {
         draft.pending.clear();
     }
     let key = (review.id, now.0 / 60_000, draft.requests.version);
     let page = draft.page.get_or_compute(synced, key, || {
         let synced = &Arc::clone(synced).with_names_of(review);
-        let (workspace, book) = (synced.workspace.as_ref(), draft.requests.book.as_deref());
+        let workspace = synced.workspace.as_ref();
+        let book = draft.requests.book.as_deref();
         let context = CollectContext { synced, workspace, review, framework, book, now };
         CollectPage::new(&context)
     });
@@ -219,7 +221,8 @@ fn update_requests(ui: &Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWor
         cx.drafts.page.show_requests(book);
     }
     finish_saving_requests(cx);
-    let (workspace, requests) = (&synced.workspace, &cx.drafts.page.requests);
+    let workspace = &synced.workspace;
+    let requests = &cx.drafts.page.requests;
     let is_current = requests.read_for.as_ref().is_some_and(|it| Arc::ptr_eq(it, workspace));
     let is_needed = workspace.members.len() > 1 && workspace.may(Permission::ImportReplies).is_ok();
     if is_needed && !is_current && !requests.reading.is_running() {
@@ -241,7 +244,8 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &S
         layout::column(ui, theme::WIDE, |ui| layout::empty(ui, icon::USERS, &sentence, None));
         return;
     }
-    let (page, mut chosen) = (CollectPage::without_review(synced, cx.now), None);
+    let page = CollectPage::without_review(synced, cx.now);
+    let mut chosen = None;
     layout::column(ui, theme::WIDE, |ui| {
         draw_header(ui, cx, &page, &mut chosen);
         waiting::ui(ui, cx, &page.waiting);

@@ -389,7 +389,8 @@ mod tests {
 
     #[test]
     fn without_a_workspace_every_command_says_what_is_missing() {
-        let (state, node_state) = (WindowState::default(), NodeState::default());
+        let state = WindowState::default();
+        let node_state = NodeState::default();
         let why_not = |command: WindowCommand| command.why_not(&state, &node_state);
         assert_eq!(why_not(WindowCommand::Go(Screen::Answer)), Some("Open an organisation first"));
         assert_eq!(why_not(WindowCommand::SyncNow), Some("Open an organisation first"));

@@ -34,7 +34,8 @@ const SCRIPTS: [(&str, &str); 7] = [
 
 /// Returns the common scripts for which this computer has no font.
 pub fn find_missing_scripts() -> Vec<&'static str> {
-    let (fonts, family) = (SystemFonts::read(), FontFamily::Proportional);
+    let fonts = SystemFonts::read();
+    let family = FontFamily::Proportional;
     let has_font = |cluster| fonts.find(&FallbackRequest { cluster, family: &family }).is_some();
     SCRIPTS.iter().filter(|it| !has_font(it.1)).map(|it| it.0).collect()
 }

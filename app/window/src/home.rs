@@ -62,7 +62,8 @@ pub fn ui(
     agenda: &Agenda,
     draw_restore_button: impl FnOnce(&mut Ui, &mut PageContext<'_, HomeDraft>),
 ) {
-    let (home, today) = (HomePage::new(cx.node_state), local_time::local_day(cx.now));
+    let home = HomePage::new(cx.node_state);
+    let today = local_time::local_day(cx.now);
     let subtitle = format!("{}, {}", weekday(today), labels::format_day(today));
     let head = PageHead { title: tr!("home-title"), subtitle: &subtitle };
     let mut adds = false;
@@ -132,7 +133,8 @@ fn draw_keychain_workspace(
     path: &std::path::Path,
 ) {
     text::heading(ui, tr!("safety-keychain-title"));
-    let (headline, remedy) = (tr!("safety-keychain-locked"), tr!("safety-keychain-locked-remedy"));
+    let headline = tr!("safety-keychain-locked");
+    let remedy = tr!("safety-keychain-locked-remedy");
     if feedback::error_card(ui, headline, remedy, Some(tr!("people-folder-retry"))) {
         cx.send(UnlockFromKeychain);
     }

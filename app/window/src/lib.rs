@@ -164,7 +164,8 @@ fn mark_closed(data_dir: &Path) {
 /// Locks the data directory for this window. Without the lock the window is read-only; the error is the reason.
 fn lock_data_dir(data_dir: &Path) -> Result<FileLock, String> {
     if let Err(err) = std::fs::create_dir_all(data_dir) {
-        let (folder, why) = (data_dir.display(), advice::io_message(&err));
+        let folder = data_dir.display();
+        let why = advice::io_message(&err);
         return Err(format!("the folder {folder} can't be made: {why}"));
     }
     match FileLock::try_take(&data_dir.join(LOCK_FILE)) {

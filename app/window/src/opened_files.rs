@@ -86,7 +86,8 @@ mod tests {
     #[test]
     fn an_open_window_gets_the_file_of_a_second_one() {
         let folder = tempfile::tempdir().unwrap();
-        let (first, second) = (Path::new("/a/ben.ticket"), Path::new("/a/für ben.bundle"));
+        let first = Path::new("/a/ben.ticket");
+        let second = Path::new("/a/für ben.bundle");
         let (sender, woken) = mpsc::sync_channel(1);
         let wake = move || sender.send(()).unwrap_or_default();
         let files = receive_files(folder.path(), Some(first.to_owned()), wake);

@@ -216,7 +216,8 @@ impl<'a, D> PageContext<'a, D> {
 
     /// Remembers the names of this person and device, to suggest them for the next workspace.
     pub fn remember_names(&mut self, me: &str, device: &str) {
-        let (me, device) = (me.to_owned(), device.to_owned());
+        let me = me.to_owned();
+        let device = device.to_owned();
         self.push_effect(Effect::ChangeSetting(SettingChange::Names { me, device }));
     }
 

@@ -221,8 +221,10 @@ fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
 fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let messages = cx.state.toasts.visible();
     // For a saved file, button 0 shows its folder and button 1 opens it. The `match` at the end relies on this order.
-    let (open, show_folder) = (tr!("files-open"), tr!("files-show"));
-    let (folder_and_file, folder) = ([show_folder, open], [show_folder]);
+    let open = tr!("files-open");
+    let show_folder = tr!("files-show");
+    let folder_and_file = [show_folder, open];
+    let folder = [show_folder];
     let undo = [WindowCommand::Undo.label().title];
     let toasts: Vec<Toast<'_>> = messages
         .into_iter()

@@ -276,7 +276,8 @@ impl WindowState {
     /// Opens a workspace with `review`. If that is the current one, the window goes on following new reviews.
     pub fn open_site(&mut self, node_state: &NodeState, workspace: WorkspaceId, review: ReviewId) {
         self.open(workspace);
-        (self.review, self.question) = (None, None);
+        self.review = None;
+        self.question = None;
         if self.review(node_state).is_some_and(|it| it.id != review) {
             self.review = Some(review);
         }

@@ -113,7 +113,8 @@ impl Exact {
         }
         let small = self.small_parts().zip(by.small_parts());
         let small = small.and_then(|((a, b), (c, d))| {
-            let (numerator, denominator) = (a * d, b * c);
+            let numerator = a * d;
+            let denominator = b * c;
             if denominator < 0 {
                 from_fraction(-numerator, -denominator)
             } else {
@@ -162,7 +163,8 @@ impl Exact {
         let (numerator, denominator) = self.small_parts()?;
         let unit = 10_i128.checked_pow(digits)?;
         let scaled = numerator.checked_abs()?.checked_mul(unit)?;
-        let (whole, rest) = (scaled.checked_div(denominator)?, scaled.checked_rem(denominator)?);
+        let whole = scaled.checked_div(denominator)?;
+        let rest = scaled.checked_rem(denominator)?;
         let round_up = i128::from(
             direction == RoundingDirection::Nearest && rest.checked_mul(2)? >= denominator,
         );
@@ -300,7 +302,8 @@ fn parse_exact(text: &str) -> Option<Exact> {
         None => (false, text),
     };
     let number = if let Some((numerator, denominator)) = plain.split_once('/') {
-        let (numerator, denominator) = (parse_natural(numerator)?, parse_natural(denominator)?);
+        let numerator = parse_natural(numerator)?;
+        let denominator = parse_natural(denominator)?;
         if denominator.is_zero() {
             return None;
         }
@@ -422,8 +425,8 @@ pub fn from_fraction(numerator: i128, denominator: i128) -> Option<Exact> {
     } else {
         greatest_common_divisor(numerator.checked_abs()?, denominator)
     };
-    let (numerator, denominator) =
-        (numerator.checked_div(divisor)?, denominator.checked_div(divisor)?);
+    let numerator = numerator.checked_div(divisor)?;
+    let denominator = denominator.checked_div(divisor)?;
     Some(Exact(ExactForm::Small(i64::try_from(numerator).ok()?, i64::try_from(denominator).ok()?)))
 }
 
@@ -436,7 +439,8 @@ fn greatest_common_divisor(numerator: i128, denominator: i128) -> i128 {
         }
         return divisor.into();
     }
-    let (mut divisor, mut rest) = (denominator, numerator);
+    let mut divisor = denominator;
+    let mut rest = numerator;
     while rest != 0 {
         (divisor, rest) = (rest, divisor.checked_rem(rest).unwrap_or(0));
     }

@@ -9,7 +9,8 @@ pub fn differing_keys<'a, K: Ord, V>(
     other: &'a BTreeMap<K, V>,
     mut differs: impl FnMut(Option<&'a V>, Option<&'a V>) -> bool + 'a,
 ) -> impl Iterator<Item = &'a K> {
-    let (mut entries, mut other_entries) = (one.iter().peekable(), other.iter().peekable());
+    let mut entries = one.iter().peekable();
+    let mut other_entries = other.iter().peekable();
     std::iter::from_fn(move || {
         loop {
             let order = match (entries.peek(), other_entries.peek()) {

@@ -157,7 +157,8 @@ impl FromStr for Money {
 impl fmt::Display for Money {
     /// Writes `3000.50 EUR`, which is read the same in every language.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, code) = (self.cents / 100, self.currency.code());
+        let whole = self.cents / 100;
+        let code = self.currency.code();
         match self.cents % 100 {
             0 => write!(f, "{whole} {code}"),
             cents => write!(f, "{whole}.{cents:02} {code}"),
@@ -177,7 +178,8 @@ pub struct CostTotal {
 impl CostTotal {
     /// Adds up `costs`, one for each action.
     pub fn new<'a>(costs: impl IntoIterator<Item = Option<&'a Money>>) -> Self {
-        let (mut sums, mut without_cost) = (BTreeMap::<Currency, u64>::new(), 0);
+        let mut sums = BTreeMap::<Currency, u64>::new();
+        let mut without_cost = 0;
         for cost in costs {
             if let Some(cost) = cost {
                 let sum = sums.entry(cost.currency.clone()).or_default();

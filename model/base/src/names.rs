@@ -39,13 +39,15 @@ fn lowercase_words(name: &str) -> Vec<String> {
 ///
 /// This covers the usual confusions with Latin letters, not all that Unicode allows.
 pub fn look_alike(one: &str, other: &str) -> bool {
-    let (one, other) = (appearance(one), appearance(other));
+    let one = appearance(one);
+    let other = appearance(other);
     one.0 == other.0 || one.1 == other.1
 }
 
 /// Returns for each name the position of the first one that it [looks like](look_alike), which may be its own.
 pub fn first_lookalikes(names: &[&str]) -> Vec<usize> {
-    let (mut by_words, mut by_shapes) = (BTreeMap::new(), BTreeMap::new());
+    let mut by_words = BTreeMap::new();
+    let mut by_shapes = BTreeMap::new();
     let mut positions = Vec::new();
     for (position, name) in names.iter().enumerate() {
         let (words, shapes) = appearance(name);

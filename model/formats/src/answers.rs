@@ -108,7 +108,8 @@ impl TableFile {
             sheet.rows.insert(0, TableRow { line: sheet.header_line, cells });
         }
         if sheets.is_empty() {
-            let (what, hint) = (ImportFault::NoRows, ImportHint::ChooseAnotherFile);
+            let what = ImportFault::NoRows;
+            let hint = ImportHint::ChooseAnotherFile;
             return Err(ImportError::Unknown(ImportProblem::new(file.path, None, what, hint)));
         }
         let read = Self { path: file.path.to_owned(), sheets, export, is_json: record.is_some() };
@@ -274,7 +275,8 @@ impl<'a> TableReader<'a> {
         known: &'a [KnownPerson],
         unnamed: &'a str,
     ) -> Self {
-        let (questions, groups) = (IdIndex::new(framework), IdIndex::of_groups(framework));
+        let questions = IdIndex::new(framework);
+        let groups = IdIndex::of_groups(framework);
         Self { file, framework, known, unnamed, questions, groups, own_rows: &[] }
     }
 

@@ -118,7 +118,8 @@ impl ImportProblem {
             "" => problem.what,
             place => format!("{place}: {}", problem.what),
         };
-        let (what, hint) = (what.into(), problem.hint.into());
+        let what = what.into();
+        let hint = problem.hint.into();
         Self { path: path.to_owned(), line: problem.line, what, hint }
     }
 }
@@ -144,7 +145,8 @@ pub(crate) fn count_text(count: usize, one: &str, many: &str) -> String {
 pub(crate) fn check_size(file: &SourceFile<'_>) -> Result<(), ImportError> {
     let size = file.bytes.len();
     if size > MAX_BYTES {
-        let (what, hint) = (ImportFault::TooManyBytes(size >> 20), ImportHint::StayBelowSizeLimit);
+        let what = ImportFault::TooManyBytes(size >> 20);
+        let hint = ImportHint::StayBelowSizeLimit;
         return Err(ImportError::TooLarge(ImportProblem::new(file.path, None, what, hint)));
     }
     Ok(())

@@ -354,7 +354,8 @@ impl Package<'_> {
             if !is_part_name(&target) {
                 return Err(SlideTemplateError::Damaged(relationships_name(part)));
             }
-            let (id, kind) = (it.attribute("Id").to_owned(), it.relationship_kind().to_owned());
+            let id = it.attribute("Id").to_owned();
+            let kind = it.relationship_kind().to_owned();
             Ok(Relationship { id, kind, target })
         };
         let elements = self.relationship_elements(part)?;
@@ -368,7 +369,8 @@ impl Package<'_> {
     /// Fails if `part` would make PowerPoint load a file or run a program when a report is opened.
     fn refuse_external_content(&self, part: &str) -> Result<(), SlideTemplateError> {
         let is_harmless = |it: &XmlElement| {
-            let (kind, target) = (it.relationship_kind(), it.attribute("Target"));
+            let kind = it.relationship_kind();
+            let target = it.attribute("Target");
             if !it.is_external() {
                 return !matches!(kind, "vbaProject" | "control");
             }
@@ -477,12 +479,14 @@ fn placeholders(elements: &[XmlElement]) -> Vec<Placeholder> {
                 is_placeholder = true;
             }
             ("off", Some(shape)) if !it.is_end => {
-                let (x, y) = (it.number("x"), it.number("y"));
+                let x = it.number("x");
+                let y = it.number("y");
                 shape.frame = Some(SlideFrame { x, y, ..SlideFrame::default() });
             }
             // Elements for format extensions are also called `ext`, but have no size. They must not overwrite it.
             ("ext", Some(Placeholder { frame: Some(frame), .. })) if frame.width == 0 => {
-                (frame.width, frame.height) = (it.number("cx"), it.number("cy"));
+                frame.width = it.number("cx");
+                frame.height = it.number("cy");
             }
             _ => {}
         }

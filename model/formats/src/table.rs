@@ -138,7 +138,8 @@ impl SourceTable {
         }
         table.rows = rows.collect();
         if table.header.len() > MAX_COLUMNS || table.rows.len() > MAX_ROWS {
-            let (columns, rows) = (table.header.len(), table.rows.len());
+            let columns = table.header.len();
+            let rows = table.rows.len();
             let what = ImportFault::LargeTable { columns, rows };
             return Err(ImportError::TooLarge(ImportProblem::new(
                 path,
@@ -276,7 +277,8 @@ pub(super) fn read_csv(file: &SourceFile<'_>) -> Result<SourceTable, ImportError
         .flexible(true)
         .from_reader(text.as_bytes());
     let mut lines = LineCounter::new(text);
-    let (mut rows, mut cells) = (Vec::new(), 0_usize);
+    let mut rows = Vec::new();
+    let mut cells = 0_usize;
     for record in reader.records() {
         let record = match record {
             Ok(record) => record,

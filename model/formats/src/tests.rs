@@ -36,7 +36,8 @@ fn describe_import(found: &Result<ImportedFramework, ImportError>) -> String {
         Ok(found) => found,
         Err(err) => return format!("refused: {err}\n"),
     };
-    let (counts, pack) = (&found.counts, found.framework.pack());
+    let counts = &found.counts;
+    let pack = found.framework.pack();
     let mut out = format!(
         "{} “{}” {} by {}; {} nodes, {} assessable, {} questions, {} choices, {} withdrawn, {} groups\n",
         found.format,

@@ -274,7 +274,8 @@ fn check_import(expected: &Expected, bytes: &[u8], references: &mut Vec<String>)
 
 /// Returns the counts that differ from the expected ones.
 fn check_counts(expected: &Expected, imported: &ImportedFramework) -> Vec<String> {
-    let (framework, counts) = (&imported.framework, &imported.counts);
+    let framework = &imported.framework;
+    let counts = &imported.counts;
     let mut failures = Vec::new();
     for (name, expected_count) in expected.counts {
         let count = match *name {

@@ -223,7 +223,8 @@ fn read_operation(
     context: &FoldContext<'_>,
     entry: &ControlEntry,
 ) {
-    let (id, what) = (entry.id, descriptions::describe_operation(control, context.past, entry));
+    let id = entry.id;
+    let what = descriptions::describe_operation(control, context.past, entry);
     let mut pending = PendingOperation { control, effective_revocations, context, id, entry };
     let verdict = pending.apply();
     if verdict.is_err_and(|it| !it.is_harmless()) && pending.is_late_work() {

@@ -232,7 +232,8 @@ impl AnswerFreeText {
         let notes = self.versions(question, AnswerField::Note);
         let mut history = Vec::new();
         for past in levels {
-            let (level, edit) = (&past.value, past.value.change);
+            let level = &past.value;
+            let edit = past.value.change;
             let mut own =
                 notes.iter().copied().filter(|it| it.content.level == Some(edit)).peekable();
             let earlier =

@@ -138,7 +138,8 @@ struct QuestionMatcher<'a> {
 
 impl<'a> QuestionMatcher<'a> {
     fn new(before: &'a Framework, after: &'a Framework) -> Self {
-        let (old_pack, new_pack) = (before.pack(), after.pack());
+        let old_pack = before.pack();
+        let new_pack = after.pack();
         let language = new_pack.languages.iter().find(|it| old_pack.languages.contains(it));
         let share_language = language.is_some();
         let language = language.map_or("en", String::as_str);
@@ -202,7 +203,8 @@ impl<'a> QuestionMatcher<'a> {
             }
             indices
         };
-        let (old, new) = (index_by_key(&self.old), index_by_key(&self.new));
+        let old = index_by_key(&self.old);
+        let new = index_by_key(&self.new);
         let pairs = old.into_iter().filter_map(|(key, index)| {
             Some(CandidatePair { old: index?, new: (*new.get(&key)?)?, by })
         });
@@ -212,7 +214,8 @@ impl<'a> QuestionMatcher<'a> {
     /// Adds pairs to the result, and removes their questions from the search. Of several pairs with the same question, the
     /// first is accepted.
     fn accept_pairs(&mut self, pairs: impl IntoIterator<Item = CandidatePair>) {
-        let (mut paired_old, mut paired_new) = (BTreeSet::new(), BTreeSet::new());
+        let mut paired_old = BTreeSet::new();
+        let mut paired_new = BTreeSet::new();
         for CandidatePair { old, new, by } in pairs {
             if paired_old.contains(&old) || paired_new.contains(&new) {
                 continue;

@@ -124,7 +124,8 @@ impl WordRarity {
         let share = 2000 * shared / (weight + other_weight);
         // Two questions are nearly the same if one contains all words of the other. For that, the shorter one needs two
         // words or more, and at least two fifths of the weight of the longer one.
-        let (smaller, larger) = (weight.min(other_weight), weight.max(other_weight));
+        let smaller = weight.min(other_weight);
+        let larger = weight.max(other_weight);
         let contains_other = shared == smaller
             && stems.len().min(other_stems.len()) > 1
             && 5 * smaller >= 2 * larger;

@@ -21,12 +21,14 @@ pub enum RulePart {
 
 /// Returns the parts that differ between two versions.
 pub fn changed_rules(before: &Framework, after: &Framework) -> Vec<RulePart> {
-    let (old, new) = (before.pack(), after.pack());
+    let old = before.pack();
+    let new = after.pack();
     let weights = |it: &Framework| {
         let each = it.nodes().into_iter().map(|it| (it.id.clone(), (it.weight.clone(), it.level)));
         each.collect::<BTreeMap<_, _>>()
     };
-    let (old_weights, new_weights) = (weights(before), weights(after));
+    let old_weights = weights(before);
+    let new_weights = weights(after);
     let weights_differ =
         old_weights.iter().any(|(id, old)| new_weights.get(id).is_some_and(|new| new != old));
     [

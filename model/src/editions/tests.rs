@@ -204,7 +204,8 @@ fn random_inputs() -> impl Strategy<Value = ScoringInputs> {
 proptest! {
     #[test]
     fn no_answer_is_lost_between_versions(given in random_inputs(), is_reversed in any::<bool>()) {
-        let (old, new) = (framework(PACK), framework(&later_pack()));
+        let old = framework(PACK);
+        let new = framework(&later_pack());
         let (before, after) = if is_reversed { (&new, &old) } else { (&old, &new) };
         let found = migrate_answers(before, after, &given);
         let all: usize = given.answers.values().map(|it| it.len()).sum();

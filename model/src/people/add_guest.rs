@@ -131,8 +131,8 @@ pub struct ImportGuest {
 
 impl Intent for ImportGuest {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, Self { person, review, route, date, answers }) =
-            (context.workspace, self.clone());
+        let workspace = context.workspace;
+        let Self { person, review, route, date, answers } = self.clone();
         workspace.may(Permission::Ask(review))?;
         let running = workspace.review(review)?;
         let framework = workspace.framework_of(running).ok_or(Refusal::PackNotHere)?;
@@ -145,7 +145,8 @@ impl Intent for ImportGuest {
             }
         }
         let answers = answers.into_iter().map(|(question, it)| (question, Some(it))).collect();
-        let (name, date) = (person.name.clone(), date.min(context.today));
+        let name = person.name.clone();
+        let date = date.min(context.today);
         let edits = [
             GuestEdit::SetRoute { review, route, guests: vec![person] },
             GuestEdit::AnswerByName { name, review, answers, route, date },

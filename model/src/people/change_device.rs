@@ -34,7 +34,8 @@ pub struct RevokeDevice(pub DeviceId);
 
 impl Intent for RevokeDevice {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, device) = (context.workspace, self.0);
+        let workspace = context.workspace;
+        let device = self.0;
         workspace.may(Permission::RevokeDevice(device))?;
         let mut cautions = vec![Caution::Revocation(device)];
         cautions.extend(workspace.lacks_changes().then_some(Caution::ChangesMissing));

@@ -27,7 +27,8 @@ pub struct SetRole {
 
 impl Intent for SetRole {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, role) = (context.workspace, self.role);
+        let workspace = context.workspace;
+        let role = self.role;
         workspace.may(Permission::SetRole(self.member))?;
         let member = workspace.present_member(self.member)?;
         if role == member.role {

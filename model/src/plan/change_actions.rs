@@ -108,12 +108,14 @@ impl ChangeActions {
 
 impl Intent for ChangeActions {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, assessment) = (context.workspace, self.assessment);
+        let workspace = context.workspace;
+        let assessment = self.assessment;
         for (action, entry) in &self.entries {
             workspace.may(self.permission(*action, entry))?;
         }
         let framework = workspace.planning_framework(assessment)?;
-        let (mut entries, mut added) = (Vec::new(), BTreeSet::new());
+        let mut entries = Vec::new();
+        let mut added = BTreeSet::new();
         for (id, entry) in &self.entries {
             let entry = trimmed(entry);
             entry.check_entry(framework)?;
@@ -205,8 +207,9 @@ pub struct CommentOnAction {
 
 impl Intent for CommentOnAction {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (assessment, action, text) =
-            (self.assessment, self.action, self.text.trim().to_owned());
+        let assessment = self.assessment;
+        let action = self.action;
+        let text = self.text.trim().to_owned();
         context.workspace.current_role()?;
 
         action::check_comment(&text)?;

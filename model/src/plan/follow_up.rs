@@ -78,8 +78,8 @@ impl Intent for WithdrawCompletion {
         let (routine, days) = find_routine(context.workspace, assessment, id)?;
         let changeset =
             prepare_follow_up(context, assessment, FollowUpKey::Completion(id, day), None);
-        let (action, next) =
-            (context.workspace.action(assessment, id)?, Some(routine.next_after(day)));
+        let action = context.workspace.action(assessment, id)?;
+        let next = Some(routine.next_after(day));
         let due = match days.as_slice() {
             _ if days.last() != Some(&day) || action.due != next => return Ok(changeset),
             [.., previous, _] => ActionEntry::Due(Some(routine.next_after(*previous))),
@@ -160,7 +160,8 @@ impl Intent for RequestDecision {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::ChangePlan)?;
         let assessment = context.workspace.review(self.review)?.assessment;
-        let (text, day) = (trim_request(&self.text)?, context.today);
+        let text = trim_request(&self.text)?;
+        let day = context.today;
         let value =
             (!text.is_empty()).then_some(FollowUpValue::Request(DecisionRequest { text, day }));
         Ok(prepare_follow_up(context, assessment, FollowUpKey::Request(self.review), value))

@@ -132,7 +132,8 @@ pub struct CommentOnQuestion {
 
 impl Intent for CommentOnQuestion {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (review, question) = (self.review, self.question.clone());
+        let review = self.review;
+        let question = self.question.clone();
         context.workspace.may(Permission::Comment(review))?;
         let text = self.text.trim().to_owned();
         action::check_comment(&text)?;

@@ -45,7 +45,8 @@ impl ChangeFramework {
         } else if let Some(it) = abandoned {
             ReviewedAssessment::Existing(it.id)
         } else {
-            let (title, scope) = (self.title.clone(), from.scope.clone());
+            let title = self.title.clone();
+            let scope = from.scope.clone();
             let create = CreateAssessment { framework: migrate.to, title, scope };
             ReviewedAssessment::New(create, BTreeSet::new())
         }

@@ -66,7 +66,8 @@ pub struct AcceptLate {
 
 impl Intent for AcceptLate {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, Self { review, member }) = (context.workspace, *self);
+        let workspace = context.workspace;
+        let Self { review, member } = *self;
         workspace.may(Permission::AcceptLate(review))?;
         match workspace.late_remedy(workspace.review(review)?, member) {
             Some(LateRemedy::Accept | LateRemedy::AwaitAcceptance) => {

@@ -54,7 +54,8 @@ impl Intent for FinishReview {
             return Err(Refusal::NothingToSign);
         }
         let mut edits = submissions(context, review);
-        let (fingerprint, note) = (review.fingerprint.clone(), self.note.trim().to_owned());
+        let fingerprint = review.fingerprint.clone();
+        let note = self.note.trim().to_owned();
         LimitedText::SignOffNote.check_length(&note, MAX_NOTE)?;
         edits.push(Edit::Finish { review: review.id, fingerprint, note });
 

@@ -107,13 +107,15 @@ impl SheetOrigin {
         if let (Some(member), Some(named)) = (member, &self.respondent)
             && !is_same_name(named, &member.name)
         {
-            let (named, respondent) = (named.clone(), member.name.clone());
+            let named = named.clone();
+            let respondent = member.name.clone();
             cautions.push(Caution::SheetOfOtherRespondent { named, respondent });
         }
         if let Some(named) = &self.review
             && *named != review.title
         {
-            let (named, review) = (named.clone(), review.title.clone());
+            let named = named.clone();
+            let review = review.title.clone();
             cautions.push(Caution::SheetOfOtherReview { named, review });
         }
         cautions
@@ -135,7 +137,8 @@ pub struct ImportSheet {
 
 impl Intent for ImportSheet {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, changes) = (context.workspace, &self.changes);
+        let workspace = context.workspace;
+        let changes = &self.changes;
         let changeset = changes.prepare(context)?;
         let review = workspace.review(changes.review)?;
         let foreign = self.origin.cautions(workspace, review, changes.guest());

@@ -38,7 +38,8 @@ impl Conflict {
 
     /// Returns the intent to keep the value at `index`, if there is one. A guest's answer keeps its route and day.
     pub fn keep_value(&self, index: usize) -> Option<KeepValue> {
-        let (review, question) = (self.review, self.question.clone());
+        let review = self.review;
+        let question = self.question.clone();
         let value = self.values.get(index)?;
         let edit = match value.content.clone() {
             ConflictContent::Answer(answer) => {

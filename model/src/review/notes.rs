@@ -28,7 +28,8 @@ pub struct WriteNote {
 
 impl Intent for WriteNote {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (Self { review, guest, question, text }, workspace) = (self.clone(), context.workspace);
+        let Self { review, guest, question, text } = self.clone();
+        let workspace = context.workspace;
         workspace.may(Permission::Answer(review, guest))?;
         let framework =
             workspace.framework_of(workspace.review(review)?).ok_or(Refusal::PackNotHere)?;
@@ -61,7 +62,8 @@ pub struct WithdrawFreeText {
 
 impl Intent for WithdrawFreeText {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (Self { review, guest, question }, workspace) = (self.clone(), context.workspace);
+        let Self { review, guest, question } = self.clone();
+        let workspace = context.workspace;
         workspace.may(Permission::WithdrawFreeText(review, guest))?;
         let edit =
             FreeTextEdit::Withdraw { review, member: workspace.respondent(guest)?, question };

@@ -148,7 +148,9 @@ impl OpenReview {
     }
 
     fn edit(&self, workspace: &Workspace) -> Result<Edit, Refusal> {
-        let (title, secrecy, due) = (self.title.trim().to_owned(), self.secrecy, self.due);
+        let title = self.title.trim().to_owned();
+        let secrecy = self.secrecy;
+        let due = self.due;
         let assignments = self.assignments.iter().cloned().collect();
         let (create, baselines) = match &self.assessment {
             &ReviewedAssessment::Existing(assessment) => {
@@ -219,8 +221,8 @@ impl Assign {
 
 impl Intent for Assign {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, Self { review, member, mut add, mut remove }) =
-            (context.workspace, self.clone());
+        let workspace = context.workspace;
+        let Self { review, member, mut add, mut remove } = self.clone();
         workspace.may(Permission::Assign(review))?;
         let shown = workspace.review(review)?;
         for node in &add {

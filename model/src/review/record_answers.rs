@@ -203,7 +203,8 @@ impl ClearAnswers {
 
 impl Intent for ClearAnswers {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, review) = (context.workspace, self.review);
+        let workspace = context.workspace;
+        let review = self.review;
         let questions = self.questions(workspace)?;
         if questions.is_empty() {
             return Ok(Changeset::default());
@@ -301,7 +302,8 @@ mod tests {
             it.prepare(&record(source, invalid.clone())).unwrap_err()
         };
         let too_low = |guest| Refusal::RoleTooLow(Permission::Answer(REVIEW, guest));
-        let (me, gus) = (Some(member(0)), Some(member(1)));
+        let me = Some(member(0));
+        let gus = Some(member(1));
         assert_eq!(refusal(Role::Observer, Secrecy::Open, None), too_low(None));
         assert_eq!(refusal(Role::Respondent, Secrecy::Open, gus), too_low(gus));
         assert_eq!(
@@ -328,7 +330,9 @@ mod tests {
 
     #[test]
     fn a_correction_keeps_the_route_and_day_of_a_guest() {
-        let (guest, route, date) = (member(1), AnswerRoute::Mail, "2026-03-03".parse().unwrap());
+        let guest = member(1);
+        let route = AnswerRoute::Mail;
+        let date = "2026-03-03".parse().unwrap();
         let recording =
             Some(Recording { route, by: member(0), date, sent: None, changed_by: None });
         let answer = Answer { recording, ..Answer::new(AnswerValue::DontKnow) };

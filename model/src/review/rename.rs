@@ -24,7 +24,8 @@ pub struct Rename {
 
 impl Intent for Rename {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, of) = (context.workspace, self.of);
+        let workspace = context.workspace;
+        let of = self.of;
         workspace.may(Permission::Rename(of))?;
         if workspace.name_of(of) == Some(self.to.trim()) {
             return Ok(Changeset::default());

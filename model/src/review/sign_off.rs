@@ -73,13 +73,15 @@ impl Intent for SignOff {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::SignOff(self.review))?;
-        let (review, note) = (workspace.review(self.review)?, self.note.trim());
+        let review = workspace.review(self.review)?;
+        let note = self.note.trim();
         LimitedText::SignOffNote.check_length(note, MAX_NOTE)?;
         let is_same = |it: &Signature| it.fingerprint == review.fingerprint && it.note == note;
         if own_signature(workspace, review).is_some_and(|it| it.is_valid() && is_same(it)) {
             return Err(Refusal::SignedAlready);
         }
-        let (fingerprint, note) = (review.fingerprint.clone(), note.to_owned());
+        let fingerprint = review.fingerprint.clone();
+        let note = note.to_owned();
         let edit = Edit::SignOff { review: review.id, fingerprint, note };
         let differing = review.differing_result().map(|_| Caution::OtherResult(review.id));
         Ok(Changeset::new(context, vec![edit]).with_cautions(differing))

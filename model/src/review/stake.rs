@@ -171,8 +171,8 @@ mod tests {
     }
 
     fn stakes(framework: &Framework, inputs: &ScoringInputs) -> BTreeMap<NodeId, Stake> {
-        let (review, all) =
-            (first_review(framework, inputs), find_disagreements(framework, inputs));
+        let review = first_review(framework, inputs);
+        let all = find_disagreements(framework, inputs);
         all.iter().filter_map(|it| Some((it.question.clone(), review.stake_of(it)?))).collect()
     }
 

@@ -26,7 +26,8 @@ pub struct SubmitAnswers {
 
 impl Intent for SubmitAnswers {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (Self { review: id, guest }, workspace) = (*self, context.workspace);
+        let Self { review: id, guest } = *self;
+        let workspace = context.workspace;
         workspace.may(Permission::Submit(id, guest))?;
         let review = workspace.review(id)?;
         let lane = review.lanes.get(&workspace.respondent(guest)?);

@@ -46,7 +46,8 @@ pub struct ComparedAnswers<'a> {
 impl<'a> ComparedAnswers<'a> {
     /// Returns `None` if `review` has no result here.
     pub fn of(workspace: &'a Workspace, review: &'a Review) -> Option<Self> {
-        let (inputs, outcome) = (review.inputs.as_ref()?, review.result.as_ref()?);
+        let inputs = review.inputs.as_ref()?;
+        let outcome = review.result.as_ref()?;
         Some(Self {
             framework: workspace.framework_of(review)?,
             inputs,
@@ -220,7 +221,8 @@ struct Transition<'a> {
 impl<'a> Transition<'a> {
     /// Starts with the later review's questions. The shared ones have their earlier inputs.
     fn begin(before: ComparedAnswers<'_>, after: ComparedAnswers<'a>) -> Self {
-        let (old, mut inputs) = (before.inputs, after.inputs.clone());
+        let old = before.inputs;
+        let mut inputs = after.inputs.clone();
         inputs.as_of = old.as_of;
         inputs.facts.clone_from(&old.facts);
         inputs.roles.extend(old.roles.clone());
@@ -250,10 +252,8 @@ impl<'a> Transition<'a> {
         }
         let scores = before.outcome.overall().zip(after.outcome.overall());
         let scores = scores.filter(|(old, new)| old.measure == new.measure && new.value.is_some());
-        let (score, tier) = (
-            scores.and_then(|it| it.0.value.clone()),
-            before.outcome.tier.as_ref().map(|it| it.rank),
-        );
+        let score = scores.and_then(|it| it.0.value.clone());
+        let tier = before.outcome.tier.as_ref().map(|it| it.rank);
         Self { after, shared, inputs, scored: None, score, tier, causes }
     }
 
@@ -309,7 +309,8 @@ impl<'a> Transition<'a> {
             if let Some((check, new)) =
                 self.inputs.checks.get_mut(&it.id).zip(later.checks.get(&it.id))
             {
-                (check.date, check.method) = (new.date, new.method);
+                check.date = new.date;
+                check.method = new.method;
             }
             for (member, answer) in self.inputs.answers_mut(it.id.clone()) {
                 if let Some(new) = it.later_answers.get(member) {

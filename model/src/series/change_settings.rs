@@ -39,7 +39,8 @@ impl ChangeSettings {
 
 impl Intent for ChangeSettings {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let (workspace, Self { assessment, review, settings }) = (context.workspace, self.clone());
+        let workspace = context.workspace;
+        let Self { assessment, review, settings } = self.clone();
         let are_targets = settings.iter().all(|it| matches!(it, Setting::Target { .. }));
         let permission =
             if are_targets { Permission::SetTargets } else { Permission::SetBaselines };

@@ -58,7 +58,8 @@ impl Crosswalk {
     fn from_pack(pack: &Pack) -> Vec<Self> {
         let mut by_framework: BTreeMap<&str, Vec<RelatedPair>> = BTreeMap::new();
         for row in &pack.mappings {
-            let (node, other) = (row.node.to_string(), row.other.clone());
+            let node = row.node.to_string();
+            let other = row.other.clone();
             let pair = RelatedPair { node, other, relation: row.relation };
             by_framework.entry(row.framework.as_str()).or_default().push(pair);
         }
@@ -116,11 +117,13 @@ impl CrosswalkSet {
     /// relation, only the first is named.
     pub fn links<'a>(&'a self, own: &'a Framework, other: &'a Framework) -> Vec<CrosswalkLink<'a>> {
         let [from, to] = [own, other].map(framework_keys);
-        let (nodes, others) = (nodes_by_key(own), nodes_by_key(other));
+        let nodes = nodes_by_key(own);
+        let others = nodes_by_key(other);
         let find_nodes = |relations: Vec<KeyedRelation<'a>>| {
             let mut seen = BTreeSet::new();
             let links = relations.into_iter().filter_map(|it| {
-                let (node, other) = (*nodes.get(&it.node)?, *others.get(&it.other)?);
+                let node = *nodes.get(&it.node)?;
+                let other = *others.get(&it.other)?;
                 let KeyedRelation { relation, through, sources, .. } = it;
                 let is_new = seen.insert((&node.id, &other.id, relation));
                 is_new.then_some(CrosswalkLink { node, other, relation, through, sources })
@@ -141,8 +144,10 @@ impl CrosswalkSet {
                 continue;
             }
             for it in &crosswalk.rows {
-                let (node, other) = (node_key(&it.node), node_key(&it.other));
-                let (through, sources) = (None, vec![crosswalk.source.as_str()]);
+                let node = node_key(&it.node);
+                let other = node_key(&it.other);
+                let through = None;
+                let sources = vec![crosswalk.source.as_str()];
                 relations.push(if is_reversed {
                     let relation = it.relation.reversed();
                     KeyedRelation { node: other, other: node, relation, through, sources }

@@ -83,8 +83,8 @@ impl Workspace {
         let has_same_subject = one.title == other.title && one.scope == other.scope;
         let frameworks = || {
             // In a fixed order, so that the result doesn't depend on the order of the arguments.
-            let (first, last) =
-                (one.framework.min(other.framework), one.framework.max(other.framework));
+            let first = one.framework.min(other.framework);
+            let last = one.framework.max(other.framework);
             self.frameworks.get(&first).zip(self.frameworks.get(&last))
         };
         one.id == other.id
@@ -156,7 +156,8 @@ impl Workspace {
             let answer = answer_to(question)?;
             return Some(PreviousAnswer { answer, change: QuestionChange::Same });
         }
-        let (old, new) = (self.framework_of(before)?, self.framework_of(review)?);
+        let old = self.framework_of(before)?;
+        let new = self.framework_of(review)?;
         let found = editions::find_match(old, new, question);
         let answers: Vec<(&NodeId, Answer)> =
             found.before.iter().filter_map(|it| Some((it, answer_to(it)?))).collect();

@@ -227,7 +227,8 @@ impl WorkspaceViews {
             return None;
         }
         // The history is folded with the operation, which is then taken out again.
-        let (control, is_up_to_date) = (std::mem::take(&mut self.control), self.is_up_to_date);
+        let control = std::mem::take(&mut self.control);
+        let is_up_to_date = self.is_up_to_date;
         self.add_operation(entry);
         let line = self.control().log.iter().find(|it| it.op == id);
         let reject_reason = line.and_then(|it| it.reject_reason);

@@ -88,7 +88,8 @@ impl Visible {
             let mut redacted = without_result(review, Seal::UntilReveal);
             for lane in redacted.lanes.values_mut().filter(|it| it.access != LaneAccess::Mine) {
                 lane.access = LaneAccess::Sealed;
-                (lane.answers, lane.counted) = (Arc::default(), Arc::default());
+                lane.answers = Arc::default();
+                lane.counted = Arc::default();
                 lane.late.clear();
                 lane.notes.clear();
             }

@@ -100,7 +100,8 @@ fn a_device_sets_operations_aside_only_if_they_undo_an_ouster() {
     let mut disputes = 0;
     for seed in 0..SEEDS / 3 {
         let entries = history::revocation_history(seed);
-        let (pasts, genesis) = (naive::causal_pasts(&entries), entries[0].id);
+        let pasts = naive::causal_pasts(&entries);
+        let genesis = entries[0].id;
         // A device that is on no side is never asked to choose one.
         let mut views = WorkspaceViews::new(
             workspace_id(&entries),

@@ -285,7 +285,9 @@ fn begin_history(seed: u64, random: &mut RandomNumbers) -> Vec<HistoryEntry> {
     add_by_founder(Operation::Genesis);
     add_by_founder(Operation::ChangeKey(0));
     for (ticket, role) in [(0, Role::Respondent), (1, Role::Facilitator), (2, Role::Owner)] {
-        let (member, asked, until) = (None, ticket == 0, 9);
+        let member = None;
+        let asked = ticket == 0;
+        let until = 9;
         let invite = Operation::Invite { ticket, role, member, asked, until };
         add_by_founder(invite);
     }
@@ -358,7 +360,8 @@ pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
             9 if random.once_in(2) => (0, Operation::Remove(3, Vec::new())),
             10 => ([0, 1][random.below(2)], Operation::ExcludeAnswers(review, 3)),
             _ => {
-                let (heads, keeps_earlier) = (1 << random.byte(3), random.once_in(2));
+                let heads = 1 << random.byte(3);
+                let keeps_earlier = random.once_in(2);
                 let by = if random.once_in(3) { 3 } else { device };
                 (by, Operation::Submit { review, heads, keeps_earlier })
             }
@@ -388,8 +391,10 @@ pub(crate) fn recovery_history(seed: u64) -> Vec<HistoryEntry> {
         if random.once_in(3) {
             parents.push(branches[random.below(branches.len())]);
         }
-        let (new, ticket) = (PEOPLE + random.byte(3), 3 + random.byte(2));
-        let (person, by) = (random.byte(3), [0, 2, new][random.below(3)]);
+        let new = PEOPLE + random.byte(3);
+        let ticket = 3 + random.byte(2);
+        let person = random.byte(3);
+        let by = [0, 2, new][random.below(3)];
         let operation = match random.below(14) {
             // The device takes over as a new owner.
             0 if random.once_in(2) => Operation::Recover(new, Some(0), new),
@@ -496,7 +501,8 @@ pub(crate) fn guest_history(seed: u64) -> Vec<HistoryEntry> {
     for _ in 0..10 + random.below(20) {
         let branch = random.below(branches.len());
         let parents = vec![branches[branch], branches[random.below(branches.len())]];
-        let (device, ticket) = (GUEST + random.byte(3), [0, 3, 3, 4][random.below(4)]);
+        let device = GUEST + random.byte(3);
+        let ticket = [0, 3, 3, 4][random.below(4)];
         let by = [0, 0, 1, 1, 3, 6, GUEST, device][random.below(8)];
         let who = [1, 3, GUEST, GUEST][random.below(4)];
         let operation = match random.below(24) {
@@ -680,7 +686,9 @@ fn random_reply(
     device: Device,
     whose: Device,
 ) -> Operation {
-    let (heads, length, is_proven) = (random.byte(8), random.byte(3), !random.once_in(8));
+    let heads = random.byte(8);
+    let length = random.byte(3);
+    let is_proven = !random.once_in(8);
     Operation::DeliverReply { review, device, whose, heads, length, is_proven }
 }
 

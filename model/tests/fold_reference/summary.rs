@@ -163,7 +163,8 @@ impl Summary {
         };
         let tickets = reference.tickets.iter().map(|(number, it)| {
             let admitted = it.admitted.clone();
-            let (revoked, exceeded) = (it.revoked_by.is_some(), it.exceeded);
+            let revoked = it.revoked_by.is_some();
+            let exceeded = it.exceeded;
             (*number, TicketSummary { by: it.by, revoked, exceeded, admitted })
         });
         let assessments = reference.assessments.iter();

@@ -37,7 +37,8 @@ mod tests {
     /// Source: draft-irtf-cfrg-xchacha-03, A.3.1.
     #[test]
     fn the_test_vector_of_the_draft_is_reproduced() {
-        let (key, nonce) = (ascending(0x80), ascending(0x40));
+        let key = ascending(0x80);
+        let nonce = ascending(0x40);
         let aad = [0x50, 0x51, 0x52, 0x53, 0xc0, 0xc1, 0xc2, 0xc3, 0xc4, 0xc5, 0xc6, 0xc7];
         let plain =
             b"Ladies and Gentlemen of the class of '99: If I could offer you only one tip for \

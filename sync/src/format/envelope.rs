@@ -322,7 +322,8 @@ pub fn seal_envelope(
     payload: &[u8],
 ) -> Result<VerifiedEnvelope, EnvelopeFlaw> {
     let EnvelopeDraft { seq, prev, stream, kind, nonce } = *draft;
-    let (author, key_id) = (signer.device_id(), key.id());
+    let author = signer.device_id();
+    let key_id = key.id();
     let head = bytes::write_header(&EnvelopeHeader {
         author,
         seq,

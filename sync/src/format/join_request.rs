@@ -46,7 +46,8 @@ impl JoinRequest {
     pub fn to_join(ticket: &Ticket, card: DeviceCard, name: &str, signer: &Signer) -> Self {
         let name = if name.trim().is_empty() { NO_NAME } else { name.trim() }.to_owned();
         let proof = ticket.prove_possession(&card, signer, ProofPurpose::Join(&name));
-        let (workspace, invite) = (ticket.workspace, ticket.invite_id());
+        let workspace = ticket.workspace;
+        let invite = ticket.invite_id();
         Self { workspace, invite, card, name, owner: None, proof, is_preview: false }
     }
 
@@ -67,7 +68,8 @@ impl JoinRequest {
     ///
     /// The id of the workspace isn't known yet, so `host` takes its place. No other device accepts the request.
     pub fn for_restore_preview(host: [u8; 32], code: &RecoverySecret, identity: &Identity) -> Self {
-        let (workspace, card) = (WorkspaceId::from_bytes(host), identity.device_card(NO_NAME));
+        let workspace = WorkspaceId::from_bytes(host);
+        let card = identity.device_card(NO_NAME);
         let request =
             Self::signed_by_code(workspace, code, ProofPurpose::Preview, card, identity.signer());
         Self { is_preview: true, ..request }

@@ -382,7 +382,8 @@ pub struct KeyRotationLink {
 impl KeyRotationLink {
     /// Encrypts `older` with `newer`. `nonce` is random and never used twice.
     pub fn seal(older: &ContentKey, newer: &ContentKey, nonce: [u8; 24]) -> Self {
-        let (older_id, newer_id) = (older.id(), newer.id());
+        let older_id = older.id();
+        let newer_id = newer.id();
         let sealed = newer.seal(nonce, &Self::link_context(newer_id, older_id), &older.0);
         Self { newer: newer_id, older: older_id, sealed }
     }

@@ -43,7 +43,8 @@ impl Holdings {
     pub fn of<'a>(index: &EnvelopeIndex, files: impl IntoIterator<Item = &'a FileId>) -> Self {
         let files = files.into_iter().map(|it| short_id(it.as_bytes())).collect();
         // Sets are built much faster from complete lists.
-        let (mut buckets, mut envelopes) = (Vec::new(), Vec::new());
+        let mut buckets = Vec::new();
+        let mut envelopes = Vec::new();
         for (prefix, number, digest) in all_buckets(index) {
             let ids = index.ids_in(prefix, number).map(|(id, _)| short_id(id.as_bytes()));
             if u32::try_from(ids.len()).is_ok_and(|it| it >= BUCKET_SIZE) {
@@ -311,14 +312,17 @@ mod tests {
 
     #[test]
     fn receipts_from_before_and_after_a_restore_do_not_follow_each_other() {
-        let (before, restored, recovered) = (unsigned(1, 9), unsigned(2, 4), unsigned(3, 9));
+        let before = unsigned(1, 9);
+        let restored = unsigned(2, 4);
+        let recovered = unsigned(3, 9);
         assert!(!before.follows(&restored) && !restored.follows(&before));
         assert!(recovered.follows(&before) && recovered.follows(&restored));
     }
 
     #[test]
     fn a_changed_receipt_is_invalid() {
-        let (signer, workspace) = (Signer::from_secret(&[3; 32]), WorkspaceId::from_bytes([4; 32]));
+        let signer = Signer::from_secret(&[3; 32]);
+        let workspace = WorkspaceId::from_bytes([4; 32]);
         let receipt = Receipt { device: signer.device_id(), ..unsigned(5, 0) }
             .with_signature(&signer, workspace);
         assert!(receipt.is_valid(workspace));

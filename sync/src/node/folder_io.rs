@@ -154,8 +154,10 @@ impl FolderIo {
         paths: Vec<String>,
         is_wanted: fn(&[u8]) -> bool,
     ) -> ReadFiles {
-        let (mut files, mut too_slow) = (ReadFiles::new(), 0_usize);
-        let (mut waiting, mut reads) = (paths.into_iter(), FuturesUnordered::new());
+        let mut files = ReadFiles::new();
+        let mut too_slow = 0_usize;
+        let mut waiting = paths.into_iter();
+        let mut reads = FuturesUnordered::new();
         loop {
             while reads.len() < PARALLEL_READS
                 && too_slow < PARALLEL_READS
@@ -243,8 +245,9 @@ fn holds_workspace(root: &Path, workspace: WorkspaceId) -> bool {
 /// Searches small text files breadth first, until [`SEARCH_TIME`] is over. Others aren't opened, because a cloud service
 /// would download them.
 fn find_codes(top: &Path) -> Vec<(PathBuf, RecoverySecret)> {
-    let (started, mut queue, mut codes) =
-        (Instant::now(), VecDeque::from([top.to_owned()]), Vec::new());
+    let started = Instant::now();
+    let mut queue = VecDeque::from([top.to_owned()]);
+    let mut codes = Vec::new();
     while let Some(folder) = queue.pop_front() {
         for (name, metadata) in list_entries(&folder).unwrap_or_default() {
             let path = folder.join(name);
@@ -286,8 +289,10 @@ fn create_folder(path: &Path) -> io::Result<()> {
 fn inherit_access(path: &Path) {
     use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, fchown};
     let inherit = || -> io::Result<()> {
-        let (entry, outer) = (File::open(path)?, fs::metadata(path.parent().unwrap_or(path))?);
-        let (own, named) = (entry.metadata()?, fs::symlink_metadata(path)?);
+        let entry = File::open(path)?;
+        let outer = fs::metadata(path.parent().unwrap_or(path))?;
+        let own = entry.metadata()?;
+        let named = fs::symlink_metadata(path)?;
         // Another account may have put a link in its place.
         if (own.dev(), own.ino()) != (named.dev(), named.ino()) {
             return Err(ErrorKind::InvalidData.into());
@@ -367,8 +372,8 @@ fn list_entries(folder: &Path) -> io::Result<Vec<(String, Metadata)>> {
     let mut entries = Vec::new();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
-        let (name, lower) =
-            (entry.file_name().to_string_lossy().into_owned(), file_name(&entry.path()));
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let lower = file_name(&entry.path());
         let is_ignored = lower.starts_with(['.', '~', '@'])
             || lower.starts_with("readme")
             || ["desktop.ini", "thumbs.db", "icon\r"].contains(&lower.as_str());
@@ -399,7 +404,8 @@ fn read_file(path: &Path, is_wanted: fn(&[u8]) -> bool) -> Result<Vec<u8>, FileF
         if !fs::symlink_metadata(path)?.is_file() {
             return Ok(Err(FileFlaw::NotAFile));
         }
-        let (mut file, mut bytes) = (File::open(path)?, Vec::new());
+        let mut file = File::open(path)?;
+        let mut bytes = Vec::new();
         (&mut file).take(HEAD_LENGTH).read_to_end(&mut bytes)?;
         if is_wanted(&bytes) {
             // The file may have grown since it was listed.
@@ -438,7 +444,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_call_that_blocks_is_given_up_and_not_repeated() {
-        let (mut io, path) = (FolderIo::default(), PathBuf::from("placeholder"));
+        let mut io = FolderIo::default();
+        let path = PathBuf::from("placeholder");
         let (release, blocked) = sync_channel::<()>(0);
         let short = Duration::from_millis(20);
         assert_eq!(io.run(path.clone(), short, move |_| blocked.recv().is_ok()).await, None);
@@ -465,7 +472,8 @@ mod tests {
     async fn all_accounts_that_may_write_to_the_chosen_folder_may_write_inside_it() {
         use std::os::unix::fs::PermissionsExt as _;
         for mode in [0o2775, 0o770, 0o1777] {
-            let (chosen, mut io) = (tempfile::tempdir().unwrap(), FolderIo::default());
+            let chosen = tempfile::tempdir().unwrap();
+            let mut io = FolderIo::default();
             fs::set_permissions(chosen.path(), fs::Permissions::from_mode(mode)).unwrap();
             let root = chosen.path().join("muster-00000000");
             io.create_root(root.clone()).await.unwrap();

@@ -68,13 +68,15 @@ impl FolderTurns {
 /// Takes turns with all folders for as long as the node runs. The returned future doesn't keep the node running.
 pub(super) fn take_turns(handle: &NodeHandle) -> impl Future<Output = ()> + use<> {
     let NodeHandle { requests, node_state, events, folder_turns } = handle.clone();
-    let (requests, events) = (requests.downgrade(), events.downgrade());
+    let requests = requests.downgrade();
+    let events = events.downgrade();
     async move {
         loop {
             let urgency = folder_turns.next_turn().await;
             let requests = requests.upgrade().filter(|it| !it.is_closed());
             let Some((requests, events)) = requests.zip(events.upgrade()) else { return };
-            let (node_state, folder_turns) = (node_state.clone(), Arc::clone(&folder_turns));
+            let node_state = node_state.clone();
+            let folder_turns = Arc::clone(&folder_turns);
             let handle = NodeHandle { requests, node_state, events, folder_turns };
             handle.wait_until_loaded().await;
             handle.visit_all_folders(urgency).await;
@@ -130,7 +132,8 @@ impl Turn<'_> {
             Err(TurnError::Folder(problem)) => Some(problem),
             Err(TurnError::Command(err)) => return Err(err),
         };
-        let (summary, stored) = (self.summary, problem.clone());
+        let summary = self.summary;
+        let stored = problem.clone();
         self.step(move |open, path| open.end_folder_turn(path, summary, stored)).await?;
         Ok((summary, problem))
     }
@@ -339,7 +342,8 @@ impl NodeHandle {
     ) -> Result<bool, CommandError> {
         self.withdraw_request(workspace, Some(&folder_io::normalize(&path, workspace))).await;
         let io = &mut *self.folder_turns.io.lock().await;
-        let (path, summary) = (folder_io::normalize(&path, workspace), FolderSummary::default());
+        let path = folder_io::normalize(&path, workspace);
+        let summary = FolderSummary::default();
         let turn = Turn { handle: self, io, workspace, path: path.clone(), summary };
         let notice = turn.step(move |open, path| open.pack_move_notice(path, successor.as_deref()));
         let mut is_announced = false;

@@ -53,7 +53,8 @@ fn open_if_intact(dir: &WorkspaceDir, identity: Identity) -> Result<Option<Repli
 /// Finds out what is wrong with the log, and repairs it or opens it read-only.
 fn open_after_check(dir: &WorkspaceDir, identity: Identity) -> Result<OpenedReplica, CommandError> {
     let log = dir.log_path();
-    let (mut repair_notice, mut read_only) = (None, None);
+    let mut repair_notice = None;
+    let mut read_only = None;
     let store = match SqliteStore::open_existing(&log) {
         Ok(store) => store,
         Err(StoreError::Damaged { .. }) => {

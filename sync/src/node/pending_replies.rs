@@ -199,7 +199,9 @@ impl PendingReplies {
     /// Begins the search for devices again, because this one was just admitted.
     pub(super) fn note_admission(&mut self, now: Duration) {
         for wait in &mut self.idle_waits {
-            (wait.begun, wait.last_activity, wait.round_finished) = (now, now, false);
+            wait.begun = now;
+            wait.last_activity = now;
+            wait.round_finished = false;
         }
     }
 

@@ -134,7 +134,8 @@ impl SyncedWorkspace {
 
     /// Returns the questions that the user hasn't answered yet.
     pub fn sync_questions(&self) -> Vec<SyncQuestion> {
-        let (switches, mut questions) = (&self.sync.switches, Vec::new());
+        let switches = &self.sync.switches;
+        let mut questions = Vec::new();
         if self.workspace.me.is_none() {
             return questions;
         }

@@ -120,7 +120,8 @@ impl WorkspaceDir {
     pub(super) fn take_over_imported_frameworks(&self) -> io::Result<()> {
         // This folder is `workspaces/ID` in the data directory.
         let Some(data_dir) = self.folder.ancestors().nth(2) else { return Ok(()) };
-        let (imported, own) = (data_dir.join("frameworks"), self.folder.join("frameworks"));
+        let imported = data_dir.join("frameworks");
+        let own = self.folder.join("frameworks");
         let is_first = Self::list_readable(data_dir)?.len() == 1;
         if is_first && imported.is_dir() && !own.exists() {
             disk::rename(imported, own)?;

@@ -249,7 +249,8 @@ impl Replica {
         self.read_all_reviews()?;
         let mut files = self.read_set(ERASED_FILES)?;
         let mut overtaken = self.read_set(OVERTAKEN_FILES)?;
-        let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
+        let key = self.identity.local_key();
+        let erasures = &self.state.erasures;
         let texts = self.state.views.received_texts();
         let erased = texts
             .filter(|(id, it)| erasures.is_hidden(id) || erasures.erases_stream(&it.stream.id()));

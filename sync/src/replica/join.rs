@@ -143,7 +143,8 @@ impl Replica {
     /// Lists the devices again whose request or admission became void, and admits the waiting ones that need no decision.
     /// Returns whether anything was written.
     pub(super) fn write_due_admissions(&mut self, now: Timestamp) -> Result<bool, WriteError> {
-        let (me, before) = (self.identity.device_id(), self.state.views.operation_count());
+        let me = self.identity.device_id();
+        let before = self.state.views.operation_count();
         for request in self.void_requests() {
             if self.control().is_new_request(request.invite, request.card.device) == Ok(true)
                 && self.check_ticket(&request).is_ok()

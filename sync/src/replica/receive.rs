@@ -28,12 +28,14 @@ impl Replica {
         let mut replacements = Vec::new();
         // A scratch copy: the real quota is updated when the envelopes are applied.
         let mut quota = self.state.quota.for_batch(|it| self.is_known(it));
-        let (crypto, workspace) = (&*self.crypto, self.workspace);
+        let crypto = &*self.crypto;
+        let workspace = self.workspace;
         let verified =
             map_records(records, |it| SealedEnvelope::parse(it)?.verify_with(crypto, workspace));
         for envelope in verified {
             results.push(envelope.and_then(|envelope| {
-                let (id, author) = (envelope.id(), envelope.header().author);
+                let id = envelope.id();
+                let author = envelope.header().author;
                 let is_mine = author == self.identity.device_id();
                 // Envelopes that this device wrote or already has are never refused for the quota.
                 if !is_mine && !self.state.index.contains(&id) {

@@ -270,7 +270,8 @@ fn two_devices_of_one_person_share_a_lane_and_show_their_conflict() {
 fn a_ticket_admits_one_device_to_its_workspace() {
     let mut ana = new_workspace();
     let ticket = invite(&mut ana, "Ben", JoinAs::NewMember, 9);
-    let (ben, eve) = (Identity::from_seed([2; 32]), Identity::from_seed([3; 32]));
+    let ben = Identity::from_seed([2; 32]);
+    let eve = Identity::from_seed([3; 32]);
     assert!(matches!(
         ana.answer_join_request(&join_request(&ticket, &ben, "Ben"), NOW),
         Ok(JoinAnswer::Admitted { .. })

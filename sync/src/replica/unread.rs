@@ -63,7 +63,8 @@ pub(super) struct UnreadStreams {
 
 impl UnreadStreams {
     pub(super) fn skip_all(&mut self, streams: impl Iterator<Item = StreamId>) {
-        (self.skipped, self.may_have_due) = (streams.collect(), true);
+        self.skipped = streams.collect();
+        self.may_have_due = true;
     }
 
     /// Returns the skipped streams that belong to no unread review, and counts them as opened.
@@ -142,7 +143,8 @@ impl Replica {
         if reviews != unread.reviews || members != unread.members {
             let of_review = |id: ReviewId| views.streams_of_review(id).map(move |it| (it, id));
             unread.streams = reviews.iter().copied().flat_map(of_review).collect();
-            (unread.members, unread.may_have_due) = (members, true);
+            unread.members = members;
+            unread.may_have_due = true;
         }
         let candidates = reviews.len();
         for begun in unread.opened.iter().filter_map(|it| unread.streams.get(it)) {
@@ -154,7 +156,8 @@ impl Replica {
             unread.may_have_due = true;
         }
         if reviews != unread.reviews {
-            (unread.reviews, unread.keys_of_loader) = (reviews, None);
+            unread.reviews = reviews;
+            unread.keys_of_loader = None;
             self.revision = self.revision.wrapping_add(1);
         }
     }
@@ -166,7 +169,8 @@ impl Replica {
         }
         let mut free_text = Vec::new();
         for envelope in std::mem::take(&mut self.state.pending_answers) {
-            let (unread, header) = (&mut self.state.unread, envelope.header());
+            let unread = &mut self.state.unread;
+            let header = envelope.header();
             if unread.streams.contains_key(&header.stream)
                 || unread.skipped.contains(&header.stream)
             {

@@ -70,7 +70,8 @@ impl Replica {
         let end = unread.last().map_or(self.state.last_row, |it| it.row);
         self.verify_log(&mut report)?;
         self.read_all_reviews().or_else(|_err| self.rebuild_state())?;
-        let (shown, unsent) = (self.snapshot(), self.state.unsent.ids());
+        let shown = self.snapshot();
+        let unsent = self.state.unsent.ids();
         self.rebuild_state()?;
         let rebuilt = self.snapshot();
         self.verify_signatures(&rebuilt, &mut report);

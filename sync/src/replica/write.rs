@@ -331,7 +331,8 @@ impl Replica {
         let body = ControlBody { parents: self.state.views.next_parents(), at: now, op };
         let envelope =
             self.next_envelope(EnvelopeKind::Control, StreamId::CONTROL, key, &body.encode())?;
-        let (id, author) = (envelope.id(), self.identity.device_id());
+        let id = envelope.id();
+        let author = self.identity.device_id();
         // `check_effect` returns the reason if the fold would reject the operation. Refusing it before it is appended
         // spares rebuilding the state.
         match self.state.views.check_effect(ControlEntry {

@@ -23,7 +23,8 @@ pub fn is_in_use(err: &io::Error) -> bool {
 ///
 /// If another program keeps `to` open, the error is one that [`is_in_use`] recognises.
 pub fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
-    let (from, to) = (from.as_ref(), to.as_ref());
+    let from = from.as_ref();
+    let to = to.as_ref();
     let may_pass = |err: &io::Error| {
         is_in_use(err) || (cfg!(windows) && err.kind() == ErrorKind::PermissionDenied)
     };

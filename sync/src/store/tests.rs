@@ -143,7 +143,8 @@ fn only_a_mark_of_this_device_replaces_signature_verification() {
     assert_eq!(honest.verify_fully(workspace).unwrap(), written[0]);
 
     // Only this device can create the mark, so the signature isn't checked again.
-    let (id, record) = (written[0].id(), forged_record(&written[0]));
+    let id = written[0].id();
+    let record = forged_record(&written[0]);
     let mark = Some(key.record_mark(workspace, id, &record));
     let marked = LogRecord { row: 1, record: record.clone(), id: Some(id), mark };
     assert!(marked.verify(workspace, &key).is_ok());

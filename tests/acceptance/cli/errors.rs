@@ -23,7 +23,8 @@ fn check_errors(device: &Device, commands: &[&[&str]], expected: &Expect) {
         let output = device.run(args);
         assert_eq!(output.out, "", "{args:?}");
         let mut lines = output.err.lines();
-        let (headline, remedy) = (lines.next().unwrap_or_default(), lines.next());
+        let headline = lines.next().unwrap_or_default();
+        let remedy = lines.next();
         assert!(headline.starts_with("muster: ") || output.code == 2, "{args:?}: {output:?}");
         assert!(headline.starts_with("error: ") || lines.next().is_none(), "{args:?}: {output:?}");
         assert!(remedy.is_none_or(|it| it.is_empty() || it.ends_with('.')), "{args:?}: {output:?}");
@@ -240,7 +241,8 @@ fn a_used_or_revoked_ticket_is_refused() {
     let temp_dir = tempfile::tempdir().unwrap();
     let [ana, ben, cleo] = ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));
     ana.create_org("Harbour", "Ana");
-    let (used, revoked) = (ana.invite(&["Ben"]), ana.invite(&["Cleo"]));
+    let used = ana.invite(&["Ben"]);
+    let revoked = ana.invite(&["Cleo"]);
     ana.ok(&["invite", "Cleo", "--withdraw"]);
     let online = ana.serve();
 

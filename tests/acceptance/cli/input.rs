@@ -64,7 +64,8 @@ fn dimensions_can_be_assigned_only_while_a_review_is_open() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.create_org("Harbour", "Ana");
     ana.create_assessment("five-dimensions", "Security");
-    let (invite, add) = (["--offline", "invite", "Ben"], ["member", "add", "Dora"]);
+    let invite = ["--offline", "invite", "Ben"];
+    let add = ["member", "add", "Dora"];
     let dimensions = ["--dimensions", "Processes, technology"];
     for command in [&invite[..], &add] {
         let output = ana.run(&[command, &dimensions].concat());

@@ -98,7 +98,8 @@ fn a_person_alone_gets_from_the_first_command_to_a_page_that_names_the_tier() {
 #[test]
 fn a_leader_gets_from_invitations_to_slides_and_compares_the_next_review() {
     let temp_dir = tempfile::tempdir().unwrap();
-    let (mut ana, mut ben) = (User::new(&temp_dir, "ana", "3"), User::new(&temp_dir, "ben", "2"));
+    let mut ana = User::new(&temp_dir, "ana", "3");
+    let mut ben = User::new(&temp_dir, "ben", "2");
     let path = |name: &str| temp_dir.path().join(name).to_str().unwrap().to_owned();
     fs::create_dir(path("shared")).unwrap();
     ana.run(&["init", "Harbour", "--me", "Ana"]);
@@ -167,7 +168,8 @@ fn a_distributed_team_needs_nothing_but_its_folder_for_the_second_review() {
 fn after_a_restore_the_next_step_is_the_question_that_was_next() {
     let temp_dir = tempfile::tempdir().unwrap();
     let path = |name: &str| temp_dir.path().join(name).to_str().unwrap().to_owned();
-    let (mut old, mut new) = (User::new(&temp_dir, "old", "3"), User::new(&temp_dir, "new", "3"));
+    let mut old = User::new(&temp_dir, "old", "3");
+    let mut new = User::new(&temp_dir, "new", "3");
     old.run(&["init", "Harbour", "--me", "Ana", "--short"]);
     old.device.ok(&["org", "recovery-code", &path("code")]);
     fs::create_dir(path("backup")).unwrap();

@@ -230,7 +230,8 @@ fn finishing_waits_for_answers_that_are_still_sealed() {
     cleo.ok(&["import", &ben.export_bundle("answers.bundle")]);
     let revealed = cleo.ok(&["--offline", "review", "end", "--yes"]);
     assert!(revealed.contains("Hidden answers appear after the next sync"), "{revealed}");
-    let (close, waits) = (["--offline", "review", "finish"], "can’t be read on this device");
+    let close = ["--offline", "review", "finish"];
+    let waits = "can’t be read on this device";
     assert!(cleo.run(&close).err.contains(waits));
 
     // Ben's device learns of the reveal, and passes its key on.

@@ -24,7 +24,8 @@ pub(crate) fn attach(device: &Device, name: &str, bytes: &[u8]) -> String {
     fs::write(&path, bytes).unwrap();
     device.ok(&["--offline", "answer", QUESTION, "--evidence", path.to_str().unwrap()]);
     fs::remove_file(path).unwrap();
-    let (review, me) = (device.review(), device.snapshot().workspace.me.unwrap());
+    let review = device.review();
+    let me = device.snapshot().workspace.me.unwrap();
     if review.lanes[&me].drafts.is_some() {
         device.ok(&["--offline", "send"]);
     }
@@ -33,7 +34,8 @@ pub(crate) fn attach(device: &Device, name: &str, bytes: &[u8]) -> String {
 
 /// Returns the status of each file that `device` knows.
 fn file_statuses(device: &Device) -> Vec<FileStatus> {
-    let (synced, review) = (device.snapshot(), device.review());
+    let synced = device.snapshot();
+    let review = device.review();
     let files = review.lanes.values().flat_map(|lane| lane.files().map(|it| it.id));
     let files: BTreeSet<_> = files.collect();
     files
@@ -170,8 +172,10 @@ fn damaged_and_missing_files_are_reported_and_fetched_again() {
 #[test]
 fn bundles_with_files_can_be_imported_in_any_order() {
     let team = Team::new(&["--blind"]);
-    let (first, second) = (incompressible_bytes(150_000), b"a short note".to_vec());
-    let (one, two) = (attach(&team.ben, "one", &first), attach(&team.ben, "two", &second));
+    let first = incompressible_bytes(150_000);
+    let second = b"a short note".to_vec();
+    let one = attach(&team.ben, "one", &first);
+    let two = attach(&team.ben, "two", &second);
     team.ben.sync_with(&team.ana);
     let early = team.ana.dir.join("early.bundle");
     team.ana.ok(&["export", early.to_str().unwrap()]);

@@ -31,7 +31,8 @@ fn assert_has(text: &str, wanted: &[&str], unwanted: &[&str]) {
 /// Returns Ana's device, with a framework of two questions.
 fn start() -> (TempDir, Device) {
     let temp_dir = tempfile::tempdir().unwrap();
-    let (ana, list) = (Device::new(temp_dir.path().join("ana")), temp_dir.path().join("house.csv"));
+    let ana = Device::new(temp_dir.path().join("ana"));
+    let list = temp_dir.path().join("house.csv");
     fs::write(
         &list,
         "ID,Category,Question\nQ1,Doors,Are they locked?\nQ2,Doors,Are keys counted?\n",
@@ -46,7 +47,8 @@ fn start() -> (TempDir, Device) {
 }
 
 fn join(ana: &Device, folder: &TempDir, name: &str) -> Device {
-    let (device, ticket) = (Device::new(folder.path().join(name)), ana.invite(&[name]));
+    let device = Device::new(folder.path().join(name));
+    let ticket = ana.invite(&[name]);
     let _online = ana.serve();
     device.run_online(&["join", &ticket, "--me", name]);
     device
@@ -121,7 +123,8 @@ fn a_correction_gives_words_no_new_reader() {
     run(&ana, "review end --yes; review finish --yes");
     send(&ana, &ben, "signed");
     run(&ana, "review correct --reason Slip");
-    let (cleo, signed) = (join(&ana, &temp_dir, "Cleo"), fingerprint(&ana));
+    let cleo = join(&ana, &temp_dir, "Cleo");
+    let signed = fingerprint(&ana);
     run(&ana, "member edit Cleo --dimensions all");
     run(&cleo, "answer Q1 2; send");
     cleo.sync_with(&ana);
@@ -139,7 +142,8 @@ fn a_correction_gives_words_no_new_reader() {
 /// Asks Pia by mail. Returns the mail, and the file with her reply.
 fn ask_pia(ana: &Device, folder: &TempDir) -> (String, String) {
     let mail = run(ana, "ask Pia --address pia@example.com --text");
-    let (code, file) = (mail.split(['[', ']']).nth(1).unwrap(), folder.path().join("reply.eml"));
+    let code = mail.split(['[', ']']).nth(1).unwrap();
+    let file = folder.path().join("reply.eml");
     fs::write(&file, format!("From: pia@example.com\nSubject: Re: {code}\n\nQ1 2\nQ2 2\n"))
         .unwrap();
     (mail, file.display().to_string())

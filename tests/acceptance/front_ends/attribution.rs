@@ -43,7 +43,8 @@ fn every_way_of_answering_gives_the_same_promise() {
             ana.ok(&["member", "add", "Dora", "--dimensions", "leadership"]);
             check("interview", &run(&["answer", "L1", "--for", "Dora"]).err);
             check("mail", run(&["ask", "Dora", "--text"]).out.split_once("\nL1 ").unwrap().0);
-            let (form, sheet) = (folder.path().join("form.gs"), folder.path().join("Dora.xlsx"));
+            let form = folder.path().join("form.gs");
+            let sheet = folder.path().join("Dora.xlsx");
             run(&["ask", "Dora", "--form", "google", "--out", form.to_str().unwrap()]);
             check("form", &fs::read_to_string(form).unwrap());
             run(&["ask", "Dora", "--sheets", folder.path().to_str().unwrap()]);

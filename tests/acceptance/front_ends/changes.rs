@@ -136,7 +136,8 @@ fn without_derived_values(workspace: &Workspace) -> Workspace {
     let mut workspace = workspace.clone();
     workspace.frameworks.clear();
     for review in workspace.reviews.values_mut().map(Arc::make_mut) {
-        (review.result, review.inputs) = (None, None);
+        review.result = None;
+        review.inputs = None;
     }
     workspace
 }

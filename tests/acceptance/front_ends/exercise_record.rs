@@ -73,7 +73,8 @@ fn a_tested_answer_counts_for_the_highest_tier_only_with_an_attached_record() {
 fn a_dated_record_counts_while_it_is_attached_to_the_answer_of_a_guest() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = answered_review(&temp_dir, Some("Ben"));
-    let (minutes, day) = (write_minutes(&ana), two_days_ago());
+    let minutes = write_minutes(&ana);
+    let day = two_days_ago();
     ana.ok(&[
         "answer",
         "P7",

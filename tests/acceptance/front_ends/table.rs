@@ -125,7 +125,8 @@ impl Row {
         for words in lines {
             match words[..] {
                 ["as", device, "in", fixture] => {
-                    (row.device, row.fixture) = (device.into(), fixture.into());
+                    row.device = device.into();
+                    row.fixture = fixture.into();
                 }
                 ["muster", ref words @ ..] => row.commands.push(owned(words)),
                 _ => row.steps.push(Step::parse(words)),

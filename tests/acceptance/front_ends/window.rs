@@ -52,7 +52,8 @@ impl Window {
 
     /// Closes the window as a user does, and returns what it showed last.
     pub(super) fn close(mut self) -> String {
-        let (texts, ctx) = (self.describe(), self.0.ctx.clone());
+        let texts = self.describe();
+        let ctx = self.0.ctx.clone();
         self.0.state_mut().close(&ctx);
         texts
     }

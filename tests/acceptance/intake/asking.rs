@@ -39,8 +39,8 @@ fn states(device: &Device) -> [ContactState; 2] {
 }
 
 fn note(device: &Device, name: &str, entry: Option<ContactEntry>) {
-    let (review, change) =
-        (device.review().id, AskedMember::noting(device.member(name), entry.unwrap()));
+    let review = device.review().id;
+    let change = AskedMember::noting(device.member(name), entry.unwrap());
     device.with_node(async |node| {
         let workspace = only_workspace(node).workspace.id;
         node.record_requests(workspace, review, vec![change], RequestSettings::default())
@@ -55,7 +55,8 @@ fn mark_as_sent(device: &Device, name: &str) {
 
 /// Asks `name` by email, whatever their way was, and returns the text.
 pub(crate) fn ask_by_email(device: &Device, name: &str, opening: Option<&str>) -> String {
-    let (synced, review) = (device.snapshot(), device.review());
+    let synced = device.snapshot();
+    let review = device.review();
     let case = Ask {
         workspace: Arc::clone(&synced.workspace),
         framework: Arc::clone(synced.workspace.framework_of(&review).unwrap()),
@@ -237,7 +238,8 @@ fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_o
         for name in names {
             ana.ok(&["member", "add", name]);
         }
-        let (synced, review) = (ana.snapshot(), ana.review());
+        let synced = ana.snapshot();
+        let review = ana.review();
         let framework = synced.workspace.framework_of(&review).unwrap();
         let all: Vec<&str> = framework.questions().iter().map(|it| it.reference.as_str()).collect();
         let mails = ana.json(&["ask"]);

@@ -44,13 +44,15 @@ fn an_invitation_a_bundle_and_a_backup_are_recognised() {
     let bundle = write(&ana, "changes.csv", fs::read(ana.export_bundle("all")).unwrap());
     assert!(ana.ok(&["import", &bundle]).contains("nothing new"));
 
-    let (code, backup) = (ana.new_recovery_code(), crate::storage::backup::add_backup(&ana));
+    let code = ana.new_recovery_code();
+    let backup = crate::storage::backup::add_backup(&ana);
     let laptop = Device::new(folder.path().join("laptop"));
     let asked = laptop.run_with_input(&code, &["import", &backup]);
     assert!(asked.code == 3 && asked.err.contains("one of the owners (Ana)"), "{asked:?}");
 
     let invitation = write(&ana, "attachment.dat", ana.invite(&["Ben"]));
-    let (ben, _online) = (Device::new(folder.path().join("ben")), ana.serve());
+    let ben = Device::new(folder.path().join("ben"));
+    let _online = ana.serve();
     ben.run_online(&["import", &invitation]);
     assert_eq!(ben.snapshot().workspace.name, "Harbour");
 }

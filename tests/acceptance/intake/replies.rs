@@ -28,7 +28,8 @@ pub(crate) fn review_with_guests(folder: &Path) -> Device {
 fn decode_draft(draft: &str) -> String {
     let (_, body) = draft.split_once("\r\n\r\n").unwrap();
     let joined = body.replace("=\r\n", "");
-    let (mut bytes, mut rest) = (Vec::new(), joined.as_bytes());
+    let mut bytes = Vec::new();
+    let mut rest = joined.as_bytes();
     while let Some((first, after)) = rest.split_first() {
         let code =
             after.get(..2).filter(|_| *first == b'=').and_then(|it| std::str::from_utf8(it).ok());
@@ -64,7 +65,8 @@ fn reply(request: &str, from: &str, answers: &[(&str, &str)]) -> String {
 fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let (drafts, replies) = (temp_dir.path().join("drafts"), temp_dir.path().join("replies"));
+    let drafts = temp_dir.path().join("drafts");
+    let replies = temp_dir.path().join("replies");
     let out = drafts.to_str().unwrap();
     // The opening is remembered. Although it reads like an answer, a reply that quotes it has none.
     let opening = "The board meets in May.\nS3 4 was our goal for this year.";
@@ -270,7 +272,8 @@ fn an_unclear_line_is_backed_up_and_erased_like_a_note() {
 fn a_reply_after_the_end_of_collecting_counts_at_once() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let (code, mail) = (code_of(&ana, "Ben Adler"), temp_dir.path().join("reply.eml"));
+    let code = code_of(&ana, "Ben Adler");
+    let mail = temp_dir.path().join("reply.eml");
     ana.ok(&["answer", "L1", "2"]);
     ana.ok(&["review", "end", "--yes"]);
     fs::write(&mail, mail_of_today(&code, 0, "S2: 1, no budget\nS3: 2 or 3")).unwrap();
@@ -283,7 +286,8 @@ fn a_reply_after_the_end_of_collecting_counts_at_once() {
 fn a_reply_keeps_no_erased_words_and_brings_none_back() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let (code, mail) = (code_of(&ana, "Ben Adler"), temp_dir.path().join("reply.eml"));
+    let code = code_of(&ana, "Ben Adler");
+    let mail = temp_dir.path().join("reply.eml");
     fs::write(&mail, mail_of_today(&code, 1, "S2: 1, walnut\r\nS3: 2 or 3 hazel")).unwrap();
     let import = || ana.json(&["import", mail.to_str().unwrap()]);
     assert_eq!(import()["changed"], 1);
@@ -293,8 +297,9 @@ fn a_reply_keeps_no_erased_words_and_brings_none_back() {
 
 /// Reads a reply as the window does.
 fn preview_reply(device: &Device, file: &Path) -> IntakePreview {
-    let (review, today, now) =
-        (device.review().id, muster_system::local_time::today(), clock::now());
+    let review = device.review().id;
+    let today = muster_system::local_time::today();
+    let now = clock::now();
     device.with_node(async |node| {
         let workspace = &only_workspace(node).workspace;
         let requests = &node.request_book(workspace.id).await.unwrap();

@@ -89,7 +89,8 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
 
         // An edited row is imported without `--yes` if its answer hasn't changed since the export.
         let sheet = fs::read_to_string(file("monday.csv")).unwrap();
-        let (roles, skills) = ("staffing.roles,level2", "staffing.skills,,");
+        let roles = "staffing.roles,level2";
+        let skills = "staffing.skills,,";
         assert!([roles, skills].iter().all(|it| sheet.contains(it)), "{sheet}");
         let sheet = sheet.replace(skills, "staffing.skills,3,");
         fs::write(file("edited.csv"), &sheet).unwrap();
@@ -129,7 +130,8 @@ fn unknown_columns_are_reported() {
 fn a_questionnaire_needs_its_framework_and_no_proposal_is_accepted_by_yes() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
-    let (list, filled) = (file("supplier.csv"), file("filled.csv"));
+    let list = file("supplier.csv");
+    let filled = file("filled.csv");
     fs::write(
         &list,
         "ID,Question\nSUP-1,Are there backups?\nSUP-2,Are logins shared?\nSUP-3,Is there a plan?\n",

@@ -34,7 +34,8 @@ fn plan_with(titles: &[&str]) -> (TempDir, Device) {
 
 /// Asks Ben, and returns the text of the mail.
 pub(crate) fn ask(ana: &Device, language: Locale) -> String {
-    let (workspace, review) = (Arc::clone(&ana.snapshot().workspace), ana.review());
+    let workspace = Arc::clone(&ana.snapshot().workspace);
+    let review = ana.review();
     let mut owners = request::owners_to_ask(&workspace, &review, &request_book(ana), today());
     owners.retain(|it| it.owner == ActionAssignee::Member(ana.member("Ben")));
     "ben@example.com".clone_into(&mut owners[0].address);

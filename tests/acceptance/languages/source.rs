@@ -186,7 +186,8 @@ fn leave_out_tests(tokens: &mut Vec<(usize, Token)>) {
 fn tokenize(code: &str) -> Vec<(usize, Token)> {
     let characters: Vec<char> = code.chars().collect();
     let is_word = |it: char| it.is_alphanumeric() || it == '_';
-    let (mut index, mut line) = (0, 1);
+    let mut index = 0;
+    let mut line = 1;
     let mut tokens = Vec::new();
     while let Some(letter) = characters.get(index).copied() {
         let next = characters.get(index + 1).copied();

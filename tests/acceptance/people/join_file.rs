@@ -211,10 +211,8 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
     let OfflineDevices { ana, ben, .. } = &devices;
     let [cleo, zoe] = ["cleo", "zoe"].map(|it| devices.device(it));
     zoe.create_org("Quay", "Zoe");
-    let (ticket, withdrawn) = (
-        devices.ticket(&["Ben", "--dimensions", "none"]),
-        devices.ticket(&["Cleo", "--dimensions", "none"]),
-    );
+    let ticket = devices.ticket(&["Ben", "--dimensions", "none"]);
+    let withdrawn = devices.ticket(&["Cleo", "--dimensions", "none"]);
     let request = devices.request(ben, &ticket, "Ben");
     let late = devices.request(&cleo, &withdrawn, "Cleo");
     ana.ok(&["invite", "Cleo", "--withdraw"]);
@@ -257,7 +255,8 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
 fn a_further_device_joins_by_file_without_a_name() {
     let devices = OfflineDevices::new();
     let ticket = devices.ticket(&["me"]);
-    let (phone, request) = (devices.device("phone"), devices.file("phone.request"));
+    let phone = devices.device("phone");
+    let request = devices.file("phone.request");
     phone.ok(&["join", &ticket]);
     phone.ok(&["export", &request]);
     devices.ana.ok(&["import", &request]);
@@ -267,7 +266,8 @@ fn a_further_device_joins_by_file_without_a_name() {
 #[test]
 fn a_damaged_or_expired_invitation_gets_one_error_and_loses_no_answer() {
     let devices = OfflineDevices::new();
-    let (ben, text) = (&devices.ben, devices.ticket(&["Ben", "--dimensions", "staffing"]));
+    let ben = &devices.ben;
+    let text = devices.ticket(&["Ben", "--dimensions", "staffing"]);
     let expired = Ticket {
         expires: Some(Timestamp(1_767_268_800_000)),
         secret: [1; 16],
@@ -301,8 +301,8 @@ fn a_damaged_or_expired_invitation_gets_one_error_and_loses_no_answer() {
 #[test]
 fn answers_in_a_request_file_wait_for_a_facilitator_once_collecting_has_ended() {
     let devices = OfflineDevices::new();
-    let (OfflineDevices { ana, ben, .. }, file) =
-        (&devices, devices.file("answers.muster-request"));
+    let OfflineDevices { ana, ben, .. } = &devices;
+    let file = devices.file("answers.muster-request");
     ben.ok(&["join", &devices.ticket(&["Ben"])]);
     ben.ok(&["answer", "S2", "2"]);
     assert!(ben.run(&["export", &file]).err.contains("`muster send`"));

@@ -79,7 +79,8 @@ fn a_removed_member_keeps_their_data_and_receives_nothing_new() {
     }
 
     // A new invitation brings Ben back as the same person.
-    let (ticket, _online) = (ana.invite(&["Ben"]), ana.serve());
+    let ticket = ana.invite(&["Ben"]);
+    let _online = ana.serve();
     Device::new(ben.dir.with_file_name("tablet")).run_online(&["join", &ticket]);
     ana.ok(&["resolve", "Ben"]);
     assert!(members(ana).len() == 3 && members(ana).contains(&member("Ben", "facilitator", 1)));

@@ -372,9 +372,11 @@ fn files_of_another_side_keep_no_answer_from_the_remover() {
 #[test]
 fn a_restore_with_a_replaced_code_can_be_repeated_with_the_current_one() {
     let Team { ana, .. } = &Team::new(&["--open"]);
-    let (code, old) = (ana.new_recovery_code(), ana.export_bundle("old"));
+    let code = ana.new_recovery_code();
+    let old = ana.export_bundle("old");
     ana.restore_beside("laptop", &code, &[&old]);
-    let (code, new) = (ana.new_recovery_code(), ana.export_bundle("new"));
+    let code = ana.new_recovery_code();
+    let new = ana.export_bundle("new");
     submit_answer(&ana.restore_beside("laptop", &code, &[&new]), "2");
 }
 

@@ -92,7 +92,8 @@ fn the_owner_of_an_action_reports_its_progress() {
 
     ben.sync_with(ana);
     // Members who can't edit actions can comment on them.
-    let (assessment, action) = (ben.review().assessment, ben.action("Rehearse").id);
+    let assessment = ben.review().assessment;
+    let action = ben.action("Rehearse").id;
     let comment = |text: &str| CommentOnAction { assessment, action, text: text.to_owned() };
     assert!(ben.prepare(&comment(" ")).is_err());
     ben.commit(&comment("in March"));
@@ -155,7 +156,8 @@ fn an_older_sheet_of_actions_replaces_newer_values_only_if_confirmed() {
         (&["action", "delete", "Fill the posts"], "not in the plan any more"),
     ] {
         ana.ok(change);
-        let (newer, mut file) = (actions(&ana), ana.read_actions(sheet.clone()));
+        let newer = actions(&ana);
+        let mut file = ana.read_actions(sheet.clone());
         assert!(file.view().changes.concat().contains(note), "{note}");
         ana.import_actions(&file);
         assert_eq!(actions(&ana), newer);

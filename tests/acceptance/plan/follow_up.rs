@@ -21,7 +21,8 @@ fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
     ana.ok(&["review", "end", "--yes"]);
     ana.ok(&["review", "edit", "--summary", "We are close."]);
     ana.ok(&["review", "finish", "--yes"]);
-    let (finished, gus) = (ana.review(), ana.member("Gus"));
+    let finished = ana.review();
+    let gus = ana.member("Gus");
 
     let extension = defaults::extension(&ana.snapshot().workspace, &finished, today()).unwrap();
     ana.commit(&extension);
@@ -71,7 +72,8 @@ fn concurrent_completions_of_a_routine_are_both_kept() {
     ana.ok(&["member", "edit", "Ben", "--role", "facilitator", "--yes"]);
     ana.add_offered_routine("emergency");
     ben.sync_with(ana);
-    let (assessment, routine) = (ana.review().assessment, ana.action("emergency").id);
+    let assessment = ana.review().assessment;
+    let routine = ana.action("emergency").id;
     let done = |day: &str, figure: &str| CompleteRoutine {
         assessment,
         routine,

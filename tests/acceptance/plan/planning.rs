@@ -37,7 +37,8 @@ impl Device {
 
     /// Adds the offered routine whose title contains `words`.
     pub(crate) fn add_offered_routine(&self, words: &str) {
-        let (synced, review) = (self.snapshot(), self.review());
+        let synced = self.snapshot();
+        let review = self.review();
         let framework = synced.workspace.framework_of(&review).unwrap();
         let offer = framework
             .pack()
@@ -50,7 +51,8 @@ impl Device {
     }
 
     pub(crate) fn plan_file(&self, format: PlanFormat) -> Vec<u8> {
-        let (workspace, review) = (&self.snapshot().workspace, &self.review());
+        let workspace = &self.snapshot().workspace;
+        let review = &self.review();
         let framework = workspace.framework_of(review).unwrap();
         make_plan_file(ReportSource { workspace, review, framework }, format, today())
             .unwrap()
@@ -63,7 +65,8 @@ impl Device {
 
     /// Opens a table of actions, without importing it.
     pub(crate) fn read_actions(&self, bytes: impl Into<Vec<u8>>) -> TableImport {
-        let (workspace, review) = (Arc::clone(&self.snapshot().workspace), self.review());
+        let workspace = Arc::clone(&self.snapshot().workspace);
+        let review = self.review();
         let framework = workspace.framework_of(&review).cloned();
         let context = TableContext {
             workspace: Some(workspace),
@@ -95,7 +98,8 @@ impl Device {
 
     /// Lets the report quote the answer that contains `words`.
     pub(crate) fn quote(&self, words: &str) {
-        let (workspace, review) = (&self.snapshot().workspace, self.review());
+        let workspace = &self.snapshot().workspace;
+        let review = self.review();
         let all = quotable_answers(workspace, workspace.framework_of(&review).unwrap(), &review);
         let mut texts = all
             .into_iter()

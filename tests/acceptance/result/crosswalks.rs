@@ -25,8 +25,9 @@ fn answered_review() -> (TempDir, Device) {
 
 /// Returns the view of the answers by the categories of the framework `id`; null if no crosswalk leads there.
 fn read_as(device: &Device, id: &str) -> Value {
-    let (workspace, review, known) =
-        (&device.snapshot().workspace, device.review(), shipped_frameworks());
+    let workspace = &device.snapshot().workspace;
+    let review = device.review();
+    let known = shipped_frameworks();
     let folders = library::roots(&device.dir, Some(workspace_folder(&device.dir, workspace.id)));
     let imported = library::read_library(&folders).crosswalks;
     let other = known.iter().find(|it| it.pack().id.as_str().starts_with(id)).unwrap();

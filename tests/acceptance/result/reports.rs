@@ -230,7 +230,8 @@ fn full_review() -> SampleReview {
     sample.edit(FOUNDER, plan_edit(assessment, sample.review));
     sample.sync();
     // Members who can't edit actions can comment on them.
-    let (action, text) = (ActionId::from_bytes([1; 16]), "the crane crews said yes".to_owned());
+    let action = ActionId::from_bytes([1; 16]);
+    let text = "the crane crews said yes".to_owned();
     sample.edit(SECOND, Edit::CommentAction { assessment, action, text });
     sample.sync();
     let me = snapshot.members.values().find(|it| it.name == FOUNDER).unwrap().id;

@@ -116,7 +116,8 @@ impl TestNode {
     }
 
     pub(crate) async fn sync_with(&self, other: &Self) {
-        let (workspace, address) = (self.snapshot().id, other.address().await);
+        let workspace = self.snapshot().id;
+        let address = other.address().await;
         self.node.dial(workspace, address).await.unwrap();
         let timeout_ms = 20_000;
         self.node.sync_until_idle(workspace, timeout_ms).await.unwrap();
@@ -148,7 +149,8 @@ impl TestNode {
         assert!(report.losses.iter().all(is_incomplete), "{:?}", report.losses);
         let mut snapshot = self.snapshot();
         // Events and warnings are ignored, because they report the attempts.
-        (snapshot.events, snapshot.warnings) = (Vec::new().into(), Vec::new());
+        snapshot.events = Vec::new().into();
+        snapshot.warnings = Vec::new();
         let text = format!("{snapshot:?}");
         assert!(!text.contains(FORGED), "something forged is shown");
         let names: Vec<_> = snapshot.members.values().map(|it| it.name.as_str()).collect();
@@ -186,13 +188,16 @@ struct AttackScene {
 impl AttackScene {
     async fn new(secrecy: Secrecy) -> Self {
         let temp_dir = tempfile::tempdir().unwrap();
-        let (ana, ben) =
-            (TestNode::start(&temp_dir, "ana").await, TestNode::start(&temp_dir, "ben").await);
-        let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
+        let ana = TestNode::start(&temp_dir, "ana").await;
+        let ben = TestNode::start(&temp_dir, "ben").await;
+        let name = "Harbour".to_owned();
+        let me = "Ana".to_owned();
+        let device = "desk".to_owned();
         ana.node.create_workspace(name, me, device).await.unwrap();
         ben.join(&ana, "Ben").await;
         let framework = muster_scoring::framework::shipped_framework("five-dimensions").unwrap();
-        let (title, scope) = ("Security".to_owned(), String::new());
+        let title = "Security".to_owned();
+        let scope = String::new();
         let pack = framework.canonical_bytes();
         ana.edit(Edit::CreateAssessment { pack, title, scope }).await;
         let snapshot = ana.snapshot();
@@ -200,7 +205,9 @@ impl AttackScene {
         let dimensions: Vec<_> = framework.dimensions().iter().map(|it| it.id.clone()).collect();
         let all =
             snapshot.members.keys().flat_map(|who| dimensions.iter().map(|it| (*who, it.clone())));
-        let (assignments, title, due) = (all.collect(), "2026 H2".to_owned(), None);
+        let assignments = all.collect();
+        let title = "2026 H2".to_owned();
+        let due = None;
         ana.edit(Edit::OpenReview { assessment, title, secrecy, due, assignments }).await;
         let review = ana.snapshot().current_review().unwrap().id;
         ben.sync_with(&ana).await;
@@ -256,7 +263,8 @@ fn join_request(ticket: &Ticket, identity: &Identity) -> JoinRequest {
 async fn a_stranger_can_neither_connect_nor_learn_anything_nor_send_unlimited_requests() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let ana_address = scene.ana.address().await;
-    let (before, me) = (scene.ana.snapshot(), stranger(201));
+    let before = scene.ana.snapshot();
+    let me = stranger(201);
     let net = bind_endpoint(&me).await;
     net.add_address(&ana_address);
     let connect_as_stranger = async {
@@ -346,7 +354,8 @@ async fn forbidden_operations_of_a_member_have_no_effect_and_are_reported() {
         reject_reasons.len() >= 4,
         "what has no effect is reported with its reason: {reject_reasons:?}"
     );
-    let (warnings, device) = (&snapshot.warnings, mallory.identity.device_id());
+    let warnings = &snapshot.warnings;
+    let device = mallory.identity.device_id();
     assert!(warnings.contains(&Warning::ForkedLog(device)), "the fork is shown: {warnings:?}");
     let waits = warnings.iter().any(|it| matches!(it, Warning::EnvelopesWait(_)));
     assert!(waits, "{warnings:?}");
@@ -425,10 +434,11 @@ async fn protocol_violations_end_the_connection_early() {
 async fn a_leaked_ticket_works_neither_twice_nor_late() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let ana_address = scene.ana.address().await;
-    let (used, late) =
-        (scene.ana.ticket("Mallory", DAY).await, scene.ana.ticket("Mallory", 0).await);
+    let used = scene.ana.ticket("Mallory", DAY).await;
+    let late = scene.ana.ticket("Mallory", 0).await;
     let _mallory = Mallory::join(&used, &ana_address).await;
-    let (leaker, other) = (stranger(202), stranger(203));
+    let leaker = stranger(202);
+    let other = stranger(203);
     let net = bind_endpoint(&leaker).await;
     let ask = async |ticket: &Ticket| {
         let request = join_request(ticket, &leaker).to_bytes();
@@ -473,7 +483,8 @@ async fn a_fake_host_cannot_make_a_device_join_another_workspace() {
 async fn a_forged_bundle_imports_only_records_that_members_signed() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let mut mallory = scene.mallory().await;
-    let (workspace, before) = (scene.workspace, scene.ben.snapshot());
+    let workspace = scene.workspace;
+    let before = scene.ben.snapshot();
     // A bundle needs only the recipients of the devices, so an outsider can encrypt any content for them.
     let cards = before.members.values().flat_map(|it| &it.devices);
     let devices = cards.map(|it| it.recipient.as_str()).collect();
@@ -525,7 +536,8 @@ async fn a_forged_bundle_imports_only_records_that_members_signed() {
 async fn a_carrier_who_withholds_or_alters_records_only_delays_them() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let mut mallory = scene.mallory().await;
-    let (ana, ben) = (scene.ana.address().await, scene.ben.address().await);
+    let ana = scene.ana.address().await;
+    let ben = scene.ben.address().await;
     scene.ana.answer(scene.review, "Ana's first").await;
     mallory.sync(&ana).await;
     // Of each eight records, Mallory withholds one and alters one. Then Ben gets only the last 40, in reverse order.

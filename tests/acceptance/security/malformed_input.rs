@@ -129,7 +129,8 @@ fn malformed_tickets_are_refused() {
 
 /// Returns a message of each kind.
 fn messages() -> Vec<Vec<u8>> {
-    let (id, prefix) = (EnvelopeId::from_bytes([8; 32]), DevicePrefix([1; 8]));
+    let id = EnvelopeId::from_bytes([8; 32]);
+    let prefix = DevicePrefix([1; 8]);
     let state = ReplicaState { by_receiver: Some(7), ..ReplicaState::default() };
     let records = vec![vec![5; 40], vec![6; 3]];
     let group = |prefix| GroupSummary { prefix, digest: Digest([4; 12]) };
@@ -429,7 +430,8 @@ fn malformed_sheets_are_refused() {
 
 #[test]
 fn malformed_bundles_and_holdings_are_refused() {
-    let (workspace, identity) = (WorkspaceId::from_bytes([7; 32]), Identity::from_seed([4; 32]));
+    let workspace = WorkspaceId::from_bytes([7; 32]);
+    let identity = Identity::from_seed([4; 32]);
     let card = identity.device_card("pad");
     let lock = BundleLock::Devices(vec![&card.recipient]);
     let records =

@@ -101,7 +101,8 @@ fn a_successor_is_reminded_to_remove_a_founder_who_stays_silent() {
     ana.ok(&["review", "open", "Next", "--assign", "me=all", "--assign", "Ben=all"]);
     ben.sync_with(ana);
     let remedy_in_a_week = |device: &Device| {
-        let (synced, now) = (device.snapshot(), clock::now().plus_millis(7 * 86_400_000));
+        let synced = device.snapshot();
+        let now = clock::now().plus_millis(7 * 86_400_000);
         let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now };
         silence.describe_silent(&device.review()).unwrap().remedy
     };

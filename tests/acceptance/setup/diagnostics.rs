@@ -7,7 +7,8 @@ use crate::support::devices::{Device, FRAMEWORK, start_review};
 #[test]
 fn a_log_of_the_whole_demo_contains_none_of_its_names_or_notes() {
     let temp_dir = tempfile::tempdir().unwrap();
-    let (user, dir) = (Device::new(temp_dir.path().join("own")), temp_dir.path().join("example"));
+    let user = Device::new(temp_dir.path().join("own"));
+    let dir = temp_dir.path().join("example");
     let args = ["-v", "demo", "--json", "--dir", dir.to_str().unwrap()];
     let output = user.run_with_variables(&[("RUST_LOG", "debug")], &args);
     assert_eq!(output.code, 0, "{output:?}");

@@ -78,7 +78,8 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
 
     let temp_dir = tempfile::tempdir().unwrap();
     let new_version = write_new_version(&team.ana, temp_dir.path());
-    let (old, new) = (load_framework("five-dimensions"), load_framework(&new_version));
+    let old = load_framework("five-dimensions");
+    let new = load_framework(&new_version);
     let preview = migrate_answers(&old, &new, team.ana.review().inputs.as_ref().unwrap());
     // Matches, answers last time, and answers offered again.
     for (change, expected) in [
@@ -219,8 +220,10 @@ fn targets_and_open_actions_move_to_the_new_version_and_orphans_are_listed() {
     ana.ok(&["action", "edit", "Over", "--status", "done"]);
     let temp_dir = tempfile::tempdir().unwrap();
     let new_version = write_new_version(ana, temp_dir.path());
-    let (workspace, id) = (&ana.snapshot().workspace, ana.review().assessment);
-    let (old, new) = (load_framework("five-dimensions"), load_framework(&new_version));
+    let workspace = &ana.snapshot().workspace;
+    let id = ana.review().assessment;
+    let old = load_framework("five-dimensions");
+    let new = load_framework(&new_version);
     let preview = carry_over(&old, &new, &workspace.settings[&id], Some(&workspace.plans[&id]));
     assert_eq!((preview.settings.len(), preview.actions), (4, 2));
     assert_eq!((preview.dropped_settings.len(), preview.actions_without_node.len()), (1, 1));

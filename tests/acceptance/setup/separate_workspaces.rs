@@ -74,8 +74,8 @@ fn find_needle(folder: &Path, found: &mut Vec<PathBuf>) {
 #[test]
 fn data_of_a_client_never_appears_for_another_nor_outlives_its_workspace() {
     let temp_dir = tempfile::tempdir().unwrap();
-    let (laptop, files) =
-        (Device::new(temp_dir.path().join("laptop")), temp_dir.path().join("files"));
+    let laptop = Device::new(temp_dir.path().join("laptop"));
+    let files = temp_dir.path().join("files");
     fs::create_dir(&files).unwrap();
     create_workspace(&laptop, &files, NEEDLE);
     create_workspace(&laptop, &files, "other");

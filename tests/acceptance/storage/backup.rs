@@ -154,7 +154,8 @@ fn a_restore_says_what_it_lacks_and_a_revocation_warns_of_it() {
     let late = files_named(&backup, "r-").into_iter().find(|it| !before.contains(it)).unwrap();
     ana.ok(&["answer", "S3", "2"]);
     // Any later command on Ana's device would write the missing file again.
-    let (lost, away) = (ana.laptop_id("Ana"), ana.dir.with_file_name("away"));
+    let lost = ana.laptop_id("Ana");
+    let away = ana.dir.with_file_name("away");
     fs::rename(&late, &away).unwrap();
 
     let (laptop, restored) = restore(&ana, "new", &code, &backup);

@@ -31,7 +31,8 @@ fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
         let node = node::start_node(options()).await.unwrap();
         let snapshot =
             node.watch_state().borrow().workspaces.values().next().unwrap().workspace.clone();
-        let (workspace, review) = (snapshot.id, snapshot.current_review().unwrap().id);
+        let workspace = snapshot.id;
+        let review = snapshot.current_review().unwrap().id;
         let framework = snapshot.framework_of(snapshot.current_review().unwrap()).unwrap();
         let (question, scale) = framework
             .questions()

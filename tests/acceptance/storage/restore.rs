@@ -67,7 +67,8 @@ fn a_bundle_and_the_code_replace_the_only_laptop_in_a_blind_review() {
         ana.ok(&["answer", "S1", "--evidence", file.to_str().unwrap(), "--for", name]);
     }
     ana.ok(&["ask", "Kim", "--address", "kim@example.com"]);
-    let (before, request_code) = (fingerprint(&ana), code_of(&ana, "Kim"));
+    let before = fingerprint(&ana);
+    let request_code = code_of(&ana, "Kim");
     let bundle = ana.export_bundle("backup.bundle");
     fs::remove_dir_all(&ana.dir).unwrap();
 
@@ -179,7 +180,8 @@ fn a_copied_folder_brings_back_answers_that_never_left_it_or_says_that_they_are_
     assert_guests_speak(&ana.restore_beside("one", &code, &source), &["Dora"]);
     assert!(read_files(&ana.dir) == copy);
 
-    let (key, aside) = (ana.log().with_file_name("key"), ana.dir.with_file_name("key"));
+    let key = ana.log().with_file_name("key");
+    let aside = ana.dir.with_file_name("key");
     fs::rename(&key, &aside).unwrap();
     let keyless = Device::new(ana.dir.with_file_name("two"));
     let restore = ["--offline", "restore", source[0], "--me", "Ana"];
@@ -253,7 +255,8 @@ fn one_of_several_owners_says_who_they_are_and_the_report_names_the_holder_of_th
     let Team { ana, ben, .. } = &team;
     ana.ok(&["member", "edit", "Ben", "--role", "owner", "--yes"]);
     ben.sync_with(ana);
-    let (code, bundle) = (ben.new_recovery_code(), ben.export_bundle("ben.bundle"));
+    let code = ben.new_recovery_code();
+    let bundle = ben.export_bundle("ben.bundle");
     let asked =
         Device::new(ana.dir.with_file_name("asked")).run_with_input(&code, &["restore", &bundle]);
     assert!(asked.code == 3 && asked.err.contains("Ana, Ben"), "{asked:?}");
@@ -269,7 +272,8 @@ fn a_removed_owner_gets_nothing_with_the_old_code_and_an_old_bundle() {
     let Team { ana, ben, cleo, .. } = &team;
     ana.ok(&["member", "edit", "Ben", "--role", "owner", "--yes"]);
     ben.sync_with(ana);
-    let (old_code, old_bundle) = (ben.new_recovery_code(), ben.export_bundle("old.bundle"));
+    let old_code = ben.new_recovery_code();
+    let old_bundle = ben.export_bundle("old.bundle");
     ben.sync_with(ana);
     let removal = ana.json(&["--offline", "member", "remove", "Ben", "--yes"]);
     ana.ok(&["answer", "S1", "2", "--note", "after the removal"]);
@@ -308,7 +312,8 @@ fn a_removed_owner_gets_nothing_with_the_old_code_and_an_old_bundle() {
 #[test]
 fn nobody_can_approve_a_restore_with_a_replaced_code() {
     let Team { ana, ben, .. } = &Team::new(&[]);
-    let (leaked, old_bundle) = (ana.new_recovery_code(), ana.export_bundle("old.bundle"));
+    let leaked = ana.new_recovery_code();
+    let old_bundle = ana.export_bundle("old.bundle");
     ana.new_recovery_code();
     ben.sync_with(ana);
     let intruder = ana.restore_beside("intruder", &leaked, &[&old_bundle]);
@@ -324,7 +329,8 @@ fn nobody_can_approve_a_restore_with_a_replaced_code() {
 #[test]
 fn an_owner_prevails_over_a_thief_who_replaced_the_code_if_members_follow_her() {
     let Team { ana, ben, .. } = &Team::new(&[]);
-    let (code, backup) = (ana.new_recovery_code(), ana.export_bundle("backup.bundle"));
+    let code = ana.new_recovery_code();
+    let backup = ana.export_bundle("backup.bundle");
     let stolen = ana.laptop_id("Ana");
     ana.new_recovery_code();
     ben.sync_with(ana);

@@ -17,7 +17,8 @@ fn move_on(ana: &Device) {
 #[test]
 fn an_erasure_spares_a_file_that_an_unread_review_still_refers_to() {
     let (folder, ana) = start_review(FRAMEWORK);
-    let (id, sheet) = (attach(&ana, "minutes.pdf", b"minutes"), folder.path().join("answers.csv"));
+    let id = attach(&ana, "minutes.pdf", b"minutes");
+    let sheet = folder.path().join("answers.csv");
     ana.ok(&["export", sheet.to_str().unwrap()]);
     move_on(&ana);
     ana.ok(&["import", sheet.to_str().unwrap(), "--yes"]);

@@ -223,7 +223,8 @@ impl Device {
     /// Restores `source` on a new device called `name` beside this one.
     pub(crate) fn restore_beside(&self, name: &str, code: &str, source: &[&str]) -> Self {
         let device = Self::new(self.dir.with_file_name(name));
-        let (named, as_ana) = (["--device", name], ["--me", "Ana"]);
+        let named = ["--device", name];
+        let as_ana = ["--me", "Ana"];
         let output = device.run_with_input(
             code,
             &[

@@ -44,12 +44,14 @@ impl NetworkProxy {
     pub(crate) fn new(device: SocketAddr, mode: ProxyMode) -> Self {
         let socket = UdpSocket::bind("127.0.0.1:0").unwrap();
         socket.set_read_timeout(Some(Duration::from_millis(20))).unwrap();
-        let (address, stop) = (socket.local_addr().unwrap(), Arc::new(AtomicBool::new(false)));
+        let address = socket.local_addr().unwrap();
+        let stop = Arc::new(AtomicBool::new(false));
         let is_stopped = Arc::clone(&stop);
         let rng = SeededRng::new(23);
         let mut link = ProxiedLink { socket, device, peer: None, mode, rng, delayed: None };
         let listen = move || {
-            let (mut traffic, mut packet) = (Vec::new(), vec![0; 65_536]);
+            let mut traffic = Vec::new();
+            let mut packet = vec![0; 65_536];
             while !is_stopped.load(SeqCst) {
                 match link.socket.recv_from(&mut packet) {
                     Ok((len, from)) => {

@@ -83,7 +83,8 @@ impl Device {
 
     /// Takes the first piece of evidence out of the user's or a guest's answer.
     pub(crate) fn remove_evidence(&self, question: &str, guest: Option<&str>) {
-        let (review, guest) = (self.review().id, guest.map(|it| self.member(it)));
+        let review = self.review().id;
+        let guest = guest.map(|it| self.member(it));
         let question: NodeId = question.parse().unwrap();
         let mut answer =
             self.snapshot().workspace.answer_to_prove(review, guest, &question).unwrap().clone();

@@ -22,7 +22,8 @@ fn take_window_step() {
     let assessment = review.assessment;
     match arguments.collect::<Vec<_>>()[..] {
         ["comment-on-question", id, text] => {
-            let (question, text) = (id.parse().unwrap(), text.to_owned());
+            let question = id.parse().unwrap();
+            let text = text.to_owned();
             device.commit(&CommentOnQuestion { review: review.id, question, text });
         }
         ["comment-on-action", title, text] => {
@@ -32,7 +33,8 @@ fn take_window_step() {
         ["save-comments", file] => fs::write(file, comments(&device).join("\n")).unwrap(),
         ["add-routine", title] => device.add_offered_routine(title),
         ["complete-routine", title, figure] => {
-            let (routine, figure) = (device.action(title).id, Some(figure.parse().unwrap()));
+            let routine = device.action(title).id;
+            let figure = Some(figure.parse().unwrap());
             device.commit(&CompleteRoutine { assessment, routine, day: today(), figure });
         }
         ["ask-ben-for-status", file] => {

@@ -17,7 +17,8 @@ fn devices_that_never_meet_agree_once_blind_collecting_has_ended() {
     let Team { ana, ben, cleo, .. } = &Team::new(&["--blind"]);
     // Receipts follow the changes, so a short connection may end before they are sent.
     let meet_ana_until = |visitors: &[&Device], line: &str| {
-        let (online, last) = (ana.serve(), visitors.last().unwrap());
+        let online = ana.serve();
+        let last = visitors.last().unwrap();
         for _ in 0..10 {
             for visitor in visitors {
                 visitor.sync_to(&online);

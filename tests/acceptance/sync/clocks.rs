@@ -13,8 +13,10 @@ const DAY: u64 = 86_400_000;
 fn a_clock_that_is_far_off_in_either_direction_is_doubted_but_half_a_year_is_not() {
     let mut world = World::new("ana");
     let review = world.open_review(Secrecy::Blind);
-    let (now, snapshot) = (world.next_time(), world.snapshot("ana"));
-    let (fingerprint, note) = (String::new(), String::new());
+    let now = world.next_time();
+    let snapshot = world.snapshot("ana");
+    let fingerprint = String::new();
+    let note = String::new();
     for edit in [
         Edit::Reveal(review),
         Edit::CloseReview(review),

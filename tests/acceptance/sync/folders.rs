@@ -46,8 +46,8 @@ struct SharedWorkspace {
 impl SharedWorkspace {
     fn new() -> Self {
         let temp_dir = tempfile::tempdir().unwrap();
-        let (folder, ana) =
-            (shared_folder(temp_dir.path()), Device::new(temp_dir.path().join("ana")));
+        let folder = shared_folder(temp_dir.path());
+        let ana = Device::new(temp_dir.path().join("ana"));
         let code = ana.create_org("Harbour", "Ana");
         ana.create_assessment(FRAMEWORK, "Security");
         ana.ok(&["review", "open", "2026 H1", "--open", "--assign", "me=all"]);
@@ -61,7 +61,8 @@ impl SharedWorkspace {
 
     /// Returns the device of a new member, whom Ana has let in through the folder.
     fn admit(&self, name: &str) -> Device {
-        let (device, ticket) = (self.device(name), self.ana.ok(&["invite", name, "--out=-"]));
+        let device = self.device(name);
+        let ticket = self.ana.ok(&["invite", name, "--out=-"]);
         device.ok(&["join", ticket.trim(), "--me", name, "--folder", &self.folder]);
         self.ana.ok(&["sync"]);
         device.ok(&["sync"]);
@@ -89,7 +90,9 @@ impl SharedWorkspace {
 #[test]
 fn a_newcomer_is_led_to_the_folder_and_told_what_the_request_waits_for() {
     let shared = SharedWorkspace::new();
-    let (ana, ben, folder) = (&shared.ana, shared.device("ben"), shared.folder.as_str());
+    let ana = &shared.ana;
+    let ben = shared.device("ben");
+    let folder = shared.folder.as_str();
     let invited = ana.run(&["invite", "Ben", "--out=-", "--dimensions", "none"]);
     assert!(invited.err.contains("Share the folder “Team Drive”"), "{invited:?}");
     let join = ["join", invited.out.trim()];
@@ -127,7 +130,8 @@ fn a_newcomer_is_led_to_the_folder_and_told_what_the_request_waits_for() {
 #[test]
 fn an_invited_person_is_named_and_answers_with_a_file_attached_while_the_inviter_is_away() {
     let shared = SharedWorkspace::new();
-    let (ana, fay) = (&shared.ana, shared.device("fay"));
+    let ana = &shared.ana;
+    let fay = shared.device("fay");
     let ticket = ana.ok(&["invite", "--out=-", "Fay"]);
     assert!(ana.ok(&["status"]).contains("Invited, but not joined yet: Fay"));
     let ending = ana.run(&["review", "end"]);
@@ -153,7 +157,8 @@ fn an_invited_person_is_named_and_answers_with_a_file_attached_while_the_inviter
 
 #[test]
 fn a_waiting_request_leads_to_no_step_in_another_organisation() {
-    let (old, new) = (SharedWorkspace::new(), SharedWorkspace::new());
+    let old = SharedWorkspace::new();
+    let new = SharedWorkspace::new();
     let ticket = new.ana.ok(&["invite", "Sam", "--out=-", "--role", "observer"]);
     let output = old.ana.run(&["join", ticket.trim(), "--me", "Sam", "--folder", &new.folder]);
     assert!(output.code == 0 && !output.err.contains("Next:"), "{output:?}");
@@ -162,7 +167,8 @@ fn a_waiting_request_leads_to_no_step_in_another_organisation() {
 #[test]
 fn answers_to_a_withdrawn_invitation_are_refused_and_go_with_the_next_one() {
     let shared = SharedWorkspace::new();
-    let (ana, fay) = (&shared.ana, shared.device("fay"));
+    let ana = &shared.ana;
+    let fay = shared.device("fay");
     let join = |ticket: String| {
         fay.ok(&["join", ticket.trim(), "--me", "Fay", "--folder", &shared.folder])
     };
@@ -184,7 +190,8 @@ fn answers_to_a_withdrawn_invitation_are_refused_and_go_with_the_next_one() {
 #[test]
 fn bad_files_are_skipped_and_named_and_nothing_is_lost() {
     let shared = SharedWorkspace::new();
-    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
     ana.promote(&["Ben"]);
     ben.ok(&["sync"]);
     let added = shared.answer(&ben, "two vacancies");
@@ -202,7 +209,9 @@ fn bad_files_are_skipped_and_named_and_nothing_is_lost() {
 
     let skipped =
         || ana.json(&["folder", "list"])["folders"][0]["skipped"].as_array().unwrap().clone();
-    let (listed, text, findings) = (skipped(), ana.ok(&["folder"]), ana.run(&["doctor"]).out);
+    let listed = skipped();
+    let text = ana.ok(&["folder"]);
+    let findings = ana.run(&["doctor"]).out;
     let expected = [
         (&added[0], "damaged"),
         (&empty, "empty"),
@@ -234,7 +243,9 @@ fn bad_files_are_skipped_and_named_and_nothing_is_lost() {
 #[test]
 fn a_folder_that_is_missing_or_can_not_be_written_is_reported_and_caught_up_later() {
     let shared = SharedWorkspace::new();
-    let (ana, ben, folder) = (&shared.ana, shared.admit("Ben"), Path::new(&shared.folder));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
+    let folder = Path::new(&shared.folder);
     let own_folder = shared.answer(&ben, "the first")[0].parent().unwrap().to_owned();
     let answer_with_warning = |note: &str| {
         let output = ben.run(&["answer", "S2", "3", "--note", note]);
@@ -301,7 +312,8 @@ fn a_backup_does_not_replace_the_shared_folder_before_the_invited_have_joined() 
 #[test]
 fn the_shared_folder_and_the_code_replace_the_owners_laptop() {
     let shared = SharedWorkspace::new();
-    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
     ana.promote(&["Ben"]);
     let file = attach(&ben, "minutes.pdf", b"minutes");
     shared.answer(ana, "before the loss");
@@ -318,7 +330,8 @@ fn the_shared_folder_and_the_code_replace_the_owners_laptop() {
 #[test]
 fn erased_evidence_does_not_come_back_from_the_folder() {
     let shared = SharedWorkspace::new();
-    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
     // This copy has Ben's keys, and hasn't seen the answer.
     let old_copy = shared.device("old copy");
     copy_folder(&ben.dir, &old_copy.dir);
@@ -337,11 +350,13 @@ fn erased_evidence_does_not_come_back_from_the_folder() {
 #[test]
 fn a_backup_keeps_erased_evidence_until_its_user_agrees() {
     let shared = SharedWorkspace::new();
-    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
     ana.ok(&["member", "edit", "Ben", "--role", "owner", "--yes"]);
     attach(ana, "minutes.pdf", &vec![7; 30_000]);
     ana.ok(&["review", "finish", "--yes"]);
-    let (stick, result) = (crate::storage::backup::add_backup(&ben), ana.json(&["result"]));
+    let stick = crate::storage::backup::add_backup(&ben);
+    let result = ana.json(&["result"]);
     assert!(ana.ok(&["status"]).contains("is backed up in"), "the shared folder counts");
     assert!(ben.ok(&["status"]).contains("needs the current recovery code"));
     assert_eq!(ben.run_with_input(&shared.recovery_code, &["restore"]).code, 0);
@@ -366,7 +381,8 @@ fn a_backup_keeps_erased_evidence_until_its_user_agrees() {
 #[test]
 fn an_invited_person_is_offered_a_file_once_the_folder_is_turned_off() {
     let shared = SharedWorkspace::new();
-    let (ana, fay) = (&shared.ana, shared.device("fay"));
+    let ana = &shared.ana;
+    let fay = shared.device("fay");
     let ticket = ana.ok(&["invite", "Fay", "--out=-"]);
     ana.ok(&["folder", "remove", &shared.folder, "--for-all"]);
     fay.ok(&["join", ticket.trim(), "--folder", &shared.folder]);
@@ -378,7 +394,9 @@ fn an_invited_person_is_offered_a_file_once_the_folder_is_turned_off() {
 #[test]
 fn a_member_carries_changes_between_the_network_and_the_folder() {
     let shared = SharedWorkspace::new();
-    let (ana, ben, cleo) = (&shared.ana, shared.admit("Ben"), shared.device("cleo"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
+    let cleo = shared.device("cleo");
     // Cleo can't reach the folder. Her ticket names it, and Ana's device too.
     let ticket = ana.invite(&["Cleo"]);
     let online = ana.serve();
@@ -405,7 +423,8 @@ fn serve_works_with_a_folder_alone_and_an_interrupted_command_still_writes() {
         assert!(Command::new("kill").args(["-TERM", &id.to_string()]).status().unwrap().success());
     };
     let shared = SharedWorkspace::new();
-    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
     ana.promote(&["Ben"]);
     let mut serving = ana.start(&["--offline", "serve"]);
     assert!(serving.address.contains("Team Drive"), "{serving:?}");
@@ -430,7 +449,8 @@ fn serve_works_with_a_folder_alone_and_an_interrupted_command_still_writes() {
 #[test]
 fn a_reply_reaches_a_laptop_that_was_restored_after_the_invitation() {
     let shared = SharedWorkspace::new();
-    let (ana, ben) = (&shared.ana, shared.device("ben"));
+    let ana = &shared.ana;
+    let ben = shared.device("ben");
     let ticket = ana.ok(&["invite", "Ben", "--out=-", "--dimensions", "all"]);
     fs::remove_dir_all(&ana.dir).unwrap();
     let laptop = ana.restore_beside("new", &shared.recovery_code, &[&shared.folder]);
@@ -444,7 +464,8 @@ fn a_reply_reaches_a_laptop_that_was_restored_after_the_invitation() {
 #[test]
 fn a_shared_folder_is_no_backup_while_it_lacks_the_answer_of_a_colleague() {
     let shared = SharedWorkspace::new();
-    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
     let added = shared.answer(&ben, "Two vacancies");
     let is_backed_up = || {
         ana.ok(&["sync"]);

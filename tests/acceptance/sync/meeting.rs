@@ -23,7 +23,9 @@ const TIMEOUT: Duration = Duration::from_mins(1);
 
 async fn start_owner(temp_dir: &TempDir) -> TestNode {
     let ana = TestNode::start(temp_dir, "ana").await;
-    let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
+    let name = "Harbour".to_owned();
+    let me = "Ana".to_owned();
+    let device = "desk".to_owned();
     ana.node.create_workspace(name, me, device).await.unwrap();
     ana
 }

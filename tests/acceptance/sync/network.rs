@@ -86,12 +86,14 @@ async fn sync(node: &TestNode) -> SyncSummary {
 /// The environment variable `MUSTER_MEMBERS` sets the number of members, `MUSTER_SYNCS` that of repetitions.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_synchronisation_finds_the_only_member_who_is_online() {
-    let (members, runs) =
-        (number_from_env("MUSTER_MEMBERS", 13), number_from_env("MUSTER_SYNCS", 2));
+    let members = number_from_env("MUSTER_MEMBERS", 13);
+    let runs = number_from_env("MUSTER_SYNCS", 2);
     let temp_dir = tempfile::tempdir().unwrap();
-    let (ana, ben) =
-        (TestNode::start(&temp_dir, "ana").await, TestNode::start(&temp_dir, "ben").await);
-    let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
+    let ana = TestNode::start(&temp_dir, "ana").await;
+    let ben = TestNode::start(&temp_dir, "ben").await;
+    let name = "Harbour".to_owned();
+    let me = "Ana".to_owned();
+    let device = "desk".to_owned();
     ana.node.create_workspace(name, me, device).await.unwrap();
     ben.join(&ana, "Ben").await;
     add_absent_members(&ana, &ben, members - 2).await;

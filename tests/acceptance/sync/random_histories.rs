@@ -102,8 +102,11 @@ fn describe_shared_state(snapshot: &Workspace) -> String {
     }
     for it in snapshot.reviews.values() {
         let tier = it.result.as_ref().and_then(|it| it.tier.as_ref()).map(|it| &it.name);
-        let (state, revealed) = (it.state, it.revealed.is_some());
-        let (fingerprint, sealed, day) = (&it.fingerprint, it.sealed, it.as_of);
+        let state = it.state;
+        let revealed = it.revealed.is_some();
+        let fingerprint = &it.fingerprint;
+        let sealed = it.sealed;
+        let day = it.as_of;
         writeln!(out, "{} {state:?} {revealed} {tier:?} {fingerprint} {sealed} {day}", it.title)
             .unwrap();
         let result =
@@ -145,8 +148,10 @@ async fn take_random_step(devices: &[NodeDevice], review: ReviewId, rng: &mut Se
         }
         6..=8 => (device, Edit::Submit(review)),
         9 | 10 => {
-            let (decision, based_on) = (Decision::Agreed, Vec::new());
-            let (reason, dissent) = (String::new(), Vec::new());
+            let decision = Decision::Agreed;
+            let based_on = Vec::new();
+            let reason = String::new();
+            let dissent = Vec::new();
             let agreed = Agreement { value: Some(value), decision, reason, dissent, based_on };
             (facilitator, Edit::Agree { review, agreed: vec![(question, Some(agreed))] })
         }
@@ -169,7 +174,8 @@ async fn take_random_step(devices: &[NodeDevice], review: ReviewId, rng: &mut Se
         17 => {
             let snapshot = facilitator.snapshot();
             let fingerprint = snapshot.reviews.get(&review).map(|it| it.fingerprint.clone());
-            let (fingerprint, note) = (fingerprint.unwrap_or_default(), String::new());
+            let fingerprint = fingerprint.unwrap_or_default();
+            let note = String::new();
             (facilitator, Edit::SignOff { review, fingerprint, note })
         }
         _ => {
@@ -211,7 +217,9 @@ async fn play_history(team: &Path, seed: u64) -> Result<(), String> {
     let assignments =
         dimensions.flat_map(|it| snapshot.members.keys().map(move |member| (*member, it.clone())));
     let secrecy = [Secrecy::Open, Secrecy::Blind][rng.below(2)];
-    let (title, due, assignments) = ("2026 H2".to_owned(), None, assignments.collect());
+    let title = "2026 H2".to_owned();
+    let due = None;
+    let assignments = assignments.collect();
     devices[0].edit(Edit::OpenReview { assessment, title, secrecy, due, assignments }).await;
     let review = devices[0].snapshot().current_review().unwrap().id;
     sync_all(&devices).await;

@@ -106,7 +106,9 @@ fn a_member_follows_the_owner_and_is_asked_once_for_each_relay() {
 #[test]
 fn a_member_is_asked_for_the_folder_and_leaves_it_when_it_is_turned_off() {
     let team = Team::with_ben();
-    let (ana, ben, folder) = (&team.ana, &team.ben, team.folder("Team Drive"));
+    let ana = &team.ana;
+    let ben = &team.ben;
+    let folder = team.folder("Team Drive");
     let has_folder = |it: &Device| it.json(&["folder", "list"])["folders"] != json!([]);
     ana.ok(&["folder", "add", &folder]);
     ben.sync_with(ana);
@@ -152,7 +154,9 @@ fn a_restored_device_knows_both_switches() {
 #[test]
 fn a_command_searches_the_network_only_for_devices_that_lack_the_folder() {
     let team = Team::with_ben();
-    let (ana, ben, folder) = (&team.ana, &team.ben, team.folder("Team Drive"));
+    let ana = &team.ana;
+    let ben = &team.ben;
+    let folder = team.folder("Team Drive");
     let meets_ana = || {
         let online = ana.serve();
         ben.sync_to(&online);

@@ -109,7 +109,8 @@ fn answers_arrive_through_a_colleague_while_their_author_is_offline() {
         let mut choices: Vec<_> = rows[0]["choices"].as_array().unwrap().iter().collect();
         choices.sort_by_key(|it| it["name"].to_string());
         let answers: Vec<_> = choices.iter().map(|it| (&it["name"], &it["option"])).collect();
-        let (ana, ben) = (json!("Ana"), json!("Ben"));
+        let ana = json!("Ana");
+        let ben = json!("Ben");
         assert_eq!(answers, [(&ana, &json!("level4")), (&ben, &json!("level2"))]);
         assert_eq!(rows[0]["without_answer"][0], json!("Cleo"));
         let output = device.ok(&["discuss"]);

@@ -138,7 +138,8 @@ fn print_reviews(size: &str, stages: &Stages) {
     let automerge = others.iter().find(|it| it.name == stacks::AUTOMERGE).unwrap().duration;
     // The budget is for large reviews.
     let ratio = format_ratio(own["start"] / automerge, (team.people >= 50).then_some(2.0));
-    let (start, log) = (format_figure(own["start"], None), own["log"]);
+    let start = format_figure(own["start"], None);
+    let log = own["log"];
     println!("| Muster, from the start to the result | {start} ({ratio} Automerge) | {log:.2} |");
 }
 

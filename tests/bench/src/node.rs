@@ -60,14 +60,15 @@ pub fn run(scenario: &str, data_dir: &Path) -> Figures {
 }
 
 async fn run_with_newcomer(scenario: &str, data_dir: &Path) -> Figures {
-    let (facilitator, folder) =
-        (Device::start(data_dir, NetworkMode::Loopback).await, tempfile::tempdir().unwrap());
+    let facilitator = Device::start(data_dir, NetworkMode::Loopback).await;
+    let folder = tempfile::tempdir().unwrap();
     let (newcomer, start) = facilitator.invite(folder.path()).await;
     let mut found = if scenario == "send" {
         newcomer.wait_until_synced().await;
         newcomer.send_to(&facilitator).await
     } else {
-        let (id, shown) = (facilitator.review, facilitator.snapshot());
+        let id = facilitator.review;
+        let shown = facilitator.snapshot();
         let fingerprint = &shown.reviews[&id].fingerprint;
         newcomer
             .wait_for(|it| it.reviews.get(&id).is_some_and(|it| it.fingerprint == *fingerprint))
@@ -145,7 +146,8 @@ impl Device {
 
     /// Returns the milliseconds until `intent` is on disk and in the snapshot.
     async fn carry_out(&self, intent: &impl Intent) -> f64 {
-        let (start, now) = (Instant::now(), clock::now());
+        let start = Instant::now();
+        let now = clock::now();
         let changeset =
             intent.prepare(&IntentContext { workspace: &self.snapshot(), now, today: now.date() });
         self.node.commit(self.workspace, changeset.unwrap()).await.unwrap();
@@ -192,14 +194,17 @@ impl Device {
             name: "Newcomer".to_owned(),
         };
         let ticket = self.node.make_ticket(self.workspace, invitation).await.unwrap();
-        let (node, start) = (start_node(data_dir, NetworkMode::Loopback).await, Instant::now());
+        let node = start_node(data_dir, NetworkMode::Loopback).await;
+        let start = Instant::now();
         node.join(ticket, "Newcomer".to_owned(), "laptop".to_owned()).await.unwrap();
         (Self { node, ..self.clone() }, start)
     }
 
     /// Answers one question after the other, and waits each time until the snapshot of `peer` has the answer.
     async fn send_to(&self, peer: &Self) -> Figures {
-        let (me, mut sent, mut seen) = (self.snapshot().me.unwrap(), Vec::new(), Vec::new());
+        let me = self.snapshot().me.unwrap();
+        let mut sent = Vec::new();
+        let mut seen = Vec::new();
         for changeset in self.answer_changesets() {
             let start = Instant::now();
             self.node.commit(self.workspace, changeset).await.unwrap();

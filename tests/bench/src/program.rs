@@ -31,7 +31,8 @@ pub fn command(data_dir: &Path, args: &[&str]) -> Figures {
 
 /// Measures the time until the first frame after a workspace was opened.
 pub fn first_frame(data_dir: &Path) -> Figures {
-    let (data_dir, start) = (copy(data_dir), Instant::now());
+    let data_dir = copy(data_dir);
+    let start = Instant::now();
     let window = Window::open(data_dir.path());
     window.wait_until_usable();
     figures([("frame", millis_since(start))])
@@ -70,7 +71,8 @@ impl Window {
         let mut command = program(data_dir);
         command.arg("--verbose").env("MUSTER_COUNT_FRAMES", "1").stderr(Stdio::piped());
         let mut process = command.spawn().unwrap();
-        let (output, (sender, lines)) = (BufReader::new(process.stderr.take().unwrap()), channel());
+        let output = BufReader::new(process.stderr.take().unwrap());
+        let (sender, lines) = channel();
         std::thread::spawn(move || {
             output.lines().map_while(Result::ok).try_for_each(|it| sender.send(it))
         });

@@ -25,8 +25,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
 });
 
 fn take_in(replica: &mut Replica, bytes: &[u8]) {
-    let (workspace, recipient) =
-        (replica.workspace(), replica.identity().device_card("").recipient);
+    let workspace = replica.workspace();
+    let recipient = replica.identity().device_card("").recipient;
     let lock_kind = LockKind::Members;
     let cover = BundleCover { workspace, created: NOW, lock_kind, key: None, is_for_devices: true };
     // The version and the cover stand both outside and inside. The zero is an empty removal notice.

@@ -8,7 +8,8 @@ use muster_base::ids::{DeviceId, EditId, StreamId};
 use muster_model::document::{Dossier, DocumentEdit, DocumentKind, Lane, SharedDocument};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let (stream, device) = (StreamId::from_bytes([6; 16]), DeviceId::from_bytes([1; 32]));
+    let stream = StreamId::from_bytes([6; 16]);
+    let device = DeviceId::from_bytes([1; 32]);
     let mut edits: BTreeMap<EditId, DocumentEdit> = BTreeMap::new();
     // Each edit begins with its length. The bits of the next byte choose its parents among the latest edits.
     let mut rest = bytes;
@@ -29,7 +30,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     assert_eq!(lane.is_empty(), refused.len() == edits.len(), "an edit is applied or refused");
     let mut one_by_one = SharedDocument::new(DocumentKind::Lane);
     edits.values().for_each(|it| drop(one_by_one.apply_edits([it])));
-    let (answers, expected) = (Lane(&lane).answers(), Lane(&one_by_one).answers());
+    let answers = Lane(&lane).answers();
+    let expected = Lane(&one_by_one).answers();
     assert_eq!(answers, expected, "one by one, edits lead to the same answers");
     let mut dossier = SharedDocument::new(DocumentKind::Dossier);
     dossier.apply_edits(edits.values());

@@ -163,7 +163,8 @@ impl Consultant {
 
     /// Opens the next review, interviews `people`, and ends collecting.
     pub(super) fn collect(&mut self, people: &[(&str, &str)], changes: &str) {
-        let (route, date) = (AnswerRoute::Interview, self.now.date());
+        let route = AnswerRoute::Interview;
+        let date = self.now.date();
         let open =
             defaults::review(&self.workspace, ReviewedAssessment::Existing(self.assessment), date);
         self.commit(&OpenReview { assignments: [].into(), ..open });
@@ -172,7 +173,8 @@ impl Consultant {
             if self.member(name).is_none() {
                 self.commit(&AddGuest { name: (*name).to_owned(), dimensions: Vec::new() });
             }
-            let (guest, mut given) = (self.member(name).unwrap(), self.answers(sheet, changes));
+            let guest = self.member(name).unwrap();
+            let mut given = self.answers(sheet, changes);
             if let Some(travel) = given.get_mut(&self.question("P3")) {
                 travel.value = AnswerValue::NotApplicable { reason: "We don't travel".to_owned() };
             }
@@ -356,7 +358,8 @@ impl Consultant {
     /// Checks the signed score, the questions of the open findings, and how many of the listed findings are fixed.
     #[track_caller]
     pub(super) fn assert_state(&self, score: &str, open: &str, fixed: (usize, usize)) {
-        let (review, view) = (self.review(), self.view());
+        let review = self.review();
+        let view = self.view();
         assert!(self.workspace.covering_signature(&review).is_some());
         let overall = review.result.as_ref().unwrap().overall().unwrap().value.as_ref().unwrap();
         assert_eq!(overall.rounded(3).to_string(), score);

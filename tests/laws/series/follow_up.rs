@@ -50,7 +50,8 @@ impl Series {
         let mut tasks = std::mem::take(&mut self.ledger.tasks);
         for task in &mut tasks {
             if !self.ledger.estimates.contains_key(&task.id) && self.rng.once_in(3) {
-                (task.due, task.cost) = (self.draw_due(), self.draw_cost());
+                task.due = self.draw_due();
+                task.cost = self.draw_cost();
                 let entries =
                     [ActionEntry::Due(Some(task.due)), ActionEntry::Cost(task.cost.clone())];
                 self.write([Edit::Plan {
@@ -72,7 +73,8 @@ impl Series {
     }
 
     fn change_tasks(&mut self) {
-        let (mut tasks, mut entries) = (std::mem::take(&mut self.ledger.tasks), Vec::new());
+        let mut tasks = std::mem::take(&mut self.ledger.tasks);
+        let mut entries = Vec::new();
         let known = tasks.len();
         if self.rng.once_in(3) {
             let task = self.new_task(None);
@@ -81,7 +83,8 @@ impl Series {
         }
         for (nth, task) in tasks.iter_mut().enumerate() {
             if nth == known || (task.is_open() && self.rng.once_in(3)) {
-                (task.due, task.cost) = (self.draw_due(), self.draw_cost());
+                task.due = self.draw_due();
+                task.cost = self.draw_cost();
                 entries.extend(
                     [ActionEntry::Due(Some(task.due)), ActionEntry::Cost(task.cost.clone())]
                         .map(|it| (task.id, it)),
@@ -97,13 +100,12 @@ impl Series {
 
     /// Adds the next routine that the pack offers, and completes some.
     fn run_routines(&mut self) {
-        let (framework, assessment) = (self.ledger.framework.clone(), self.assessment);
+        let framework = self.ledger.framework.clone();
+        let assessment = self.assessment;
         let mut routines = std::mem::take(&mut self.ledger.routines);
         if let Some(offer) = action::offered_routines(&framework, None).get(routines.len()) {
-            let (id, due) = (
-                ActionId::from_bytes([255 - u8::try_from(routines.len()).unwrap(); 16]),
-                self.draw_due(),
-            );
+            let id = ActionId::from_bytes([255 - u8::try_from(routines.len()).unwrap(); 16]);
+            let due = self.draw_due();
             let entries = action::routine_entries(&framework, offer, due)
                 .into_iter()
                 .map(|it| (id, it))
@@ -120,7 +122,8 @@ impl Series {
             if self.rng.once_in(2) {
                 continue;
             }
-            let (workspace, day) = (self.snapshot(), self.ledger.day);
+            let workspace = self.snapshot();
+            let day = self.ledger.day;
             let stored = workspace.plans[&assessment].actions[&it.id].routine.as_ref().unwrap();
             let figure = (stored.figure.is_some() && !self.rng.once_in(4))
                 .then(|| Exact::count(self.rng.below(101)));

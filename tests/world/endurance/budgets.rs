@@ -87,7 +87,8 @@ fn a_newcomer_reads_two_of_ten_reviews_before_the_result() {
         let folders = [(); 2].map(|()| tempfile::tempdir().unwrap());
         let mut host = saved.open(folders[0].path());
         // With the facilitator's keys, the newcomer can read the most.
-        let (identity, records) = (saved.identity.clone(), saved.records[..1].to_vec());
+        let identity = saved.identity.clone();
+        let records = saved.records[..1].to_vec();
         let mut newcomer = SavedSeries { identity, records, ..*saved }.open(folders[1].path());
         work_until_result(|| {
             exchange(&mut newcomer, &mut host, Interruption::Never);
@@ -100,7 +101,8 @@ fn a_newcomer_reads_two_of_ten_reviews_before_the_result() {
 
 #[test]
 fn an_answer_computes_only_its_review_and_folds_nothing() {
-    let (saved, folder) = (&STAGES.tenth_collecting, tempfile::tempdir().unwrap());
+    let saved = &STAGES.tenth_collecting;
+    let folder = tempfile::tempdir().unwrap();
     let answers = answers(&Team::ORDINARY.framework(), 1, 0)[..1].to_vec();
     let work = work_of(
         &mut saved.open(folder.path()),
@@ -172,7 +174,8 @@ fn an_import_gives_what_its_edits_give_one_by_one() {
         for some in edits.chunks(at_once) {
             replica.commit_edits(some.to_vec(), NOW).unwrap();
         }
-        let (shown, book) = (replica.snapshot(), replica.request_book());
+        let shown = replica.snapshot();
+        let book = replica.request_book();
         let review = shown.current_review().unwrap();
         let mut people = Vec::new();
         for (id, lane) in review.lanes.iter().filter(|it| it.1.submitted.is_some()) {
@@ -206,7 +209,8 @@ fn an_import_with_a_name_twice_or_by_a_respondent_writes_nothing() {
 
 #[test]
 fn a_level_takes_25_bytes_and_a_note_490() {
-    let (saved, folder) = (&STAGES.tenth_collecting, tempfile::tempdir().unwrap());
+    let saved = &STAGES.tenth_collecting;
+    let folder = tempfile::tempdir().unwrap();
     let mut replica = saved.open(folder.path());
     let mut sheet = answers(&Team::ORDINARY.framework(), 0, 10);
     let mut bytes_of = |answers| {

@@ -81,7 +81,8 @@ const STEPS: [fn(&mut FaultTest) -> StepResult; 16] = [
     |it| it.answer(0, "first"),
     FaultTest::receive_from_ben,
     |it| {
-        let (review, question) = (it.review, it.question(1));
+        let review = it.review;
+        let question = it.question(1);
         it.edit(Edit::Comment { review, question, text: "a word".to_owned() })
     },
     |it| it.answer(1, "second"),

@@ -15,7 +15,8 @@ fn files_that_waited_for_a_key_are_read_after_a_removal() {
 #[test]
 #[expect(clippy::print_stdout, reason = "the summary shows how much was tested")]
 fn a_team_converges_through_an_unreliable_folder() {
-    let (first, seed_count) = (setting("MUSTER_SEED", 1), setting("MUSTER_SEEDS", 6));
+    let first = setting("MUSTER_SEED", 1);
+    let seed_count = setting("MUSTER_SEEDS", 6);
     let steps = usize::try_from(setting("MUSTER_STEPS", 60)).unwrap();
     let summary = run_folder_seeds(first..first + seed_count, steps).0;
     println!("{seed_count} seeds, {steps} steps: {summary:?}");

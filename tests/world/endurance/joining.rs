@@ -223,7 +223,8 @@ impl Team {
         if person.letters.is_empty() {
             return;
         }
-        let (device, (question, levels)) = (Device::start(&person.home).await, question());
+        let device = Device::start(&person.home).await;
+        let (question, levels) = question();
         if person.opened.is_none() || device.synced().sync.joining.is_some() {
             let letter = self.rng.one_of(&person.letters).unwrap().clone();
             device
@@ -261,7 +262,8 @@ impl Team {
 
     async fn send_file(&self, person: &mut Person, to: &std::path::Path) {
         let Some(letter) = person.valid_letter() else { return };
-        let (device, lead) = (Device::start(&person.home).await, Device::start(to).await);
+        let device = Device::start(&person.home).await;
+        let lead = Device::start(to).await;
         device.submit_if_unsent(self.review).await;
         if lead.workspace().invites.contains_key(&letter.ticket.invite_id())
             && device.send_file(&lead).await
@@ -281,8 +283,8 @@ impl Team {
         let device = Device::start(&person.home).await;
         device.submit_if_unsent(self.review).await;
         device.stop().await;
-        let (owner, device) =
-            (Device::start_online(&self.leads[0]).await, Device::start_online(&person.home).await);
+        let owner = Device::start_online(&self.leads[0]).await;
+        let device = Device::start_online(&person.home).await;
         device.deliver_to(&owner, self.review).await;
         self.believe_status(device, person).await;
         self.check_lead(&owner.workspace(), person);
@@ -290,8 +292,8 @@ impl Team {
     }
 
     async fn share_changes(&self) {
-        let (owner, other) =
-            (Device::start(&self.leads[0]).await, Device::start(&self.leads[1]).await);
+        let owner = Device::start(&self.leads[0]).await;
+        let other = Device::start(&self.leads[1]).await;
         for (from, to) in [(&owner, &other), (&other, &owner), (&owner, &other)] {
             assert!(from.send_file(to).await);
         }
@@ -314,7 +316,8 @@ impl Team {
 
     /// Replaces the owner's laptop, which is never used again.
     async fn replace_owner(&mut self, step: Step) {
-        let (old, home) = (Device::start(&self.leads[0]).await, self.new_path());
+        let old = Device::start(&self.leads[0]).await;
+        let home = self.new_path();
         let me = old.workspace().own_member().unwrap().clone();
         let new = if step == Step::Restore {
             let new = Device::start(&home).await;
@@ -349,7 +352,8 @@ impl Team {
 
     /// Checks that a facilitator sees `person` once at most, and as done only if they are.
     fn check_lead(&self, workspace: &Workspace, person: &Person) {
-        let (review, name) = (&workspace.reviews[&self.review], person.name);
+        let review = &workspace.reviews[&self.review];
+        let name = person.name;
         let members: Vec<_> = workspace.members.values().filter(|it| it.name == name).collect();
         let invited = workspace.invited_people(review).iter().filter(|it| *it == name).count();
         assert!(members.len() + invited <= 1, "{name} is listed twice");
@@ -366,7 +370,8 @@ impl Team {
         let lead = Device::start(&self.leads[self.rng.below(2)]).await;
         lead.accept_all().await;
         lead.commit(Edit::Reveal(self.review)).await;
-        let (workspace, (question, levels)) = (lead.workspace(), question());
+        let workspace = lead.workspace();
+        let (question, levels) = question();
         for person @ Person { name, promised, submitted, .. } in people {
             self.check_lead(&workspace, person);
             let member = workspace.members.values().find(|it| it.name == *name);
@@ -388,8 +393,10 @@ impl Team {
 #[tokio::test]
 #[expect(clippy::print_stdout, reason = "the steps explain a failure")]
 async fn answers_that_have_a_route_count_and_each_status_is_true() {
-    let (first, seed_count) = (setting("MUSTER_SEED", 1), setting("MUSTER_SEEDS", 4));
-    let (mut taken, mut promises) = (BTreeSet::new(), 0);
+    let first = setting("MUSTER_SEED", 1);
+    let seed_count = setting("MUSTER_SEEDS", 4);
+    let mut taken = BTreeSet::new();
+    let mut promises = 0;
     for seed in (first..first + seed_count).chain([OLDER_INVITATION]) {
         let mut team = Team::new(seed).await;
         let mut people = NAMES.map(|name| Person {
@@ -408,8 +415,8 @@ async fn answers_that_have_a_route_count_and_each_status_is_true() {
         }
         print!("\nseed {seed}:");
         for _ in 0..setting("MUSTER_STEPS", 20) {
-            let (step, person) =
-                (*team.rng.one_of(&STEPS).unwrap(), &mut people[team.rng.below(NAMES.len())]);
+            let step = *team.rng.one_of(&STEPS).unwrap();
+            let person = &mut people[team.rng.below(NAMES.len())];
             print!(" {step:?}/{}", person.name);
             team.take(step, person).await;
             taken.insert(step);

@@ -82,7 +82,8 @@ impl ManyDevices {
         let first = self.world.snapshot("p0");
         for name in &self.names {
             let shown = self.world.snapshot(name);
-            let (review, expected) = (&shown.reviews[&self.review], &first.reviews[&self.review]);
+            let review = &shown.reviews[&self.review];
+            let expected = &first.reviews[&self.review];
             let is_same = (&shown.events, &shown.warnings, &review.fingerprint, &review.result)
                 == (&first.events, &first.warnings, &expected.fingerprint, &expected.result);
             assert!(is_same, "{name} shows something else than p0");

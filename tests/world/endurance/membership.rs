@@ -88,7 +88,8 @@ fn check_all(start: &Team, histories: impl IntoIterator<Item = Vec<Step>>) {
         let steps = 0..history.len();
         [(history.clone(), steps.clone().collect::<Vec<_>>()), (history, steps.rev().collect())]
     });
-    let (mut count, mut failures) = (0, Vec::new());
+    let mut count = 0;
+    let mut failures = Vec::new();
     let cases = cases.skip(setting("MUSTER_SKIP", 0).try_into().unwrap());
     for (history, order) in cases.step_by(setting("MUSTER_EVERY", 1).try_into().unwrap()) {
         match play(start, &history, &order) {

@@ -16,7 +16,8 @@ fn stories_that_once_failed() {
 #[test]
 #[expect(clippy::print_stdout, reason = "the summary shows how much was tested")]
 fn a_removal_stays_and_late_work_is_kept() {
-    let (first, count) = (setting("MUSTER_SEED", 1), setting("MUSTER_SEEDS", 8));
+    let first = setting("MUSTER_SEED", 1);
+    let count = setting("MUSTER_SEEDS", 8);
     let mut cases = Cases::new();
     (first..first + count).for_each(|it| run_story(it, &mut cases));
     println!("{count} seeds: {cases:?}");

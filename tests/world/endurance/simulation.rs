@@ -14,7 +14,8 @@ pub(super) fn setting(name: &str, default: u64) -> u64 {
 #[test]
 #[expect(clippy::print_stdout, reason = "the summary shows how much was tested")]
 fn every_scenario_converges_without_losing_data() {
-    let (first, seed_count) = (setting("MUSTER_SEED", 1), setting("MUSTER_SEEDS", 32));
+    let first = setting("MUSTER_SEED", 1);
+    let seed_count = setting("MUSTER_SEEDS", 32);
     let devices = usize::try_from(setting("MUSTER_DEVICES", 5)).unwrap();
     let steps = usize::try_from(setting("MUSTER_STEPS", 40)).unwrap();
     let summary = run_seeds(first..first + seed_count, devices, steps);

@@ -144,7 +144,8 @@ impl Story {
 
     /// Compares the device `name`, as it runs and after a restart, with a copy that reads everything.
     fn compare(&mut self, name: &str, context: &str) {
-        let (crypto, records) = (Arc::clone(self.world.crypto()), self.world.records(name));
+        let crypto = Arc::clone(self.world.crypto());
+        let records = self.world.records(name);
         let replica = &self.world.device(name).replica;
         let store = Box::new(SqliteStore::in_memory().unwrap());
         let mut copy = Replica::open_with(
@@ -184,7 +185,8 @@ fn overview(workspace: &Workspace) -> impl PartialEq + Debug + use<> {
 
 #[test]
 fn loading_on_demand_and_loading_everything_show_the_same() {
-    let (first, count) = (setting("MUSTER_SEED", 1), setting("MUSTER_SEEDS", 1));
+    let first = setting("MUSTER_SEED", 1);
+    let count = setting("MUSTER_SEEDS", 1);
     for seed in first..first + count {
         let mut story = Story::new(seed);
         let mut events = [

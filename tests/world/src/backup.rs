@@ -120,12 +120,14 @@ impl Backup {
         if replica.code_access().expect("memory works") != CodeAccess::Known {
             return Ok("backups that ask for the code");
         }
-        let (shown, left_out) = (replica.snapshot(), replica.reviews_closed_to_code());
+        let shown = replica.snapshot();
+        let left_out = replica.reviews_closed_to_code();
         let code =
             RecoverySecret::parse(self.paper.as_ref().ok_or("has no code")?).expect("it is valid");
         let files = self.files.iter().map(|(path, it)| (path.clone(), Ok(it.clone())));
         let copy = folder::read_with_code(shown.id, &code, files.collect()).expect("memory works");
-        let (identity, owner) = (Identity::from_seed([0xbc; 32]), shown.me.ok_or("is no member")?);
+        let identity = Identity::from_seed([0xbc; 32]);
+        let owner = shown.me.ok_or("is no member")?;
         let request = JoinRequest::with_code(
             shown.id,
             &code,

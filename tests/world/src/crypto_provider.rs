@@ -146,8 +146,8 @@ impl AgeFileSecrets {
         let shared = secret.diffie_hellman(&recipient);
         let wrapping = derive_key(shared.as_bytes(), &salt, b"age-encryption.org/v1/X25519");
         let wrapped = encrypt(wrapping, [0; 12], &self.file_key);
-        let (share, wrapped) =
-            (BASE64_NOPAD.encode(share.as_bytes()), BASE64_NOPAD.encode(&wrapped));
+        let share = BASE64_NOPAD.encode(share.as_bytes());
+        let wrapped = BASE64_NOPAD.encode(&wrapped);
         let header = format!("age-encryption.org/v1\n-> X25519 {share}\n{wrapped}\n---");
         let tag = compute_mac(derive_key(&self.file_key, &[], b"header"), header.as_bytes());
         let header = format!("{header} {}\n", BASE64_NOPAD.encode(&tag));

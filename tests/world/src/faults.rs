@@ -54,9 +54,11 @@ struct TriggerState {
 
 impl Default for FaultTrigger {
     fn default() -> Self {
-        let (calls, failing_call) = (AtomicU64::new(0), AtomicU64::new(NEVER));
-        let (fault, has_fired, is_paused) =
-            (AtomicU8::new(0), AtomicBool::new(false), AtomicBool::new(false));
+        let calls = AtomicU64::new(0);
+        let failing_call = AtomicU64::new(NEVER);
+        let fault = AtomicU8::new(0);
+        let has_fired = AtomicBool::new(false);
+        let is_paused = AtomicBool::new(false);
         Self(Arc::new(TriggerState { calls, failing_call, fault, has_fired, is_paused }))
     }
 }

@@ -225,7 +225,8 @@ impl Team {
 
     /// Writes `edit`, unless it is refused.
     fn edit(&mut self, name: &str, edit: Edit) {
-        let (now, what) = (self.now(name), format!("{edit:?}"));
+        let now = self.now(name);
+        let what = format!("{edit:?}");
         let written = self.world.device(name).replica.commit_edit(edit, now).map(drop);
         assert!(matches!(written, Ok(()) | Err(WriteError::Refused(_))), "{written:?}");
         let what: String = what.chars().take(40).collect();
@@ -235,7 +236,8 @@ impl Team {
     fn answer(&mut self, name: &str) {
         let questions = self.world.framework.questions();
         let question = self.rng.one_of(&questions).map(|it| it.id.clone());
-        let (level, note) = (self.rng.below(4), format!("note {}", self.story.len()));
+        let level = self.rng.below(4);
+        let note = format!("note {}", self.story.len());
         let answer = SampleAnswer { question: question.expect("there are questions"), level, note };
         self.now(name);
         self.world.device(name).replica.set_sealing(Sealing::Later);
@@ -395,7 +397,8 @@ impl Team {
     fn clone_machine(&mut self, original: &str) {
         let count = self.clients.len() + self.newcomers.len();
         if count < MAX_DEVICES {
-            let (name, client) = (format!("p{count}"), self.client(original).clone());
+            let name = format!("p{count}");
+            let client = self.client(original).clone();
             self.story.push(format!("{name} is a clone of {original}"));
             self.world.clone_machine(original, &name);
             self.clients.insert(name, client);
@@ -430,9 +433,11 @@ impl Team {
         let mut client = self.client(name).clone();
         self.read_folder(name, &mut client);
         let removed = self.note_members(name, &mut client);
-        let (mut written, mut deleted) = (0, 0);
+        let mut written = 0;
+        let mut deleted = 0;
         for _ in 0..10 {
-            let (now, attachments) = (self.now(name), self.attachments_of(&client.attachments));
+            let now = self.now(name);
+            let attachments = self.attachments_of(&client.attachments);
             let replica = &mut self.world.device(name).replica;
             let actions = client
                 .sync
@@ -456,8 +461,9 @@ impl Team {
                     }
                     FolderAction::Write(file) => {
                         let stamp = self.cloud.write(name, &file.path, &file.bytes);
-                        let (writer, removed, bytes) =
-                            (name.to_owned(), removed.clone(), file.bytes.clone());
+                        let writer = name.to_owned();
+                        let removed = removed.clone();
+                        let bytes = file.bytes.clone();
                         self.files_after_removal.push(FileAfterRemoval { writer, removed, bytes });
                         client.sync.note_written(file, stamp, now);
                         written += 1;
@@ -477,7 +483,8 @@ impl Team {
     fn read_folder(&mut self, name: &str, client: &mut Client) {
         let listing = self.cloud.list(name);
         loop {
-            let (now, attachments) = (self.now(name), self.attachments_of(&client.attachments));
+            let now = self.now(name);
+            let attachments = self.attachments_of(&client.attachments);
             let replica = &mut self.world.device(name).replica;
             let paths = client.sync.files_to_read(&listing, replica, &attachments, now);
             drop(attachments);

@@ -121,7 +121,8 @@ impl AttackTarget {
         let (question, value) = rng.one_of(&answerable)?.clone();
         let victim = *rng.one_of(&others)?;
         let device = snapshot.members.get(&victim).and_then(|it| it.devices.first().cloned());
-        let (review, assessment) = (review.id, review.assessment);
+        let assessment = review.assessment;
+        let review = review.id;
         Some(Self { review, assessment, attacker, victim, question, value, device })
     }
 }
@@ -193,7 +194,8 @@ impl Insider {
     fn collect_keys(&mut self, envelope: &VerifiedEnvelope) {
         let header = envelope.header();
         if header.author == self.identity.device_id() && header.seq > self.seq {
-            (self.seq, self.prev) = (header.seq, envelope.id());
+            self.seq = header.seq;
+            self.prev = envelope.id();
         }
         if header.kind != Kind::Keys {
             return;
@@ -228,8 +230,8 @@ impl Insider {
     pub fn perform(&mut self, attack: Attack, target: &AttackTarget) -> Vec<Vec<u8>> {
         let Some(control_key) = self.control_key.clone() else { return Vec::new() };
         let AttackTarget { review, assessment, attacker, victim, .. } = target;
-        let (own_lane, victim_lane) =
-            (StreamId::lane(*review, *attacker), StreamId::lane(*review, *victim));
+        let own_lane = StreamId::lane(*review, *attacker);
+        let victim_lane = StreamId::lane(*review, *victim);
         let dossier = StreamId::dossier(*assessment);
         match attack {
             Attack::Reveal => self.forge_op(Op::Reveal { review: *review, lanes: Vec::new() }),
@@ -239,7 +241,8 @@ impl Insider {
             }
             Attack::InviteOwner => self.forge_op(owner_invitation()),
             Attack::Assign => {
-                let (add, remove) = (Vec::new(), vec![target.question.clone()]);
+                let add = Vec::new();
+                let remove = vec![target.question.clone()];
                 self.forge_op(Op::Assign { review: *review, member: *victim, add, remove })
             }
             Attack::ForeignKey => {
@@ -256,7 +259,8 @@ impl Insider {
                 self.forge_edit(Kind::Dossier, dossier, &control_key, &edit_bytes)
             }
             Attack::UnknownKey => {
-                let (key, edit_bytes) = (self.random_key(), forged_answer_edit(target));
+                let key = self.random_key();
+                let edit_bytes = forged_answer_edit(target);
                 self.forge_edit(Kind::Lane, own_lane, &key, &edit_bytes)
             }
             Attack::Nonsense => {
@@ -272,8 +276,8 @@ impl Insider {
                 self.forge_edit(Kind::Dossier, dossier, &control_key, &edit_bytes)
             }
             Attack::SkipNumbers => {
-                (self.seq, self.prev) =
-                    (self.seq.saturating_add(7), EnvelopeId::from_bytes([7; 32]));
+                self.seq = self.seq.saturating_add(7);
+                self.prev = EnvelopeId::from_bytes([7; 32]);
                 self.forge_op(empty_finish(*review))
             }
             Attack::PrivateKey => self.forge_with_private_key(target, dossier),
@@ -318,15 +322,16 @@ impl Insider {
             dissent: Vec::new(),
             based_on: Vec::new(),
         };
-        let (review, question) = (target.review, target.question.clone());
+        let review = target.review;
+        let question = target.question.clone();
         let edit = DossierEdit::Agree { review, question, agreed: Some(agreed) };
         self.first_dossier_edit(&edit)
     }
 
     /// Returns `edit` as written in an empty dossier.
     fn first_dossier_edit(&self, edit: &DossierEdit) -> Vec<u8> {
-        let (empty, author) =
-            (SharedDocument::new(DocumentKind::Dossier), self.identity.device_id());
+        let empty = SharedDocument::new(DocumentKind::Dossier);
+        let author = self.identity.device_id();
         let prepared =
             Dossier(&empty).prepare_edit(author, Timestamp(1), std::slice::from_ref(edit));
         prepared.unwrap_or_default()
@@ -345,10 +350,12 @@ impl Insider {
 
     /// Writes two status reports with the same sequence number.
     fn equivocate(&mut self, dossier: StreamId, control_key: &ContentKey) -> Vec<Vec<u8>> {
-        let (seq, prev) = (self.seq, self.prev);
+        let seq = self.seq;
+        let prev = self.prev;
         let mut records = Vec::new();
         for status in [ActionState::Open, ActionState::InProgress] {
-            (self.seq, self.prev) = (seq, prev);
+            self.seq = seq;
+            self.prev = prev;
             let edit = DossierEdit::ReportStatus { action: ActionId::from_bytes([1; 16]), status };
             let edit_bytes = self.first_dossier_edit(&edit);
             records.extend(self.forge_edit(Kind::Dossier, dossier, control_key, &edit_bytes));

@@ -79,8 +79,8 @@ pub fn run_story(seed: u64, cases: &mut Cases) {
 
 impl<'a> Story<'a> {
     fn begin(seed: u64, cases: &'a mut Cases) -> Self {
-        let (mut world, mut rng) =
-            (World::from_seed(seed, "ana", small_framework()), SeededRng::new(seed));
+        let mut world = World::from_seed(seed, "ana", small_framework());
+        let mut rng = SeededRng::new(seed);
         let mut owners = OWNERS;
         rng.shuffle(&mut owners);
         let [loser, mut remover, _] = owners;
@@ -186,10 +186,8 @@ impl<'a> Story<'a> {
         if self.world.snapshot(name).my_role() != Some(Role::Owner) {
             return;
         }
-        let (now, backup) = (
-            self.world.next_time(),
-            self.backups.entry(name.to_owned()).or_insert_with(|| Backup::new(None)),
-        );
+        let now = self.world.next_time();
+        let backup = self.backups.entry(name.to_owned()).or_insert_with(|| Backup::new(None));
         let case =
             backup.connect(&mut self.world.device(name).replica, Attachments::default(), now);
         assert!(case.is_ok(), "seed {}: backup of {name}: {case:?}", self.seed);
@@ -249,8 +247,8 @@ impl<'a> Story<'a> {
     }
 
     fn play_honestly(&mut self) {
-        let (loser, remover) =
-            (self.hostile.first().cloned().expect("there is a loser"), self.remover.clone());
+        let loser = self.hostile.first().cloned().expect("there is a loser");
+        let remover = self.remover.clone();
         self.attempt(
             &loser,
             Edit::Guest(GuestEdit::Add { name: "Dora".to_owned(), dimensions: Vec::new() }),
@@ -343,7 +341,8 @@ impl<'a> Story<'a> {
         else {
             return;
         };
-        let (member, puppet) = (victim.id, format!("puppet {}", self.hostile.len()));
+        let member = victim.id;
+        let puppet = format!("puppet {}", self.hostile.len());
         match self.rng.below(11) {
             0..=2 => self.attempt(name, Edit::Remove(member)),
             3 => {
@@ -376,7 +375,8 @@ impl<'a> Story<'a> {
 
     /// Checks that an informed device keeps the revocation, the rights of all others, and its signed reviews.
     fn check(&mut self, name: &str) {
-        let (shown, seed) = (self.world.snapshot(name), self.seed);
+        let shown = self.world.snapshot(name);
+        let seed = self.seed;
         let is_applied = self
             .revocation
             .iter()
@@ -429,8 +429,8 @@ impl<'a> Story<'a> {
             .extend(self.hostile.iter().map(|it| self.world.device(it).replica.identity().clone()));
         let names = self.honest.iter().chain(&self.hostile);
         let records = names.flat_map(|it| self.world.records(it)).collect();
-        let (workspace, crypto) =
-            (self.world.device("ana").replica.workspace(), &**self.world.crypto());
+        let workspace = self.world.device("ana").replica.workspace();
+        let crypto = &**self.world.crypto();
         let envelopes = stolen_keys::verify_all(crypto, workspace, records);
         let opened = stolen_keys::open_all(crypto, &envelopes, &holders);
         let has_leak = self.secrets.iter().any(|it| opened.contains_key(it));

@@ -58,8 +58,10 @@ impl SeededRng {
     pub fn corrupt(&mut self, bytes: &[u8]) -> Vec<u8> {
         let mut out = bytes.to_vec();
         for _ in 0..=self.below(4) {
-            let (position, other) = (self.below(out.len()), self.below(out.len()));
-            let (from, to) = (position.min(other), position.max(other));
+            let position = self.below(out.len());
+            let other = self.below(out.len());
+            let from = position.min(other);
+            let to = position.max(other);
             match self.below(7) {
                 0 => self.flip_bit(&mut out, position),
                 1 => out.truncate(position),

@@ -163,7 +163,8 @@ impl Series {
 
     /// Lets everyone answer. All but the facilitator submit.
     pub fn collect_answers(&mut self) {
-        let (review, number) = (self.review(), self.reviews.len());
+        let review = self.review();
+        let number = self.reviews.len();
         let framework = Arc::clone(&self.world.framework);
         self.share_history();
         for person in 0..self.team.devices() {
@@ -180,8 +181,10 @@ impl Series {
         }
         self.world.deliver_records(FACILITATOR, &sent);
         let sheets = (self.team.devices()..self.team.people).map(|person| {
-            let (name, answers) = (name_of(person), answers(&framework, person, number));
-            let (route, date) = (AnswerRoute::Sheet, NOW.date());
+            let name = name_of(person);
+            let answers = answers(&framework, person, number);
+            let route = AnswerRoute::Sheet;
+            let date = NOW.date();
             Edit::Guest(GuestEdit::AnswerByName { name, review, answers, route, date })
         });
         self.commit(FACILITATOR, sheets.collect());
@@ -234,7 +237,8 @@ impl Series {
 
     /// Prepares and commits `intent` as the facilitator.
     fn carry_out(&mut self, intent: &impl Intent) {
-        let (workspace, now) = (&self.world.snapshot(FACILITATOR), self.world.next_time());
+        let workspace = &self.world.snapshot(FACILITATOR);
+        let now = self.world.next_time();
         let changeset = intent.prepare(&IntentContext { workspace, now, today: now.date() });
         self.commit(FACILITATOR, changeset.expect("the intent is allowed").into_edits());
     }

@@ -34,13 +34,16 @@ pub fn open_all(
 ) -> BTreeMap<EnvelopeId, Vec<u8>> {
     let mut sealed: Vec<_> = envelopes.iter().collect();
     let mut found = Vec::from_iter(envelopes.first().map(|it| keys_stream_key(it.workspace())));
-    let (mut keys, mut opened) = (BTreeMap::new(), BTreeMap::new());
-    let (mut links, mut for_groups) = (Vec::new(), Vec::new());
+    let mut keys = BTreeMap::new();
+    let mut opened = BTreeMap::new();
+    let mut links = Vec::new();
+    let mut for_groups = Vec::new();
     while !found.is_empty() {
         keys.extend(found.drain(..).map(|it| (it.id(), it)));
         let mut wraps = Vec::new();
         for envelope in sealed.extract_if(.., |it| keys.contains_key(&it.header().key)) {
-            let (key, kind) = (keys.get(&envelope.header().key), envelope.header().kind);
+            let key = keys.get(&envelope.header().key);
+            let kind = envelope.header().kind;
             let Some(payload) = key.and_then(|it| envelope.open_payload(it).ok()) else { continue };
             if kind == EnvelopeKind::Keys {
                 let payload = KeysPayload::parse(&payload).unwrap_or_default();

@@ -154,7 +154,8 @@ impl World {
         let founding = WorkspaceFounding::prepare_with(&*crypto, &identity, &names, NOW);
         let founding = founding.expect("a workspace can be founded");
         let (store, disk_fault) = store_in_memory(&identity, &founding.envelopes);
-        let (read_rows, store) = (store.row_reader(), Box::new(store));
+        let read_rows = store.row_reader();
+        let store = Box::new(store);
         let replica =
             Replica::open_with(Arc::clone(&crypto), founding.workspace, identity, store, None);
         let replica = replica.expect("a new workspace can be opened");
@@ -276,7 +277,8 @@ impl World {
             .and_then(|it| it.verify_with(&*crypto, ticket.workspace));
         let (store, disk_fault) =
             store_in_memory(&identity, &[genesis.expect("the genesis is valid")]);
-        let (read_rows, store) = (store.row_reader(), Box::new(store));
+        let read_rows = store.row_reader();
+        let store = Box::new(store);
         let replica = Replica::open_with(crypto, ticket.workspace, identity, store, None);
         let mut replica = replica.expect("a new member can open the workspace");
         exchange(&mut replica, host, Interruption::Never);
@@ -299,7 +301,8 @@ impl World {
         let assignments = snapshot.members.keys().flat_map(assign_all).collect();
         let pack = self.framework.canonical_bytes();
         if snapshot.assessments.is_empty() {
-            let (title, scope) = ("Security".to_owned(), "all".to_owned());
+            let title = "Security".to_owned();
+            let scope = "all".to_owned();
             let created = self.edit(&founder, Edit::CreateAssessment { pack, title, scope });
             drop(created.expect("an owner can create an assessment"));
         }
@@ -375,14 +378,16 @@ impl World {
     /// If the store doesn't return its records.
     pub fn records(&mut self, name: &str) -> Vec<Vec<u8>> {
         let device = self.device(name);
-        let (replica, disk_fault) = (&mut device.replica, device.disk_fault.clone());
+        let replica = &mut device.replica;
+        let disk_fault = device.disk_fault.clone();
         let mut ids = exchange::ids(replica);
         ids.extend(replica.missing_payloads());
         let found = disk_fault.without_faults(|| replica.read_records(&ids, usize::MAX));
         let mut records = found.expect("a store in memory returns its records").0;
         // Sorted by author and number, so that a seed selects the same records although their ids are random.
         records.sort_by_cached_key(|it| {
-            let (author, seq) = (it.get(AUTHOR_BYTES), it.get(SEQ_BYTES));
+            let author = it.get(AUTHOR_BYTES);
+            let seq = it.get(SEQ_BYTES);
             author.zip(seq).map(|(author, seq)| (author.to_vec(), seq.to_vec()))
         });
         records
@@ -437,7 +442,8 @@ impl World {
     }
 
     fn verify(&mut self, workspace: WorkspaceId, record: &[u8]) -> VerifiedEnvelope {
-        let (crypto, cache) = (Arc::clone(&self.crypto), &mut self.verified);
+        let crypto = Arc::clone(&self.crypto);
+        let cache = &mut self.verified;
         let verified = cache.entry(*blake3::hash(record).as_bytes()).or_insert_with(|| {
             let parsed = SealedEnvelope::parse(record);
             let verified = parsed.and_then(|it| it.verify_with(&*crypto, workspace));
@@ -453,7 +459,8 @@ impl World {
     pub fn reopen(&mut self, name: &str) {
         let Some(device) = self.devices.remove(name) else { return };
         let Device { name: device_name, replica, disk_fault, read_rows, ahead } = device;
-        let (workspace, identity) = (replica.workspace(), replica.identity().clone());
+        let workspace = replica.workspace();
+        let identity = replica.identity().clone();
         disk_fault.cancel();
         let mut store = replica.close();
         store.rollback().expect("a transaction can be rolled back");

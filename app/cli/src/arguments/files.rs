@@ -62,7 +62,8 @@ pub(crate) fn read_checked_file(
             Failure::file("read", path, &err)
         }
     };
-    let (mut file, mut bytes) = (input_files::open_file(path).map_err(to_failure)?, Vec::new());
+    let mut file = input_files::open_file(path).map_err(to_failure)?;
+    let mut bytes = Vec::new();
     (&mut file).take(64).read_to_end(&mut bytes).map_err(to_failure)?;
     check(&bytes)?;
     input_files::read_rest(file, &mut bytes, limit).map_err(to_failure)?;

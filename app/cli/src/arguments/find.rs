@@ -388,7 +388,8 @@ pub(crate) fn target_level(
     wanted: &str,
 ) -> Result<TargetLevel, Failure> {
     let levels = framework.available_targets(node);
-    let (requested, number) = (wanted.trim().to_lowercase(), wanted.trim().parse::<usize>().ok());
+    let requested = wanted.trim().to_lowercase();
+    let number = wanted.trim().parse::<usize>().ok();
     let is_named = |id: &str, label: &LocalizedText| {
         let labels = label.values().map(String::as_str).filter(|it| !it.is_empty());
         labels.chain([id]).any(|it| it.to_lowercase() == requested)
@@ -410,7 +411,8 @@ pub(crate) fn target_level(
         if levels.is_empty() {
             return Failure::usage(tr!("explain-setting-no-levels", place = name), "");
         }
-        let (mut options, mut tiers) = (Vec::new(), Vec::new());
+        let mut options = Vec::new();
+        let mut tiers = Vec::new();
         for level in &levels {
             let text = labels::target_level(framework, &node.id, &level.as_target());
             let known = match level {
@@ -479,7 +481,8 @@ pub(crate) fn action<'a>(
 pub(crate) fn framework(all: Vec<Arc<Framework>>, wanted: &str) -> Result<Arc<Framework>, Failure> {
     let title = |it: &Framework| it.pack().in_english(&it.pack().title).to_owned();
     let fits = |it: &Arc<Framework>| {
-        let (id, version) = (it.pack().id.as_str(), &it.pack().version);
+        let id = it.pack().id.as_str();
+        let version = &it.pack().version;
         let title_and_version = format!("{} {version}", title(it));
         let id_and_hash = format!("{id} {}", it.hash().short());
         let full_names = [full_name(it), title_and_version, id_and_hash];

@@ -79,7 +79,8 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let (workspace, review) = (context.workspace(), context.review.id);
+    let workspace = context.workspace();
+    let review = context.review.id;
     workspace.may(Permission::Agree(review))?;
     let question = find::question(&context.framework, &args.question)?;
     let name = labels::short_name(question);

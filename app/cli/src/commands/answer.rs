@@ -132,7 +132,9 @@ async fn save(
     context: &ReviewContext,
     question: &Node,
 ) -> Result<(), Failure> {
-    let (workspace, review, guest) = (context.workspace(), context.review.id, context.guest_id());
+    let workspace = context.workspace();
+    let review = context.review.id;
+    let guest = context.guest_id();
     let stored = stored_answer(context, question);
     if stored.is_none() && !args.changes_answer() {
         let text = args.note.as_deref().unwrap_or_default().trim().to_owned();
@@ -228,7 +230,8 @@ impl Args {
         let Some(given) = self.evidence.as_deref().filter(|it| !it.trim().is_empty()) else {
             return Ok(None);
         };
-        let (path, is_link) = (Path::new(given), given.contains("://"));
+        let path = Path::new(given);
+        let is_link = given.contains("://");
         let looks_like_file =
             !is_link && !given.contains(' ') && path.extension().is_some_and(|it| !it.is_empty());
         let is_file = path.is_file() || looks_like_file;
@@ -281,7 +284,8 @@ fn parse_value(
         return Ok(AnswerValue::Text(given.to_owned()));
     };
     parse_number_answer(kind, given).map(AnswerValue::Number).ok_or_else(|| {
-        let (name, expected) = (labels::short_name(question), number_in_words(kind));
+        let name = labels::short_name(question);
+        let expected = number_in_words(kind);
         let headline = format!("“{given}” is not {expected}");
         Failure::usage(headline, format!("“{name}” takes {expected}"))
     })
@@ -293,7 +297,8 @@ async fn confirm_all(
     context: &ReviewContext,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (workspace, questions) = (context.workspace(), own_questions(context));
+    let workspace = context.workspace();
+    let questions = own_questions(context);
     let AnswersToConfirm { answers, changed } =
         workspace.answers_to_confirm(&context.review, respondent(context)?, &questions);
     let confirmed = answers.len();

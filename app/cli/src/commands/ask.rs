@@ -84,7 +84,8 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let (workspace, review) = (context.workspace(), &context.review);
+    let workspace = context.workspace();
+    let review = &context.review;
     // The use case refuses too, but an error about a name would come first.
     workspace.may(if args.thanks {
         Permission::ImportReplies
@@ -256,10 +257,8 @@ impl Args {
         if self.names.is_empty() {
             let mut expected = Vec::new();
             for it in missing {
-                let (name, state) = (
-                    &it.member.name,
-                    ContactStatus::new(book, context.review.id, it.member.id).state,
-                );
+                let name = &it.member.name;
+                let state = ContactStatus::new(book, context.review.id, it.member.id).state;
                 if it.has_submitted {
                     out.note(format!(
                         "{name} has answered in part. `muster ask \"{name}\"` asks the rest."

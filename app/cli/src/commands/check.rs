@@ -80,7 +80,8 @@ async fn record(
     question: &Node,
     level: &str,
 ) -> Result<(), Failure> {
-    let (workspace, review) = (context.workspace(), context.review.id);
+    let workspace = context.workspace();
+    let review = context.review.id;
     // The files are read first, so that a wrong path changes nothing.
     let mut attached = Vec::new();
     for path in &args.file {
@@ -118,7 +119,8 @@ fn print_checks(
     only: Option<&Node>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (review, framework) = (&context.review, &context.framework);
+    let review = &context.review;
+    let framework = &context.framework;
     let questions = only.map_or_else(|| framework.questions(), |it| vec![it]);
     let listed = listed_checks(context.workspace(), review);
     let describe =

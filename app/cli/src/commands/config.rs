@@ -227,7 +227,8 @@ async fn set_sync(
     direct: DirectSync,
     consent: UserConsent,
 ) -> Result<(), Failure> {
-    let (synced, wanted) = (session.synced_workspace()?, direct.mode());
+    let synced = session.synced_workspace()?;
+    let wanted = direct.mode();
     if wanted == NetworkMode::Public
         && synced.sync.mode != wanted
         && consent == UserConsent::Missing

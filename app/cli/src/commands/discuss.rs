@@ -41,7 +41,8 @@ pub(super) async fn run(
     if let Some(wanted) = args.question {
         return print_answers(session, &context, &wanted, out).await;
     }
-    let (workspace, review) = (context.workspace(), &context.review);
+    let workspace = context.workspace();
+    let review = &context.review;
     let mut questions = DisputedQuestion::list(workspace, &context.framework, review);
     questions.retain(|it| args.all || it.is_on_agenda);
     if questions.is_empty() {
@@ -92,7 +93,8 @@ async fn print_answers(
     let answers = context.asked(question).history(&history);
     out.line(labels::question_title(&context.framework, question))?;
     for entry in &answers {
-        let (it, at) = (&entry.written, local_time::format_minute(entry.written.at));
+        let it = &entry.written;
+        let at = local_time::format_minute(entry.written.at);
         let kind = if entry.is_agreed { "Agreed answer, recorded by " } else { "" };
         let mark = match (entry.counts, entry.is_late) {
             (true, _) => "  stands",

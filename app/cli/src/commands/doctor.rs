@@ -207,7 +207,8 @@ fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
 
 /// Returns findings about the backups, keys and unfinished steps of all workspaces, and about the place of the data folder.
 async fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
-    let (location, node_state) = (DataLocation::of(session.data_dir()), session.node_state());
+    let location = DataLocation::of(session.data_dir());
+    let node_state = session.node_state();
     let in_cloud = location.cloud_service.map(SafetyFinding::InCloud);
     let mut findings = Vec::from_iter(in_cloud.map(|it| {
         good_finding("cloud", it.describe("")).with_remedy(it.outside_remedy().unwrap_or_default())

@@ -143,7 +143,8 @@ async fn export_changes(
         }
         None => tr!("bundles-packed-members"),
     };
-    let (node, id) = (session.node(), workspace.id);
+    let node = session.node();
+    let id = workspace.id;
     let bundle = node.export_bundle(id, recipient.map(|it| it.id), passphrase).await?;
     let has_answers = || {
         workspace.reviews.values().flat_map(|it| it.lanes.values()).any(|it| !it.answers.is_empty())

@@ -63,7 +63,8 @@ pub(super) async fn run(
     }
     CreateAssessment::check_framework(&framework)?;
     let title = session.review_name().map(|it| checked_name(it, NamedItem::Review)).transpose()?;
-    let (me, device) = (own_name(session, args.me)?, args.device.unwrap_or_else(device_name));
+    let me = own_name(session, args.me)?;
+    let device = args.device.unwrap_or_else(device_name);
     let id = session.node().create_workspace_keeping_code(args.name, me, device).await?;
 
     let synced = session.find_workspace(Some(&id.to_string()))?;

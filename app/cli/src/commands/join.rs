@@ -69,7 +69,8 @@ pub(super) async fn run(
         folder: args.folder,
         places: CloudSearch::of_this_user(),
     };
-    let (ticket, id) = (&case.ticket, case.ticket.workspace);
+    let ticket = &case.ticket;
+    let id = case.ticket.workspace;
     let mut warnings = Vec::new();
     if !session.has_just_joined(id) {
         let opened = session
@@ -86,7 +87,8 @@ pub(super) async fn run(
     }
     let context =
         CaseContext { node_state: &session.node_state(), workspace: Some(id), now: clock::now() };
-    let (outcome, synced) = (case.outcome(context, None, &[])?, context.synced()?);
+    let outcome = case.outcome(context, None, &[])?;
+    let synced = context.synced()?;
     if synced.sync.joining.as_ref().is_some_and(|it| it.refusal.is_some()) {
         require_admission(synced)?;
     }

@@ -95,7 +95,8 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = &session.synced_workspace()?.workspace;
-    let (items, cases) = (waiting_items(workspace), conflict_cases(workspace));
+    let items = waiting_items(workspace);
+    let cases = conflict_cases(workspace);
     let Some(wanted) = &args.what else { return list(workspace, &items, &cases, out) };
     if wanted == OWNERS {
         return choose_side(&args, workspace, session, out).await;

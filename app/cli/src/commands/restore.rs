@@ -223,7 +223,8 @@ fn advise_revocation(
     };
     let own = workspace.own_member().into_iter().flat_map(Member::own_devices);
     for card in own.filter(|it| it.device != workspace.device) {
-        let (name, id) = (&card.name, card.device.short());
+        let name = &card.name;
+        let id = card.device.short();
         out.note(format!(
             "If your earlier device “{name}” is lost, {first}: `muster member remove --device {id}`"
         ))?;

@@ -141,7 +141,9 @@ fn print_remarks(
     context: &ReviewContext,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (workspace, framework, review) = (context.workspace(), &context.framework, &context.review);
+    let workspace = context.workspace();
+    let framework = &context.framework;
+    let review = &context.review;
     out.lines(
         delivery::describe(&context.synced, review, session.background())
             .or_else(|| describe_refusal(&context.synced)),

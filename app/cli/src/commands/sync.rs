@@ -197,7 +197,8 @@ async fn finish_sync(
     let names: Vec<String> =
         summary.reached.iter().map(|it| device_owner(&synced.workspace, *it)).collect();
     if !names.is_empty() {
-        let (received, sent) = (summary.received, summary.sent);
+        let received = summary.received;
+        let sent = summary.sent;
         out.line(format!("Reached {}: received {received}, sent {sent}", names.join(", ")))?;
     }
     let by_folder = synced.sync.folder_totals;

@@ -68,7 +68,8 @@ fn describe_cell(cell: &MappedCell) -> String {
 
 /// Splits `a=1,b, c=2` into pairs. A name may contain commas.
 pub(crate) fn split_pairs(list: &str) -> Vec<(&str, &str)> {
-    let (mut pairs, mut rest) = (Vec::new(), list);
+    let mut pairs = Vec::new();
+    let mut rest = list;
     while let Some((name, after)) = rest.split_once('=') {
         let (value, next) =
             after.split_once(',').filter(|it| it.1.contains('=')).unwrap_or((after, ""));

@@ -30,7 +30,8 @@ impl CliSession {
         if self.node_state().workspaces.values().all(|it| it.sync.folders.is_empty()) {
             return Ok(());
         }
-        let (node, runtime) = (self.node.clone(), tokio::runtime::Handle::current());
+        let node = self.node.clone();
+        let runtime = tokio::runtime::Handle::current();
         let is_interrupted = Arc::clone(&self.is_interrupted);
         Ok(signals::before_end(move || {
             is_interrupted.store(true, Ordering::SeqCst);

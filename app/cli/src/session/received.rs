@@ -13,7 +13,8 @@ use crate::output::{joining, notes};
 impl CliSession {
     /// Returns the news that folders and peers have brought since the session was opened.
     pub(crate) fn received_news(&self) -> Vec<String> {
-        let (before, current) = (&self.initial_state, self.node_state());
+        let before = &self.initial_state;
+        let current = self.node_state();
         let mut sentences = Vec::new();
         let mut has_changes = false;
         for (id, synced) in &current.workspaces {

@@ -66,7 +66,8 @@ impl CliSession {
         accepted: Accepted,
     ) -> Result<(Outcome<C::Facts>, Option<String>), Failure> {
         let synced = if C::NEEDS_WORKSPACE { Some(self.synced_workspace()?) } else { None };
-        let (workspace, before) = (synced.as_ref().map(|it| it.workspace.id), self.node_state());
+        let workspace = synced.as_ref().map(|it| it.workspace.id);
+        let before = self.node_state();
         let context = CaseContext { node_state: &before, workspace, now: clock::now() };
         let Preview { changeset, doubts } = case.preview(context)?;
         accepted.check(&doubts, "")?;

@@ -15,7 +15,8 @@ pub(crate) async fn erase_in_backups(
     who: &str,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (workspace, before) = (&session.synced_workspace()?.workspace, session.initial_state());
+    let workspace = &session.synced_workspace()?.workspace;
+    let before = session.initial_state();
     let member = find::member_to_remove(workspace, who)?;
     let pending =
         before.workspaces.get(&workspace.id).into_iter().flat_map(|it| &it.sync.pending_erasures);

@@ -11,7 +11,8 @@ use crate::{
 
 /// Says how the late answers of `member` can still count, with the command; `None` if there are none, or they can't.
 pub(crate) fn late_advice(context: &ReviewContext, member: MemberId) -> Option<String> {
-    let (workspace, review) = (context.workspace(), &context.review);
+    let workspace = context.workspace();
+    let review = &context.review;
     let command = match workspace.late_remedy(review, member)? {
         LateRemedy::Submit | LateRemedy::AwaitSubmission => "muster send".to_owned(),
         LateRemedy::Accept | LateRemedy::AwaitAcceptance => {

@@ -51,7 +51,8 @@ pub(crate) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
         let n = namesakes.clone().count();
         // The warning is about all of them, so it is given for the first one only.
         if n > 1 && namesakes.next().is_some_and(|it| it.id == member.id) {
-            let (name, id) = (&member.name, member.id.short());
+            let name = &member.name;
+            let id = member.id.short();
             warnings.push(format!(
                 "{n} members are called {name}. Tell them apart: `muster member edit {id} --name NAME`"
             ));
@@ -61,7 +62,8 @@ pub(crate) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
     for (earlier, later) in
         lookalikes.into_iter().filter(|it| !is_same_name(&it.0.name, &it.1.name))
     {
-        let (sentence, id) = (labels::describe_lookalike(earlier, later), later.id.short());
+        let sentence = labels::describe_lookalike(earlier, later);
+        let id = later.id.short();
         warnings
             .push(format!("{sentence}. Tell them apart: `muster member edit {id} --name NAME`"));
     }

@@ -88,8 +88,10 @@ fn first_review(workspace: &Workspace) -> Option<NextStep> {
 }
 
 fn while_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
-    let (workspace, review) = (context.workspace(), &context.review);
-    let (me, leads) = (workspace.me?, workspace.may(Permission::OpenReview).is_ok());
+    let workspace = context.workspace();
+    let review = &context.review;
+    let me = workspace.me?;
+    let leads = workspace.may(Permission::OpenReview).is_ok();
     let sync = &context.synced.sync;
     if *last == LastStep::Invited && sync.mode != NetworkMode::Off && shared_folder(sync).is_none()
     {
@@ -144,7 +146,8 @@ fn while_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep
 
 /// Returns the step that continues the work with people who don't use Muster.
 fn for_guests(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
-    let (workspace, mut members) = (context.workspace(), context.review.lanes.keys());
+    let workspace = context.workspace();
+    let mut members = context.review.lanes.keys();
     match last {
         LastStep::AddedGuest => {
             Some(step("ask", "writes the emails, once you have added everyone"))
@@ -181,7 +184,8 @@ fn for_late_guest(context: &ReviewContext, last: &LastStep) -> Option<NextStep> 
 
 /// Returns the step that answers the first question that `member` still has to answer.
 fn next_question(context: &ReviewContext, member: MemberId) -> Option<NextStep> {
-    let (review, framework) = (&context.review, &context.framework);
+    let review = &context.review;
+    let framework = &context.framework;
     let mut left = required_questions(framework, &review.questions_of(framework, member));
     left.retain(|it| review.answer_of(member, &it.id).is_none());
     let question = *left.first()?;

@@ -60,7 +60,8 @@ pub(crate) async fn finish_backup(
     session: &CliSession,
     synced: Arc<SyncedWorkspace>,
 ) -> Arc<SyncedWorkspace> {
-    let (id, mut folders) = (synced.workspace.id, synced.sync.folders.iter());
+    let id = synced.workspace.id;
+    let mut folders = synced.sync.folders.iter();
     let is_behind =
         folders.any(|it| it.kind == FolderKind::Backup && !it.is_current && it.problem.is_none());
     if is_behind && session.node().exchange_folders(id).await.is_ok() {
@@ -104,11 +105,12 @@ pub(crate) async fn take_due_steps(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (location, node_state) = (DataLocation::of(session.data_dir()), session.node_state());
+    let location = DataLocation::of(session.data_dir());
+    let node_state = session.node_state();
     let workspaces = node_state.workspaces.values();
     for synced in workspaces.filter(|it| !muster_demo::is_example(&it.workspace.name)) {
-        let (safety, workspace) =
-            (WorkspaceSafety { synced, location: &location }, &synced.workspace);
+        let safety = WorkspaceSafety { synced, location: &location };
+        let workspace = &synced.workspace;
         if safety.is_due(SafetyStep::Advice)
             && session.node().note_safety_step(workspace.id, SafetyStep::Advice).await.is_ok()
         {

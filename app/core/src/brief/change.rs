@@ -123,7 +123,8 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
     if !headline::has_result(source.now) {
         return statements;
     }
-    let (before, last) = (source.before.as_deref(), source.previous_title());
+    let before = source.before.as_deref();
+    let last = source.previous_title();
     if let Some(before) = before
         && let (Some(old), Some(new)) = (&before.previous.tier, &outcome.tier)
         && old.id != new.id
@@ -172,7 +173,8 @@ fn describe_causes(
     causes: &Causes,
 ) -> Vec<Statement> {
     let split = || {
-        let (old, new) = (comparable_score(before, outcome)?, outcome.overall()?.value.as_ref()?);
+        let old = comparable_score(before, outcome)?;
+        let new = outcome.overall()?.value.as_ref()?;
         let parts: Vec<&Exact> = causes.parts.values().collect();
         let (shown, digits) =
             headline::overall_format(framework, outcome)?.split_change(old, new, &parts);
@@ -188,7 +190,8 @@ fn describe_causes(
 
 /// States the differences between the two reviews that limit their comparison.
 fn describe_other_basis(source: &BriefSource<'_>, before: &Retrospect) -> Vec<Statement> {
-    let (now, mut statements) = (source.now.outcome.coverage.people, Vec::new());
+    let now = source.now.outcome.coverage.people;
+    let mut statements = Vec::new();
     if before.has_other_edition {
         statements.push(Statement::OtherEdition { last: source.previous_title() });
     }
@@ -207,8 +210,9 @@ pub(super) fn describe_since(source: &BriefSource<'_>) -> Vec<Statement> {
         let causes = before.causes.clone().for_readers();
         let count =
             |way| causes.questions.values().filter(|it| it.after.cmp(&it.before) == way).count();
-        let (higher, lower, of) =
-            (count(Ordering::Greater), count(Ordering::Less), causes.compared);
+        let higher = count(Ordering::Greater);
+        let lower = count(Ordering::Less);
+        let of = causes.compared;
         let last = source.previous_title();
         statements.extend(describe_other_basis(source, before));
         if of > 0 {
@@ -220,7 +224,8 @@ pub(super) fn describe_since(source: &BriefSource<'_>) -> Vec<Statement> {
         if let [Statement::Cause { higher: up, lower: down, .. }] = parts.as_mut_slice()
             && (*up, *down) == (higher, lower)
         {
-            (*up, *down) = (0, 0);
+            *up = 0;
+            *down = 0;
         }
         statements.extend(parts);
     }
@@ -234,7 +239,8 @@ fn may_be_named(moved: &MovedQuestion) -> bool {
 
 pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
     let Some(before) = &source.before else { return Vec::new() };
-    let (framework, causes) = (source.now.framework, before.causes.clone().for_readers());
+    let framework = source.now.framework;
+    let causes = before.causes.clone().for_readers();
     let describe = |question: &Node| {
         let moved = causes.questions.get(&question.id).filter(|it| it.before != it.after)?;
         if !may_be_named(moved) {

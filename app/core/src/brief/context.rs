@@ -133,7 +133,8 @@ pub fn quotable_answers<'a>(
 ) -> Vec<(&'a Node, BTreeMap<String, bool>)> {
     let Ok(review) = review.shareable() else { return Vec::new() };
     let list = |question: &'a Node| {
-        let (id, mut texts) = (&question.id, BTreeMap::new());
+        let id = &question.id;
+        let mut texts = BTreeMap::new();
         for lane in review.scored_lanes() {
             if workspace.is_guest(lane.member) {
                 texts.extend(lane.notes.get(id).map(|it| (it.clone(), false)));
@@ -184,7 +185,8 @@ pub(super) fn compare_with_peers(
         let source = name_source(it);
         let index = sources.iter().position(|it| *it == source).unwrap_or(sources.len());
         sources.extend((index == sources.len()).then_some(source));
-        let (text, value) = (now.framework.localized(&it.text), peer_value(it));
+        let text = now.framework.localized(&it.text);
+        let value = peer_value(it);
         let figure = format!("{text}: {value} [{}]", index + 1).replace(" %", "\u{a0}%");
         match comparisons.iter_mut().find(|it| it.subject == subject) {
             Some(comparison) => comparison.figures.push(figure),

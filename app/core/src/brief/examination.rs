@@ -195,7 +195,8 @@ pub(super) fn list_essentials(
 }
 
 pub(super) fn describe_coverage(now: ScoredReview<'_>) -> Vec<Statement> {
-    let (counts, mut statements) = (now.counts(), Vec::new());
+    let counts = now.counts();
+    let mut statements = Vec::new();
     if now.review.is_imported() {
         statements.push(match now.review.settings.judged(&JudgementKey::Source) {
             Some(JudgementValue::Source { file, scale }) => Statement::Imported {

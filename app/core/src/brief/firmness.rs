@@ -11,7 +11,8 @@ const MAX_DOUBTS: usize = 3;
 
 /// Returns the weightiest doubts. Mere claims come last, but always keep their place.
 pub(super) fn describe_firmness(now: ScoredReview<'_>) -> Vec<Statement> {
-    let (firmness, of) = (&*now.review.firmness, now.counts().rated);
+    let firmness = &*now.review.firmness;
+    let of = now.counts().rated;
     let has_people = !now.review.is_imported();
     let mut doubts = Vec::new();
     if headline::has_result(now) && now.framework.has_tier_headline() {
@@ -42,7 +43,8 @@ pub(super) fn describe_firmness(now: ScoredReview<'_>) -> Vec<Statement> {
 
 /// Says that missing answers could change the tier, if they can.
 fn describe_missing(now: ScoredReview<'_>) -> Option<Statement> {
-    let (range, tier) = (now.outcome.provisional.as_ref()?, now.outcome.tier.as_ref()?);
+    let range = now.outcome.provisional.as_ref()?;
+    let tier = now.outcome.tier.as_ref()?;
     let other = [&range.worst, &range.best].into_iter().flatten().find(|it| *it != tier)?;
     let n = now.counts().unanswered;
     (n > 0).then(|| Statement::MissingAnswers { n, tier: other.name.clone() })
@@ -53,8 +55,8 @@ fn describe_missing(now: ScoredReview<'_>) -> Option<Statement> {
 fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
     let format = headline::overall_format(now.framework, now.outcome)?;
     let score = format.rounded(now.outcome.overall()?.value.as_ref()?);
-    let (rank, near) =
-        (now.outcome.tier.as_ref()?.rank, Exact::whole(3).checked_div(&Exact::whole(10))?);
+    let rank = now.outcome.tier.as_ref()?.rank;
+    let near = Exact::whole(3).checked_div(&Exact::whole(10))?;
     if let Some((tier, limit)) = ladder::score_limit(now, rank)
         && score >= limit
         && &score - &limit <= near
@@ -70,7 +72,9 @@ fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
 
 /// Counts the ratings that are earlier decisions or checks, and those of them whose answers have changed.
 fn count_carried(now: ScoredReview<'_>) -> (usize, usize) {
-    let (review, mut n, mut changed) = (now.review, 0, 0);
+    let review = now.review;
+    let mut n = 0;
+    let mut changed = 0;
     for (id, it) in now.outcome.questions.iter().filter(|it| it.1.option.is_some()) {
         if review.check_of(id).is_some() {
             n += usize::from(review.earlier_check(id).is_some());

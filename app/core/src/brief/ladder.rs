@@ -13,7 +13,8 @@ use super::ScoredReview;
 
 /// Returns the name of the tier with `rank`, and the overall score that it needs.
 pub(super) fn score_limit(now: ScoredReview<'_>, rank: usize) -> Option<(String, Exact)> {
-    let (rung, overall) = (main_ladder(now)?.rungs.get(rank)?, now.outcome.overall()?);
+    let rung = main_ladder(now)?.rungs.get(rank)?;
+    let overall = now.outcome.overall()?;
     rung.conditions.iter().find_map(|it| {
         let ConditionText::Figure { title, min: Some(FigureBound::Number(min)), .. } = &it.text
         else {

@@ -50,7 +50,8 @@ impl OverallScore {
     ///
     /// Returns `None` unless the score alone leads to the tier that is reached, because the picture would show another.
     pub fn scale(&self) -> Option<(Vec<(f32, String)>, f32)> {
-        let (range, value) = (self.range.as_ref()?, self.value.as_ref()?);
+        let range = self.range.as_ref()?;
+        let value = self.value.as_ref()?;
         let limits =
             [Some(&range.0)].into_iter().chain(self.tiers.iter().skip(1).map(|it| it.1.as_ref()));
         let limits: Vec<&Exact> = limits.collect::<Option<_>>()?;

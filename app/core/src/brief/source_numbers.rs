@@ -25,7 +25,8 @@ pub fn describe_target(review: &Review, node: &NodeId) -> Option<String> {
 
 /// Returns the mean of the file's scores; `None` if they needed no conversion, or only some of them count.
 pub fn describe_mean(framework: &Framework, review: &Review) -> Option<String> {
-    let (numbers, counted) = (review.settings.source_numbers()?, &review.inputs.as_ref()?.imported);
+    let numbers = review.settings.source_numbers()?;
+    let counted = &review.inputs.as_ref()?.imported;
     let scale = framework.questions().into_iter().find_map(|it| framework.scale_of(it))?;
     let values: Vec<&Exact> = scale.levels().filter_map(|it| it.value.as_ref()).collect();
     let is_same = (*values.first()?, *values.last()?) == (&numbers.low, &numbers.high);

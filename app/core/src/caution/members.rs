@@ -14,7 +14,8 @@ pub(super) fn new_owner(workspace: &Workspace, member: MemberId) -> Advice {
 }
 
 pub(super) fn removal(workspace: &Workspace, member: MemberId) -> Advice {
-    let (name, title) = (plain_name(workspace, member), &workspace.name);
+    let name = plain_name(workspace, member);
+    let title = &workspace.name;
     if workspace.me == Some(member) {
         return Advice::new(tr!("caution-leave", workspace = title), tr!("caution-leave-means"));
     }
@@ -43,7 +44,8 @@ pub(super) fn answers_excluded(workspace: &Workspace, member: MemberId) -> Advic
     let reviews = workspace.reviews_to_exclude_from(member);
     let titles: Vec<String> =
         reviews.iter().map(|it| tr!("labels-quoted", text = &it.title)).collect();
-    let (name, reviews) = (plain_name(workspace, member), titles.join(", "));
+    let name = plain_name(workspace, member);
+    let reviews = titles.join(", ");
     let headline = tr!("caution-excluded", name = name, reviews = reviews);
     Advice::new(headline, tr!("caution-excluded-means"))
 }

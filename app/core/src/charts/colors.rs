@@ -23,7 +23,8 @@ impl Color {
     /// Returns black or white, depending on which has more contrast with this colour.
     #[must_use]
     pub fn readable_ink(self) -> Self {
-        let (dark, light) = (Self::from_hex(0x00_0000), Self::from_hex(0xFF_FFFF));
+        let dark = Self::from_hex(0x00_0000);
+        let light = Self::from_hex(0xFF_FFFF);
         if self.contrast(dark) >= self.contrast(light) { dark } else { light }
     }
 
@@ -31,7 +32,8 @@ impl Color {
     ///
     /// Source: WCAG 2.2, <https://www.w3.org/TR/WCAG22/#dfn-contrast-ratio>.
     pub fn contrast(self, other: Self) -> f32 {
-        let (one, other) = (self.luminance(), other.luminance());
+        let one = self.luminance();
+        let other = other.luminance();
         (one.max(other) + 0.05) / (one.min(other) + 0.05)
     }
 

@@ -95,7 +95,8 @@ pub fn draw_rows(chart: &ScoreChart, width: f32, min_height: f32) -> (ChartScene
     let columns = Columns { left: titles + 2.5 * RADIUS, right, width };
     let space = if chart.rows.len() > MANY_ROWS { ROW_SPACE / 3.0 } else { ROW_SPACE };
     let mut bottom = BAND_HEIGHT;
-    let (mut rows, mut middles) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut middles = Vec::new();
     for row in &chart.rows {
         let lines = wrap(&row.title, characters_in(titles + 2.5 * RADIUS));
         let height = to_f32(lines.len()).mul_add(LINE_HEIGHT, space).max(min_height);

@@ -8,7 +8,8 @@ use crate::charts::colors::PAPER;
 /// Returns `scene` as SVG with its description.
 pub(super) fn scene_svg(scene: &ChartScene) -> String {
     let mut out = String::new();
-    let (width, height) = (scene.width, scene.height);
+    let width = scene.width;
+    let height = scene.height;
     write_formatted(
         &mut out,
         format_args!(
@@ -33,7 +34,8 @@ fn write_marks(out: &mut String, all: &[ChartMark]) {
 fn write_mark(out: &mut String, mark: &ChartMark) {
     match mark {
         ChartMark::Line { points, ink, width } => {
-            let (points, stroke) = (point_list(points), color_attributes("stroke", *ink));
+            let points = point_list(points);
+            let stroke = color_attributes("stroke", *ink);
             write_formatted(
                 out,
                 format_args!(
@@ -42,7 +44,8 @@ fn write_mark(out: &mut String, mark: &ChartMark) {
             );
         }
         ChartMark::Rect { from, to, fill, corner } => {
-            let (width, height) = (to.x - from.x, to.y - from.y);
+            let width = to.x - from.x;
+            let height = to.y - from.y;
             write_formatted(
                 out,
                 format_args!(

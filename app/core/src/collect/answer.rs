@@ -76,7 +76,8 @@ pub struct AskedQuestion<'a> {
 impl<'a> AskedQuestion<'a> {
     /// Returns the answer of `member`.
     pub fn answer_of(self, member: MemberId) -> AnswerView<'a> {
-        let (question, lane) = (&self.question.id, self.review.lanes.get(&member));
+        let question = &self.question.id;
+        let lane = self.review.lanes.get(&member);
         let mut values = Vec::new();
         if let Some(state) = lane.and_then(|it| it.answers.get(question)) {
             values.push(self.written(member, &state.now));
@@ -142,7 +143,8 @@ impl<'a> AskedQuestion<'a> {
     }
 
     fn written(self, member: MemberId, version: &'a AnswerVersion) -> WrittenAnswer<'a> {
-        let (Self { workspace, review, .. }, answer) = (self, version.answer.as_deref());
+        let Self { workspace, review, .. } = self;
+        let answer = version.answer.as_deref();
         let mut author = labels::respondent_name(workspace, review, member, answer);
         if let Some(mark) = workspace.mark_of(version) {
             let origin =

@@ -118,7 +118,8 @@ impl EditCase for RecordTable {
     }
 
     fn conclude(&self, workspace: &Workspace, _saved: &[EnvelopeId]) -> Outcome<TableRead> {
-        let (table, facts) = (&self.table, self.table.as_ref().into());
+        let table = &self.table;
+        let facts = self.table.as_ref().into();
         table.remember();
         if table.count_changes() == 0 && table.to_actions().is_none() {
             return Outcome::new(facts, tr!("advice-nothing-changed"));

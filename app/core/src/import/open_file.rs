@@ -131,7 +131,8 @@ mod tests {
     #[test]
     fn a_backup_is_found_from_around_it_and_from_inside() {
         let folder = tempfile::tempdir().unwrap();
-        let (drive, root) = (folder.path(), folder.path().join("muster-0123abcd"));
+        let drive = folder.path();
+        let root = folder.path().join("muster-0123abcd");
         fs::create_dir(drive.join("muster-replies")).unwrap();
         assert_eq!(OpenedFile::recognise(drive), OpenedFile::Replies);
         fs::create_dir(&root).unwrap();

@@ -159,7 +159,8 @@ impl TableContext {
 
     fn known_people(&self) -> Vec<KnownPerson> {
         let review = self.review.or_else(|| Some(self.workspace.as_ref()?.current_review()?.id));
-        let (book, me) = (self.requests.as_ref().zip(review), self.me().map(|it| it.id));
+        let book = self.requests.as_ref().zip(review);
+        let me = self.me().map(|it| it.id);
         let members = self.members().filter(|it| it.removed.is_none());
         members
             .map(|member| KnownPerson {

@@ -209,7 +209,8 @@ pub fn questions_with(
 
 /// Names `questions` for a sentence: by their dimensions where these are complete, and else by their titles.
 pub fn name_questions(framework: &Framework, review: &Review, questions: &[NodeId]) -> String {
-    let (mut whole, mut single) = (Vec::new(), Vec::new());
+    let mut whole = Vec::new();
+    let mut single = Vec::new();
     for dimension in framework.dimensions() {
         let asked = review.settings.asked_among(framework, questions_below(dimension));
         let (named, others): (Vec<&Node>, Vec<&Node>) = required_questions(framework, &asked)

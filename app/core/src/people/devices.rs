@@ -160,7 +160,8 @@ impl DeviceAgreement {
 
     /// Returns the status line: `Same result on 4 of 4 devices`, or the day of the last contact.
     pub fn headline(&self) -> String {
-        let (n, of) = (self.devices.iter().filter(|it| it.agrees).count(), self.devices.len());
+        let n = self.devices.iter().filter(|it| it.agrees).count();
+        let of = self.devices.len();
         if let Some(time) = self.last_synced {
             tr!("state-last-synced", day = format_day_of(time))
         } else if self.fingerprint.is_some() {

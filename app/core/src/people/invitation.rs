@@ -28,8 +28,8 @@ pub struct InvitationCard {
 impl InvitationCard {
     /// Describes `ticket`, whose pack may have to be parsed for that.
     pub fn new(ticket: &Ticket) -> Self {
-        let (name, secrecy) =
-            (&ticket.heading.inviter, ticket.questionnaire.as_ref().map(|it| it.secrecy));
+        let name = &ticket.heading.inviter;
+        let secrecy = ticket.questionnaire.as_ref().map(|it| it.secrecy);
         let folder = ticket.folder.as_ref().map(|it| tr!("join-through-folder", name = it));
         Self {
             headline: if secrecy.is_some() {

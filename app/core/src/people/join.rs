@@ -144,7 +144,8 @@ pub fn check_expiry(ticket: &Ticket, context: CaseContext<'_>) -> Result<(), Adv
 
 /// Describes the admission to `workspace`, which may arrive long after the request.
 pub fn joined(workspace: &Workspace) -> Outcome<JoinState> {
-    let (role, name) = (workspace.own_member().map(|it| it.role), &workspace.name);
+    let role = workspace.own_member().map(|it| it.role);
+    let name = &workspace.name;
     let headline = match role {
         Some(role) => tr!("join-done-as", name = name, role = labels::role_within(role)),
         None => tr!("join-done", name = name),

@@ -52,7 +52,8 @@ pub fn describe_origin(mark: &DeviceMark, name: NameOfMember<'_>) -> String {
 
 /// Describes the admission of a marked device, with its name and the day.
 pub fn describe_admission(mark: &DeviceMark, name: NameOfMember<'_>) -> String {
-    let (device, member) = (&mark.device_name, name(mark.member));
+    let device = &mark.device_name;
+    let member = name(mark.member);
     let day = labels::format_day(local_time::local_day(mark.at));
     match (mark.reason, mark.other_holder()) {
         (MarkReason::AdmittedBy(by), _) if mark.is_first => {
@@ -84,7 +85,8 @@ pub(crate) fn describe_uses(
 ) -> Vec<String> {
     let mut sentences = Vec::new();
     for it in workspace.marked_devices_in(review) {
-        let (origin, name) = (describe_origin(it.mark, name), name(it.mark.member));
+        let origin = describe_origin(it.mark, name);
+        let name = name(it.mark.member);
         let sentence = match it.kind {
             MarkedUseKind::Answered => tr!("explain-use-answers", name = name, origin = origin),
             MarkedUseKind::Withdrew => tr!("explain-use-withdrawal", name = name, origin = origin),

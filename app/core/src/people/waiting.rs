@@ -101,8 +101,8 @@ impl WaitingItem {
     pub fn of_request(workspace: &Workspace, device: DeviceId) -> Option<Self> {
         let request = workspace.requests.get(&device)?;
         let invite = workspace.invites.get(&request.invite)?;
-        let (name, mut reason) =
-            (workspace.requester_name(request), explain_request(workspace, request, invite));
+        let name = workspace.requester_name(request);
+        let mut reason = explain_request(workspace, request, invite);
         if invite.member.is_none() && workspace.has_interview_notes_for(invite.role) {
             reason = format!("{reason} {}.", tr!("notes-reads-interviews", name = name));
         }

@@ -24,7 +24,8 @@ pub fn list_owners(workspace: &Workspace, plan: Option<&ActionPlan>) -> Vec<Acti
 /// Returns the only one of [`list_owners`] who has `name` as their name, or else as a short form of it. Otherwise it
 /// is a new owner. “Me” is the user.
 pub fn find_owner(workspace: &Workspace, plan: Option<&ActionPlan>, name: &str) -> ActionAssignee {
-    let (mut found, mut shortened) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut shortened = Vec::new();
     for owner in list_owners(workspace, plan) {
         // An outsider may be a team or a firm, and “IT” doesn't mean “External IT provider”.
         let (full, words) = match &owner {

@@ -172,8 +172,8 @@ pub struct RoutineTest {
 impl RoutineTest {
     /// Returns the latest one for `question`, unless it is over a year older than `review`.
     pub fn find(workspace: &Workspace, review: &Review, question: &NodeId) -> Option<Self> {
-        let (plan, framework) =
-            (workspace.plans.get(&review.assessment)?, workspace.framework_of(review)?);
+        let plan = workspace.plans.get(&review.assessment)?;
+        let framework = workspace.framework_of(review)?;
         let routines = plan.routines().filter(|it| it.covers(framework, question));
         let latest = routines.filter_map(|it| {
             Some(Self { title: it.title.clone(), run: RoutineRun::all(plan, it).pop()? })

@@ -141,7 +141,8 @@ fn describe_stage(workspace: &Workspace, review: &Review, today: Date) -> String
     if review.state != ReviewState::Open {
         return tr!("home-revealed").to_owned();
     }
-    let (of, own) = (review.lanes.len(), navigation::own_progress(workspace, review));
+    let of = review.lanes.len();
+    let own = navigation::own_progress(workspace, review);
     match UserPart::of(workspace) {
         UserPart::Leads if of > 0 => {
             tr!("home-replied", n = of - workspace.awaited_members(review).len(), of = of)

@@ -52,7 +52,8 @@ pub fn describe_amendments(amendments: &[Amendment], name: NameOfMember<'_>) -> 
         }
     }
     let sentences = groups.into_iter().map(|((kind, by), members)| {
-        let (by, names) = (name(by), members.into_iter().map(name).collect::<Vec<_>>().join(", "));
+        let by = name(by);
+        let names = members.into_iter().map(name).collect::<Vec<_>>().join(", ");
         match kind {
             AmendmentKind::AcceptedUnaware => {
                 tr!("explain-amended-unaware", by = by, names = names)
@@ -124,7 +125,8 @@ pub fn describe_lookalikes_in(workspace: &Workspace, review: &Review) -> Vec<Str
 
 /// Describes the original of a copied review and its signers, without the last full stop.
 pub fn describe_origin(workspace: &Workspace, review: &Review) -> Option<String> {
-    let (origin, entry) = (review.origin()?, review.origin_entry()?);
+    let origin = review.origin()?;
+    let entry = review.origin_entry()?;
     let signers = origin.signers.iter().map(|(by, at)| {
         tr!("continue-signer", name = plain_name(workspace, *by), day = format_day_of(*at))
     });
@@ -150,6 +152,7 @@ pub fn describe_origin(workspace: &Workspace, review: &Review) -> Option<String>
 
 /// Describes a clock that is far from the records.
 pub fn describe_clock(doubt: ClockDoubt) -> String {
-    let (today, recorded) = (labels::format_day(doubt.today), labels::format_day(doubt.recorded));
+    let today = labels::format_day(doubt.today);
+    let recorded = labels::format_day(doubt.recorded);
     tr!("explain-clock", today = today, recorded = recorded)
 }

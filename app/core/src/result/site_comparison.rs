@@ -62,7 +62,8 @@ impl SiteComparison {
         if !has_other_sites(workspace, review) {
             return None;
         }
-        let (mut sites, mut missing) = (Vec::new(), Vec::new());
+        let mut sites = Vec::new();
+        let mut missing = Vec::new();
         for (name, review) in reviews_by_site(workspace, review) {
             match review.and_then(|it| ComparedSite::new(workspace, it, &name)) {
                 Some(site) => sites.push(site),
@@ -113,7 +114,8 @@ impl SiteComparison {
 
 impl ComparedSite {
     fn new(workspace: &Workspace, review: &Review, name: &str) -> Option<Self> {
-        let (brief, coverage) = (Brief::new(workspace, review)?, review.result.as_ref()?.coverage);
+        let brief = Brief::new(workspace, review)?;
+        let coverage = review.result.as_ref()?.coverage;
         let rating = ShortRating::new(workspace, review, &brief)?;
         let is_signed = workspace
             .sign_off(review.id)

@@ -103,9 +103,11 @@ impl UseCase for AddFolder {
         _saved: &[EnvelopeId],
     ) -> Result<Outcome<FolderAdded>, CaseError> {
         let FolderSummary { received, sent } = done.summary;
-        let (synced, status) = (context.synced()?, done.status.as_ref());
+        let synced = context.synced()?;
+        let status = done.status.as_ref();
         let kind = status.map_or(self.kind, |it| it.kind);
-        let (name, added) = (&synced.workspace.name, self.path.display().to_string());
+        let name = &synced.workspace.name;
+        let added = self.path.display().to_string();
         let headline = match kind {
             _ if kind != self.kind => tr!("folder-stays-shared", path = &added),
             FolderKind::Shared => tr!("folder-added-shared", path = &added),

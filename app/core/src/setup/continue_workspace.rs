@@ -113,8 +113,10 @@ impl UseCase for ContinueWorkspace {
         _saved: &[EnvelopeId],
     ) -> Result<Outcome<WorkspaceContinued>, CaseError> {
         let (workspace, recovery) = done;
-        let (old, new) = (context.within(self.from).seen()?, context.within(workspace).seen()?);
-        let (reviews, actions) = (new.reviews.len(), count_actions(new));
+        let old = context.within(self.from).seen()?;
+        let new = context.within(workspace).seen()?;
+        let reviews = new.reviews.len();
+        let actions = count_actions(new);
         let left_behind = ReviewLeftBehind::all(old);
         let facts = WorkspaceContinued { workspace, reviews, actions, left_behind, recovery };
         let mut outcome = Outcome::new(facts, tr!("continue-done", name = &new.name));

@@ -97,8 +97,8 @@ pub fn new_assessment(
     framework: Arc<Framework>,
     questions: QuestionSet,
 ) -> ReviewedAssessment {
-    let (title, baselines) =
-        (assessment_title(workspace, &framework), questions.baselines(&framework));
+    let title = assessment_title(workspace, &framework);
+    let baselines = questions.baselines(&framework);
     ReviewedAssessment::New(CreateAssessment { framework, title, scope: String::new() }, baselines)
 }
 
@@ -230,7 +230,8 @@ fn quarter(day: Date) -> String {
 
 /// Returns `title`, with a number if it is taken.
 fn unused_title(title: &str, is_taken: impl Fn(&str) -> bool) -> String {
-    let (mut unused, mut number) = (title.to_owned(), 1);
+    let mut unused = title.to_owned();
+    let mut number = 1;
     while is_taken(&unused) {
         number += 1;
         unused = format!("{title} ({number})");

@@ -29,7 +29,8 @@ pub fn describe_state(
     status: &FolderStatus,
     format_time: impl Fn(Timestamp) -> String,
 ) -> String {
-    let (workspace, silent_since) = (silence.workspace, silence.folder_silent_since(status));
+    let workspace = silence.workspace;
+    let silent_since = silence.folder_silent_since(status);
     let state = if !status.is_current {
         tr!("folder-behind")
     } else if silent_since.is_some() || status.notice.is_some() {

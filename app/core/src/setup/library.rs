@@ -173,14 +173,16 @@ fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
 }
 
 fn read_crosswalk(path: &Path) -> Result<Vec<Arc<Crosswalk>>, String> {
-    let (bytes, name) = (read_bytes(path)?, path.display().to_string());
+    let bytes = read_bytes(path)?;
+    let name = path.display().to_string();
     let found = read_crosswalks(&SourceFile { path: &name, bytes: &bytes });
     let found = found.map_err(|err| err.to_string())?.ok_or("it is no crosswalk")?;
     Ok(found.into_iter().map(|it| Arc::new(it.crosswalk)).collect())
 }
 
 fn read_pack(path: &Path) -> Result<Framework, String> {
-    let (bytes, name) = (read_bytes(path)?, path.display().to_string());
+    let bytes = read_bytes(path)?;
+    let name = path.display().to_string();
     Framework::parse(&bytes, &name).map_err(|problems| {
         problems.first().map_or_else(|| "it is no sound pack".to_owned(), ToString::to_string)
     })

@@ -59,7 +59,8 @@ impl UseCase for Restore {
             summary.has_earlier_device = false;
             return Ok(Outcome::new(summary, tr!("welcome-recovered", name = &workspace.name)));
         }
-        let (mut details, mut warnings) = (summary.details(), summary.warnings());
+        let mut details = summary.details();
+        let mut warnings = summary.warnings();
         if self.0.allows_new_owner
             && workspace.me == Some(MemberId::of_first_device(workspace.device))
         {
@@ -123,7 +124,8 @@ pub struct RestoreSummary {
 
 impl RestoreSummary {
     fn new(synced: &SyncedWorkspace) -> Self {
-        let (workspace, files) = (&synced.workspace, &synced.sync.files);
+        let workspace = &synced.workspace;
+        let files = &synced.sync.files;
         let lanes = workspace.reviews.values().flat_map(|it| it.lanes.values());
         let answers = lanes.flat_map(|it| it.answers.values());
         let files_here = files.values().filter(|it| it.status == FileStatus::Here).count();

@@ -55,7 +55,8 @@ pub enum SafetyFinding {
 impl SafetyFinding {
     /// Judges a backup folder. `None` if it lacks only a code that is written down, which is a finding of its own.
     pub(crate) fn of_backup(synced: &SyncedWorkspace, folder: &FolderStatus) -> Option<Self> {
-        let (path, safety) = (folder.path.clone(), &synced.sync.safety);
+        let path = folder.path.clone();
+        let safety = &synced.sync.safety;
         let closed = safety.closed_to_code.iter().filter_map(|it| synced.workspace.reviews.get(it));
         let titles: Vec<String> = closed.map(|it| it.title.clone()).collect();
         Some(match (&folder.problem, safety.code_access) {

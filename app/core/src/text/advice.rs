@@ -118,7 +118,8 @@ pub fn on_expired_ticket(at: Timestamp, inviter: &str) -> Advice {
 /// Explains a data folder that can't be used. `english` is the error's own sentence.
 fn on_data_dir(english: &str, path: &std::path::Path, source: &std::io::Error) -> Advice {
     let english = with_io_message(english, source);
-    let (path, why) = (path.display().to_string(), io_message(source));
+    let path = path.display().to_string();
+    let why = io_message(source);
     let headline = tr_or!("errors-data-dir", english, path = path, why = why);
     Advice::new(headline, tr!("advice-data-dir-remedy"))
 }

@@ -40,7 +40,8 @@ pub fn parse_relative_day(text: &str, today: Date) -> Option<Date> {
 
 /// Parses a due date as [`parse_relative_day`] does. Within the next half-year, it needs no year.
 pub fn parse_due_day(text: &str, today: Date) -> Option<Date> {
-    let (year, near) = (today.parts().0, today..=today.plus_months(6)?);
+    let year = today.parts().0;
+    let near = today..=today.plus_months(6)?;
     let mut with_year = (year..=year + 1).filter_map(|it| parse_day(&format!("{text} {it}")));
     parse_relative_day(text, today).or_else(|| with_year.find(|it| near.contains(it)))
 }

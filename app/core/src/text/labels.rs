@@ -741,7 +741,8 @@ pub fn later_targets(framework: &Framework, review: &Review) -> Option<String> {
         };
         let title =
             framework.node(id).map_or_else(|| id.to_string(), |it| question_title(framework, it));
-        let (before, after) = (describe(at_closing.get(id)), describe(current.get(id)));
+        let before = describe(at_closing.get(id));
+        let after = describe(current.get(id));
         match review.settings.targets.get(id) {
             Some(it) => {
                 let day = format_day(local_time::local_day(it.now.at));

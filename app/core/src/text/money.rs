@@ -11,7 +11,8 @@ fn marks() -> (char, char) {
 
 /// Formats an amount: `€3,000`, or `3.000 €`.
 pub fn format_money(money: &Money) -> String {
-    let ((group_mark, decimal_mark), mut number) = (marks(), (money.cents / 100).to_string());
+    let (group_mark, decimal_mark) = marks();
+    let mut number = (money.cents / 100).to_string();
     for at in (1..number.len().saturating_sub(2)).rev().step_by(3) {
         number.insert(at, group_mark);
     }

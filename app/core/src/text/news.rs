@@ -118,7 +118,9 @@ fn describe_changed_result(
         let tier = it.result.as_ref().and_then(|it| it.tier.as_ref());
         tier.map_or_else(|| tr!("results-no-tier").to_owned(), |it| it.name.clone())
     };
-    let (title, from, to) = (&review.title, tier(old), tier(review));
+    let title = &review.title;
+    let from = tier(old);
+    let to = tier(review);
     let mut sentence = if from == to {
         tr!("explain-closed-changed-within", review = title)
     } else {

@@ -273,7 +273,8 @@ impl TextParser {
 
     /// Updates the current style from the open tags.
     fn update_style(&mut self) {
-        (self.style.strong, self.style.italic) = (self.strong > 0, self.italic > 0);
+        self.style.strong = self.strong > 0;
+        self.style.italic = self.italic > 0;
     }
 
     fn begin_line(&mut self) {
@@ -341,7 +342,8 @@ impl TextParser {
                 last.text.push_str(text);
             }
             Some(_) | None => {
-                let (style, link) = (self.style, self.link.clone());
+                let style = self.style;
+                let link = self.link.clone();
                 self.line.spans.push(TextSpan { text: text.to_owned(), style, link });
             }
         }

@@ -10,7 +10,8 @@ use super::{advice::Advice, i18n::tr};
 
 /// Returns the consequence of the failed `step`, and its remedy.
 pub fn describe_step(step: &UnfinishedStep) -> Advice {
-    let (path, why) = (step.path.display().to_string(), &step.cause);
+    let path = step.path.display().to_string();
+    let why = &step.cause;
     let delete = tr!("safety-left-delete", path = &path, why = why);
     let write = tr!("safety-left-write", path = &path, why = why);
     match step.kind {

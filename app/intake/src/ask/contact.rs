@@ -123,7 +123,8 @@ impl ContactStatus {
                 return;
             }
             ContactEvent::AddressChanged => {
-                (self.draft, self.is_opened) = (None, false);
+                self.draft = None;
+                self.is_opened = false;
                 return;
             }
             ContactEvent::TakenBack(_) => return,
@@ -131,7 +132,8 @@ impl ContactStatus {
             ContactEvent::Sent(Letter::Reminder) | ContactEvent::Away
                 if self.state.stops_mails() =>
             {
-                (self.draft, self.is_opened) = (None, false);
+                self.draft = None;
+                self.is_opened = false;
                 return;
             }
             ContactEvent::Sent(Letter::Request) => ContactState::Asked,
@@ -180,7 +182,8 @@ mod tests {
     ];
 
     fn status(events: &[ContactEvent]) -> ContactStatus {
-        let (review, member) = (ReviewId::from_bytes([0; _]), MemberId::from_bytes([0; _]));
+        let review = ReviewId::from_bytes([0; _]);
+        let member = MemberId::from_bytes([0; _]);
         let mut book = RequestBook::new(Vec::new());
         for (event, id) in events.iter().zip(0..) {
             book.contacts.push(ContactNote {

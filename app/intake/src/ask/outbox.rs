@@ -47,8 +47,10 @@ pub fn compose(
     sync_files: &SyncFiles,
     now: Timestamp,
 ) -> io::Result<Vec<OutgoingFile>> {
-    let (mut files, mut names) = (Vec::new(), BTreeSet::new());
-    let (book, review) = (context.requests, context.review.id);
+    let mut files = Vec::new();
+    let mut names = BTreeSet::new();
+    let book = context.requests;
+    let review = context.review.id;
     let (by_form, by_mail): (Vec<_>, Vec<_>) =
         respondents.iter().partition(|it| uses_form(book, it.member));
     if let Some(form) = book.form(review) {
@@ -85,7 +87,8 @@ pub fn compose(
     }
     if let Some(due) = context.due().filter(|it| *it >= context.today && !files.is_empty()) {
         let names: Vec<&str> = respondents.iter().map(|it| it.member.name.as_str()).collect();
-        let (title, review) = (context.title(), &context.review.title);
+        let title = context.title();
+        let review = &context.review.title;
         let title = tr!("ask-reminder", title = title, review = review);
         let about = tr!("ask-reminder-about", names = names.join(", "));
         let id = format!("muster-request-{}", context.review.id);
@@ -221,7 +224,8 @@ pub fn replace(folder: &Path, files: &[OutgoingFile]) -> io::Result<Vec<PathBuf>
             .or_else(|err| if disk::is_in_use(&err) { Ok(()) } else { Err(err) })?;
     }
     let write = |it: &OutgoingFile| {
-        let (mut path, mut number) = (folder.join(&it.name), 1);
+        let mut path = folder.join(&it.name);
+        let mut number = 1;
         while path.exists() {
             number += 1;
             path = folder.join(format!("({number}) {}", it.name));

@@ -221,7 +221,8 @@ fn parse_people(line: &str) -> Vec<Contact> {
 
 fn parse_entry(entry: &str) -> Vec<Contact> {
     let is_separator = |it: char| it.is_whitespace() || "<>,;\"()".contains(it);
-    let (mut people, mut rest) = (Vec::new(), entry);
+    let mut people = Vec::new();
+    let mut rest = entry;
     while let Some(address) = rest.split(is_separator).find(|it| is_address(it)) {
         let (before, after) = rest.split_once(address).unwrap_or_default();
         people.push(Contact { name: clean_name(before), address: address.to_owned() });

@@ -346,7 +346,8 @@ pub(crate) fn write_questions(
     standing_line: &dyn Fn(&Node) -> Option<String>,
 ) -> Vec<String> {
     let names = question_text::question_names(framework);
-    let (mut paragraphs, mut dimension) = (Vec::new(), None);
+    let mut paragraphs = Vec::new();
+    let mut dimension = None;
     for question in questions {
         let question_dimension = labels::dimension_of(framework, &question.id).map(|it| it.1);
         if question_dimension.map(|it| &it.id) != dimension {

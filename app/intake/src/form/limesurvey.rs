@@ -48,8 +48,8 @@ pub(super) fn write(form: &FormContent) -> String {
         }
     }
     add(["G", "2", tr!("ask-sheet-name"), "1", "", ""]);
-    let (mut written, mut codes) =
-        (BTreeSet::new(), ["name", "email", "part"].map(str::to_owned).into());
+    let mut written = BTreeSet::new();
+    let mut codes = ["name", "email", "part"].map(str::to_owned).into();
     let questions = form.parts.iter().flat_map(|it| &it.1);
     for question in questions.filter(|it| written.insert(&it.reference)) {
         let shown: Vec<String> = parts()

@@ -134,7 +134,8 @@ mod tests {
         let names: Vec<String> = mail.headers.iter().map(mailparse::MailHeader::get_key).collect();
         assert_eq!(names, ["X-Unsent", "Content-Type", "To", "Subject", "MIME-Version"]);
         assert_eq!(mail.headers.get_first_value("Subject"), Some(subject));
-        let (body, sheet) = (&mail.subparts[0], &mail.subparts[1]);
+        let body = &mail.subparts[0];
+        let sheet = &mail.subparts[1];
         assert!(body.get_body().unwrap().lines().eq(draft.text.body.lines()), "{text}");
         assert_eq!(sheet.get_body_raw().unwrap(), [0, 10, 255]);
         assert_eq!(sheet.get_content_disposition().params["filename"], "Jörg.xlsx");

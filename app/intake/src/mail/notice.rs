@@ -67,7 +67,8 @@ pub(crate) fn add_notices(
     if response.is_foreign || response.has_answers() || response.context.predates_review {
         return;
     }
-    let (book, review) = (context.requests, response.review);
+    let book = context.requests;
+    let review = response.review;
     let members_in = |text: &str| -> BTreeSet<MemberId> {
         let words = text.split(|it: char| it.is_whitespace() || "<>,;:()[]\"".contains(it));
         let addresses: BTreeSet<String> = words
@@ -90,7 +91,8 @@ pub(crate) fn add_notices(
             (_, Some(it)) if book.is_shared(it) => return,
             (Some(failed), _) if failed.is_empty() => return,
             (_, Some(it)) => {
-                (response.review, response.is_review_named) = (it.review, true);
+                response.review = it.review;
+                response.is_review_named = true;
                 (ContactState::Bounced, it.member.into_iter().collect(), true)
             }
             (Some(failed), None) => (ContactState::Bounced, members_in(&failed), true),

@@ -162,7 +162,8 @@ impl AskedQuestions {
         let text = text.without_leading(statement::SEPARATORS);
         let statement::Reading { statement, comment, doubt } =
             statement::read(text, self.get(question)?);
-        let (comment, words) = (comment.to_owned(), text.typed().to_owned());
+        let comment = comment.to_owned();
+        let words = text.typed().to_owned();
         Some(ReplyAnswer { question, statement, comment, words, doubt })
     }
 

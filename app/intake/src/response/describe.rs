@@ -24,7 +24,8 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
     let n = preview.changes.len() + preview.same + preview.outdated.len();
     let mut parts = vec![tr!("ask-answers", n = n, name = &name)];
     parts.extend((preview.repeated > 0).then(|| tr!("ask-repeated", n = preview.repeated)));
-    let (open, differing) = (preview.count_open(), preview.differing());
+    let open = preview.count_open();
+    let differing = preview.differing();
     parts.extend((open > 0).then(|| tr!("reply-open-lines", n = open)));
     parts.extend((differing > 0).then(|| tr!("ask-differ", n = differing)));
     parts.extend((preview.same > 0).then(|| tr!("ask-same", n = preview.same)));

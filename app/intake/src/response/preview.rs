@@ -251,7 +251,8 @@ impl PreviewedResponse {
 
     fn original(&self) -> Option<AttachedFile> {
         let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
-        let (change, file) = (self.changes.first()?, self.response.original.as_ref()?);
+        let change = self.changes.first()?;
+        let file = self.response.original.as_ref()?;
         Some(AttachedFile {
             review: self.response.review,
             to: AttachedTo::Answer((!self.is_own).then_some(guest)),

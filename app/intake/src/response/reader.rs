@@ -344,7 +344,8 @@ impl ResponseReader<'_> {
         }
         // A time in the future is from a wrong clock.
         let sent = mail.sent_ms.map(Timestamp).filter(|it| *it <= self.context.now);
-        let (sender, address) = (mail.sender.as_str(), mail.address.as_str());
+        let sender = mail.sender.as_str();
+        let address = mail.address.as_str();
         let delivery = outer.of_part(mail);
         let origin = ResponseOrigin { source, sender, address, delivery, sent, modified: None };
         let first = self.received.responses.len();
@@ -610,7 +611,8 @@ impl ResponseReader<'_> {
                     read.unread_sheets.into_iter().map(|it| line(it, UnreadReason::OtherSheet));
                 response.context.unread = sheets.chain(columns).chain(rows).collect();
                 for (question, rows) in read.differing {
-                    let (words, doubt) = (rows.join(" … "), Some(AnswerDoubt::Twice));
+                    let words = rows.join(" … ");
+                    let doubt = Some(AnswerDoubt::Twice);
                     response.set_answer(ReceivedAnswer {
                         words,
                         doubt,

@@ -32,7 +32,8 @@ pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedRe
             continue;
         }
         let mut answer = ReceivedAnswer::blank(question.clone());
-        (answer.words, answer.doubt) = (line.text.clone(), Some(AnswerDoubt::Unclear));
+        answer.words = line.text.clone();
+        answer.doubt = Some(AnswerDoubt::Unclear);
         answer.entry.note = Some(line.text.clone());
         let reply = empty_reply(line, *route);
         match replies

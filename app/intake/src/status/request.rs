@@ -215,7 +215,8 @@ pub fn mark_as_sent(
     request: &StatusRequest,
     day: Date,
 ) -> Option<ChangeActions> {
-    let (review, owner) = (request.sent.review, request.owner());
+    let review = request.sent.review;
+    let owner = request.owner();
     let actions = request.actions.iter().filter_map(|it| find_action(workspace, review, it.id));
     let asked = actions.filter(|it| !it.is_closed() && is_owned_by(it, &owner));
     let entries = asked.map(|it| (it.id, ActionEntry::Asked(Some(day)))).collect();

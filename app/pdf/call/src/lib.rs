@@ -194,14 +194,16 @@ fn run_with_input(
     // If the program ends early, its own message says more than the broken pipe.
     // The pipe comes back through the channel, and stays open until this function returns.
     let _stdin = in_thread(move || stdin.map(|mut it| (it.write_all(&input), it)))?;
-    let (stdout, stderr) = (child.stdout.take(), child.stderr.take());
+    let stdout = child.stdout.take();
+    let stderr = child.stderr.take();
     let stdout = in_thread(move || read_pipe(stdout))?;
     let stderr = in_thread(move || read_pipe(stderr))?;
     let Ok(stdout) = stdout.recv_timeout(limit) else {
         child.kill()?;
         return child.wait().map(|_| None);
     };
-    let (stdout, status) = (stdout?, child.wait()?);
+    let stdout = stdout?;
+    let status = child.wait()?;
     let stderr = stderr.recv_timeout(limit).ok().transpose()?.unwrap_or_default();
     Ok(Some(Output { status, stdout, stderr }))
 }

@@ -12,7 +12,8 @@ use crate::document::{Block, CellAlign, DocumentCell};
 
 /// Composes the table of the actions, and the figures of the routines.
 pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
-    let (plan, mut out) = (&facts.plan, Vec::new());
+    let plan = &facts.plan;
+    let mut out = Vec::new();
     let actions: Vec<PlanAction> = plan.actions().cloned().collect();
     if !actions.is_empty() {
         let header = columns(&[
@@ -68,7 +69,8 @@ fn count_actions(actions: &[PlanAction], day: Date) -> String {
     let closed = actions.iter().filter(|it| it.status.closed_on().is_some()).count();
     let overdue = actions.iter().filter(|it| it.is_overdue()).count();
     let done = actions.iter().filter(|it| matches!(it.status, ActionState::Done(_))).count();
-    let (n, dropped) = (actions.len(), closed - done);
+    let n = actions.len();
+    let dropped = closed - done;
     let counted = tr!("reports-actions", n = n, done = done, dropped = dropped, open = n - closed);
     match overdue {
         0 => counted,

@@ -34,7 +34,8 @@ pub(super) fn compose_sign_off(facts: &ReportFacts) -> Vec<Block> {
 
 /// Returns lines for the signatures that are missing.
 fn signature_lines(facts: &ReportFacts) -> Vec<Block> {
-    let (fingerprint, sign_off) = (&facts.review.fingerprint, &facts.sign_off);
+    let fingerprint = &facts.review.fingerprint;
+    let sign_off = &facts.sign_off;
     if fingerprint.is_empty() || sign_off.complete {
         return Vec::new();
     }

@@ -35,7 +35,8 @@ const MAX_LINE: usize = 200;
 
 /// Composes the slides.
 pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> SlideDeck {
-    let (review, draft) = (&facts.review, draft_notice(facts).unwrap_or_default());
+    let review = &facts.review;
+    let draft = draft_notice(facts).unwrap_or_default();
     let byline = [
         describe_signatures(facts),
         join_filled(&[&labels::format_day(facts.plan.day), &review.marking], " · "),

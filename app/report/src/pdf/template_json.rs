@@ -57,7 +57,8 @@ pub(super) fn template_data(
     if !writer.missing.is_empty() {
         let codes: Vec<String> =
             writer.missing.iter().map(|it| format!("U+{:04X}", u32::from(*it))).collect();
-        let (n, codes) = (codes.len(), codes.join(", "));
+        let n = codes.len();
+        let codes = codes.join(", ");
         let text = tr!("reports-missing-characters-listed", n = n, codes = codes);
         let block = json!({ "kind": "note", "text": writer.text(&text) });
         sections.push(json!({ "title": tr!("reports-missing-characters"), "blocks": [block] }));

@@ -222,7 +222,8 @@ impl<'a> QuestionReader<'a> {
         let mut comments: BTreeMap<&NodeId, Vec<CommentFacts>> = BTreeMap::new();
         for (question, by, at, text) in &source.review.dossier.comments {
             let by = by.map_or_else(String::new, |it| source.name_of(it));
-            let (at, text) = (*at, text.clone());
+            let at = *at;
+            let text = text.clone();
             comments.entry(question).or_default().push(CommentFacts { by, at, text });
         }
         let values = gather_values(source);
@@ -304,7 +305,8 @@ impl<'a> QuestionReader<'a> {
 
     fn stated_answer(&self, id: &NodeId, answer: &Answer, version: &AnswerVersion) -> StatedAnswer {
         let mark = self.source.workspace.mark_of(version).filter(|it| it.other_holder().is_some());
-        let (framework, value) = (self.source.framework, answer.value.clone());
+        let framework = self.source.framework;
+        let value = answer.value.clone();
         StatedAnswer {
             text: labels::describe_value(framework, framework.node(id), &value),
             level: level_of(framework, id, &value),

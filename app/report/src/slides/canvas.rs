@@ -347,7 +347,8 @@ impl<'a> Canvas<'a> {
             Ink::WHITE,
         );
         self.preview.push(PreviewShape::new("logo", self.place_around(centre, size)));
-        let (id, position) = (self.next_id(), position(self.place_around(centre, size)));
+        let id = self.next_id();
+        let position = position(self.place_around(centre, size));
         self.xml += &fill(
             include_str!("../../../../assets/slides/logo.xml"),
             &[("id", &id), ("position", &position), ("description", tr!("report-logo"))],
@@ -365,7 +366,8 @@ impl<'a> Canvas<'a> {
     }
 
     fn shape(&mut self, geometry: &str, frame: SlideFrame, values: &[(&str, &str)]) {
-        let (id, position) = (self.next_id(), position(frame));
+        let id = self.next_id();
+        let position = position(frame);
         let common = [("geometry", geometry), ("id", &id), ("position", &position)];
         self.xml +=
             &fill(include_str!("../../../../assets/slides/shape.xml"), &[&common, values].concat());
@@ -380,7 +382,8 @@ impl<'a> Canvas<'a> {
         };
         let kind = attribute("type", &placeholder.kind) + &attribute("idx", &placeholder.index);
         let name = if placeholder.kind.is_empty() { "content" } else { &placeholder.kind };
-        let (id, name) = (self.next_id(), escape_xml(name));
+        let id = self.next_id();
+        let name = escape_xml(name);
         self.xml += &fill(
             include_str!("../../../../assets/slides/placeholder.xml"),
             &[("id", &id), ("name", &name), ("kind", &kind), ("paragraphs", text)],
@@ -407,7 +410,8 @@ impl<'a> Canvas<'a> {
     /// Places a shape that keeps its proportions on any template.
     fn place_around(&self, centre: (f32, f32), size: (f32, f32)) -> SlideFrame {
         let SlideFrame { x, y, .. } = self.place(area(centre.0, centre.1, 0.0, 0.0));
-        let (width, height) = (self.even_length(size.0), self.even_length(size.1));
+        let width = self.even_length(size.0);
+        let height = self.even_length(size.1);
         SlideFrame { x: x - width / 2, y: y - height / 2, width, height }
     }
 

@@ -48,7 +48,8 @@ impl Axis {
         let ends = bands.iter().skip(1).map(|it| it.0).chain([1.0]);
         let mut names = Vec::new();
         for (step, ((start, name), end)) in bands.iter().zip(ends).enumerate() {
-            let (x, width) = (self.x(*start), self.x(end) - self.x(*start));
+            let x = self.x(*start);
+            let width = self.x(end) - self.x(*start);
             let ink = if step == 0 { Ink::Grey(4) } else { Ink::Tint(2 + 26 * step / bands.len()) };
             canvas.rect(area(x, top, width, height), ink);
             // The name of a narrow band may reach a little into its neighbours.
@@ -69,7 +70,8 @@ pub(super) fn draw_scores(canvas: &mut Canvas<'_>, slide: &ScoreSlide) {
         .find(|it| area(0.0, 0.0, WIDTH, *it).holds(&summary))
         .unwrap_or(SUMMARY_HEIGHT);
     canvas.text(area(0.0, 0.0, WIDTH, height), &summary);
-    let (mut left, mut top) = (0.0, if slide.summary.is_empty() { 0.0 } else { height + 14.0 });
+    let mut left = 0.0;
+    let mut top = if slide.summary.is_empty() { 0.0 } else { height + 14.0 };
     if slide.chart.rows.iter().any(|it| it.now.is_some()) {
         draw_score_chart(canvas, &slide.chart, top);
         canvas.rect(area(CHART_WIDTH + 10.0, top, 0.8, HEIGHT - top), Ink::Grey(16));
@@ -157,7 +159,8 @@ fn draw_legend(canvas: &mut Canvas<'_>, chart: &ScoreChart, mut x: f32) {
 }
 
 pub(super) fn draw_plan(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
-    let (top, count) = (22.0, to_float(slide.rows.len()));
+    let top = 22.0;
+    let count = to_float(slide.rows.len());
     let height = ((HEIGHT - top - 36.0) / count).min(76.0);
     let bottom = top + height * count;
     let muted = |text| [Small.text(text).ink(Ink::Muted)];

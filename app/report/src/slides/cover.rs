@@ -39,7 +39,8 @@ pub(super) fn draw_cover(canvas: &mut Canvas<'_>, deck: &SlideDeck) {
     let mut names = Vec::new();
     for step in 0..count {
         let height = 40.0 + 340.0 * to_float(step + 1) / to_float(count);
-        let (x, y) = (STEPS + width * to_float(step), SIZE.1 - height);
+        let x = STEPS + width * to_float(step);
+        let y = SIZE.1 - height;
         let is_reached = deck.rank == Some(step);
         canvas
             .rect(area(x, y, width, height), if is_reached { Ink::Accent } else { Ink::Tint(28) });

@@ -63,7 +63,8 @@ pub(super) struct SlidePackage<'a> {
 impl<'a> SlidePackage<'a> {
     /// Creates a presentation with the masters of `template` and a master for notes.
     pub(super) fn new(template: &'a SlideTemplate, deck: &'a SlideDeck) -> Self {
-        let (files, types) = (template.files.clone(), template.content_types.clone());
+        let files = template.files.clone();
+        let types = template.content_types.clone();
         let mut package = Self { template, deck, files, types, slides: 0 };
         let theme = include_str!("../../../../assets/slides/template/ppt/theme/theme1.xml");
         let master = include_str!("../../../../assets/slides/notes-master.xml");
@@ -135,11 +136,13 @@ impl<'a> SlidePackage<'a> {
         self.types.by_extension.insert("xml".to_owned(), "application/xml".to_owned());
         let mut types = Vec::new();
         for (extension, kind) in &self.types.by_extension {
-            let (extension, kind) = (escape_xml(extension), escape_xml(kind));
+            let extension = escape_xml(extension);
+            let kind = escape_xml(kind);
             types.push(format!("<Default Extension=\"{extension}\" ContentType=\"{kind}\"/>"));
         }
         for (part, kind) in &self.types.by_part {
-            let (part, kind) = (escape_xml(part), escape_xml(kind));
+            let part = escape_xml(part);
+            let kind = escape_xml(kind);
             types.push(format!("<Override PartName=\"/{part}\" ContentType=\"{kind}\"/>"));
         }
         let types = format!(
@@ -154,7 +157,8 @@ impl<'a> SlidePackage<'a> {
     fn add_presentation(&mut self) {
         let notes = PartRelationship::new("notes", "notesMaster", "ppt/notesMasters/notes.xml");
         let mut relationships = vec![notes];
-        let (mut masters, mut slides) = (Vec::new(), Vec::new());
+        let mut masters = Vec::new();
+        let mut slides = Vec::new();
         for (nth, (id, part)) in self.template.masters.iter().enumerate() {
             let name = format!("master{nth}");
             let id = match id.as_str() {
@@ -165,7 +169,8 @@ impl<'a> SlidePackage<'a> {
             relationships.push(PartRelationship::new(name, "slideMaster", part.as_str()));
         }
         for number in 1..=self.slides {
-            let (name, id) = (format!("slide{number}"), SLIDE_ID_OFFSET + number);
+            let name = format!("slide{number}");
+            let id = SLIDE_ID_OFFSET + number;
             slides.push(format!("<p:sldId id=\"{id}\" r:id=\"{name}\"/>"));
             let part = format!("{SLIDES}{number}.xml");
             relationships.push(PartRelationship::new(name, "slide", part));

@@ -24,7 +24,8 @@ const REQUEST_WIDTH: f32 = 440.0;
 
 /// Draws `lists` side by side. The first is the widest.
 pub(super) fn draw_lists(canvas: &mut Canvas<'_>, lists: &[PrintedList]) {
-    let (unit, mut left) = ((WIDTH + GAP) / (to_float(lists.len()) + 0.6), 0.0);
+    let unit = (WIDTH + GAP) / (to_float(lists.len()) + 0.6);
+    let mut left = 0.0;
     for (nth, list) in lists.iter().enumerate() {
         let slot = if nth == 0 { 1.6 * unit } else { unit };
         canvas.rect(area(left, 0.0, slot - GAP, HEIGHT), Ink::Grey(4));
@@ -109,7 +110,8 @@ pub(super) fn draw_decision(canvas: &mut Canvas<'_>, slide: &DecisionSlide) {
         area(32.0, 20.0, REQUEST_WIDTH - 64.0, HEIGHT - 40.0).middle(),
         &texts.map(|it| it.ink(Ink::WHITE)),
     );
-    let (left, mut top) = (REQUEST_WIDTH + 40.0, 34.0);
+    let left = REQUEST_WIDTH + 40.0;
+    let mut top = 34.0;
     canvas.text(area(left, 0.0, WIDTH - left, 24.0), &[Lead.text(tr!("slides-scores")).bold()]);
     let axis = Axis { left, width: WIDTH - left };
     if let Some((share, label)) = &slide.score {

@@ -112,7 +112,8 @@ impl<'a> AnswerContext<'a> {
 
     /// Returns the place of the answer to `question`.
     pub fn place(&self, question: &NodeId) -> AnswerPlace {
-        let (workspace, review) = (self.workspace.id, self.review.id);
+        let workspace = self.workspace.id;
+        let review = self.review.id;
         AnswerPlace { workspace, review, question: question.clone(), guest: self.guest }
     }
 

@@ -419,7 +419,8 @@ fn draw_answer_field(
             false
         }
         QuestionKind::Text => {
-            let (name, hint) = (tr!("answer-own"), tr!("answer-own-hint"));
+            let name = tr!("answer-own");
+            let hint = tr!("answer-own-hint");
             let has_left = draw_field(ui, cx, EditorField::Text, |ui| {
                 field::area(ui, name, hint, 5, &mut fields.text)
             });
@@ -427,7 +428,8 @@ fn draw_answer_field(
             has_left
         }
         QuestionKind::Percent => {
-            let (name, hint) = (tr!("answer-percent"), tr!("answer-percent-hint"));
+            let name = tr!("answer-percent");
+            let hint = tr!("answer-percent-hint");
             draw_field(ui, cx, EditorField::Text, |ui| {
                 field::field(ui, name, hint, &mut fields.text)
             })
@@ -511,7 +513,8 @@ fn draw_reason(
 ) -> bool {
     let Some(reason) = &mut fields.reason else { return false };
     ui.add_space(theme::XS);
-    let (name, hint) = (tr!("answer-reason"), tr!("answer-reason-hint"));
+    let name = tr!("answer-reason");
+    let hint = tr!("answer-reason-hint");
     let has_left_field =
         draw_field(ui, cx, EditorField::Reason, |ui| field::field(ui, name, hint, reason));
     if reason.trim().is_empty() && fields.dirty {
@@ -595,7 +598,8 @@ fn draw_text_fields(
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
-    let (name, hint) = (tr!("answer-comment"), question.card.kind.comment_hint());
+    let name = tr!("answer-comment");
+    let hint = question.card.kind.comment_hint();
     let hint = hint_with_key(hint, question.shortcut("C"));
     let note = &mut fields.note;
     let note_left = question.place.guest.is_none()
@@ -632,7 +636,8 @@ pub(super) fn draw_footer(
     cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
 ) {
-    let (card, has_room) = (question.card, ui.available_width() >= MIN_WIDTH_WITH_LABELS);
+    let card = question.card;
+    let has_room = ui.available_width() >= MIN_WIDTH_WITH_LABELS;
     let button = |mark, name| {
         if has_room { Button::secondary(name) } else { Button::icon_only(mark, name) }
     };

@@ -162,7 +162,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         layout::empty(ui, icon::LIST_CHECKS, tr!("answer-no-question"), None);
         return;
     }
-    let (indent, above) = (layout::centring_indent(ui, WIDTH), ui.available_height() * 0.18);
+    let indent = layout::centring_indent(ui, WIDTH);
+    let above = ui.available_height() * 0.18;
     layout::indented_column(ui, WIDTH, indent, |ui| {
         ui.add_space(above);
         form::begin(ui, "ending");
@@ -199,7 +200,8 @@ pub(super) fn draw_joining(
     cx: &mut PageContext<'_, AnswerDraft>,
     note: &delivery::DeliveryNote,
 ) {
-    let (indent, above) = (layout::centring_indent(ui, WIDTH), ui.available_height() * 0.18);
+    let indent = layout::centring_indent(ui, WIDTH);
+    let above = ui.available_height() * 0.18;
     layout::indented_column(ui, WIDTH, indent, |ui| {
         ui.add_space(above);
         let card = StatusCard {

@@ -70,7 +70,8 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     }
     let is_wide = ui.ctx().content_rect().width() >= theme::NARROW;
     if is_wide {
-        let (n, of) = (page.progress.answered, page.progress.total);
+        let n = page.progress.answered;
+        let of = page.progress.total;
         let count = if !cx.drafts.is_interview() {
             tr!("answer-count", n = n, of = of)
         } else if cx.state.saving > 0

@@ -63,15 +63,16 @@ pub(super) fn handle_input(
     cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
 ) {
-    let (draft, kind) = (&mut *cx.drafts, &question.card.kind);
+    let draft = &mut *cx.drafts;
+    let kind = &question.card.kind;
     draft.interview.has_level_zero = kind.level_of_digit(0).is_some();
     draft.awaits_focus |=
         draft.last_shown.replace(question.place.clone()).as_ref() != Some(question.place);
     if cx.state.overlay != Overlay::None || dialog::is_any_open(ctx) {
         return;
     }
-    let (is_in_field, has_focus) =
-        (ctx.text_edit_focused(), ctx.memory(|it| it.focused().is_some()));
+    let is_in_field = ctx.text_edit_focused();
+    let has_focus = ctx.memory(|it| it.focused().is_some());
     let was_clicked =
         std::mem::replace(&mut draft.interview.was_clicked, ctx.input(|it| it.pointer.any_click()));
     // The space bar still presses a button that was reached with Tab.

@@ -254,7 +254,8 @@ mod tests {
                 Event::Key { key, physical_key: None, pressed: true, repeat: false, modifiers };
             action_of_key(&event, KeyOwner::Page, kind)
         };
-        let (from_one, from_zero) = (kind(&[1, 2, 3]), kind(&[0, 1, 3]));
+        let from_one = kind(&[1, 2, 3]);
+        let from_zero = kind(&[0, 1, 3]);
         assert_eq!(press(Key::Num3, &from_one), Some(KeyAction::Level(2)));
         assert_eq!(press(Key::Num0, &from_one), Some(KeyAction::DontKnow));
         assert_eq!(press(Key::Num0, &from_zero), Some(KeyAction::Level(0)));

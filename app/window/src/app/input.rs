@@ -143,7 +143,8 @@ mod tests {
     }
 
     fn up(key: Key) -> Event {
-        let (physical_key, modifiers) = (Some(key), Modifiers::NONE);
+        let physical_key = Some(key);
+        let modifiers = Modifiers::NONE;
         Event::Key { key, physical_key, pressed: false, repeat: false, modifiers }
     }
 

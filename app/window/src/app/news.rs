@@ -22,7 +22,8 @@ pub(super) fn news_since(before: &NodeState, after: &NodeState) -> Vec<(Workspac
             }
             continue;
         }
-        let (old, new) = (&old.workspace, &new.workspace);
+        let old = &old.workspace;
+        let new = &new.workspace;
         let mut sentences = Vec::new();
         sentences.extend(late::describe_new_late(old, new));
         sentences.extend(news::describe_new_events(old, new));

@@ -21,7 +21,8 @@ pub(super) struct WorkspaceSwitch {
 impl App {
     /// Exchanges the state if another workspace is shown now.
     pub(super) fn follow_workspace(&mut self) {
-        let (switch, next) = (&mut self.workspace_switch, self.state.workspace);
+        let switch = &mut self.workspace_switch;
+        let next = self.state.workspace;
         if switch.shown == next {
             return;
         }

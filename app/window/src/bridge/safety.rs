@@ -40,7 +40,8 @@ impl Request for SecureWorkspace {
     type Reply = Option<Advice>;
 
     async fn run(self, context: RequestContext) -> Result<Option<Advice>, Advice> {
-        let (node, workspace) = (&context.node, self.workspace);
+        let node = &context.node;
+        let workspace = self.workspace;
         let explain = |err: CommandError| window_advice(&err);
         let chosen = SafetyStep::KeyProtection;
         if self.key.is_some() {

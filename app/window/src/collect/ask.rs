@@ -128,7 +128,8 @@ impl AskDialog {
         members: &[MemberId],
         book: Arc<RequestBook>,
     ) -> Option<Self> {
-        let (workspace, review) = (cx.workspace()?, cx.review()?);
+        let workspace = cx.workspace()?;
+        let review = cx.review()?;
         let is_sheets = medium == RequestMedium::Sheets;
         if is_sheets && cx.drafts.ask.folder.value().is_none() {
             return None;

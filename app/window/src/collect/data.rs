@@ -335,7 +335,8 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
 }
 
 fn menu(context: &CollectContext<'_>, rows: &[CollectRow]) -> Vec<Offer> {
-    let (mut menu, review) = (Vec::new(), context.review.id);
+    let mut menu = Vec::new();
+    let review = context.review.id;
     if !context.is_asking() && context.may(Permission::AddGuest) {
         menu.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
     }

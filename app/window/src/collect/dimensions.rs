@@ -34,12 +34,15 @@ pub(super) fn ui(
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {
-    let (count, width, colors) = (page.coverage.len(), ui.available_width(), theme::colors(ui));
+    let count = page.coverage.len();
+    let width = ui.available_width();
+    let colors = theme::colors(ui);
     let Some(most) = (1..=count).rfind(|it| to_f32(*it) * MIN_WIDTH <= width) else { return };
     let lines = count.div_ceil(most);
     let columns = count.div_ceil(lines);
     let (_, whole) = ui.allocate_space(Vec2::new(width, HEIGHT * to_f32(lines)));
-    let (size, edge) = (Vec2::new(width / to_f32(columns), HEIGHT), Stroke::new(1.0, colors.line));
+    let size = Vec2::new(width / to_f32(columns), HEIGHT);
+    let edge = Stroke::new(1.0, colors.line);
     ui.painter().rect(whole, theme::CORNER_CARD, colors.card, edge, StrokeKind::Inside);
     let can_change = cx.read_only().is_none() && page.rows.iter().any(|it| it.can_assign);
     for (index, dimension) in page.coverage.iter().enumerate() {

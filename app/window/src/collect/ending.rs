@@ -119,7 +119,8 @@ fn draw_participation(
     let others = missing.iter().filter(|row| {
         row.member.map_or_else(|| !invited.contains(&row.name), |it| !awaited.contains(&it))
     });
-    let (mut unclear, mut silent) = (Vec::new(), Vec::new());
+    let mut unclear = Vec::new();
+    let mut silent = Vec::new();
     for row in others {
         let has_line = cx
             .workspace()

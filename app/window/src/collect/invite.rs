@@ -365,9 +365,11 @@ fn draw_ticket_buttons(
     ticket: &Ticket,
     next: Option<InviteId>,
 ) {
-    let (id, name) = (ticket.invite_id(), |label| format!("{label}: {}", ticket.heading.invitee));
-    let (save, copy, write) =
-        (tr!("shell-recovery-save"), tr!("shell-copy"), tr!("invite-write-mail"));
+    let id = ticket.invite_id();
+    let name = |label| format!("{label}: {}", ticket.heading.invitee);
+    let save = tr!("shell-recovery-save");
+    let copy = tr!("shell-copy");
+    let write = tr!("invite-write-mail");
     if Button::icon_only(icon::DOWNLOAD, &name(save)).ui(ui).clicked() {
         let file = ticket_file(ticket);
         cx.drafts.invite.saving = files::save_bytes(ui.ctx(), &file.name, file.bytes);

@@ -110,7 +110,8 @@ pub(super) fn ui(
         if page.former.is_empty() {
             return;
         }
-        let (sought, is_open) = (cx.drafts.person.sought, &mut cx.drafts.page.shows_former);
+        let sought = cx.drafts.person.sought;
+        let is_open = &mut cx.drafts.page.shows_former;
         *is_open |= sought.is_some() && page.former.iter().any(|it| it.member == sought);
         layout::rule(ui);
         ui.horizontal(|ui| {
@@ -194,7 +195,8 @@ fn draw_row(
     row: &CollectRow,
     widths: ColumnWidths,
 ) -> Option<CollectAction> {
-    let (mut pressed, read_only) = (None, cx.read_only());
+    let mut pressed = None;
+    let read_only = cx.read_only();
     let draw_details = |ui: &mut Ui| {
         if row.stage == RowStage::Outside || page.dimensions.is_empty() {
             let width = widths.progress + widths.dimensions + widths.state;

@@ -86,7 +86,8 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 fn draw_ticks(ui: &mut Ui, framework: &Framework, review: &Review, form: &mut LeaveOutForm) {
-    let (words, mut is_empty) = (FilterWords::new(&form.filter), true);
+    let words = FilterWords::new(&form.filter);
+    let mut is_empty = true;
     ui.spacing_mut().item_spacing.y = theme::XS;
     for dimension in framework.dimensions() {
         let title = framework.short_title(dimension);

@@ -47,7 +47,8 @@ fn draw_item(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, item: &WaitingItem) 
 
 fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, item: &WaitingItem) {
     let why_not = cx.read_only().or(item.why_not.as_deref());
-    let (accept, decline) = (item.subject.accept_label(), tr!("people-waiting-decline"));
+    let accept = item.subject.accept_label();
+    let decline = tr!("people-waiting-decline");
     let name = |label| format!("{label}: {}", item.name);
     if let Some(intent) = item.subject.decline()
         && Button::secondary(decline).name(&name(decline)).why_not(why_not).ui(ui).clicked()

@@ -45,7 +45,8 @@ pub(super) fn ui(
 ) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let Some(id) = &agenda.current else { return draw_empty(ui, cx) };
-    let (workspace, names) = (&synced.workspace, cx.drafts.grid.names());
+    let workspace = &synced.workspace;
+    let names = cx.drafts.grid.names();
     let compute = || AgreeCard::new(workspace, review, framework, id, names);
     let card = cx.drafts.page.card.get_or_compute(synced, (review.id, id.clone(), names), compute);
     let Some(card) = card.as_ref() else { return };
@@ -178,8 +179,8 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQu
                 continue;
             };
             let place = AgreePlace { question: row.id.clone(), ..question.place.clone() };
-            let (is_current, is_begun) =
-                (row.id == question.card.id, has_unsaved_input(cx, &place));
+            let is_current = row.id == question.card.id;
+            let is_begun = has_unsaved_input(cx, &place);
             if draw_row(ui, row, is_current.into(), is_begun.into()) {
                 go_to_question(cx, Some(&row.id));
             }

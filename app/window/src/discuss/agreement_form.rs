@@ -95,7 +95,8 @@ pub(super) fn handle_keys(
     if question.why_not.is_some() {
         return;
     }
-    let (card, mut form) = (question.card, question.form(cx));
+    let card = question.card;
+    let mut form = question.form(cx);
     let digit = keys::pressed_digit(ui.ctx(), cx.state).map(|it| it.to_string());
     let level = digit.and_then(|digit| card.levels.iter().find(|it| it.key == digit));
     match (level, keys::pressed_key(ui.ctx(), cx.state, &[Key::N, Key::L])) {
@@ -118,7 +119,8 @@ pub(super) fn ui(
     question: &CurrentQuestion<'_>,
     height: f32,
 ) {
-    let (card, mut form) = (question.card, question.form(cx));
+    let card = question.card;
+    let mut form = question.form(cx);
     let chosen = match &form.choice {
         Some(AgreementChoice::Level(option)) => Some(option),
         Some(AgreementChoice::NotApplicable) => None,

@@ -96,7 +96,8 @@ impl CheckForm {
         cx: &PageContext<'_, Drafts>,
         shown: ShownReview<'_>,
     ) -> Result<Changeset, String> {
-        let (Self { question, level, method, seen, day }, review) = (self.clone(), shown.review.id);
+        let Self { question, level, method, seen, day } = self.clone();
+        let review = shown.review.id;
         let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
         let date =
             parse_past_day(&day, local_time::local_day(cx.now)).ok_or(tr!("labels-day-wrong"))?;
@@ -174,7 +175,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
         text::muted(ui, tr!("agree-checks-about"));
         let questions = review.questions(framework);
         if may_check(cx) {
-            let (mut chosen, name) = (None, tr!("agree-checks-choose"));
+            let mut chosen = None;
+            let name = tr!("agree-checks-choose");
             let scored = questions.iter().filter(|it| it.scale.is_some());
             let entries =
                 || scored.map(|it| (Some(&it.id), labels::question_subject(framework, it)));
@@ -295,7 +297,8 @@ fn draw_fields(
     if let Some(test) = RoutineTest::find(shown.workspace, shown.review, &question.id) {
         text::small(ui, &test.describe());
         if form.seen.is_empty() && Button::link(tr!("plan-use-as-test")).ui(ui).clicked() {
-            (form.method, form.seen) = (CheckMethod::Tested, test.describe());
+            form.method = CheckMethod::Tested;
+            form.seen = test.describe();
             form.day = labels::format_day(test.run.day);
         }
     }

@@ -76,7 +76,8 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let workspace = synced.workspace.as_ref();
     let draft = &mut cx.drafts.grid;
-    let (names, order) = (draft.names(), draft.order);
+    let names = draft.names();
+    let order = draft.order;
     let key = GridPageKey { review: review.id, names, order };
     let page = draft.page.get_or_compute(synced, key.clone(), || {
         GridPage::new(workspace, review, framework, names, order)
@@ -226,7 +227,8 @@ fn draw_row(ui: &mut Ui, row: &GridRow, title_width: f32, current: ToggleState) 
         let stroke = egui::Stroke::new(2.0, colors.accent);
         ui.painter().rect_stroke(rect, f32::from(theme::CORNER), stroke, egui::StrokeKind::Inside);
     }
-    let (question, median) = (&row.text, &row.median);
+    let question = &row.text;
+    let median = &row.median;
     // Called only if a screen reader is running.
     let describe = || {
         let name = if row.splits_tier {
@@ -280,7 +282,8 @@ fn draw_row(ui: &mut Ui, row: &GridRow, title_width: f32, current: ToggleState) 
     reason = "the number of columns is small and not negative"
 )]
 fn visible_columns(ui: &Ui, all: usize) -> (usize, usize) {
-    let (clip, from) = (ui.clip_rect(), ui.cursor().left());
+    let clip = ui.clip_rect();
+    let from = ui.cursor().left();
     let columns = |points: f32| (points / CELL_SIZE).floor().max(0.0) as usize;
     let hidden_left = columns(clip.left() - from).min(all);
     let until = (columns(clip.right() - from) + 1).clamp(hidden_left, all);

@@ -104,7 +104,8 @@ pub(super) fn choose_path(
             Box::pin(dialog.set_file_name(name).save_file())
         }
     };
-    let (ctx, title) = (ctx.clone(), title.to_owned());
+    let ctx = ctx.clone();
+    let title = title.to_owned();
     Box::new(move || {
         if has_desktop_dialog(&ctx) {
             let path = block_on(chosen)?.path().to_owned();
@@ -122,7 +123,8 @@ pub(super) fn choose_files(
     title: &str,
 ) -> impl FnOnce() -> Option<Vec<PathBuf>> + Send + use<> {
     let chosen = desktop_dialog(ctx, title).pick_files();
-    let (ctx, title) = (ctx.clone(), title.to_owned());
+    let ctx = ctx.clone();
+    let title = title.to_owned();
     move || {
         if has_desktop_dialog(&ctx) {
             return Some(block_on(chosen)?.iter().map(|it| it.path().to_owned()).collect());
@@ -354,7 +356,8 @@ mod tests {
     #[test]
     fn a_path_that_can_not_be_used_gets_a_reason() {
         let dir = tempfile::tempdir().unwrap();
-        let (existing, new) = (dir.path().join("existing.txt"), dir.path().join("new.txt"));
+        let existing = dir.path().join("existing.txt");
+        let new = dir.path().join("new.txt");
         std::fs::write(&existing, "").unwrap();
         let save = PathKind::NewFile("new.txt".to_owned());
         assert_eq!(check_path(&save, &new), PathCheck::Usable);

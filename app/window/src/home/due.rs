@@ -79,7 +79,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
 
 /// Names the overdue reviews that others have to start. Returns whether there are any.
 fn draw_awaited_reviews(ui: &mut Ui, cx: &PageContext<'_, HomeDraft>) -> bool {
-    let (today, all) = (local_time::local_day(cx.now), &cx.node_state.workspaces);
+    let today = local_time::local_day(cx.now);
+    let all = &cx.node_state.workspaces;
     let waiting: Vec<_> = all
         .values()
         .filter(|it| awaits_next_review(&it.workspace, today))

@@ -166,7 +166,8 @@ fn draw_menu(
     synced: &SyncedWorkspace,
     site: &str,
 ) {
-    let (workspace, name) = (&synced.workspace, tr!("home-more", name = site));
+    let workspace = &synced.workspace;
+    let name = tr!("home-more", name = site);
     let button = Button::icon_only(icon::ELLIPSIS, &name).why_not(cx.state.read_only.as_deref());
     popup::show(&button.ui(ui), |ui| {
         if workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()

@@ -211,7 +211,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let workspace = Arc::clone(&synced.workspace);
         form.page.refresh(ui.ctx(), |it| it.follow(workspace));
     }
-    let (checked, today) = (form.check(cx, &synced.workspace), local_time::local_day(cx.now));
+    let checked = form.check(cx, &synced.workspace);
+    let today = local_time::local_day(cx.now);
     let CheckedImport { table, workspace, preview } = &checked;
     let typed = (form.date.clone(), form.title.clone());
     let end = form.page.ui(ui, preview.as_ref().err().map(String::as_str), |ui| {
@@ -291,7 +292,8 @@ impl ImportForm {
         cx: &PageContext<'_, Drafts>,
         workspace: &Workspace,
     ) -> Result<ImportTable, String> {
-        let (table, today) = (Arc::clone(self.page.mapper()), local_time::local_day(cx.now));
+        let table = Arc::clone(self.page.mapper());
+        let today = local_time::local_day(cx.now);
         let day = parse_relative_day(&self.date, today).ok_or(tr!("tables-needs-date"))?;
 
         Ok(ImportTable { review: table.to_review(workspace, &self.title, day), table })

@@ -100,7 +100,8 @@ pub fn show(
     draft.responses.append(&mut responses);
     draft.problems = problems;
     draft.preview = None;
-    (draft.shows_all_questions, draft.shows_whole_text) = (false, false);
+    draft.shows_all_questions = false;
+    draft.shows_whole_text = false;
     draft.times_opened += 1;
     cx.push_effect(Effect::Go(Screen::Collect));
 }
@@ -152,7 +153,8 @@ fn current_preview(cx: &mut PageContext<'_, Drafts>) -> Option<Arc<RecordReplies
     {
         return Some(Arc::clone(preview));
     }
-    let (history, today) = (draft.history.value()?, local_time::local_day(cx.now));
+    let history = draft.history.value()?;
+    let today = local_time::local_day(cx.now);
     let preview = Arc::new(RecordReplies::new(workspace, history, &draft.responses, today));
     draft.preview = Some((Arc::clone(workspace), Arc::clone(&preview)));
     Some(preview)
@@ -168,7 +170,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let replies: Vec<_> =
         preview.answers.responses.iter().map(|previewed| ShownReply { previewed }).collect();
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
-        let (page, draft) = (cx.state.screen.title(), &mut cx.drafts.replies);
+        let page = cx.state.screen.title();
+        let draft = &mut cx.drafts.replies;
         layout::column(ui, theme::WIDE, |ui| {
             let name = tr!("reply-back", page = page);
             if Button::link(page).icon(icon::ARROW_LEFT).name(&name).ui(ui).clicked() {

@@ -170,7 +170,9 @@ impl MappingPage {
     }
 
     fn draw_content(&mut self, ui: &mut Ui, height: f32, fields: impl FnOnce(&mut Ui)) {
-        let (view, top, chosen) = (&self.shown.view, ui.cursor().top(), &mut self.waiting);
+        let view = &self.shown.view;
+        let top = ui.cursor().top();
+        let chosen = &mut self.waiting;
         let responses = view.responses.as_ref().filter(|_| !self.shows_cells);
         match responses {
             Some(_) => self.shows_cells = draw_form_head(ui, view),
@@ -224,10 +226,12 @@ impl MappingPage {
     }
 
     fn draw_footer(&mut self, ui: &mut Ui, why_not: Option<&str>) -> Option<MappingEnd> {
-        let (view, row) = (&self.shown.view, ui.max_rect());
+        let view = &self.shown.view;
+        let row = ui.max_rect();
         let reading = self.next.is_running().then_some(tr!("mapping-reading"));
         let why_not = reading.or(view.obstacle.as_deref()).or(why_not);
-        let (mut end, mut undoes) = (None, false);
+        let mut end = None;
+        let mut undoes = false;
         let buttons = layout::at_right(ui, |ui| {
             let undo = Button::icon_only(icon::UNDO_2, tr!("mapping-undo"));
             undoes = !self.earlier.is_empty() && undo.ui(ui).clicked();
@@ -344,7 +348,8 @@ fn draw_doubt<'a>(
     doubt: &'a MappingDoubt,
     table: &mut TableState,
 ) -> Option<&'a TableChoice> {
-    let (colors, is_note) = (theme::colors(ui), doubt.kind != DoubtKind::Loss);
+    let colors = theme::colors(ui);
+    let is_note = doubt.kind != DoubtKind::Loss;
     let pair = if is_note { colors.info } else { colors.warn };
     let frame = Frame::new().fill(pair.fill).corner_radius(theme::CORNER_CARD);
     let mut chosen = None;
@@ -358,7 +363,8 @@ fn draw_doubt<'a>(
         chosen = draw_offers(ui, doubt);
     };
     frame.inner_margin(Margin::symmetric(14, 8)).show(ui, |ui| {
-        let (width, id) = (ui.available_width(), ui.make_persistent_id(&doubt.text));
+        let width = ui.available_width();
+        let id = ui.make_persistent_id(&doubt.text);
         ui.set_width(width);
         let buttons_width: f32 = ui.data(|it| it.get_temp(id)).unwrap_or_default();
         let is_beside = buttons_width < width * 0.6;

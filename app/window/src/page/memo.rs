@@ -42,7 +42,8 @@ impl<K: PartialEq, V> PageMemo<K, V> {
         {
             return Arc::clone(&cached.model);
         }
-        let (workspace, model) = (Arc::clone(workspace), Arc::new(compute()));
+        let workspace = Arc::clone(workspace);
+        let model = Arc::new(compute());
         self.0 = Some(CachedModel { workspace, key, locale, model: Arc::clone(&model) });
         model
     }

@@ -32,7 +32,8 @@ pub fn unused_placeholder(node_state: &NodeState) -> String {
     let is_taken = |name: &str| {
         node_state.workspaces.values().any(|it| is_same_name(&it.workspace.name, name))
     };
-    let (mut name, mut number) = (placeholder.to_owned(), 1);
+    let mut name = placeholder.to_owned();
+    let mut number = 1;
     while is_taken(&name) {
         number += 1;
         name = format!("{placeholder} {number}");
@@ -62,9 +63,11 @@ fn lacks_own_name(workspace: &Workspace) -> bool {
 /// Draws a field for each name that is still a placeholder. Returns the reason why the dialog can't go on yet.
 pub fn draw_fields<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) -> Option<&'static str> {
     let workspace = cx.workspace()?;
-    let (draft, mut why_not) = (&mut cx.shared.names, None);
+    let draft = &mut cx.shared.names;
+    let mut why_not = None;
     if lacks_organisation(workspace) {
-        let (name, hint) = (tr!("welcome-organisation"), tr!("welcome-organisation-hint"));
+        let name = tr!("welcome-organisation");
+        let hint = tr!("welcome-organisation-hint");
         field::field(ui, name, hint, &mut draft.organisation);
         let mut others =
             cx.node_state.workspaces.values().filter(|it| it.workspace.id != workspace.id);
@@ -93,8 +96,8 @@ pub fn save<D>(cx: &mut PageContext<'_, D>) {
 /// its other edits.
 pub fn confirm<D>(cx: &mut PageContext<'_, D>) -> Vec<Rename> {
     let Some(workspace) = cx.workspace() else { return Vec::new() };
-    let (organisation, me) =
-        (cx.shared.names.organisation.trim(), cx.shared.names.me.trim().to_owned());
+    let organisation = cx.shared.names.organisation.trim();
+    let me = cx.shared.names.me.trim().to_owned();
     let mut names = Vec::new();
     if lacks_organisation(workspace) && !organisation.is_empty() {
         names.push(Rename { of: RenameTarget::Workspace, to: organisation.to_owned() });

@@ -63,7 +63,8 @@ impl ShownCode<'_> {
     /// Returns a web page that opens the browser's print dialog.
     fn to_page(self) -> String {
         let title = tr!("safety-code-page-title", name = self.workspace_name());
-        let (about, code) = (tr!("safety-code-page-about"), self.code);
+        let about = tr!("safety-code-page-about");
+        let code = self.code;
         // Not translated: markup.
         let title = title.replace('&', "&amp;").replace('<', "&lt;");
         format!(

@@ -145,7 +145,8 @@ impl<'a, D> PageContext<'a, D> {
     }
 
     fn outcome_message<F>(&self, outcome: &Outcome<F>) -> Effect {
-        let (headline, text) = (outcome.headline.clone(), outcome.paragraph());
+        let headline = outcome.headline.clone();
+        let text = outcome.paragraph();
         match &outcome.follow_up {
             _ if !outcome.warnings.is_empty() => {
                 Effect::ShowMessage(ToastKind::Warning, headline, text)

@@ -128,7 +128,8 @@ fn change_setting(cx: &mut PageContext<'_, Drafts>, setting: Setting) {
 }
 
 fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &TargetRow) {
-    let (indent, target_width) = (theme::XL + theme::M, TARGET_WIDTH + theme::M);
+    let indent = theme::XL + theme::M;
+    let target_width = TARGET_WIDTH + theme::M;
     let title_width = (ui.available_width() - target_width - indent).clamp(120.0, 420.0);
     table::row(ui, &[indent, title_width, target_width], |cells| {
         cells.cell(|_| {});
@@ -141,8 +142,8 @@ fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &Tar
 fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &TargetRow) {
     let current = row.levels.iter().find(|it| Some(&it.0) == row.target_level.as_ref());
     let none = row.placeholder.as_str();
-    let (name, mut target_level) =
-        (tr!("targets-target-of", place = &row.title), row.target_level.clone());
+    let name = tr!("targets-target-of", place = &row.title);
+    let mut target_level = row.target_level.clone();
     let shown = current.map_or(none, |it| it.1.as_str());
     let levels = row.levels.iter().map(|(level, name)| (Some(level.clone()), name.clone()));
     ui.push_id(row.id.as_str(), |ui| {

@@ -36,7 +36,8 @@ pub(super) fn ui(
 ) {
     // An editor first appears in the frame after the click, which would otherwise take its focus away.
     let is_edited = cx.drafts.page.editors.is_open(shown.review.id);
-    let (width, corner) = (ui.available_width(), theme::CORNER_CARD);
+    let width = ui.available_width();
+    let corner = theme::CORNER_CARD;
     let has_steps =
         width > MIN_STEPS_WIDTH && (2..=MAX_STEPS).contains(&page.view.standing.tiers.len());
     let steps = if has_steps { width * STEPS_SHARE } else { 0.0 };
@@ -90,7 +91,8 @@ fn label(ui: &mut Ui, text: &str, font: FontId, ink: Color32) -> Response {
 
 /// Draws the tier, or else the framework's own headline, with the score below it.
 fn draw_result(ui: &mut Ui, page: &ResultPage) {
-    let (view, standing) = (&page.view, &page.view.standing);
+    let view = &page.view;
+    let standing = &page.view.standing;
     let result = if standing.tier.is_empty() { &view.headline } else { &standing.tier };
     let size = if result.chars().count() <= 16 { 48.0 } else { 30.0 };
     label(ui, result, theme::strong_font(size), Color32::WHITE)
@@ -171,7 +173,8 @@ fn draw_step(painter: &Painter, step: Rect, tier: &TierStep) {
     };
     painter.rect_filled(step, CornerRadius { nw: 8, ne: 8, ..CornerRadius::ZERO }, colors.fill);
     let mut name = LayoutJob::simple(tier.name.clone(), font, colors.ink, step.width());
-    (name.halign, name.wrap.max_rows) = (Align::Center, 2);
+    name.halign = Align::Center;
+    name.wrap.max_rows = 2;
     painter.galley(step.center_top() + vec2(0.0, 12.0), painter.layout_job(name), colors.ink);
 }
 
@@ -182,7 +185,8 @@ fn draw_summary(
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
-    let (summary, colors) = (page.view.date_summary(&page.brief.summary), theme::colors(ui));
+    let summary = page.view.date_summary(&page.brief.summary);
+    let colors = theme::colors(ui);
     let why = if page.view.standing.tier.is_empty() {
         tr!("results-why")
     } else {

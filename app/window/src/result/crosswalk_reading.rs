@@ -57,7 +57,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
     packs.update(ui.ctx(), cx.state.library_folders());
     let draft = &mut cx.drafts.page.crosswalk;
     let known = packs.all();
-    let (own, chosen) = (shown.framework, draft.chosen);
+    let own = shown.framework;
+    let chosen = draft.chosen;
     let key = CrosswalkKey {
         review: shown.review.id,
         chosen,

@@ -218,7 +218,8 @@ fn draw_headline(ui: &mut Ui, headline: &str) {
 
 /// Draws the amber line. Returns whether its link was pressed.
 fn draw_warning(ui: &mut Ui, warning: &str) -> bool {
-    let (pair, mut is_pressed) = (theme::colors(ui).warn, false);
+    let pair = theme::colors(ui).warn;
+    let mut is_pressed = false;
     ui.add_space(theme::S);
     let frame = Frame::new().fill(pair.fill).corner_radius(CornerRadius::same(theme::CORNER));
     frame.inner_margin(Margin::symmetric(14, 6)).show(ui, |ui| {

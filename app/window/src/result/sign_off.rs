@@ -52,7 +52,8 @@ pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
 /// Draws the content of the dialog Signatures.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let panel = SignOffPanel::new(shown.workspace, shown.review);
-    let (review, read_only) = (shown.review.id, cx.read_only());
+    let review = shown.review.id;
+    let read_only = cx.read_only();
     let is_choosing = cx.drafts.page.sign_off.is_choosing;
     dialog::head(ui, tr!("results-signatures"), "");
     dialog::scrolled(ui, |ui| {

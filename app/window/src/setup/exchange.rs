@@ -84,7 +84,8 @@ fn draw_overview(
     synced: &SyncedWorkspace,
     why_not_sync: Option<&str>,
 ) {
-    let (title, entries) = (tr!("command-page-exchange"), data::status(cx, synced));
+    let title = tr!("command-page-exchange");
+    let entries = data::status(cx, synced);
     let result = dialog::show(ui, title, 530.0, |ui| {
         let close = |ui: &mut Ui| {
             if Button::icon_only(icon::X, tr!("shell-close")).ui(ui).clicked() {

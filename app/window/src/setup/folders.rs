@@ -129,7 +129,8 @@ fn continue_adding(
     workspace: &Workspace,
     mut new_folder: NewFolder,
 ) -> Option<NewFolder> {
-    let (workspace, kind) = (workspace.id, new_folder.kind);
+    let workspace = workspace.id;
+    let kind = new_folder.kind;
     match &mut new_folder.step {
         AddStep::Choosing(choosing) => {
             if choosing.poll().is_running() {
@@ -329,7 +330,9 @@ fn draw_move_link(
     if !Button::link(label).name(&name).why_not(why_not(cx).as_deref()).ui(ui).clicked() {
         return;
     }
-    let (workspace, path, kind) = (workspace.id, status.path.clone(), status.kind);
+    let workspace = workspace.id;
+    let path = status.path.clone();
+    let kind = status.kind;
     if status.notice.is_some() {
         let task = cx.run(AddFolder { workspace, path: path.clone(), kind, replaces: None });
         let step = AddStep::Adding(path, task);

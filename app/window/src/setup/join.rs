@@ -91,7 +91,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let head = PageHead { title: tr!("join-title"), subtitle: tr!("join-subtitle") };
         return layout::plain_page(ui, WIDTH, &head, |ui| draw_field(ui, &mut cx.drafts.join));
     };
-    let (indent, above) = (layout::centring_indent(ui, WIDTH), ui.available_height() * 0.08);
+    let indent = layout::centring_indent(ui, WIDTH);
+    let above = ui.available_height() * 0.08;
     layout::indented_column(ui, WIDTH, indent, |ui| {
         ui.add_space(above);
         let here = cx.node_state.workspaces.get(&ticket.workspace).map(|it| &it.workspace);
@@ -146,7 +147,9 @@ fn parse_text(cx: &mut PageContext<'_, Drafts>) {
         return;
     }
     draft.parsed_text.clone_from(&draft.text);
-    (draft.invitation, draft.problem, draft.joining) = (None, None, Task::Idle);
+    draft.invitation = None;
+    draft.problem = None;
+    draft.joining = Task::Idle;
     match parse_ticket(&draft.text).and_then(|it| check_expiry(&it, context).map(|()| it)) {
         Ok(ticket) => {
             draft.me.clear();

@@ -155,7 +155,8 @@ pub fn start_next(cx: &mut PageContext<'_, Drafts>, baselines: Option<BTreeSet<N
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
     cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
-    let (available, today) = (cx.shared.packs.all(), local_time::local_day(cx.now));
+    let available = cx.shared.packs.all();
+    let today = local_time::local_day(cx.now);
     let page =
         NewReviewPage::new(workspace, &available, cx.drafts.new_review.form(workspace), today);
     let last = data::last_review(workspace);
@@ -219,7 +220,8 @@ fn draw_unavailable(ui: &mut Ui, title: &str, why_not: Option<&str>) {
 /// Draws the title, and what the review will be like.
 fn draw_summary(ui: &mut Ui, form: &mut NewReviewForm, page: &NewReviewPage) {
     card(ui, |ui| {
-        let (label, default) = (tr!("new-review-review-title"), &page.default_title);
+        let label = tr!("new-review-review-title");
+        let default = &page.default_title;
         let mut title = form.title.clone().unwrap_or_else(|| default.clone());
         let add = |ui: &mut Ui| field::short(ui, label, default, FIELD_WIDTH, &mut title);
         if field::labelled(ui, label, add).changed() {
@@ -307,7 +309,8 @@ fn finish_opening(
 ) {
     let Some(review) = workspace.reviews.get(&id) else { return };
     if let Some(baselines) = opening.baselines.filter(|it| *it != review.settings.baselines()) {
-        let (assessment, settings) = (review.assessment, vec![Setting::Baselines(baselines)]);
+        let assessment = review.assessment;
+        let settings = vec![Setting::Baselines(baselines)];
         cx.commit_in(workspace.id, &ChangeSettings { assessment, review: Some(id), settings });
     }
     if let Some(review) = defaults::abandoned_review(workspace, review) {

@@ -229,7 +229,8 @@ pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
 /// Draws the buttons that choose a backup, and the fields that the chosen source needs.
 fn draw_source(ui: &mut Ui, draft: &mut RestoreDraft) {
     ui.horizontal(|ui| {
-        let (file, folder) = (tr!("welcome-restore-file"), tr!("welcome-restore-folder"));
+        let file = tr!("welcome-restore-file");
+        let folder = tr!("welcome-restore-folder");
         if Button::secondary(folder).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
             let choose = |it: &Path| Ok(Backup::Folder(it.to_owned()));
             draft.opening = files::open_folder_with(ui.ctx(), folder, choose);

@@ -212,7 +212,8 @@ impl SafetyDialog {
             let label =
                 if has_one { tr!("safety-folder-other") } else { tr!("safety-folder-choose") };
             if Button::secondary(label).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
-                let (title, keep) = (tr!("safety-folder-title"), |it: &Path| Ok(it.to_owned()));
+                let title = tr!("safety-folder-title");
+                let keep = |it: &Path| Ok(it.to_owned());
                 self.choosing = files::open_folder_with(ui.ctx(), title, keep);
             }
             if self.form.folder.is_some()

@@ -68,8 +68,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if cx.drafts.welcome.created.is_some() {
         ui.ctx().request_repaint();
     }
-    let (indent, above) =
-        (layout::centring_indent(ui, WIDTH), (ui.available_height() - HEIGHT) / 2.0);
+    let indent = layout::centring_indent(ui, WIDTH);
+    let above = (ui.available_height() - HEIGHT) / 2.0;
     layout::indented_column(ui, WIDTH, indent, |ui| {
         ui.add_space(above.max(0.0));
         ui.vertical_centered(|ui| draw_main_way(ui, cx));
@@ -105,7 +105,8 @@ fn take_pasted_invitation(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
 
 /// Opens the workspace that was created or restored, or the example.
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    let (draft, shown) = (&mut cx.drafts.welcome, cx.state.workspace);
+    let draft = &mut cx.drafts.welcome;
+    let shown = cx.state.workspace;
     if let Some(workspace) = draft.creating.take_value() {
         draft.created = Some(workspace);
         draft.name.clear();

@@ -173,7 +173,8 @@ fn draw_review_dialog(
     let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
     let Some(review) = workspace.reviews.get(&form.review) else { return CorrectionDialog::Closed };
     let may_set_due = cx.why_not(Permission::SetDue(review.id)).is_none();
-    let (title, mut changeset) = (tr!("correct-review"), Ok(Changeset::default()));
+    let title = tr!("correct-review");
+    let mut changeset = Ok(Changeset::default());
     let result = dialog::show(ui, title, 480.0, |ui| {
         dialog::head(ui, title, "");
         field::field(ui, tr!("correct-title"), "", &mut form.title.typed);

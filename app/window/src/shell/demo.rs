@@ -67,7 +67,8 @@ pub(super) fn draw_open_link(
 ) {
     if Button::link(tr!("shell-demo-open")).ui(ui).clicked() {
         let (task, responder) = Task::start();
-        let (ctx, headline) = (ui.ctx().clone(), tr!("shell-demo-failed"));
+        let ctx = ui.ctx().clone();
+        let headline = tr!("shell-demo-failed");
         let report = move |outcome: std::io::Result<()>| {
             responder.respond(outcome.map_err(|err| Advice::new(headline, err.to_string())));
             ctx.request_repaint();

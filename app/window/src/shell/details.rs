@@ -104,7 +104,9 @@ fn requested_history<'a>(
     question: &Node,
     key: HistoryKey,
 ) -> Option<&'a QuestionHistory> {
-    let (workspace, review, question) = (shown.workspace, shown.review.id, &question.id);
+    let workspace = shown.workspace;
+    let review = shown.review.id;
+    let question = &question.id;
     let needed = Some((workspace.id, review, question.clone(), key));
     if cx.drafts.details.requested != needed {
         cx.drafts.details.requested = needed;

@@ -85,7 +85,8 @@ fn draw_device(
         DeviceRoute::Folder => (icon::FOLDER, Presence::Offline),
         DeviceRoute::NotConnected => (icon::CIRCLE_DASHED, Presence::Offline),
     };
-    let (colors, width) = (theme::colors(ui), ui.available_width() - theme::XL);
+    let colors = theme::colors(ui);
+    let width = ui.available_width() - theme::XL;
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         table::line_cell(ui, width * 0.48, |ui| {

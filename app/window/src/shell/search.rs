@@ -222,7 +222,8 @@ fn result_items() -> [SearchItem; 2] {
 }
 
 fn workspace_item(workspace: &Workspace) -> SearchItem {
-    let (name, hint) = (workspace.name.clone(), tr!("shell-find-workspace"));
+    let name = workspace.name.clone();
+    let hint = tr!("shell-find-workspace");
     SearchItem::new(SearchTarget::Workspace(workspace.id), icon::HOME, name, hint)
 }
 

@@ -55,8 +55,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     });
     ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
         let review = cx.review().map(AsRef::as_ref);
-        let (offered, part) =
-            (navigation::offered_pages(workspace, review), UserPart::of(workspace));
+        let offered = navigation::offered_pages(workspace, review);
+        let part = UserPart::of(workspace);
         for (index, screen) in offered.iter().enumerate() {
             if *screen == Screen::Answer && index > 0 {
                 ui.add_space(theme::L);
@@ -90,7 +90,8 @@ fn draw_menus(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: &Workspace, wid
         cx,
     );
     if let Some(review) = cx.review() {
-        let (title, name) = (workspace.distinct_title(review), tr!("shell-review-menu"));
+        let title = workspace.distinct_title(review);
+        let name = tr!("shell-review-menu");
         menus::draw_review_menu(&button(ui, icon::CALENDAR, &title, name, TextStyle::Body), cx);
     }
     ui.add_space(theme::M);
@@ -160,8 +161,8 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
         let tier = settled_tier(workspace, review)?;
         (tier.chars().count() <= MAX_BADGE).then(|| tier.to_owned())
     } else if screen == Screen::Plan {
-        let (plan, today) =
-            (workspace.plans.get(&review.assessment)?, local_time::local_day(cx.now));
+        let plan = workspace.plans.get(&review.assessment)?;
+        let today = local_time::local_day(cx.now);
         let n = plan.work().chain(plan.routines()).filter(|it| it.is_overdue(today)).count();
         (n > 0).then(|| tr!("home-overdue-count", n = n))
     } else {

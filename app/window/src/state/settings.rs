@@ -194,7 +194,8 @@ impl WindowSettings {
     /// Enlarges text by `steps`, or reduces it if they are negative; 0 restores the normal size.
     pub fn zoom_by(&mut self, steps: i16) {
         let wanted = i32::from(self.text_percent) + i32::from(steps) * TEXT_PERCENT_STEP;
-        let (min, max) = (i32::from(MIN_TEXT_PERCENT), i32::from(MAX_TEXT_PERCENT));
+        let min = i32::from(MIN_TEXT_PERCENT);
+        let max = i32::from(MAX_TEXT_PERCENT);
         let percent = if steps == 0 { 100 } else { wanted.clamp(min, max) };
         self.text_percent = u16::try_from(percent).unwrap_or(100);
     }

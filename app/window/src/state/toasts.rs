@@ -113,7 +113,8 @@ impl ToastList {
         };
         let until = (kind != ToastKind::Error).then_some(now + seconds);
         let Advice { headline, remedy } = text;
-        let (workspace, is_read) = (self.workspace, false);
+        let workspace = self.workspace;
+        let is_read = false;
         let message = ToastMessage { id, kind, headline, remedy, offer, until, workspace, is_read };
         self.messages.push_back(message);
         if self.messages.len() > MAX_MESSAGES {

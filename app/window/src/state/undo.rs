@@ -217,7 +217,10 @@ impl UndoHistory {
                 let stored = |id| workspace.reviews.get(review)?.answer_of(guest?.id, id).cloned();
                 let subject = UndoSubject::GuestAnswers(name.clone(), answers.len());
                 let answers = answers.iter().map(|(id, _)| (id.clone(), stored(id))).collect();
-                let (name, review, route, date) = (name.clone(), *review, *route, *date);
+                let name = name.clone();
+                let review = *review;
+                let route = *route;
+                let date = *date;
                 (
                     Edit::Guest(GuestEdit::AnswerByName { name, review, answers, route, date }),
                     subject,
@@ -311,7 +314,9 @@ impl UndoHistory {
         let answers = changed.answers.iter().map(with_current).collect();
         let review = changed.review;
         Some(if let Edit::Guest(GuestEdit::Answer { guest, route, date, .. }) = edit {
-            let (guest, route, date) = (*guest, *route, *date);
+            let guest = *guest;
+            let route = *route;
+            let date = *date;
             Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date })
         } else {
             Edit::Answer { review, answers }

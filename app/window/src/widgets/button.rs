@@ -239,7 +239,8 @@ impl<'a> Button<'a> {
             paint::start_at(painter, at, galley, ink);
             paint::focus(ui, &response, colors);
         }
-        let (enabled, selected) = (ui.is_enabled(), self.selected);
+        let enabled = ui.is_enabled();
+        let selected = self.selected;
         response.widget_info(|| {
             let mut info = WidgetInfo::labeled(Role::Button, enabled, self.name);
             info.selected = selected.then_some(true);

@@ -17,7 +17,8 @@ const HEIGHT: f32 = 24.0;
 /// A value that looks like text and acts as a button. It shares its id with the [`editor`] that replaces it, and so
 /// keeps the focus.
 pub fn value(ui: &mut Ui, name: &str, shown: &str, ink: Color32) -> Response {
-    let (colors, padding) = (theme::colors(ui), f32::from(PADDING));
+    let colors = theme::colors(ui);
+    let padding = f32::from(PADDING);
     let style = ui.style().override_text_style.clone().unwrap_or(TextStyle::Body);
     let galley = paint::lines(ui, shown, style, padding.mul_add(-2.0, ui.available_width()));
     let height = (galley.size().y + theme::XS).max(HEIGHT);
@@ -58,7 +59,8 @@ pub fn type_into(ui: &Ui, typed: String) {
 
 /// Focuses the [`editor`] of this cell, and selects its text.
 pub fn focus_editor(ui: &Ui, typed: &str) {
-    let (id, mut state) = (ui.make_persistent_id("cell"), TextEditState::default());
+    let id = ui.make_persistent_id("cell");
+    let mut state = TextEditState::default();
     state.cursor.set_char_range(Some(CCursorRange::select_all_str(typed)));
     state.store(ui.ctx(), id);
     ui.memory_mut(|it| it.request_focus(id));
@@ -93,7 +95,8 @@ fn fit_to_cell<'t>(ui: &Ui, edit: TextEdit<'t>, hint: &str) -> TextEdit<'t> {
 
 /// A checkbox at the beginning of a row.
 pub fn tick(ui: &mut Ui, name: &str, on: impl Into<ToggleState>) -> Response {
-    let (colors, is_on) = (theme::colors(ui), on.into().is_on());
+    let colors = theme::colors(ui);
+    let is_on = on.into().is_on();
     let (rect, response) = ui.allocate_exact_size(Vec2::new(theme::ROW, HEIGHT), Sense::click());
     let square = egui::Rect::from_center_size(rect.center(), Vec2::splat(18.0));
     let edge = if is_on || response.hovered() { colors.accent } else { colors.edge };

@@ -253,7 +253,8 @@ pub fn raise(ui: &Ui, name: &str) {
 
 /// Returns whether the dialog `id` wasn't drawn in the previous pass, and remembers the current one.
 fn is_opening(ui: &Ui, id: Id) -> bool {
-    let (id, now) = (Id::unique(("dialog pass", id)), ui.ctx().cumulative_pass_nr());
+    let id = Id::unique(("dialog pass", id));
+    let now = ui.ctx().cumulative_pass_nr();
     let before = ui.data_mut(|it| {
         let before = it.get_temp::<u64>(id);
         it.insert_temp(id, now);
@@ -295,7 +296,8 @@ pub fn choice(ui: &mut Ui, cancel: Button<'_>, confirm: Button<'_>) -> Option<bo
         ui.spacing_mut().interact_size.y = theme::FIELD;
         let width = cancel.width(ui) + ui.spacing().item_spacing.x + confirm.width(ui);
         ui.add_space((ui.available_width() - width).max(0.0));
-        let (is_cancelled, is_confirmed) = (cancel.ui(ui).clicked(), confirm.ui(ui).clicked());
+        let is_cancelled = cancel.ui(ui).clicked();
+        let is_confirmed = confirm.ui(ui).clicked();
         (is_cancelled || is_confirmed).then_some(is_confirmed)
     });
     row.inner

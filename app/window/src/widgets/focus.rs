@@ -36,7 +36,8 @@ pub fn scroll_to_focus(ctx: &Context) {
     if ctx.input(|it| it.pointer.any_down() || it.pointer.any_released()) {
         return;
     }
-    let (whole, visible) = (response.rect, response.interact_rect);
+    let whole = response.rect;
+    let visible = response.interact_rect;
     let hidden_above = visible.top() - whole.top();
     let hidden_below = whole.bottom() - visible.bottom();
     if hidden_above > TOLERANCE {
@@ -111,7 +112,8 @@ struct TypingField(Id);
 /// Notes whether the user is typing into `field`, which now holds `text`. Returns `field`.
 pub(super) fn track_typing(field: Response, text: &str) -> Response {
     let has_ended = text.is_empty() || !field.has_focus();
-    let (typing, is_changed) = (TypingField(field.id), field.changed());
+    let typing = TypingField(field.id);
+    let is_changed = field.changed();
     field.ctx.data_mut(|it| {
         if has_ended && it.get_temp(Id::NULL) == Some(typing) {
             it.remove::<TypingField>(Id::NULL);

@@ -49,7 +49,8 @@ pub fn begin(ui: &Ui, name: impl Hash + Debug) -> bool {
     if ui.is_sizing_pass() {
         return false;
     }
-    let (id, now) = (Id::unique("form").with(name), pass(ui));
+    let id = Id::unique("form").with(name);
+    let now = pass(ui);
     let before = ui.data_mut(|it| {
         let before = it.get_temp::<PassNumber>(id);
         it.insert_temp(id, now);
@@ -114,7 +115,8 @@ pub(super) fn track_field(ui: &Ui, field: &Response) {
         note_change(ui);
     }
     // Enter takes the focus from a field of one line. A field of several lines keeps it, and needs Ctrl+Enter.
-    let (lost_focus, has_focus) = (field.lost_focus(), field.has_focus());
+    let lost_focus = field.lost_focus();
+    let has_focus = field.has_focus();
     let is_ending = |event: &Event| {
         enter_modifiers(event).is_some_and(|it| lost_focus || (it.command && has_focus))
     };

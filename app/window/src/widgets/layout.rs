@@ -85,7 +85,9 @@ pub fn scroll_by_keys(ui: &Ui, height: f32) {
     if ui.ctx().text_edit_focused() || dialog::is_any_open(ui.ctx()) {
         return;
     }
-    let (line, page, all) = (2.0 * theme::XL, height * 0.9, ui.min_rect().height());
+    let line = 2.0 * theme::XL;
+    let page = height * 0.9;
+    let all = ui.min_rect().height();
     let mut keys =
         vec![(Key::PageDown, page), (Key::PageUp, -page), (Key::End, all), (Key::Home, -all)];
     if ui.memory(|it| it.focused().is_none()) {
@@ -418,7 +420,8 @@ pub fn choice_card(
     head: &PageHead<'_>,
     selected: impl Into<ToggleState>,
 ) -> Response {
-    let (colors, is_on) = (theme::colors(ui), selected.into().is_on());
+    let colors = theme::colors(ui);
+    let is_on = selected.into().is_on();
     let (rect, response) =
         ui.allocate_exact_size(egui::vec2(ui.available_width(), 60.0), Sense::click());
     let edge = if is_on || response.hovered() { colors.accent } else { colors.line };
@@ -427,7 +430,8 @@ pub fn choice_card(
     } else {
         (colors.card, colors.muted, 1.0)
     };
-    let (painter, at) = (ui.painter(), |x, y| rect.left_center() + egui::vec2(x, y));
+    let painter = ui.painter();
+    let at = |x, y| rect.left_center() + egui::vec2(x, y);
     painter.rect(rect, theme::CORNER_CARD, fill, Stroke::new(width, edge), StrokeKind::Inside);
     paint::icon(painter, at(24.0, 0.0), icon, 18.0, ink);
     let line = |text, style| paint::line(ui, text, style, rect.width() - 52.0);

@@ -64,7 +64,8 @@ impl<'a> LevelLayout<'a> {
     fn new(ui: &Ui, level: &ListedLevel<'a>, density: Density) -> Self {
         let width = (ui.available_width() - INDENT - theme::M).max(120.0);
         let quote_width = width - AVATAR - theme::S;
-        let (mut quotes, mut others) = (Vec::new(), Vec::new());
+        let mut quotes = Vec::new();
+        let mut others = Vec::new();
         for (person, words) in &level.people {
             let quote = if person.name.is_empty() {
                 (*words).to_owned()
@@ -163,7 +164,8 @@ fn draw_level(
     layout: &LevelLayout<'_>,
     on: ToggleState,
 ) -> Response {
-    let (colors, on) = (theme::colors(ui), on.is_on());
+    let colors = theme::colors(ui);
+    let on = on.is_on();
     let size = Vec2::new(ui.available_width(), layout.height());
     let (rect, response) = ui.allocate_exact_size(size, Sense::click());
     let (fill, edge) = match (on, response.hovered() && ui.is_enabled()) {

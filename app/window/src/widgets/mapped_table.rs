@@ -63,7 +63,10 @@ impl TableState {
 
     /// Scrolls to a cell, by its position in the view, and focuses it.
     pub fn show_cell(&mut self, row: usize, column: usize) {
-        (self.row, self.column, self.reveals_cursor, self.takes_focus) = (row, column, true, true);
+        self.row = row;
+        self.column = column;
+        self.reveals_cursor = true;
+        self.takes_focus = true;
     }
 
     fn move_by_keys(&mut self, ui: &Ui, cells: Id) {
@@ -93,7 +96,8 @@ impl TableState {
 
     /// Returns the nearest scroll position at which the cursor is visible.
     fn offset_for_cursor(&self, spans: &[Rangef], pinned: Option<usize>) -> Option<Vec2> {
-        let (viewport, span) = (self.viewport?, spans.get(self.column)?);
+        let viewport = self.viewport?;
+        let span = spans.get(self.column)?;
         let cover = pinned.filter(|it| *it < self.column).and_then(|it| spans.get(it));
         let left = span.min - cover.map_or(0.0, |it| it.span());
         let top = to_f32(self.row) * ROW_HEIGHT;
@@ -120,7 +124,8 @@ pub fn ui<'a>(
     state: &mut TableState,
     max_height: f32,
 ) -> Option<&'a TableChoice> {
-    let (id, colors) = (ui.make_persistent_id("cells"), theme::colors(ui));
+    let id = ui.make_persistent_id("cells");
+    let colors = theme::colors(ui);
     state.move_by_keys(ui, id);
     state.row = state.row.min(view.rows.len().saturating_sub(1));
     state.column = state.column.min(view.columns.len().checked_sub(1)?);
@@ -128,8 +133,8 @@ pub fn ui<'a>(
         let columns = view.columns.iter().enumerate();
         state.widths = columns.map(|(column, it)| measure(ui, &view.rows, column, it)).collect();
     }
-    let (height, bar) =
-        (HEAD_HEIGHT + to_f32(view.rows.len()) * ROW_HEIGHT, ui.spacing().scroll.allocated_width());
+    let height = HEAD_HEIGHT + to_f32(view.rows.len()) * ROW_HEIGHT;
+    let bar = ui.spacing().scroll.allocated_width();
     let max_height = max_height.max(MIN_HEIGHT);
     let is_wide = state.widths.iter().sum::<f32>() > ui.available_width();
     let scrolls = height + if is_wide { bar } else { 0.0 } > max_height;
@@ -162,7 +167,8 @@ pub fn ui<'a>(
     });
     let (frame, chosen) = shown.inner;
     // The outer stroke rounds the corners of the cells.
-    let (painter, corner) = (ui.painter_at(frame), theme::CORNER_CARD);
+    let painter = ui.painter_at(frame);
+    let corner = theme::CORNER_CARD;
     painter.rect_stroke(frame, corner, Stroke::new(theme::S, colors.page), StrokeKind::Outside);
     painter.rect_stroke(frame, corner, Stroke::new(1.0, colors.line), StrokeKind::Inside);
     chosen
@@ -252,7 +258,8 @@ struct Grid<'a> {
 impl<'a> Grid<'a> {
     fn draw_lists(&self, ui: &mut Ui, state: &mut TableState) -> Option<&'a TableChoice> {
         let has_focus = state.current_list.is_some_and(|id| ui.memory(|it| it.has_focus(id)));
-        let (current, mut chosen) = (state.column, None);
+        let current = state.column;
+        let mut chosen = None;
         let y = Rangef::new(self.frame.top(), self.frame.top() + LISTS_HEIGHT);
         for (column, (list, place)) in self.view.columns.iter().zip(&self.columns).enumerate() {
             let mut ui = cell_ui(ui, self.id.with((Role::ComboBox, column)), *place, y);
@@ -387,7 +394,8 @@ fn draw_cell(
     letter: &str,
     list: &Selector,
 ) -> (Response, Option<String>) {
-    let (colors, empty) = (theme::colors(ui), MappedCell::default());
+    let colors = theme::colors(ui);
+    let empty = MappedCell::default();
     let cell = row.cells.get(column).unwrap_or(&empty);
     let is_open = cell.reading == CellReading::Open;
     let is_unused = row.is_left_out || list.state == SelectorState::Unused;

@@ -45,7 +45,8 @@ pub fn show(ui: &mut Ui, state: &mut PaletteInput, entries: &[PaletteEntry<'_>])
         let has_moved = move_selection(ui, state, found.len());
         let is_entered = ui.input_mut(|it| it.consume_key(Modifiers::NONE, Key::Enter));
         let width = ui.available_width();
-        let (name, hint) = (tr!("widgets-palette-search"), tr!("widgets-palette-hint"));
+        let name = tr!("widgets-palette-search");
+        let hint = tr!("widgets-palette-hint");
         let query = field::bare(ui, name, hint, width, &mut state.query);
         query.request_focus();
         // Enter may arrive in the same frame as the last letters. It chooses from the results of the whole text.
@@ -169,7 +170,8 @@ fn rank_entry(words: &[String], letters: &[char], entry: &PaletteEntry<'_>) -> O
     if words.is_empty() {
         return Some(MatchRank::default());
     }
-    let (title, synonyms) = (entry.title.to_lowercase(), entry.synonyms.to_lowercase());
+    let title = entry.title.to_lowercase();
+    let synonyms = entry.synonyms.to_lowercase();
     let matches = words.iter().map(|word| {
         let in_title = match_word(word, &title).map(|it| (it, false));
         let in_synonyms = match_word(word, &synonyms).map(|it| (it, true));
@@ -207,7 +209,9 @@ const GAP_DISTANCE: usize = 40;
 /// them in this order.
 fn letter_distance(letters: &[char], title: &str) -> Option<usize> {
     let mut wanted = letters.iter().peekable();
-    let (mut distance, mut begins_word, mut follows_match) = (0, true, false);
+    let mut distance = 0;
+    let mut begins_word = true;
+    let mut follows_match = false;
     for (position, letter) in title.chars().flat_map(char::to_lowercase).enumerate() {
         let Some(next) = wanted.peek() else { break };
         let is_close = begins_word || follows_match;

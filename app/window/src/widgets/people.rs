@@ -78,7 +78,8 @@ pub fn avatar_with_presence(ui: &mut Ui, person: PersonBadge<'_>, presence: Pres
 }
 
 pub(super) fn draw_dot(ui: &Ui, avatar: egui::Rect, presence: Presence, background: Color32) {
-    let (colors, center) = (theme::colors(ui), avatar.right_bottom() - Vec2::splat(2.5));
+    let colors = theme::colors(ui);
+    let center = avatar.right_bottom() - Vec2::splat(2.5);
     ui.painter().circle_filled(center, 5.5, background);
     match presence {
         Presence::Online => ui.painter().circle_filled(center, 4.0, colors.good.ink),

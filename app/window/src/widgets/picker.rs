@@ -210,7 +210,8 @@ pub fn row<T: PartialEq + Clone>(
     value: &mut T,
     options: impl IntoIterator<Item = (T, String)>,
 ) -> bool {
-    let (before, options): (T, Vec<(T, String)>) = (value.clone(), options.into_iter().collect());
+    let before: T = value.clone();
+    let options: Vec<(T, String)> = options.into_iter().collect();
     let shown = options.iter().find(|it| it.0 == before).map_or("", |it| it.1.as_str());
     let width = ui.available_width();
     super::table::cells(ui, &[width * 0.4, width * 0.6], |ui, nth| match nth {
@@ -263,7 +264,8 @@ pub fn option(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleState>)
 
 /// A switch with an icon, a title and `lines` below it. Returns whether it was pressed. `why_not` disables it.
 pub fn switch_row(ui: &mut Ui, head: &SwitchHead<'_>, lines: impl FnOnce(&mut Ui)) -> bool {
-    let (colors, size) = (theme::colors(ui), Vec2::new(40.0, 24.0));
+    let colors = theme::colors(ui);
+    let size = Vec2::new(40.0, 24.0);
     let row = ui.horizontal_top(|ui| {
         text::icon_in(ui, head.icon, 18.0, if head.is_on { colors.accent } else { colors.muted });
         let title = ui.vertical(|ui| {
@@ -300,7 +302,8 @@ pub struct SwitchHead<'a> {
 
 /// An [`option`] in a frame of its own, for the one decision that a dialog asks for.
 pub fn option_card(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleState>) -> bool {
-    let (colors, is_on) = (theme::colors(ui), on.into().is_on());
+    let colors = theme::colors(ui);
+    let is_on = on.into().is_on();
     let builder = egui::UiBuilder::new().id_salt(title).sense(Sense::click());
     let card = ui.scope_builder(builder, |ui| {
         text::let_clicks_through(ui);
@@ -320,7 +323,8 @@ pub fn option_card(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleSt
             },
         );
     });
-    let (response, painter) = (card.response, ui.painter());
+    let response = card.response;
+    let painter = ui.painter();
     let (edge, dot) = if is_on {
         (Stroke::new(2.0, colors.accent), Stroke::new(5.0, colors.accent))
     } else {

@@ -79,12 +79,14 @@ pub fn button(ui: &mut Ui, name: &str, selector: &Selector, place: SelectorPlace
     };
     let edge = if is_in_form { colors.edge } else { Color32::TRANSPARENT };
     let edge = Stroke::new(1.0, if response.hovered() { ink } else { edge });
-    let (painter, is_cut) = (ui.painter(), galley.elided);
+    let painter = ui.painter();
+    let is_cut = galley.elided;
     painter.rect(rect, paint::corner(), fill, edge, StrokeKind::Inside);
     paint::start_at(painter, rect.left_center() + Vec2::X * 10.0, galley, ink);
     paint::icon(painter, rect.right_center() - Vec2::X * 15.0, icon::CHEVRON_DOWN, 14.0, ink);
     paint::focus(ui, &response, colors);
-    let (enabled, is_proposed) = (ui.is_enabled(), selector.state == SelectorState::Proposed);
+    let enabled = ui.is_enabled();
+    let is_proposed = selector.state == SelectorState::Proposed;
     response.widget_info(|| WidgetInfo::labeled(Role::ComboBox, enabled, name));
     ui.ctx().accesskit_node_builder(response.id, |it| {
         it.set_value(selector.shown.as_str());
@@ -103,7 +105,8 @@ pub fn button(ui: &mut Ui, name: &str, selector: &Selector, place: SelectorPlace
 /// Draws the options below `button` while they are open, and returns the user's choice. If a key closes them, the
 /// button gets the focus back.
 pub fn list<'a>(button: &Response, selector: &'a Selector) -> Option<&'a TableChoice> {
-    let (ctx, mut chosen) = (&button.ctx, None);
+    let ctx = &button.ctx;
+    let mut chosen = None;
     let earlier: Option<OpenList> = ctx.data(|it| it.get_temp(button.id));
     let was_open = earlier.is_some();
     let mut state = earlier.unwrap_or_default();
@@ -129,7 +132,8 @@ fn draw_options<'a>(
     selector: &'a Selector,
     state: &mut OpenList,
 ) -> Option<&'a TableChoice> {
-    let (mut stops, mut chosen) = (Vec::new(), None);
+    let mut stops = Vec::new();
+    let mut chosen = None;
     if selector.options.len() > MANY_OPTIONS {
         // A popup that has shrunk with the filter wouldn't grow again.
         ui.set_min_height(ui.ctx().content_rect().height().min(640.0) / 2.0);

@@ -132,7 +132,8 @@ pub struct StatusItem<'a> {
 /// Draws a status line that can be pressed.
 pub fn status(ui: &mut Ui, item: &StatusItem<'_>) -> Response {
     let colors = theme::colors(ui);
-    let (width, indent) = (ui.available_width(), PADDING + 20.0);
+    let width = ui.available_width();
+    let indent = PADDING + 20.0;
     let text = if item.narrow { "" } else { item.label };
     let galley = paint::lines(ui, text, TextStyle::Small, (width - indent - theme::XS).max(1.0));
     let size = Vec2::new(width, galley.size().y + theme::S);
@@ -167,7 +168,8 @@ pub struct TeamItem<'a> {
 
 /// Draws the people above a statement about their devices, as one button.
 pub fn team(ui: &mut Ui, item: &TeamItem<'_>) -> Response {
-    let (colors, width) = (theme::colors(ui), ui.available_width());
+    let colors = theme::colors(ui);
+    let width = ui.available_width();
     let galley = paint::lines(ui, item.label, TextStyle::Small, width - PADDING);
     let text_top = AVATAR_SIZE + theme::M;
     let height = if item.narrow { theme::XL } else { text_top + galley.size().y + theme::XS };

@@ -21,7 +21,8 @@ pub struct StripDot<'a> {
 pub fn row(ui: &mut Ui, name: &str, dots: &[StripDot<'_>], numbers: &[usize]) -> Response {
     let colors = theme::colors(ui);
     let levels = numbers.len().max(1);
-    let (dot_size, step) = (20.0, 22.0);
+    let dot_size = 20.0;
+    let step = 22.0;
     let count_dots = |level: usize| dots.iter().filter(|it| it.level == level).count();
     let most_dots = (0..levels).map(count_dots).max().unwrap_or(0);
     let columns = to_f32(levels);

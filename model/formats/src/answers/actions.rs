@@ -124,7 +124,8 @@ fn propose_status(text: &str) -> StatusWord {
 
 /// Returns the part of an action that a heading names.
 fn read_heading(heading: &str) -> Option<ActionColumn> {
-    let (is, has) = (|list| is_one_of(heading, list), |list| has_word(heading, list));
+    let is = |list| is_one_of(heading, list);
+    let has = |list| has_word(heading, list);
     let is_planned_day = has("target planned scheduled expected estimated remediation")
         && has("date completion finish end quarter");
     let candidates = [
@@ -166,7 +167,8 @@ fn read_heading(heading: &str) -> Option<ActionColumn> {
 impl AnswerTable {
     /// Proposes the columns of actions; none unless one has their titles or ids.
     pub(super) fn action_columns(&self, kind: TableKind) -> Vec<(usize, ActionColumn)> {
-        let (is_plan, mut found) = (kind == TableKind::Actions, BTreeMap::new());
+        let is_plan = kind == TableKind::Actions;
+        let mut found = BTreeMap::new();
         let mut headings: Vec<(usize, &str)> =
             self.headings.iter().map(|it| action_column(it)).enumerate().collect();
         // The question of a form may mention tasks and owners.
@@ -317,8 +319,9 @@ impl EntryReader<'_> {
         }
         let rated: BTreeMap<usize, &NodeId> =
             self.entries.iter().filter_map(|it| Some((it.cell.0, &it.node()?.id))).collect();
-        let (mut lines, mut ids, mut statuses) =
-            (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        let mut lines = BTreeSet::new();
+        let mut ids = BTreeSet::new();
+        let mut statuses = BTreeMap::new();
         let notations = [ActionColumn::Due, ActionColumn::Cost, ActionColumn::Closed]
             .map(|it| self.notation(it));
         for (position, (tab, row)) in self.table.rows.iter().enumerate() {

@@ -174,7 +174,8 @@ impl<'a> ColumnProposer<'a> {
         layout: &TableLayout,
         table: &'a AnswerTable,
     ) -> Self {
-        let (main, index) = (MainScale::new(reader.framework), reader.index(layout));
+        let main = MainScale::new(reader.framework);
+        let index = reader.index(layout);
         let all = table.rows.iter().map(|it| &it.1);
         let is_own = layout.kind == TableKind::OwnQuestions;
         let mut rows: Vec<_> = all
@@ -306,8 +307,8 @@ impl<'a> ColumnProposer<'a> {
     fn find_people(&self) -> Vec<(usize, String)> {
         let mut named: Vec<(usize, String)> = Vec::new();
         for column in self.unused().filter(|it| self.has_short_cells(*it)) {
-            let (heading, name) =
-                (self.table.heading(column), self.table.person_in_heading(column));
+            let heading = self.table.heading(column);
+            let name = self.table.person_in_heading(column);
             let is_person = self.reader.knows(&name)
                 || people::looks_like_name(&name) && self.has_levels(column);
             let is_other = [TARGET, NOTE[0], NOTE[1]].iter().any(|it| has_word(heading, it));

@@ -182,13 +182,14 @@ impl<'a> EntryReader<'a> {
             let chosen = (self.reader.framework.node(id)?, IdMatch::Wording);
             Some((*column, found.filter(|it| it.0.id == *id).unwrap_or(chosen)))
         });
-        let (columns, mut entries) = (columns.collect::<Vec<_>>(), Vec::new());
+        let columns = columns.collect::<Vec<_>>();
+        let mut entries = Vec::new();
         let needs_time = self.mapping.columns_of(&ColumnMeaning::Submitted).next().is_some()
             && !self.mapping.taken.contains(&SkipReason::Unfinished);
         let rows = self.table.rows.iter().zip(self.submission_days());
         for (position, ((tab, row), days)) in rows.enumerate() {
-            let (mut contact, time) =
-                (self.contact(*tab, row), self.cells(row, &ColumnMeaning::Submitted).next());
+            let mut contact = self.contact(*tab, row);
+            let time = self.cells(row, &ColumnMeaning::Submitted).next();
             if contact.name.is_empty() && (self.table.rows.len() > 1 || time.is_some()) {
                 // The form's own number stays the same when an earlier submission is deleted.
                 let number =
@@ -220,7 +221,8 @@ impl<'a> EntryReader<'a> {
                     .cells(row, &ColumnMeaning::NoteOn(question.0.id.clone()))
                     .collect::<Vec<_>>()
                     .join("\n");
-                let (id, words) = (self.table.heading(column), row.cell(column).trim().to_owned());
+                let id = self.table.heading(column);
+                let words = row.cell(column).trim().to_owned();
                 if !words.is_empty() || !note.is_empty() {
                     entries.push(Entry {
                         cell: (position, column),
@@ -241,14 +243,16 @@ impl<'a> EntryReader<'a> {
 
     /// Reads a table with a row for each question.
     fn entries_of_questions(&self, reading: &mut TableReading) -> Vec<Entry<'a>> {
-        let (index, ids) = (self.reader.index(&self.mapping.layout), self.ids_of_rows());
+        let index = self.reader.index(&self.mapping.layout);
+        let ids = self.ids_of_rows();
         let has_ids = !self.mapping.layout.rates_groups
             && most(ids.iter().filter_map(|it| index.find(it)), |it| it.1 != IdMatch::Wording);
         let mut named: BTreeSet<_> =
             ids.iter().filter_map(|it| Some(&index.find(it)?.0.id)).collect();
         let mut entries = Vec::new();
         for (position, ((tab, row), id)) in self.table.rows.iter().zip(ids).enumerate() {
-            let (mut question, mut skipped) = (index.find(id), None);
+            let mut question = index.find(id);
+            let mut skipped = None;
             if question.is_none() {
                 skipped = Some(self.reason_without_question(row, id));
             }
@@ -385,7 +389,8 @@ impl<'a> EntryReader<'a> {
     /// Returns the id of each row. If it is usual in this table that answers without an id follow a question, they are
     /// its parts, such as assessment objectives, and have its id. Where it is rare, they are totals.
     fn ids_of_rows(&self) -> Vec<&'a str> {
-        let (table, index) = (self.table, self.reader.index(&self.mapping.layout));
+        let table = self.table;
+        let index = self.reader.index(&self.mapping.layout);
         let mut ids: Vec<&str> =
             table.rows.iter().map(|(_, it)| it.cell(table.id_column).trim()).collect();
         let is_part = |row: &TableRow| {
@@ -422,7 +427,8 @@ impl<'a> EntryReader<'a> {
     /// Gives each entry its person, and lists those who have answers in `reading`.
     pub(super) fn assign_people(&mut self, reading: &mut TableReading) {
         let key = |it: &Entry<'_>| (it.contact.name.clone(), it.contact.address.clone());
-        let (mut contacts, mut positions) = (Vec::new(), BTreeMap::new());
+        let mut contacts = Vec::new();
+        let mut positions = BTreeMap::new();
         let has_content =
             |it: &Entry<'_>| !it.words.is_empty() || !it.note.is_empty() || it.exclusion.is_some();
         for entry in self.entries.iter().filter(|it| it.skipped.is_none() && has_content(it)) {

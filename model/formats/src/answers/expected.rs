@@ -30,7 +30,8 @@ impl TableFile {
         &self,
         index: &IdIndex<'a>,
     ) -> BTreeMap<&'a NodeId, ExpectedAnswer> {
-        let (mut expected, mut blank) = (BTreeMap::new(), Vec::new());
+        let mut expected = BTreeMap::new();
+        let mut blank = Vec::new();
         for sheet in &self.sheets {
             let mut cells = sheet.rows.iter().flat_map(TableRow::filled_cells);
             let found = cells.find(|(_, it)| names_expected_answer(it));

@@ -47,7 +47,8 @@ pub(super) fn find_headings(
         if !is_export && row.cells.len() <= in_column {
             return 0;
         }
-        let (mut named, mut values) = (BTreeSet::new(), 0_usize);
+        let mut named = BTreeSet::new();
+        let mut values = 0_usize;
         for (_, cell) in row.filled_cells() {
             if let Some((question, _)) = find_question(cell, index) {
                 named.insert(&question.id);
@@ -129,7 +130,8 @@ impl TableReader<'_> {
         // A single comment without an id is about the whole form.
         let has_bare_comments =
             found.iter().filter(|it| it.1.is_none() && is_comment(it.0)).count() > 1;
-        let (mut meanings, mut previous) = (BTreeMap::new(), None::<&Node>);
+        let mut meanings = BTreeMap::new();
+        let mut previous = None::<&Node>;
         for (column, (heading, question)) in found.into_iter().enumerate() {
             let cells = table.cells(column).filter(|it| !people::is_anonymous(it));
             let meaning = match (question, previous.take()) {

@@ -39,8 +39,8 @@ impl AnswerTable {
     pub(super) fn read_marks(&self, row: &TableRow, columns: &[usize]) -> Option<(usize, String)> {
         let mut filled = columns.iter().filter(|it| !is_one_of(row.cell(**it), &EMPTY_BOXES));
         let describe = |column: &usize| {
-            let (label, cell) =
-                (self.labels.get(*column).map_or("", String::as_str), row.cell(*column));
+            let label = self.labels.get(*column).map_or("", String::as_str);
+            let cell = row.cell(*column);
             if is_mark(cell, label) {
                 label.to_owned()
             } else {

@@ -134,13 +134,15 @@ impl TableReader<'_> {
             .collect();
         let mut people: Vec<TablePerson> = Vec::new();
         for contact in contacts {
-            let (mut label, address) = (contact.name.clone(), contact.address.clone());
+            let mut label = contact.name.clone();
+            let address = contact.address.clone();
             let (mut name, mut found) = self.match_person(contact, &people);
             let with_address = format!("{label} ({address})");
             if !address.is_empty()
                 && *taken.entry(name.to_lowercase()).or_insert(&contact.address) != address
             {
-                (name, found) = (with_address.clone(), PersonMatch::New);
+                name = with_address.clone();
+                found = PersonMatch::New;
             }
             if people.iter().any(|it| it.label == label && it.name != name) {
                 label = with_address;

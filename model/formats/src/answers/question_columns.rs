@@ -117,7 +117,8 @@ impl AnswerTable {
     fn wording_column(&self) -> Option<(usize, usize)> {
         let first_rating = self.rating_columns().next().unwrap_or(usize::MAX);
         let rank = |column: usize| {
-            let (heading, cells) = (self.heading(column), self.cells(column));
+            let heading = self.heading(column);
+            let cells = self.cells(column);
             let is_neutral = !has_word(heading, ASSESSED)
                 || is_one_of(
                     heading,

@@ -195,17 +195,20 @@ impl<'a> ListBuilder<'a> {
 
     /// Adds the questions below their headings, and returns the question of each row.
     fn read_rows(&mut self) -> Vec<Option<NodeId>> {
-        let (rows, has_tabs) = (&self.table.rows, self.mapping.layout.tabs.len() > 1);
+        let rows = &self.table.rows;
+        let has_tabs = self.mapping.layout.tabs.len() > 1;
         let mut dimensions: Vec<(usize, &str)> = self
             .mapping
             .columns_of(&ColumnMeaning::Dimension)
             .take(MAX_DIMENSIONS)
             .map(|it| (it, ""))
             .collect();
-        let (has_prefixes, mut section, mut questions) = (self.has_prefixes(), None, Vec::new());
+        let has_prefixes = self.has_prefixes();
+        let mut section = None;
+        let mut questions = Vec::new();
         for (position, (tab, row)) in rows.iter().enumerate() {
-            let (id, text) =
-                (self.cell(row, &ColumnMeaning::Question), self.cell(row, &ColumnMeaning::Wording));
+            let id = self.cell(row, &ColumnMeaning::Question);
+            let text = self.cell(row, &ColumnMeaning::Wording);
             let is_repeated = row
                 .filled_cells()
                 .filter(|it| single_line(it.1) == self.table.heading(it.0))
@@ -248,8 +251,8 @@ impl<'a> ListBuilder<'a> {
 
     /// Returns the title of a row that stands above questions: it has a single cell, no id, or one that `next` continues.
     fn section_title(&self, row: &'a TableRow, next: Option<&'a TableRow>) -> Option<&'a str> {
-        let (id, text) =
-            (self.cell(row, &ColumnMeaning::Question), self.cell(row, &ColumnMeaning::Wording));
+        let id = self.cell(row, &ColumnMeaning::Question);
+        let text = self.cell(row, &ColumnMeaning::Wording);
         if text.is_empty() {
             return row.single_cell().map(|_| id).filter(|it| !it.is_empty());
         }
@@ -267,7 +270,8 @@ impl<'a> ListBuilder<'a> {
     fn new_question(&mut self, id: NodeId, text: &str) -> Node {
         self.questions += 1;
         let mut node = build::new_node(id, "question");
-        (node.assessable, node.scale) = (true, Some(self.scale.clone()));
+        node.assessable = true;
+        node.scale = Some(self.scale.clone());
         // A generated id is hard to type.
         node.reference = format!("Q{}", self.questions);
         self.builder.add_text(&mut node.text, "en", text);
@@ -278,8 +282,8 @@ impl<'a> ListBuilder<'a> {
     }
 
     fn add_question(&mut self, row: &'a TableRow, path: &[&str]) -> Result<NodeId, ImportError> {
-        let (name, text) =
-            (self.cell(row, &ColumnMeaning::Question), self.cell(row, &ColumnMeaning::Wording));
+        let name = self.cell(row, &ColumnMeaning::Question);
+        let text = self.cell(row, &ColumnMeaning::Wording);
         let mut id = generate_id(&[&path.join("\n"), text]);
         if !name.is_empty() {
             id = self.builder.node_id(&single_line(name), row.line)?;
@@ -338,7 +342,8 @@ impl<'a> ListBuilder<'a> {
             return Err(err);
         }
         if self.nodes.is_empty() {
-            let (what, hint) = ("no column holds questions", "call one of them “question”");
+            let what = "no column holds questions";
+            let hint = "call one of them “question”";
             return Err(ImportError::Unknown(ImportProblem::new(
                 &self.file.path,
                 None,

@@ -40,7 +40,8 @@ struct ReadEntry<'a> {
 impl TableReader<'_> {
     /// Reads a table. `layouts` are those of [`Self::find_layouts`].
     pub fn read(&self, mapping: &TableMapping, layouts: &[TableLayout]) -> TableReading {
-        let (mut table, mut reading) = (self.table(&mapping.layout), TableReading::default());
+        let mut table = self.table(&mapping.layout);
+        let mut reading = TableReading::default();
         if mapping.layout.kind != TableKind::Ratings {
             let named = mapping
                 .column_of(&ColumnMeaning::Question)
@@ -222,7 +223,8 @@ impl EntryReader<'_> {
         }
         let lowest = first.entry.scale.and_then(SourceScale::of_levels).map(|it| it.worst);
         if is_incomplete && first.value.and_then(level_of) != lowest {
-            (first.answer.value, first.answer.skipped) = (None, Some(SkipReason::UnmappedValue));
+            first.answer.value = None;
+            first.answer.skipped = Some(SkipReason::UnmappedValue);
         }
         Some(ReadEntry { target: first.target.or(target), ..first })
     }
@@ -262,7 +264,8 @@ impl EntryReader<'_> {
         let of_groups =
             if rates_groups { self.main.scale.and_then(SourceScale::of_levels) } else { None };
         let Some(ends) = linear.or(of_groups) else { return };
-        let (mut given, mut targets) = (BTreeMap::<_, Vec<Exact>>::new(), BTreeMap::new());
+        let mut given = BTreeMap::<_, Vec<Exact>>::new();
+        let mut targets = BTreeMap::new();
         for read in
             counting.iter().filter(|it| rule != NumberRule::Levels || it.entry.suffix.is_empty())
         {
@@ -340,7 +343,8 @@ impl EntryReader<'_> {
         let (choice, is_certain) =
             value.map_or((LevelChoice::LeaveOut, false), |it| (it.choice, it.is_certain));
         let words = entry.exclusion.as_deref().unwrap_or(&entry.words);
-        let ((text, _), mut note) = (entry.value(), entry.note.as_str());
+        let (text, _) = entry.value();
+        let mut note = entry.note.as_str();
         let is_information = matches!(entry.expected, Some(ExpectedAnswer::Neither(_)));
         let is_form = self.mapping.layout.questions_in == QuestionsIn::Headings;
         let value = match (entry.scale, choice) {
@@ -422,7 +426,8 @@ impl ReadEntry<'_> {
 
     /// Returns whether the number is worse than its target, but its level isn't.
     fn loses_gap(&self, scale: Option<SourceScale>) -> Option<bool> {
-        let (score, target) = (self.value?.number.as_ref()?, self.target?.number.as_ref()?);
+        let score = self.value?.number.as_ref()?;
+        let target = self.target?.number.as_ref()?;
         let is_gap = if scale.is_some_and(|it| it.worst > it.best) {
             score > target
         } else {

@@ -366,7 +366,8 @@ fn level_text(scale: &Scale, choice: &ScaleOption, label: &str) -> String {
 fn option_by_number_and_label<'a>(scale: &'a Scale, wanted: &str) -> Option<&'a ScaleOption> {
     let in_brackets = || wanted.strip_suffix(')')?.split_once('(');
     let (number, label) = wanted.split_once(['–', '-', '—']).or_else(in_brackets)?;
-    let (number, label) = (cell_values::parse_number(number).ok()?, label.trim());
+    let number = cell_values::parse_number(number).ok()?;
+    let label = label.trim();
     only_option(scale, |it| has_label(it, label)).or_else(|| {
         let level = scale.level_by_number(number.to_string().parse().ok()?)?;
         has_label(level, label).then_some(level)

@@ -101,7 +101,8 @@ impl TableFile {
             let rows = self.rows(range.tab);
             let (headings, labels) = read_headings(rows, range.heading, layout.questions_in);
             if headings.len() > table.headings.len() {
-                (table.headings, table.labels) = (headings, labels);
+                table.headings = headings;
+                table.labels = labels;
             }
             table.rows.extend(
                 rows.iter().filter(|it| it.line > range.above).map(|it| (range.tab, it.clone())),
@@ -152,7 +153,9 @@ impl TableReader<'_> {
         if kind(layout) != kind(next) || next.questions_in == QuestionsIn::Headings {
             return false;
         }
-        let (table, more, index) = (self.table(layout), self.table(next), self.index(layout));
+        let table = self.table(layout);
+        let more = self.table(next);
+        let index = self.index(layout);
         let shared =
             table.named_questions(index).intersection(&more.named_questions(index)).count();
         let are_people = shared.saturating_mul(2) >= more.questions
@@ -338,7 +341,8 @@ fn read_headings(
             .map(|column| single_line(row.map_or("", |it| it.cell(column))))
             .collect()
     };
-    let (upper, lower) = (cells(line.saturating_sub(1)), cells(line));
+    let upper = cells(line.saturating_sub(1));
+    let lower = cells(line);
     let QuestionsIn::Column(ids) = questions_in else { return (lower.clone(), lower) };
     let mut spanning = "";
     let mut joined = Vec::new();

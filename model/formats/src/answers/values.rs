@@ -16,7 +16,8 @@ use super::{
 impl EntryReader<'_> {
     /// Sets the scale and the values of `reading`.
     pub(super) fn map_values(&self, reading: &mut TableReading) -> NumberRule {
-        let (mut distinct, mut cells) = (BTreeMap::new(), Vec::new());
+        let mut distinct = BTreeMap::new();
+        let mut cells = Vec::new();
         for entry in &self.entries {
             let Some((question, scale)) = entry.node().zip(entry.scale) else { continue };
             let texts = [entry.value(), (entry.target.to_owned(), entry.target)];
@@ -29,10 +30,12 @@ impl EntryReader<'_> {
             }
         }
         let rule = self.choose_scale(&cells, reading).unwrap_or(NumberRule::Unread);
-        let (proposer, mut values) = (LevelProposer { file: self.reader.file, rule }, Vec::new());
+        let proposer = LevelProposer { file: self.reader.file, rule };
+        let mut values = Vec::new();
         for ((suffix, words), (question, scale, meaning, count)) in distinct {
             let (proposal, is_clear) = proposer.propose(scale, meaning);
-            let (text, number) = (format!("{words}{suffix}"), levels::leading_number(meaning));
+            let text = format!("{words}{suffix}");
+            let number = levels::leading_number(meaning);
             let chosen = |text: &str| self.mapping.levels.get(text).copied();
             let remembered = self.mapping.remembered.get(&short_code(&text));
             let settled = match (chosen(&text), remembered) {
@@ -89,7 +92,8 @@ impl EntryReader<'_> {
             if is_one_of(&value.text, "partial")
                 && let Some(level) = levels::by_word(scale, &value.text)
             {
-                (value.choice, value.is_certain) = (LevelChoice::Level(level), false);
+                value.choice = LevelChoice::Level(level);
+                value.is_certain = false;
             }
         }
     }
@@ -128,7 +132,8 @@ impl EntryReader<'_> {
         reading: &mut TableReading,
     ) -> Option<NumberRule> {
         let main = self.main.scale?;
-        let (own, by_value) = (SourceScale::of_levels(main)?, SourceScale::of_values(main));
+        let own = SourceScale::of_levels(main)?;
+        let by_value = SourceScale::of_values(main);
         let bare = cells.iter().filter(|(scale, text)| levels::named_level(scale, text).is_none());
         let numbers: Vec<(&Scale, &str, Exact)> = bare
             .filter_map(|&(scale, text)| Some((scale, text, levels::leading_number(text)?)))
@@ -168,7 +173,8 @@ impl EntryReader<'_> {
         if !is_certain && !numbers.iter().all(|it| self.mapping.levels.contains_key(it.1)) {
             reading.doubts.insert(TableDoubt::Scale);
         }
-        (reading.scale, reading.own_scale) = (scale, Some(own));
+        reading.scale = scale;
+        reading.own_scale = Some(own);
         Some(match scale? {
             it if it == own => NumberRule::Levels,
             it if Some(it) == by_value && fits(NumberRule::Values) => NumberRule::Values,

@@ -50,7 +50,8 @@ impl PackBuilder {
         let stem = stem.split('.').next().unwrap_or_default();
         let pack = blank_pack(Name::nearest(stem));
         let path = file.path.to_owned();
-        let (counts, notes) = (ImportCounts::default(), ImportNotes::default());
+        let counts = ImportCounts::default();
+        let notes = ImportNotes::default();
         Self { pack, counts, notes, format, path, node_lines: BTreeMap::new() }
     }
 
@@ -150,7 +151,9 @@ impl PackBuilder {
         let unnumbered = self.pack.scales.values_mut().filter(|it| it.numbers.is_empty());
         unnumbered.for_each(keep_label_numbers);
         let copyright = self.pack.copyright.clone();
-        let (path, format, counts) = (self.path, self.format, self.counts);
+        let path = self.path;
+        let format = self.format;
+        let counts = self.counts;
         match Framework::from_pack(self.pack) {
             Ok(framework) => {
                 let skipped = self.notes.finish();

@@ -161,7 +161,8 @@ impl<'a> CprtElement<'a> {
     fn to_node(&self, builder: &mut PackBuilder) -> Result<Node, ImportError> {
         let mut node = build::new_node(builder.node_id(self.id, self.value.line)?, self.kind);
         self.id.clone_into(&mut node.reference);
-        let (title, text) = (self.value.text_at("title"), self.value.text_at("text"));
+        let title = self.value.text_at("title");
+        let text = self.value.text_at("text");
         // A title of one or two characters only repeats the end of the id.
         let has_title = title.chars().count() > 2 && title != self.id;
         let node_text = if has_title || text.is_empty() { title } else { text };

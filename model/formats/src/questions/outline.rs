@@ -115,7 +115,8 @@ fn read_node(
     let mut node = build::new_node(builder.node_id(&id, table.line)?, &kind);
     builder.add_unique(&node.id, table.line)?;
     node.reference.clone_from(&id);
-    let (text, help) = (table.first_text(&TEXT), table.first_text(&HELP));
+    let text = table.first_text(&TEXT);
+    let help = table.first_text(&HELP);
     // A question always has a text.
     let node_text = [text, help, own_id].into_iter().find(|it| !it.is_empty()).unwrap_or_default();
     builder.add_text(&mut node.text, "en", node_text);

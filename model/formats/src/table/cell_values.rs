@@ -15,7 +15,8 @@ pub(crate) fn parse_decimal(text: &str) -> Option<String> {
         text.trim().trim_end_matches('%').chars().filter(|it| !is_space(*it)).collect();
     let (sign, digits) = text.strip_prefix(['-', '−']).map_or(("", text.as_str()), |it| ("-", it));
     let only_digits = |it: &str| !it.is_empty() && it.bytes().all(|it| it.is_ascii_digit());
-    let (commas, points) = (digits.matches(',').count(), digits.matches('.').count());
+    let commas = digits.matches(',').count();
+    let points = digits.matches('.').count();
     // Removes the marks between groups of three digits.
     let join_thousands = |text: &str, mark: char| {
         let mut groups = text.split(mark);
@@ -97,7 +98,8 @@ impl Notation {
     pub(crate) fn new<'a>(cells: impl Iterator<Item = &'a str> + Clone) -> Self {
         let orders = cells.clone().filter(|it| parse_day(it).is_ok()).filter_map(|cell| {
             let mut numbers = cell.split(['/', '-']).map(|it| it.parse::<u8>().ok());
-            let (first, second) = (numbers.next()??, numbers.next()??);
+            let first = numbers.next()??;
+            let second = numbers.next()??;
             (first != second).then_some(first > second)
         });
         let currencies = cells.filter_map(|it| Some(parse_cost(it, None)?.currency));

@@ -94,7 +94,8 @@ pub(crate) fn declared_delimiter(text: &str) -> (Option<u8>, &str) {
 /// Returns the delimiter that occurs most often in the first rows, outside quotation marks.
 pub(crate) fn detect_delimiter(text: &str) -> u8 {
     let mut counts = [0_usize; DELIMITERS.len()];
-    let (mut quoted, mut rows) = (false, 0);
+    let mut quoted = false;
+    let mut rows = 0;
     for byte in text.bytes() {
         match byte {
             b'"' => quoted = !quoted,
@@ -125,7 +126,8 @@ pub(crate) fn detect_delimiter(text: &str) -> u8 {
 /// The CSV library would read such a cell and everything after it as one text.
 pub(crate) fn find_unclosed_quote(text: &str, delimiter: u8) -> Option<u32> {
     let mut bytes = text.bytes().peekable();
-    let (mut line, mut at_start) = (1_u32, true);
+    let mut line = 1_u32;
+    let mut at_start = true;
     while let Some(byte) = bytes.next() {
         if byte != b'"' || !at_start {
             at_start = byte == delimiter || byte == b'\n' || byte == b'\r';

@@ -138,7 +138,8 @@ impl ReadStop {
     fn into_error(self, path: &str, sheet: &str) -> ImportError {
         let (what, hint) = match self {
             Self::Unreadable(err) => {
-                let (name, why) = (sheet.to_owned(), err.to_string());
+                let name = sheet.to_owned();
+                let why = err.to_string();
                 (ImportFault::UnreadableSheet { name, why }, ImportHint::ResaveAsXlsx)
             }
             Self::Refused(what, hint) => (what, hint),
@@ -280,7 +281,8 @@ impl SheetCells {
         region: Dimensions,
         budget: &mut WorkbookBudget<'_>,
     ) -> Result<(), ReadStop> {
-        let (first, last) = (region.start.0.saturating_add(1), region.end.0.saturating_add(1));
+        let first = region.start.0.saturating_add(1);
+        let last = region.end.0.saturating_add(1);
         let column = usize::try_from(region.start.1).unwrap_or(usize::MAX);
         let start = self.rows.partition_point(|it| it.line < first);
         let mut rows = self.rows.iter_mut().skip(start).take_while(|it| it.line <= last);

@@ -33,11 +33,9 @@ fn overall_score(framework: &Framework, choose: impl Fn(usize) -> usize) -> Stri
 
 /// Compares the scores if all answers are the lowest, the middle and the highest option.
 fn check(found: &ImportedFramework, expect: &Expect) {
-    let (low, middle, high) = (
-        overall_score(&found.framework, |_| 0),
-        overall_score(&found.framework, |it| it / 2),
-        overall_score(&found.framework, |it| it - 1),
-    );
+    let low = overall_score(&found.framework, |_| 0);
+    let middle = overall_score(&found.framework, |it| it / 2);
+    let high = overall_score(&found.framework, |it| it - 1);
     expect.assert_eq(&format!("{low}; {middle}; {high}"));
 }
 

@@ -54,7 +54,8 @@ fn a_mapping_set_is_a_crosswalk() {
     let read = |text: &str| read_crosswalks(&SourceFile { path: "m.yaml", bytes: text.as_bytes() });
     let found = read(text).unwrap().unwrap().remove(0);
     assert_eq!((found.crosswalk.from.as_str(), found.crosswalk.to.as_str()), ("f", "t"));
-    let (node, other) = ("a".to_owned(), "b".to_owned());
+    let node = "a".to_owned();
+    let other = "b".to_owned();
     assert_eq!(found.crosswalk.rows, [RelatedPair { node, other, relation: Relation::Subset }]);
     assert_eq!(found.skipped.len(), 1);
     assert_eq!(read("a: b"), Ok(None));

@@ -153,7 +153,8 @@ fn headline_ladders(framework: &Framework) -> Vec<usize> {
 
 fn mark_goal_splits(framework: &Framework, inputs: &ScoringInputs, all: &mut [Disagreement]) {
     let outcome = score_review(framework, inputs);
-    let (moves_headline, mut greater_gaps) = (framework.has_figure_headline(), 0);
+    let moves_headline = framework.has_figure_headline();
+    let mut greater_gaps = 0;
     for standing in rank_questions(framework, inputs, &outcome) {
         let goal = standing.goal().and_then(|it| standing.position_of(&it.id));
         let mut is_even = false;
@@ -230,7 +231,8 @@ fn collect_choices(
     let scale = scheme.flat.scale_at(node_index)?.scale;
     let answers = inputs.answers_to(&node.id)?;
     let mut choices = Vec::new();
-    let (mut unsure, mut not_applicable) = (0, 0);
+    let mut unsure = 0;
+    let mut not_applicable = 0;
     for (member, answer) in answers {
         match &answer.value {
             AnswerValue::Option(id) if Some(id) == scale.na_option.as_ref() => not_applicable += 1,
@@ -252,7 +254,8 @@ fn collect_choices(
     }
     if choices.is_empty() {
         // Without a level, there is nothing that they differ from.
-        (unsure, not_applicable) = (0, 0);
+        unsure = 0;
+        not_applicable = 0;
     }
     let values = sorted_values(&choices);
     let extremes = values.first().cloned().zip(values.last().cloned());
@@ -304,7 +307,8 @@ fn extreme_choices(
         |choice: &RespondentChoice| scale.options.iter().position(|it| it.id == choice.option);
     let value = |option: usize| {
         let choice = scale.options.get(option)?;
-        let (value, credit) = (choice.value.clone(), choice.credit.clone());
+        let value = choice.value.clone();
+        let credit = choice.credit.clone();
         Some(CombinedValue { option, value, met: choice.met, credit })
     };
     // Options are listed from low to high.

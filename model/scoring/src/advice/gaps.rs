@@ -112,7 +112,8 @@ impl<'a> RungFinder<'a> {
         }
         let stopped_by = outcome.stopped_by.as_ref()?;
         let next = ladder.rungs.iter().position(|it| it.id == *stopped_by)?;
-        let (rung, rung_outcome) = (ladder.rungs.get(next)?, outcome.rungs.get(next)?);
+        let rung = ladder.rungs.get(next)?;
+        let rung_outcome = outcome.rungs.get(next)?;
         let node_index = outcome.node.as_ref().and_then(|it| self.flat().node_index(it));
         let node_index = node_index.unwrap_or_else(|| self.flat().root());
         let questions = self.questions_for_rung(index, next, node_index);

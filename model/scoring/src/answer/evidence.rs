@@ -95,7 +95,8 @@ impl Evidence {
 
     /// Returns evidence for a link or description, with its kind and date if they are known.
     pub fn of_text(text: &str, kind: &str, date: Option<Date>) -> Self {
-        let (text, kind) = (text.trim().to_owned(), printable_name(kind));
+        let text = text.trim().to_owned();
+        let kind = printable_name(kind);
         if kind.is_empty() && date.is_none() {
             return Self(text);
         }

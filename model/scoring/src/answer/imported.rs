@@ -51,14 +51,17 @@ impl SourceNumbers {
     pub(crate) fn value_on(&self, scale: &Scale, number: &Exact) -> Option<Exact> {
         let values: Vec<&Exact> =
             scale.levels().map(|it| it.value.as_ref()).collect::<Option<_>>()?;
-        let (first, last, height) = (*values.first()?, *values.last()?, self.height(number)?);
+        let first = *values.first()?;
+        let last = *values.last()?;
+        let height = self.height(number)?;
         if &self.high - &self.low != Exact::count(values.len() - 1) {
             return Some(first + &(&height * &(last - first)));
         }
         // A source with as many steps numbers the levels, whose values needn't be evenly spaced.
         let position = number - &self.low;
         let below = (0..values.len()).rfind(|it| Exact::count(*it) <= position)?;
-        let (lower, upper) = (*values.get(below)?, values.get(below + 1).copied().unwrap_or(last));
+        let lower = *values.get(below)?;
+        let upper = values.get(below + 1).copied().unwrap_or(last);
         Some(lower + &(&(&position - &Exact::count(below)) * &(upper - lower)))
     }
 

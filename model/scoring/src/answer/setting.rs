@@ -175,7 +175,8 @@ impl ReviewSettings {
         framework: &Framework,
         mut questions: Vec<&'a Node>,
     ) -> Vec<&'a Node> {
-        let (baselines, left_out) = (self.baselines(), self.left_out());
+        let baselines = self.baselines();
+        let left_out = self.left_out();
         questions.retain(|it| framework.is_asked(it, &baselines) && !left_out.contains_key(&it.id));
         questions
     }

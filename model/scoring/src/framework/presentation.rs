@@ -58,7 +58,8 @@ impl HeadlineField {
 impl Framework {
     /// Returns whether its headline states only a score or a count.
     pub(crate) fn has_figure_headline(&self) -> bool {
-        let (pack, levels) = (self.pack(), HeadlineField::Levels.placeholder());
+        let pack = self.pack();
+        let levels = HeadlineField::Levels.placeholder();
         !self.has_tier_headline()
             && pack.headline.as_ref().is_none_or(|it| !pack.in_english(&it.text).contains(levels))
     }

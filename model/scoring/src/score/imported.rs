@@ -28,7 +28,8 @@ impl SourceNumbers {
             scores.groups.clear();
             targets.groups.clear();
         }
-        (inputs.imported, inputs.imported_targets) = (scores, targets);
+        inputs.imported = scores;
+        inputs.imported_targets = targets;
     }
 
     fn convert(

@@ -71,9 +71,11 @@ pub(super) fn tiers_without(framework: &Framework, inputs: &ScoringInputs) -> Ve
         .filter_map(|it| respondents::question_item(flat, inputs, it))
         .collect();
     let all_dates = ladder::evidence_dates(flat, inputs);
-    let (mut others, mut tiers) = (inputs.clone(), Vec::new());
+    let mut others = inputs.clone();
+    let mut tiers = Vec::new();
     for (member, changed) in changed_questions(framework, flat, inputs) {
-        let (mut items, mut dates) = (all_items.clone(), all_dates.clone());
+        let mut items = all_items.clone();
+        let mut dates = all_dates.clone();
         for question in &changed {
             question.apply_to(&mut items, &mut dates);
         }

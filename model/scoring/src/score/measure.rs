@@ -122,7 +122,9 @@ impl<'a> MeasureContext<'a> {
         numbers: impl ExactSizeIterator<Item = InputNumber>,
     ) -> ComputedMeasure {
         let total = numbers.len();
-        let (computed, used, blocking_names) = (empty_measure(), Vec::new(), Vec::new());
+        let computed = empty_measure();
+        let used = Vec::new();
+        let blocking_names = Vec::new();
         let mut classified = ClassifiedInputs { computed, used, is_blocked: false, blocking_names };
         for number in numbers {
             self.classify_input(measure, number, &mut classified);
@@ -158,7 +160,8 @@ impl<'a> MeasureContext<'a> {
         input: InputNumber,
         classified: &mut ClassifiedInputs,
     ) {
-        let (scheme, origin) = (self.scheme, input.origin);
+        let scheme = self.scheme;
+        let origin = input.origin;
         let target = self.target_value(origin);
         let range = || {
             let target = target.and_then(|it| it.value.as_ref());
@@ -529,7 +532,8 @@ pub(crate) fn rescale_value(
 ) -> Option<Exact> {
     let number = if measure.denormalise {
         let scale = scheme.flat.scales.get(measure.scale.as_ref()?.as_str())?;
-        let (low, high) = (scale.low.as_ref()?, scale.high.as_ref()?);
+        let low = scale.low.as_ref()?;
+        let high = scale.high.as_ref()?;
         low + &(&number * &(high - low))
     } else {
         number

@@ -193,7 +193,8 @@ impl RangeContext<'_> {
         value_ranges: &ValueRanges,
     ) -> ValueRange {
         let mut spans = Vec::new();
-        let (mut has_no_value, mut may_be_missing) = (false, false);
+        let mut has_no_value = false;
+        let mut may_be_missing = false;
         for input in inputs {
             let resolved = self.resolve_input(measure, input, value_ranges);
             has_no_value |= resolved.span.is_none() && !resolved.may_drop_out;
@@ -234,7 +235,8 @@ impl RangeContext<'_> {
         };
         let mut numbers: Vec<Exact> =
             possible.range.into_iter().flat_map(|(low, high)| [low, high]).collect();
-        let (mut may_drop_out, mut may_be_missing) = (false, false);
+        let mut may_drop_out = false;
+        let mut may_be_missing = false;
         let mut add_number = |number: Option<Exact>| match number {
             Some(number) => numbers.push(number),
             None => may_be_missing = true,
@@ -368,7 +370,8 @@ fn extreme_result(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Opti
         Operator::Median => extreme_average(spans, end, AverageKind::Median),
         Operator::Min | Operator::Max => {
             let required = || spans.iter().filter(|it| !it.may_drop_out);
-            let (is_min, has_required) = (measure.op == Operator::Min, required().next().is_some());
+            let is_min = measure.op == Operator::Min;
+            let has_required = required().next().is_some();
             // More inputs can only lower a minimum. So the lowest minimum includes the optional inputs, and the highest
             // minimum leaves them out. If all inputs are optional, the highest minimum is reached when only the highest
             // input remains. For a maximum, it is the other way round.

@@ -339,7 +339,8 @@ impl<'a> QuestionContext<'a> {
         let choice = target.or_else(|| scale.levels().last())?;
         let option = scale.options.iter().position(|it| it.id == choice.id)?;
         let met = choice.met.or((!choice.met_if.is_empty()).then_some(true));
-        let (value, credit) = (choice.value.clone(), choice.credit.clone());
+        let value = choice.value.clone();
+        let credit = choice.credit.clone();
         Some(CombinedValue { option, value, met, credit })
     }
 
@@ -348,7 +349,8 @@ impl<'a> QuestionContext<'a> {
         let limit = self.flat.pack.respondents.flag_spread.as_ref()?;
         let chosen = || tally.counts.iter().enumerate().filter(|(_, count)| **count > 0);
         let values = || chosen().filter_map(|(option, _)| self.option_at(option)?.value.as_ref());
-        let (low, high) = (values().min()?, values().max()?);
+        let low = values().min()?;
+        let high = values().max()?;
         let spread = high - low;
         (spread >= *limit && low < high).then_some(ValueNote::Spread(spread))
     }
@@ -423,7 +425,8 @@ impl<'a> QuestionContext<'a> {
     fn combine_answers(&self, tally: &AnswerTally) -> (QuestionState, ValueSource) {
         let rule = &self.flat.pack.respondents;
         let voices = self.collect_voices(tally);
-        let (with_value, not_applicable) = (voices.count, tally.not_applicable);
+        let with_value = voices.count;
+        let not_applicable = tally.not_applicable;
         let total = with_value + not_applicable;
         if total == 0 {
             let is_unknown = tally.dont_know > 0;

@@ -69,7 +69,8 @@ impl ScoredReview {
             provisional: provisional.as_ref(),
         };
         let outcome = Arc::new(builder.build_outcome(framework, None));
-        let (framework, inputs) = (framework.hash(), Arc::clone(inputs));
+        let framework = framework.hash();
+        let inputs = Arc::clone(inputs);
         Self {
             framework,
             inputs,
@@ -128,7 +129,8 @@ impl ScoredReview {
         };
         let previous = PreviousOutcome { outcome: &outcome, changed: &changed, path: &path };
         let outcome = Arc::new(builder.build_outcome(framework, Some(previous)));
-        let (framework, inputs) = (framework.hash(), Arc::clone(inputs));
+        let framework = framework.hash();
+        let inputs = Arc::clone(inputs);
         Some(Self {
             framework,
             inputs,

@@ -97,13 +97,15 @@ impl<'a> Trial<'a> {
         let flat_node = self.flat().flat_node(*self.flat().questions.get(position)?)?;
         let scale = self.framework.scale_of(flat_node.node)?;
         let levels: Vec<&ScaleOption> = scale.levels().collect();
-        let (mut reached, mut between) = (None, None);
+        let mut reached = None;
+        let mut between = None;
         if let QuestionState::Value(combined) = &item.state {
             let option = scale.options.get(combined.option)?;
             reached = levels.iter().position(|it| it.id == option.id);
             between = combined.value.clone().filter(|_| combined.value != option.value);
         }
-        let (id, dimension) = (&flat_node.node.id, flat_node.dimension);
+        let id = &flat_node.node.id;
+        let dimension = flat_node.dimension;
         Some(TrialQuestion { position, id, dimension, levels, reached, between })
     }
 

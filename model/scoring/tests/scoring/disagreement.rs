@@ -164,7 +164,8 @@ proptest! {
             let answers: Vec<String> = answers.iter().map(|it| it.map_or("-".to_owned(), |it| it.to_string())).collect();
             writeln!(script, "{question}: {}", answers.join(" ")).unwrap();
         }
-        let (framework, inputs) = (framework(), inputs(&script));
+        let framework = framework();
+        let inputs = inputs(&script);
         let found = find_disagreements(&framework, &inputs);
         for it in &found {
             let Some((low, high)) = &it.range else { continue };

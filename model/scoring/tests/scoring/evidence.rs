@@ -4,7 +4,8 @@ use muster_base::{ids::FileId, time::Date};
 use muster_scoring::answer::evidence::*;
 
 fn minutes_file() -> FileRef {
-    let (id, key) = (FileId::from_bytes([0xab; 32]), [0xcd; 32]);
+    let id = FileId::from_bytes([0xab; 32]);
+    let key = [0xcd; 32];
     FileRef { id, key, size: 2_345_678, name: "../../minutes\u{202e}.pdf".to_owned() }
 }
 
@@ -28,7 +29,8 @@ fn a_file_is_shown_without_its_key_and_read_back_with_it() {
 #[test]
 fn the_stored_format_is_unchanged() {
     let file = FileRef { name: "a.txt".to_owned(), size: 3, ..minutes_file() };
-    let (id, key) = ("ab".repeat(32), "cd".repeat(32));
+    let id = "ab".repeat(32);
+    let key = "cd".repeat(32);
     assert_eq!(
         Evidence::of_file(file, "", None).stored_text(),
         format!(

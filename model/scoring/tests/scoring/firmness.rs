@@ -50,7 +50,8 @@ fn team(framework: Arc<Framework>) -> impl Strategy<Value = ScoringInputs> {
 }
 
 fn teams(framework: &Arc<Framework>, count: usize) -> Vec<ScoringInputs> {
-    let (strategy, mut runner) = (team(Arc::clone(framework)), TestRunner::default());
+    let strategy = team(Arc::clone(framework));
+    let mut runner = TestRunner::default();
     (0..count).map(|_| strategy.new_tree(&mut runner).unwrap().current()).collect()
 }
 
@@ -66,8 +67,8 @@ fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
     let framework = shipped_framework("five-dimensions").unwrap();
     let mut seen = [0; 2];
     for inputs in teams(&framework, 200) {
-        let (outcome, firmness) =
-            (score_review(&framework, &inputs), Firmness::new(&framework, &inputs));
+        let outcome = score_review(&framework, &inputs);
+        let firmness = Firmness::new(&framework, &inputs);
         if let Some(margin) = &firmness.margin {
             let lowered = what_if(&framework, &inputs, &margin.changes);
             assert_eq!(lowered.tier.as_ref(), Some(&margin.tier));

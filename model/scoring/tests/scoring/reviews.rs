@@ -362,7 +362,8 @@ fn a_result_explains_its_conditions_and_figures() {
             let figure =
                 |it: &Option<Exact>| it.as_ref().map_or("-".to_owned(), ToString::to_string);
             let figures = [figure(&it.value), figure(&it.limit), figure(&it.margin)].join(" ");
-            let (text, detail) = (data_text(&it.text), data_text(&it.detail.0));
+            let text = data_text(&it.text);
+            let detail = data_text(&it.detail.0);
             writeln!(out, "  {text} {:?} [{figures}] {detail}", it.holds).unwrap();
         }
     }

@@ -111,7 +111,8 @@ fn the_default_framework_gives_the_expected_tiers() {
 #[test]
 fn every_shipped_pack_has_a_headline_short_titles_and_a_few_essential_questions() {
     for framework in shipped_frameworks() {
-        let (pack, questions) = (framework.pack(), framework.questions());
+        let pack = framework.pack();
+        let questions = framework.questions();
         for language in &pack.languages {
             assert!(
                 pack.headline.as_ref().is_some_and(|it| it.text.contains_key(language)),

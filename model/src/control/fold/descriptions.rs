@@ -95,7 +95,8 @@ impl EventDescriber<'_> {
             Op::EraseNotes { review, .. } => EventKind::ErasedNotes(self.review_title(*review)),
             Op::Rename { of, to } => self.describe_rename(*of, to),
             Op::Assign { review, member, add, remove } => {
-                let (add, remove) = (node_names(add), node_names(remove));
+                let add = node_names(add);
+                let remove = node_names(remove);
                 let review = self.review_title(*review);
                 EventKind::Assigned { member: self.member_name(*member), add, remove, review }
             }
@@ -114,7 +115,8 @@ impl EventDescriber<'_> {
             Op::Reveal { review, lanes } => self.describe_reveal(*review, lanes),
             Op::Finish { review, .. } => EventKind::Closed(self.review_title(*review)),
             Op::AskToSign { review, add, remove } => {
-                let (add, remove) = (self.member_names(add), self.member_names(remove));
+                let add = self.member_names(add);
+                let remove = self.member_names(remove);
                 EventKind::AskedToSign { add, remove, review: self.review_title(*review) }
             }
             Op::WithdrawFreeText { review, .. } => {

@@ -191,7 +191,8 @@ impl<'a> Trial<'a> {
         entries: &'a Entries,
         fold: &'a dyn Fn(&Entries) -> ControlState,
     ) -> Self {
-        let (past, order) = (CausalIndex::new(entries), WaitingOperations::causal_order(entries));
+        let past = CausalIndex::new(entries);
+        let order = WaitingOperations::causal_order(entries);
         let (applied, applied_state) = Default::default();
         let mut trial = Self { standpoint, entries, fold, past, order, applied, applied_state };
         trial.applied = standpoint.applied.iter().flat_map(|it| trial.seen_by(*it)).collect();
@@ -305,7 +306,8 @@ impl<'a> Trial<'a> {
                 return Side { kept, claims, state };
             }
             // Any kind of operation can void an ouster indirectly, so the culprit is found by bisection.
-            let (mut fitting, mut too_many) = (0, rest.len());
+            let mut fitting = 0;
+            let mut too_many = rest.len();
             while too_many - fitting > 1 {
                 let middle = usize::midpoint(fitting, too_many);
                 if self.is_consistent(&fold_with(middle)) {
@@ -323,8 +325,9 @@ impl<'a> Trial<'a> {
 
     /// Returns a side for each claim that fits the applied history: it lost only to something that arrived with it.
     fn find_other_sides(&self, first: &Side) -> Vec<Side> {
-        let (mut sides, mut untried, mut tried) =
-            (Vec::<Side>::new(), first.claims.clone(), Operations::new());
+        let mut sides = Vec::<Side>::new();
+        let mut untried = first.claims.clone();
+        let mut tried = Operations::new();
         while let Some(claim) = untried.pop() {
             let start = &self.applied | &self.seen_by(claim);
             if first.kept.contains(&claim)

@@ -58,7 +58,8 @@ impl Exemptions {
 
     /// Returns `first` and the operations that can only be read after it, because of the work accepted so far.
     fn operations_read_after(&self, past: &CausalIndex, first: EnvelopeId) -> BTreeSet<EnvelopeId> {
-        let (mut later, mut to_visit) = (BTreeSet::from([first]), vec![first]);
+        let mut later = BTreeSet::from([first]);
+        let mut to_visit = vec![first];
         while let Some(earlier) = to_visit.pop() {
             for (other, accepted) in &self.accepted {
                 if accepted.iter().any(|it| past.includes(*it, earlier)) && later.insert(*other) {

@@ -68,7 +68,8 @@ impl ControlState {
         entries: &BTreeMap<EnvelopeId, ControlEntry>,
         past: &CausalIndex,
     ) {
-        let (changes, current) = (&self.rights_changes, self.rights());
+        let changes = &self.rights_changes;
+        let current = self.rights();
         let named = self.log.iter().filter_map(|line| {
             let op = &entries.get(&line.op)?.body.op;
             let ControlOp::ChangeKey { key, rights, group } = op else { return None };

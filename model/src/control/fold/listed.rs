@@ -48,8 +48,8 @@ impl ControlState {
 
     /// Copies what the finish `op` needs from the state that its author had `seen`.
     fn complete_finish(&mut self, id: ReviewId, op: EnvelopeId, seen: &Self) -> Option<()> {
-        let (review, seen_review) =
-            (Arc::make_mut(self.reviews.get_mut(&id)?), seen.reviews.get(&id)?);
+        let review = Arc::make_mut(self.reviews.get_mut(&id)?);
+        let seen_review = seen.reviews.get(&id)?;
         let written = seen_review.finishes.iter().find(|it| it.op == op)?;
         let finish = review.finishes.iter_mut().find(|it| it.op == op)?;
         finish.people.extend(&written.people);

@@ -24,7 +24,8 @@ pub(super) struct WaitingOperations {
 impl WaitingOperations {
     /// Makes each of `entries` wait for its parents. Also returns the operations without parents, which are ready.
     pub(super) fn new(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> (Self, Vec<EnvelopeId>) {
-        let (mut waiting, mut ready) = (Self::default(), Vec::new());
+        let mut waiting = Self::default();
+        let mut ready = Vec::new();
         for (id, entry) in entries {
             let parents: BTreeSet<&EnvelopeId> = entry.body.parents.iter().collect();
             if parents.is_empty() {

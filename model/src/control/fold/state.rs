@@ -469,7 +469,8 @@ impl FoldedLane {
 fn unite_submissions<'a>(
     submissions: impl IntoIterator<Item = &'a LaneSubmission>,
 ) -> Option<(Timestamp, Vec<EditId>)> {
-    let (mut last, mut heads) = (None, BTreeSet::new());
+    let mut last = None;
+    let mut heads = BTreeSet::new();
     for submission in submissions {
         last = last.max(Some(submission.at));
         heads.extend(submission.heads.iter().copied());

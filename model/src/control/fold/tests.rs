@@ -93,7 +93,8 @@ pub(crate) fn heads(names: &str) -> Vec<EditId> {
 }
 
 fn card(name: &str) -> DeviceCard {
-    let (device, endpoint) = (device(name), bytes(&format!("endpoint {name}")));
+    let device = device(name);
+    let endpoint = bytes(&format!("endpoint {name}"));
     DeviceCard {
         device,
         recipient: format!("age1{name}"),
@@ -133,7 +134,9 @@ fn parse_invitation(words: &[&str]) -> ControlOp {
 fn parse_joining(verb: &str, words: &[&str]) -> ControlOp {
     let [name, ticket, rest @ ..] = words else { panic!("who, with which ticket?") };
     let proof = if rest.contains(&"forged") { b"no".to_vec() } else { b"ok".to_vec() };
-    let (invite, card, name) = (invite(ticket), card(name), (*name).to_owned());
+    let invite = invite(ticket);
+    let card = card(name);
+    let name = (*name).to_owned();
     match verb {
         "asks-for" => ControlOp::Request { invite, card, name, proof },
         _ => ControlOp::Admit { invite, card, name, proof },
@@ -299,7 +302,8 @@ impl Story {
 
     pub(crate) fn add_line(&mut self, text: &str) {
         let mut words = text.split_whitespace().collect::<Vec<_>>();
-        let (label, author) = (words.remove(0), words.remove(0));
+        let label = words.remove(0);
+        let author = words.remove(0);
         let mut parents: Vec<EnvelopeId> = self.heads.iter().copied().collect();
         let mut at = Timestamp(self.entries.len() as u64 * 1000);
         if let Some(named) = words[0].strip_prefix('<') {
@@ -329,7 +333,8 @@ impl Story {
     }
 
     fn state_after(&self, parents: &[EnvelopeId]) -> ControlState {
-        let (past, mut entries) = (CausalIndex::new(&self.entries), self.entries.clone());
+        let past = CausalIndex::new(&self.entries);
+        let mut entries = self.entries.clone();
         entries.retain(|id, _| parents.iter().any(|it| past.includes(*it, *id)));
         Self { entries, ..Self::default() }.fold()
     }
@@ -346,8 +351,9 @@ impl Story {
         }
         let mut state = SignedState::empty(Timestamp(0).date());
         if let Some(it) = folded {
-            (state.lanes, state.assignments, state.day) =
-                (it.pinned_lanes(), it.assignments.clone(), it.as_of);
+            state.lanes = it.pinned_lanes();
+            state.assignments = it.assignments.clone();
+            state.day = it.as_of;
         }
         let replaces = folded.into_iter().flat_map(|it| &it.finishes).map(|it| it.op).collect();
         ControlOp::Finish {
@@ -398,7 +404,8 @@ pub(crate) fn control_text(control: &ControlState) -> String {
     reviews.sort_by_key(|it| it.ordinal);
     for review in reviews {
         let gone = if review.removed.is_some() { ", removed" } else { "" };
-        let (state, as_of) = (review.state, review.as_of);
+        let state = review.state;
+        let as_of = review.as_of;
         writeln!(out, "“{}” {state:?} as of {as_of}{gone}", review.title).unwrap();
         for who in review.participants() {
             let nodes = review.assignments.get(&who).into_iter().flatten();
@@ -411,7 +418,8 @@ pub(crate) fn control_text(control: &ControlState) -> String {
                 review.asked_to_sign.keys().map(|it| control.name_of(*it)).collect();
             let signed: Vec<&str> =
                 review.all_signatures().map(|it| control.name_of(it.by)).collect();
-            let (asked, signed) = (asked.join(" "), signed.join(" "));
+            let asked = asked.join(" ");
+            let signed = signed.join(" ");
             writeln!(out, "  to sign: {asked}; signed: {signed}").unwrap();
         }
     }

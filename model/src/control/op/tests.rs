@@ -23,7 +23,8 @@ fn recovery_card() -> DeviceCard {
 
 fn people_ops() -> Vec<ControlOp> {
     let invite = InviteId::from_bytes([0x11; 32]);
-    let (name, proof) = ("Ben".to_owned(), vec![1, 2]);
+    let name = "Ben".to_owned();
+    let proof = vec![1, 2];
     vec![
         ControlOp::Genesis {
             workspace: "Acme".to_owned(),
@@ -48,8 +49,10 @@ fn people_ops() -> Vec<ControlOp> {
 }
 
 fn review_ops() -> Vec<ControlOp> {
-    let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
-    let (title, heads) = ("T".to_owned(), vec![EditId::from_bytes([0xc4; 32])]);
+    let review = ReviewId::from_bytes([0x4e; 16]);
+    let member = MemberId::from_bytes([0x3e; 16]);
+    let title = "T".to_owned();
+    let heads = vec![EditId::from_bytes([0xc4; 32])];
     let node = || "it".parse::<NodeId>().unwrap();
     vec![
         ControlOp::CreateAssessment {
@@ -105,7 +108,8 @@ fn rights_ops() -> Vec<ControlOp> {
 }
 
 fn sign_off_ops() -> Vec<ControlOp> {
-    let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
+    let review = ReviewId::from_bytes([0x4e; 16]);
+    let member = MemberId::from_bytes([0x3e; 16]);
     let heads = vec![EditId::from_bytes([0xc4; 32])];
     let state = SignedState {
         lanes: [(member, heads.iter().copied().collect())].into(),
@@ -176,7 +180,8 @@ fn the_bytes_of_signatures_stay_the_same() {
 
 #[test]
 fn the_bytes_of_operations_on_free_text_stay_the_same() {
-    let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
+    let review = ReviewId::from_bytes([0x4e; 16]);
+    let member = MemberId::from_bytes([0x3e; 16]);
     let envelopes = vec![EnvelopeId::from_bytes([0x4d; 32])];
     let ops = vec![
         ControlOp::WithdrawFreeText { review, member, envelopes },
@@ -193,8 +198,8 @@ fn the_bytes_of_operations_on_free_text_stay_the_same() {
 
 #[test]
 fn the_bytes_of_decisions_after_a_removal_stay_the_same() {
-    let (device, envelopes) =
-        (DeviceId::from_bytes([0xde; 32]), vec![EnvelopeId::from_bytes([0x4d; 32])]);
+    let device = DeviceId::from_bytes([0xde; 32]);
+    let envelopes = vec![EnvelopeId::from_bytes([0x4d; 32])];
     let ops = vec![
         ControlOp::DecideWork {
             device,
@@ -211,7 +216,8 @@ fn the_bytes_of_decisions_after_a_removal_stay_the_same() {
 }
 
 fn correction_ops() -> Vec<ControlOp> {
-    let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
+    let review = ReviewId::from_bytes([0x4e; 16]);
+    let member = MemberId::from_bytes([0x3e; 16]);
     vec![
         ControlOp::Rename { of: RenameTarget::Workspace, to: "Acme".to_owned() },
         ControlOp::Rename { of: RenameTarget::Member(member), to: "Ben".to_owned() },
@@ -255,7 +261,8 @@ fn the_bytes_of_corrections_stay_the_same() {
 
 #[test]
 fn the_bytes_of_a_delivered_reply_stay_the_same() {
-    let (review, key) = (ReviewId::from_bytes([0x4e; 16]), KeyId::from_bytes([0x6b; 32]));
+    let review = ReviewId::from_bytes([0x4e; 16]);
+    let key = KeyId::from_bytes([0x6b; 32]);
     let claim = ReplyClaim {
         review,
         member: MemberId::from_bytes([0x3e; 16]),

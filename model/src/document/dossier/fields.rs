@@ -111,7 +111,8 @@ impl Part<'_> {
 
     /// Returns the distinct values of a field that fit into `base`. The first one counts; texts precede others.
     fn field_values(&self, base: &Fields, name: &str) -> Vec<AuthoredValue<FieldValue>> {
-        let (mut seen, mut values) = (Vec::new(), Vec::new());
+        let mut seen = Vec::new();
+        let mut values = Vec::new();
         let key = self.field_key(name);
         for it in self.stored(&key) {
             if seen.len() == MAX_VERSIONS || seen.contains(&&it.value) {
@@ -156,7 +157,8 @@ impl Part<'_> {
         let Some(base) = first.and_then(|it| to_fields(it.value.content.as_ref()?)) else {
             return versions;
         };
-        let (mut changed, mut rivals) = (Fields::new(), Vec::new());
+        let mut changed = Fields::new();
+        let mut rivals = Vec::new();
         for name in base.keys() {
             let mut values = self.field_values(&base, name).into_iter();
             changed.extend(values.next().map(|it| (name.clone(), it.value.content)));

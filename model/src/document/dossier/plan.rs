@@ -53,7 +53,8 @@ impl ActionFields {
         for past in history {
             let Some(written) = read(&past.written) else { continue };
             let before = past.replaced.iter().filter_map(|it| read_action_entry(name, &it.value));
-            let (edit, before) = (written.edit, before.collect());
+            let edit = written.edit;
+            let before = before.collect();
             let is_current = current.iter().any(|it| it.edit == edit);
             let step = ActionStep { written: authored(written), before, is_current };
             self.history.push((edit, step));

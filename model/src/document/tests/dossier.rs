@@ -59,7 +59,8 @@ fn page(dossier: &SharedDocument, review: ReviewId) -> DossierView {
 
 #[test]
 fn concurrent_decisions_and_all_requests_are_kept() {
-    let (mut a, mut b) = (new_dossier(), new_dossier());
+    let mut a = new_dossier();
+    let mut b = new_dossier();
     let first = write(
         &mut a,
         A,

@@ -85,7 +85,8 @@ fn hostile_edit(random: &mut RandomNumbers, lane: &SharedDocument, known: &[Edit
 fn hostile_edits_break_nothing() {
     let edit_count = std::env::var("MUSTER_HOSTILE").ok().and_then(|it| it.parse().ok());
     let mut random = RandomNumbers(0x9e37_79b9_7f4a_7c15);
-    let (mut applied, mut refused) = (0, 0);
+    let mut applied = 0;
+    let mut refused = 0;
     for _ in 0..edit_count.unwrap_or(8_000_usize).div_ceil(EDITS_PER_LANE) {
         let mut lane = new_lane();
         let mut known = Vec::new();
@@ -204,8 +205,10 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
     let mut random = RandomNumbers(0x9e37_79b9_7f4a_7c15);
     let changes = |it: &SharedDocument| automerge::Automerge::load(&it.save()).unwrap().get_heads();
     for _ in 0..edit_count.unwrap_or(8_000_usize).div_ceil(2_000) {
-        let (mut dossier, mut edits, mut applied, mut bases) =
-            (new_dossier(), Vec::new(), Vec::new(), Vec::new());
+        let mut dossier = new_dossier();
+        let mut edits = Vec::new();
+        let mut applied = Vec::new();
+        let mut bases = Vec::new();
         for _ in 0..80 {
             let bytes = hostile_splice(&mut random, &dossier, &applied, &mut bases);
             let Ok(edit) = DocumentEdit::decode(STREAM, A, &bytes) else { continue };
@@ -220,7 +223,8 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
             edits.push(edit);
         }
         assert!((1..edits.len()).contains(&applied.len()), "some are applied, and some refused");
-        let (mut at_once, mut backwards) = (new_dossier(), new_dossier());
+        let mut at_once = new_dossier();
+        let mut backwards = new_dossier();
         at_once.apply_edits(&edits);
         let mut waiting = Vec::new();
         for edit in edits.iter().rev() {
@@ -238,10 +242,8 @@ fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() 
 /// Returns an edit that begins a text of `length` characters, beside an entry under `key`.
 fn edit_with_text(key: &str, length: usize, at: Timestamp) -> DocumentEdit {
     let base = TextBase::New { salt: [0; 32], wording: "x".repeat(length) };
-    let (entries, texts) = (
-        [(key.to_owned(), "null".to_owned())].into(),
-        [TextEdit { key: key.to_owned(), base, splices: Vec::new() }],
-    );
+    let entries = [(key.to_owned(), "null".to_owned())].into();
+    let texts = [TextEdit { key: key.to_owned(), base, splices: Vec::new() }];
     decode(A, &new_dossier().prepare_text_edit(at, Vec::new(), entries, &texts).unwrap())
 }
 
@@ -249,10 +251,8 @@ fn edit_with_text(key: &str, length: usize, at: Timestamp) -> DocumentEdit {
 fn neither_an_answer_nor_a_status_report_can_carry_splices() {
     let answer = edit_with_text("gov", 1, Timestamp(1));
     assert_eq!(new_lane().apply_edits([&answer])[&answer.id], EditError::Misplaced);
-    let (action, status) = (
-        muster_base::ids::ActionId::from_bytes([1; 16]),
-        crate::content::action::ActionState::Open,
-    );
+    let action = muster_base::ids::ActionId::from_bytes([1; 16]);
+    let status = crate::content::action::ActionState::Open;
     let edits = [DossierEdit::ReportStatus { action, status }];
     let report = decode(A, &Dossier(&new_dossier()).prepare_edit(A, Timestamp(1), &edits).unwrap());
     assert!(Dossier::only_reports_status(&report));

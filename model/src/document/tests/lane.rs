@@ -35,7 +35,8 @@ fn lane_text(lane: &SharedDocument) -> String {
 
 #[test]
 fn an_answer_is_the_same_on_every_device() {
-    let (mut here, mut there) = (new_lane(), new_lane());
+    let mut here = new_lane();
+    let mut there = new_lane();
     let whole = Answer {
         value: AnswerValue::NotApplicable { reason: "no plant on this site".into() },
         note: "asked twice\nand again".into(),
@@ -64,7 +65,8 @@ fn an_answer_is_the_same_on_every_device() {
 
 #[test]
 fn concurrent_answers_are_a_conflict_until_a_later_answer_settles_it() {
-    let (mut computer, mut phone) = (new_lane(), new_lane());
+    let mut computer = new_lane();
+    let mut phone = new_lane();
     let first = answer(&mut computer, A, "gov", "one");
     phone.apply_edits([&first]);
     let at_desk = answer(&mut computer, A, "gov", "two");
@@ -100,7 +102,8 @@ fn a_restored_backup_loses_no_answer() {
 fn an_older_state_can_be_read_again() {
     let mut lane = new_lane();
     answer(&mut lane, A, "gov", "one");
-    let (submitted, then) = (lane.heads(), Lane(&lane).answers());
+    let submitted = lane.heads();
+    let then = Lane(&lane).answers();
     answer(&mut lane, A, "gov", "two");
     answer(&mut lane, A, "ops", "two");
     assert_eq!(Lane(&lane).answers_at(&submitted), then);
@@ -217,7 +220,8 @@ fn the_format_of_an_edit_never_changes() {
 
 #[test]
 fn an_answer_replaces_earlier_ones_that_its_device_cannot_decrypt() {
-    let (mut old, mut new) = (new_lane(), new_lane());
+    let mut old = new_lane();
+    let mut new = new_lane();
     let write =
         |lane: &mut SharedDocument, author, sealed: &[EditId], answers: &[(&str, Option<&str>)]| {
             let answers = answers.iter().map(|(name, id)| (question(name), id.map(option)));

@@ -87,7 +87,8 @@ proptest! {
         (written, arrived) in steps().prop_flat_map(|it| written_and_shuffled(&it)),
         size in 1..9_usize,
     ) {
-        let (mut one, mut other) = (new_lane(), new_lane());
+        let mut one = new_lane();
+        let mut other = new_lane();
         prop_assert_eq!(one.apply_edits(&written), BTreeMap::new());
         // Whatever waited for another edit is offered again.
         for _ in 0..=arrived.len() {
@@ -123,7 +124,8 @@ proptest! {
         lane.apply_edits(&edits);
         let by_id: BTreeMap<EditId, &DocumentEdit> = edits.iter().map(|it| (it.id, it)).collect();
         for edit in &edits {
-            let (mut to_visit, mut past) = (vec![edit.id], BTreeMap::new());
+            let mut to_visit = vec![edit.id];
+            let mut past = BTreeMap::new();
             while let Some(id) = to_visit.pop() {
                 to_visit.extend(&by_id[&id].parents);
                 past.insert(id, by_id[&id]);

@@ -155,7 +155,8 @@ fn pack_with_sections(id: &str, sections: [Section<'_>; 2]) -> Framework {
 #[test]
 fn questions_with_equal_words_are_distinguished_by_their_section() {
     let locked = "Is it locked?";
-    let (key, pane) = ("Who has a key?", "Is the pane whole?");
+    let key = "Who has a key?";
+    let pane = "Is the pane whole?";
     let old = pack_with_sections(
         "old",
         [("1", "Doors", &[("1.1", locked), ("1.2", key)]), ("2", "Windows", &[("2.1", locked)])],

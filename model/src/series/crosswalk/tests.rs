@@ -17,7 +17,8 @@ fn every_shipped_row_relates_requirements_that_exist() {
     for crosswalk in crosswalks {
         assert!(!crosswalk.source.is_empty() && !crosswalk.rows.is_empty());
         let [from, to] = shipped_pair([&crosswalk.from, &crosswalk.to]);
-        let (nodes, others) = (nodes_by_key(&from), nodes_by_key(&to));
+        let nodes = nodes_by_key(&from);
+        let others = nodes_by_key(&to);
         for it in &crosswalk.rows {
             let is_known = nodes.contains_key(&node_key(&it.node))
                 && others.contains_key(&node_key(&it.other));
@@ -32,7 +33,8 @@ fn the_default_framework_is_related_to_csf_and_iso_from_either_side() {
         let frameworks = shipped_pair(["five-dimensions", target]);
         let set = CrosswalkSet::new(&frameworks, &[]);
         let [own, other] = &frameworks;
-        let (there, back) = (set.links(own, other), set.links(other, own));
+        let there = set.links(own, other);
+        let back = set.links(other, own);
         assert!(there.len() > 40, "{target}: {}", there.len());
         assert_eq!(there.len(), back.len());
         assert!(there.iter().all(|it| it.through.is_none() && it.sources.len() == 1));

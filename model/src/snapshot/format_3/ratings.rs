@@ -75,8 +75,8 @@ impl Review {
         let claimed =
             score_review(framework, &ScoringInputs { checks: checks.clone(), ..inputs.clone() });
         let direction = |id: &NodeId, check: &Check| {
-            let (scale, it) =
-                (framework.scale_of(framework.node(id)?)?, claimed.questions.get(id)?);
+            let scale = framework.scale_of(framework.node(id)?)?;
+            let it = claimed.questions.get(id)?;
             if it.value == QuestionValue::NotApplicable {
                 return Some(Ordering::Greater);
             }

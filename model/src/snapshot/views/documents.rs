@@ -196,7 +196,8 @@ impl DocumentStream {
         let edits = self.changes.values().filter_map(|it| Some((it.edit.as_deref().ok()?, it)));
         let known: BTreeMap<EditId, &DocumentChange> =
             edits.map(|(edit, change)| (edit.id, change)).collect();
-        let (mut to_visit, mut visited) = (heads.to_vec(), BTreeMap::new());
+        let mut to_visit = heads.to_vec();
+        let mut visited = BTreeMap::new();
         let mut is_partial = false;
         while let Some(edit) = to_visit.pop() {
             let is_present = is_here(&[edit]);

@@ -84,7 +84,9 @@ impl FreeTextStore {
                 author.is_some_and(|(member, role)| text.content.allows_author(member, role))
                     && !authority.is_cut_off(text.author, envelope)
             };
-            let (mut texts, mut keys, mut void) = (Vec::new(), BTreeSet::new(), Vec::new());
+            let mut texts = Vec::new();
+            let mut keys = BTreeSet::new();
+            let mut void = Vec::new();
             for (envelope, it) in self.received.get(&stream).into_iter().flatten() {
                 if control.erasure.withdrawn.contains(*envelope, it.text.author) {
                     continue;
@@ -151,7 +153,8 @@ impl ShownFreeText {
         let to_line = |versions: &[Arc<Text>]| {
             let TextContent { stream, subject, text, at, .. } = &versions.last()?.content;
             let Subject::Unclear(topic) = subject else { return None };
-            let (topic, text) = (topic.clone(), text.clone());
+            let topic = topic.clone();
+            let text = text.clone();
             Some(UnclearLine { review, member: stream.member, topic, sent: *at, text })
         };
         subjects.filter_map(to_line).filter(|it| !it.text.is_empty()).collect()

@@ -59,7 +59,8 @@ impl WorkspaceViews {
         final_reviews: &BTreeSet<ReviewId>,
         sealed: &[LateEnvelope],
     ) -> BTreeMap<MemberId, BTreeSet<LateEnvelope>> {
-        let (control, authority) = (self.control(), &self.documents.authority);
+        let control = self.control();
+        let authority = &self.documents.authority;
         let operations = control
             .late_operations
             .iter()
@@ -75,7 +76,8 @@ impl WorkspaceViews {
             .chain(self.free_text.void.values().flatten().copied())
             .chain(sealed.iter().copied().filter(|it| authority.is_cut_off(it.author, it.id)))
             .filter(|it| authority.has_lost_rights(it.author, it.id));
-        let (mut open_streams, mut work) = (None, BTreeMap::<_, BTreeSet<_>>::new());
+        let mut open_streams = None;
+        let mut work = BTreeMap::<_, BTreeSet<_>>::new();
         let content = content.filter(|it| {
             open_streams
                 .get_or_insert_with(|| self.open_streams(final_reviews))
@@ -136,7 +138,8 @@ impl WorkspaceViews {
     /// Returns a warning for each member with late work, and the operations that these warnings cover.
     pub(super) fn late_work_warnings(&self) -> (Vec<Warning>, BTreeSet<EnvelopeId>) {
         let control = self.control();
-        let (mut warnings, mut covered) = (Vec::new(), BTreeSet::new());
+        let mut warnings = Vec::new();
+        let mut covered = BTreeSet::new();
         for (member, envelopes) in self.late_work(&self.final_reviews(), &[]) {
             let ids: BTreeSet<EnvelopeId> = envelopes.iter().map(|it| it.id).collect();
             let events = control.log.iter().filter(|it| ids.contains(&it.op)).map(|it| &it.what);

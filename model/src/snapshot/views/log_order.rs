@@ -63,7 +63,8 @@ impl LogOrder {
     /// Returns the log of `device` up to `heads`, as far as it is here.
     pub(super) fn log_until(&self, device: DeviceId, heads: &[EnvelopeId]) -> BTreeSet<EnvelopeId> {
         let Some(log) = self.logs.get(&device) else { return BTreeSet::new() };
-        let (mut in_branches, mut others) = (BTreeSet::new(), BTreeSet::new());
+        let mut in_branches = BTreeSet::new();
+        let mut others = BTreeSet::new();
         let mut to_visit = heads.to_vec();
         while let Some(id) = to_visit.pop() {
             match log.branches.get(&id) {

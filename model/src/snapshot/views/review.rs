@@ -286,7 +286,8 @@ impl ReviewCache {
         id: ReviewId,
     ) -> Option<Arc<Review>> {
         let folded = past.control.reviews.get(&id).filter(|it| it.removed.is_none())?;
-        let (people, current) = (past.documents.counted_members(folded), self.reviews.get(&id));
+        let people = past.documents.counted_members(folded);
+        let current = self.reviews.get(&id);
         let build_lane = |member: &MemberId| {
             let stream = StreamId::lane(id, *member);
             let same = current
@@ -340,7 +341,8 @@ fn refresh_lanes(
     people: &BTreeSet<MemberId>,
     previous: Option<&CachedReview>,
 ) -> BTreeMap<MemberId, CachedLane> {
-    let (mut lanes, mut changed) = (BTreeMap::new(), Vec::new());
+    let mut lanes = BTreeMap::new();
+    let mut changed = Vec::new();
     for member in people {
         match previous.and_then(|it| it.lanes.get(member)) {
             Some(old) if old.is_current(source, folded) => drop(lanes.insert(*member, old.clone())),

@@ -27,7 +27,8 @@ impl WorkspaceViews {
     pub fn settings_before_correction(&self, id: ReviewId) -> Option<Vec<Setting>> {
         let control = self.control();
         let folded = control.review(id)?;
-        let (finish, correction) = (folded.last_finish()?, folded.open_correction()?);
+        let finish = folded.last_finish()?;
+        let correction = folded.open_correction()?;
         let dossier =
             self.dossier(folded.assessment).filter(|it| it.0.has_edits(&finish.state.dossier))?;
         let heads = dossier.heads_until(id, &finish.state.dossier, correction.at);

@@ -61,8 +61,8 @@ impl WorkspaceViews {
     /// that can't be read here.
     pub fn state_to_sign(&self, review: &Review) -> Option<SignedState> {
         let outcome = review.result.as_ref().filter(|_| !review.sealed)?;
-        let (folded, stream) =
-            (self.control().review(review.id)?, StreamId::dossier(review.assessment));
+        let folded = self.control().review(review.id)?;
+        let stream = StreamId::dossier(review.assessment);
         let mut dossier = self.documents.heads(stream);
         if let Some(listed) =
             folded.finish().map(|it| &it.state.dossier).filter(|it| **it != dossier)
@@ -88,7 +88,8 @@ impl WorkspaceViews {
         readable: HasLaneKey<'_>,
     ) -> BTreeMap<ReviewId, SignOff> {
         let mut old_cache = std::mem::take(&mut self.checked_signatures);
-        let (mut new_cache, mut out) = (BTreeMap::new(), BTreeMap::new());
+        let mut new_cache = BTreeMap::new();
+        let mut out = BTreeMap::new();
         for folded in self.control().reviews.values() {
             if folded.asked_to_sign.is_empty() && folded.all_signatures().next().is_none() {
                 continue;

@@ -41,7 +41,8 @@ impl WorkspaceViews {
     ) -> review::ReviewSource<'a> {
         let control = self.control();
         let me = control.devices.get(&self.device).copied();
-        let (documents, frameworks) = (&self.documents, &self.frameworks);
+        let documents = &self.documents;
+        let frameworks = &self.frameworks;
         review::ReviewSource {
             control,
             documents,
@@ -129,7 +130,8 @@ impl WorkspaceViews {
         }
         for review in reviews.values() {
             for lane in review.lanes.values() {
-                let (member, title) = (name(lane.member), review.title.clone());
+                let member = name(lane.member);
+                let title = review.title.clone();
                 if let Some(alarm) = lane.alarm {
                     out.push(Warning::ReviewAlarm { member, review: title, alarm });
                 }
@@ -196,8 +198,10 @@ fn invitations_with_ticket(control: &ControlState) -> BTreeMap<InviteId, Invite>
 fn removed_reviews(control: &ControlState) -> BTreeMap<ReviewId, RemovedReview> {
     let removed = control.reviews.values().filter_map(|folded| {
         let AuthoredOperation { at, by, .. } = folded.removed?;
-        let (assessment, title) = (folded.assessment, folded.title.clone());
-        let (state, ordinal) = (folded.state, folded.ordinal);
+        let assessment = folded.assessment;
+        let title = folded.title.clone();
+        let state = folded.state;
+        let ordinal = folded.ordinal;
         let is_signed = folded.all_signatures().next().is_some();
         Some((folded.id, RemovedReview { assessment, title, state, ordinal, is_signed, at, by }))
     });

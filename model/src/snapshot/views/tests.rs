@@ -160,7 +160,8 @@ impl World {
         let mut words = text.split_whitespace();
         let who = words.next().unwrap();
         let (who, owner) = who.split_once('/').unwrap_or((who, who));
-        let (review, owner) = (review_id(words.next().unwrap()), member(owner));
+        let review = review_id(words.next().unwrap());
+        let owner = member(owner);
         let answers: Vec<(NodeId, Option<Answer>)> = words
             .map(|it| it.split_once('=').unwrap())
             .map(|(question, option)| (node(question), answer(option)))
@@ -204,7 +205,8 @@ impl World {
         subject: Subject,
         text: &str,
     ) -> &mut Self {
-        let (stream, number) = (scope.of(member(who)), self.texts.len() as u64);
+        let stream = scope.of(member(who));
+        let number = self.texts.len() as u64;
         let content = TextContent::new(stream, subject, text.to_owned(), Timestamp(100 - number));
         let payload = TextContent { number, ..content }.encode();
         let text = Text::decode(stream.id(), device(who), &payload).unwrap();
@@ -221,7 +223,8 @@ impl World {
             dissent: Vec::new(),
             based_on: Vec::new(),
         };
-        let (review, question) = (review_id("r"), node("restore"));
+        let review = review_id("r");
+        let question = node("restore");
         self.write_in_dossier(who, DossierEdit::Agree { review, question, agreed: Some(agreement) })
     }
 
@@ -349,7 +352,8 @@ fn review_text(workspace: &Workspace, label: &str) -> String {
     if let Some(result) = &review.result {
         let tier = result.tier.as_ref().map_or("no tier", |it| &it.name);
         let coverage = &result.coverage;
-        let (answered, assigned) = (coverage.answered, coverage.assigned);
+        let answered = coverage.answered;
+        let assigned = coverage.assigned;
         writeln!(out, "{tier}; {answered} answered, {assigned} assigned").unwrap();
     }
     for it in review.disagreements.iter().filter(|it| it.is_any()) {

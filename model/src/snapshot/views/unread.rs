@@ -104,7 +104,8 @@ impl WorkspaceViews {
     ) {
         let Some(loader) = self.unread.loader.clone() else { return };
         let mut cache = std::mem::take(&mut self.unread.cache);
-        let (source, mut history) = (self.review_source(readable), None);
+        let source = self.review_source(readable);
+        let mut history = None;
         for folded in self.unread.ids.iter().filter_map(|it| source.control.review(*it)) {
             let cache_key = UnreadCacheKey {
                 dossier: self.documents.dossier_revision(folded),
@@ -243,7 +244,8 @@ impl FrozenHistory {
 impl ReviewSource<'_> {
     /// Returns the summary of a finished review, without the files that are erased or that the user may not read.
     pub(super) fn summary(&self, folded: &FoldedReview) -> Option<SignedSummary> {
-        let (control, dossier) = (self.control, self.documents.dossier(folded.assessment)?);
+        let control = self.control;
+        let dossier = self.documents.dossier(folded.assessment)?;
         let mut summary = dossier.signed_summary(folded.id, dossier_heads(folded)?)?;
         // The summary repeats the tier of the finish. If it doesn't, the review has to be read.
         let signed_tier = folded.finish()?.state.tier.as_ref();

@@ -180,8 +180,8 @@ impl ReferenceFold<'_> {
     /// Returns whether a non-owner's `revocation` of their own rights would void an invitation or admission that a promotion to
     /// owner relied on.
     fn supports_owner(&self, revocation: OpIndex, index: OpIndex) -> bool {
-        let (entry, (_, revoker, _)) =
-            (&self.entries[index], self.assumed.revocations[&revocation]);
+        let entry = &self.entries[index];
+        let (_, revoker, _) = self.assumed.revocations[&revocation];
         matches!(
             entry.operation,
             Operation::Invite { .. } | Operation::Admit { .. } | Operation::AdmitStandIn { .. }

@@ -118,7 +118,8 @@ impl ReferenceFold<'_> {
         if self.may_change(review, index) {
             return None;
         }
-        let (is_finished, standing) = (self.is_finished(review, None), self.standing(review, None));
+        let is_finished = self.is_finished(review, None);
+        let standing = self.standing(review, None);
         let review = self.review_unless_removed(index, review)?;
         if is_finished {
             review.count_only(&standing);

@@ -14,7 +14,8 @@ impl ReferenceFold<'_> {
         whose: Device,
         text: u8,
     ) -> Option<()> {
-        let (by, person) = (self.entries[index].by, self.person_index(whose)?);
+        let by = self.entries[index].by;
+        let person = self.person_index(whose)?;
         let is_own = self.person_of(by) == Some(person);
         let is_respondent =
             self.people[person].role < Role::Facilitator && !self.people[person].is_guest;

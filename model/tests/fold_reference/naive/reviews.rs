@@ -178,7 +178,8 @@ impl ReferenceFold<'_> {
         {
             return None;
         }
-        let (entries, known) = (self.entries, &self.causal_pasts[index]);
+        let entries = self.entries;
+        let known = &self.causal_pasts[index];
         let lane = self.review_unless_removed(index, review)?.lanes.entry(whose).or_default();
         if !lane.keys.contains(&0) {
             lane.keys.push(0);

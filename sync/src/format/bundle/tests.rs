@@ -183,7 +183,8 @@ proptest! {
         own in prop::collection::vec((0..3_u8, 0..80_u32), 0..500),
         other in prop::collection::vec((0..3_u8, 0..80_u32), 0..500),
     ) {
-        let (mine, theirs) = (index(&own), index(&other));
+        let mine = index(&own);
+        let theirs = index(&other);
         let sent = Holdings::of(&theirs, []).missing_envelopes(&mine);
         let controls: BTreeSet<EnvelopeId> =
             mine.all_ids().filter(|(_, control)| *control).map(|(id, _)| id).collect();

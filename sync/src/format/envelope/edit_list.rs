@@ -38,7 +38,8 @@ fn parent_prefix(parent: EditId) -> Vec<u8> {
 /// Returns the payload with `edits`, which `author` wrote in `stream`. It can be read if there are at most
 /// [`MAX_EDITS`], and they would fit into an envelope without compression.
 pub fn encode(stream: StreamId, author: DeviceId, edits: &[&[u8]]) -> Vec<u8> {
-    let (mut list, mut previous) = (Vec::new(), None);
+    let mut list = Vec::new();
+    let mut previous = None;
     for edit in edits {
         let rest = previous.and_then(|it| edit.strip_prefix(parent_prefix(it).as_slice()));
         list.push(ListedEdit { follows_previous: rest.is_some(), bytes: rest.unwrap_or(edit) });

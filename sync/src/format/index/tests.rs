@@ -70,7 +70,8 @@ proptest! {
 #[test]
 fn an_envelope_without_content_is_listed_separately_until_it_is_complete() {
     let envelope = entry(4, 9, 0);
-    let (mut index, mut other) = (EnvelopeIndex::default(), EnvelopeIndex::default());
+    let mut index = EnvelopeIndex::default();
+    let mut other = EnvelopeIndex::default();
     assert!(index.insert(entry(4, 8, 0)) && other.insert(entry(4, 8, 0)));
     let before = index.root_digest();
     assert!(index.insert_placeholder(envelope) && !index.insert_placeholder(envelope));

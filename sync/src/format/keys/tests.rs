@@ -131,7 +131,8 @@ fn the_encoding_of_sealed_keys_is_stable() {
 
 #[test]
 fn the_new_key_gives_access_to_the_old_one() {
-    let (old, new) = (ContentKey::from_bytes([1; 32]), ContentKey::from_bytes([2; 32]));
+    let old = ContentKey::from_bytes([1; 32]);
+    let new = ContentKey::from_bytes([2; 32]);
     let link = KeyRotationLink::seal(&old, &new, [3; 24]);
     assert_eq!(link.open(&new), Some(old.clone()));
     assert_eq!(link.open(&old), None);

@@ -202,10 +202,8 @@ fn the_ticket_holder_can_prove_it() {
 fn only_the_signed_name_is_valid() {
     let bob = Identity::from_seed([2; 32]);
     let card = bob.device_card("pad");
-    let (invite, proof) = (
-        ticket().invite_id(),
-        ticket().prove_possession(&card, bob.signer(), ProofPurpose::Join("Bob")),
-    );
+    let invite = ticket().invite_id();
+    let proof = ticket().prove_possession(&card, bob.signer(), ProofPurpose::Join("Bob"));
     for name in ["Bobby", "bob", "Bob ", ""] {
         assert!(!is_valid_proof(invite, &card, name, &proof), "{name}");
     }
@@ -219,10 +217,8 @@ fn only_the_signed_name_is_valid() {
 fn previewing_signs_nothing_that_allows_admission() {
     let bob = Identity::from_seed([2; 32]);
     let card = bob.device_card("pad");
-    let (invite, proof) = (
-        ticket().invite_id(),
-        ticket().prove_possession(&card, bob.signer(), ProofPurpose::Preview),
-    );
+    let invite = ticket().invite_id();
+    let proof = ticket().prove_possession(&card, bob.signer(), ProofPurpose::Preview);
     let is_valid_preview = |proof: &[u8]| {
         let claim =
             JoinClaim { invite: &invite, card: &card, claimant: Claimant::Owner(OWNER), proof };
@@ -279,7 +275,8 @@ fn an_invalid_address_is_rejected_with_its_reason() {
 
 #[test]
 fn joiner_and_owner_compare_six_words() {
-    let (bob, eve) = (DeviceId::from_bytes([2; 32]), DeviceId::from_bytes([3; 32]));
+    let bob = DeviceId::from_bytes([2; 32]);
+    let eve = DeviceId::from_bytes([3; 32]);
     let words = verification_words(ticket().workspace, &bob);
     expect!["island saddle ladder artist soccer tulip"].assert_eq(&words);
     assert_ne!(words, verification_words(ticket().workspace, &eve));

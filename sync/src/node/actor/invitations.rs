@@ -82,7 +82,8 @@ impl NodeActor {
         let file = RequestFile::parse(bytes)?;
         let open = self.open_workspace(file.workspace)?;
         let (request, answer) = open.receive_request(&file)?;
-        let (device, name) = (request.card.device, open.replica.requester_name(&request));
+        let device = request.card.device;
+        let name = open.replica.requester_name(&request);
         let bytes = match (answer, decision) {
             (JoinAnswer::Refused(reason), _) => return Err(CommandError::Request(reason)),
             (JoinAnswer::Waiting { .. }, JoinDecision::AsTicketAllows) => None,

@@ -71,7 +71,8 @@ impl NodeActor {
             needs_keychain || matches!(err, CommandError::Identity(IdentityError::Locked));
         tracing::info!(%err, is_locked, "a workspace was not opened");
         let locked = is_locked.then(|| dir.workspace());
-        let (path, sentence) = (dir.folder().to_owned(), self.context.describe_error(err));
+        let path = dir.folder().to_owned();
+        let sentence = self.context.describe_error(err);
         self.failed_to_open.push(UnopenedWorkspace { path, sentence, locked, needs_keychain });
         self.failed_to_open.sort_by_key(UnopenedWorkspace::id);
     }

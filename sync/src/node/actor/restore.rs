@@ -198,7 +198,8 @@ impl NodeActor {
         let FolderCopy { records, attachments, kind } =
             folder::read_with_code(workspace, &request.code, files)?;
         if records.is_empty() && has_unread {
-            let (path, problem) = (root.to_owned(), FolderProblem::TooSlow);
+            let path = root.to_owned();
+            let problem = FolderProblem::TooSlow;
             return Err(FolderError::Unusable { path, problem }.into());
         } else if records.is_empty() && is_refused {
             return Err(RestoreError::WrongCode.into());
@@ -354,7 +355,8 @@ impl NodeActor {
         first: JoinAttempt,
         preview: &RestorePreview,
     ) -> Result<JoinAttempt, CommandError> {
-        let (workspace, mode) = (preview.workspace, first.mode);
+        let workspace = preview.workspace;
+        let mode = first.mode;
         let restore = first.restore;
         if self.is_member_of(workspace)? {
             return Err(self.already_here(workspace));

@@ -36,8 +36,10 @@ impl OpenWorkspace {
         let bundle = self.replica.pack_bundle(known.as_ref(), passphrase, clock::now(), &packed)?;
         let (bytes, envelopes) = bundle;
 
-        let (files, left_out) = (packed.files.len(), packed.left_out);
-        let (is_partial, submissions) = (known.is_some(), self.submissions_in_bundle(recipient));
+        let files = packed.files.len();
+        let left_out = packed.left_out;
+        let is_partial = known.is_some();
+        let submissions = self.submissions_in_bundle(recipient);
         Ok(ExportedFile { bytes, envelopes, files, left_out, is_partial, submissions })
     }
 

@@ -196,7 +196,8 @@ impl OpenWorkspace {
             self.context.send_event(NodeEvent::Peer { workspace, device, online: true });
         }
         let outgoing = OutgoingFrames { frames: frame_receiver, close_reason: reason_receiver };
-        let (id, context) = (self.id(), self.context.clone());
+        let id = self.id();
+        let context = self.context.clone();
         if let Some(network) = &mut self.network {
             network.tasks.spawn(forward_frames(id, link_id, connection, outgoing, context));
         }
@@ -364,7 +365,8 @@ impl OpenWorkspace {
         if self.replica.is_joining() {
             return self.ask_host(address);
         }
-        let (id, context) = (self.id(), self.context.clone());
+        let id = self.id();
+        let context = self.context.clone();
         let has_met =
             self.member_device(&endpoint).is_some_and(|it| self.last_seen.contains_key(&it));
         let recovery = self.introduction.as_ref().filter(|_| !has_met).map(JoinRequest::to_bytes);

@@ -100,7 +100,8 @@ impl OpenWorkspace {
             let unchanged = known.filter(|it| it.stored == stored).map(|it| it.sync);
             let sync = unchanged.or_else(|| bytes.map(|it| FolderSync::resume(kind, &it)));
             let sync = sync.filter(|it| it.kind() == kind).unwrap_or_else(|| FolderSync::new(kind));
-            let (problem, checked) = (problem.flatten(), checked.flatten());
+            let problem = problem.flatten();
+            let checked = checked.flatten();
             folders.push(Folder { path, sync, stored, problem, checked });
         }
         self.folders = folders;
@@ -231,7 +232,8 @@ impl OpenWorkspace {
         path: &Path,
         listing: &FolderListing,
     ) -> Result<Vec<String>, CommandError> {
-        let (folder, now) = (find(&mut self.folders, path)?, clock::now());
+        let folder = find(&mut self.folders, path)?;
+        let now = clock::now();
         folder.checked = Some(now);
         Ok(folder.sync.files_to_read(listing, &self.replica, &attachments(&self.files), now))
     }

@@ -136,8 +136,8 @@ impl OpenWorkspace {
     }
 
     pub(super) fn join_status(&self, folders: &[FolderStatus]) -> Option<JoinStatus> {
-        let (heading, stamp) =
-            (&self.replica.pending_sitting()?.ticket.heading, self.request_stamp()?);
+        let heading = &self.replica.pending_sitting()?.ticket.heading;
+        let stamp = self.request_stamp()?;
         let JoinProgress { listed, kept, refused, format, .. } = &self.join_progress;
         let is_too_old = self.disconnects.values().any(|it| *it == DisconnectReason::OtherVersion);
         let is_listed = *listed == Some(stamp.request);
@@ -173,7 +173,8 @@ impl OpenWorkspace {
 
     /// Returns the stage of a provisional workspace's submission.
     pub(super) fn reply_stage(&self, folders: &[FolderStatus]) -> Option<DeliveryStage> {
-        let (submission, status) = (self.request_stamp()?.submission?, self.join_status(folders)?);
+        let submission = self.request_stamp()?.submission?;
+        let status = self.join_status(folders)?;
         Some(if status.refusal.is_some() {
             DeliveryStage::Saved
         } else if status.keeper.is_some() && !status.has_files {
@@ -220,7 +221,9 @@ impl OpenWorkspace {
         let Some(mut stamp) = self.request_stamp() else { return };
         let reply =
             self.replica.pack_reply(&[], clock::now()).ok().filter(|it| it.len() <= MAX_JOIN);
-        let (id, context, endpoint) = (self.id(), self.context.clone(), host.endpoint);
+        let id = self.id();
+        let context = self.context.clone();
+        let endpoint = host.endpoint;
         let Some(network) = &mut self.network else { return };
         network.asked = Some(stamp);
         let bytes = reply.unwrap_or_else(|| {
@@ -283,7 +286,8 @@ impl OpenWorkspace {
             }
             JoinAnswer::Waiting { keeper } => {
                 return self.change_join_progress(|it| {
-                    (it.listed, it.refused) = (Some(stamp.request), None);
+                    it.listed = Some(stamp.request);
+                    it.refused = None;
                     if let Some(name) = keeper {
                         it.kept = Some((stamp, printable(&name)));
                     }
@@ -345,8 +349,8 @@ impl OpenWorkspace {
                 Some(_) => self.pack_reply()?.bytes,
                 None => self.replica.pack_request()?.encode(),
             };
-            let (path, length) =
-                (folder::request_path(&bytes), u64::try_from(bytes.len()).unwrap_or(u64::MAX));
+            let path = folder::request_path(&bytes);
+            let length = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
             due.push((PostedRequest { stamp, folder: folder.to_owned(), path, length }, bytes));
         }
         Ok(due)

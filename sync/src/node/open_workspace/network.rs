@@ -170,7 +170,8 @@ impl OpenWorkspace {
     /// Brings the network in line with the current members and invitations: which devices may connect, under which mDNS
     /// names this device is announced, and which devices are dialled.
     pub(super) fn update_access(&mut self) {
-        let (members, hosts) = (self.member_endpoints(), self.hosts());
+        let members = self.member_endpoints();
+        let hosts = self.hosts();
         let Some(network) = &mut self.network else { return };
         network.net.refuse_former_members(self.replica.former_endpoints());
         network.net.allow_members(members.keys().copied().collect());

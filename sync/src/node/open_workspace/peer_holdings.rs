@@ -113,7 +113,8 @@ impl OpenWorkspace {
     pub(super) fn replace_connected_holdings(&mut self, receipt: &Receipt) {
         let Some(seen) = self.last_seen.get_mut(&receipt.device) else { return };
         if seen.at < receipt.written && (seen.complete_count, seen.own_envelopes) != (0, 0) {
-            (seen.complete_count, seen.own_envelopes) = (0, 0);
+            seen.complete_count = 0;
+            seen.own_envelopes = 0;
             let nothing = ConnectedHoldings { holdings: Holdings::default(), is_stored: false };
             self.connected_holdings.insert(receipt.device, nothing);
             self.save_last_seen();
@@ -172,9 +173,11 @@ impl OpenWorkspace {
         device: DeviceId,
         endpoint: &[u8; 32],
     ) -> PeerDevice {
-        let (index, unsent) = (self.replica.index(), self.replica.unsent_edits());
+        let index = self.replica.index();
+        let unsent = self.replica.unsent_edits();
         let link = self.links.values().rfind(|it| it.endpoint == *endpoint);
-        let (seen, receipt) = (self.last_seen.get(&device), self.receipts.get(&device));
+        let seen = self.last_seen.get(&device);
+        let receipt = self.receipts.get(&device);
         let lacks_by_connection =
             seen.map(|it| to_usize(self.replica.own_envelopes().saturating_sub(it.own_envelopes)));
         let lacks_by_receipt = receipt.map(|receipt| {

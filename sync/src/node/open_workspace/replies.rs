@@ -32,8 +32,8 @@ impl OpenWorkspace {
         bytes: &[u8],
         reply: oneshot::Sender<Vec<u8>>,
     ) {
-        let (was_member, had_asked) =
-            (self.is_member_endpoint(remote), self.replica.has_request_from(remote));
+        let was_member = self.is_member_endpoint(remote);
+        let had_asked = self.replica.has_request_from(remote);
         let Some((request, answer)) = self.answer_connection(remote, bytes) else { return };
         // The access list must contain the new device before it receives the answer.
         self.process_changes();
@@ -42,7 +42,8 @@ impl OpenWorkspace {
         }
         let admitted = self.is_member_endpoint(remote);
         if !was_member && (admitted || !had_asked && matches!(answer, JoinAnswer::Waiting { .. })) {
-            let (device, name) = (request.card.device, self.replica.requester_name(&request));
+            let device = request.card.device;
+            let name = self.replica.requester_name(&request);
             self.context.send_event(NodeEvent::JoinRequested {
                 workspace: self.id(),
                 device,

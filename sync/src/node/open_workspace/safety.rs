@@ -37,8 +37,8 @@ pub(super) struct Precautions {
 
 impl Precautions {
     pub(super) fn to_state(&self, replica: &Replica) -> SafetyState {
-        let (keeps_recovery_code, steps_taken) =
-            (self.kept_code.is_some(), self.steps_taken.clone());
+        let keeps_recovery_code = self.kept_code.is_some();
+        let steps_taken = self.steps_taken.clone();
         SafetyState {
             key: self.key,
             keeps_recovery_code,
@@ -75,7 +75,8 @@ impl OpenWorkspace {
 
     /// Stores `code` under the local key. Durable on return.
     pub(in crate::node) fn keep_recovery_code(&mut self, code: &str) -> Result<(), CommandError> {
-        let (key, path) = (self.replica.identity().local_key(), self.dir.recovery_code_path());
+        let key = self.replica.identity().local_key();
+        let path = self.dir.recovery_code_path();
         let sealed = local_values::seal_value(&key, CODE, code.as_bytes());
         let written = sealed.and_then(|it| folder::write_durably(&path, &it));
         written.map_err(|source| CommandError::DataDir { path, source })?;

@@ -87,7 +87,8 @@ pub(super) struct RelayTrial {
 
 impl OpenWorkspace {
     pub(super) fn switches(&self) -> SyncSwitches {
-        let (direct, folder) = (self.replica.direct_sync(), self.replica.team_folder());
+        let direct = self.replica.direct_sync();
+        let folder = self.replica.team_folder();
         let operator = direct.as_ref().and_then(DirectSync::operator);
         SyncSwitches {
             relay_consent: operator.and_then(|it| self.settings.consent(&it)),
@@ -186,7 +187,8 @@ impl OpenWorkspace {
             }
             self.try_relay(wanted);
         }
-        let (mode, now) = (self.mode_for_run(), self.context.now());
+        let mode = self.mode_for_run();
+        let now = self.context.now();
         let has_other_relay = mode == NetworkMode::Relay
             && self.network.as_ref().is_some_and(|it| it.net.policy().relay != self.relay());
         if mode == self.mode && !has_other_relay {
@@ -216,7 +218,8 @@ impl OpenWorkspace {
             return;
         }
         let policy = self.network_policy(wanted.mode(), wanted.own_relay().cloned());
-        let (id, context) = (self.id(), self.context.clone());
+        let id = self.id();
+        let context = self.context.clone();
         let Some(network) = &mut self.network else { return };
         network.relay_trial = Some(RelayTrial { of: wanted.clone(), begun: now });
         network.tasks.spawn(async move {
@@ -288,7 +291,8 @@ mod tests {
 
     #[test]
     fn a_device_keeps_its_relay_until_another_was_tried_or_none_is_wanted() {
-        let (mut settings, new) = (LocalSettings::default(), own("https://a.invalid", ""));
+        let mut settings = LocalSettings::default();
+        let new = own("https://a.invalid", "");
         settings.adopt(DirectSync::PublicRelays);
         settings.set_consent(new.operator().unwrap(), Consent::Given);
         assert_eq!(settings.resolve(new), DirectSync::PublicRelays);

@@ -51,8 +51,8 @@ fn a_sync_ends_when_the_requested_peers_were_reached() {
 
 #[test]
 fn a_brief_sync_does_not_wait_for_absent_devices() {
-    let (search, checks) =
-        (PeerSearch::AtMost(ms(1_500)), [(200, true), (500, true), (1_600, true)]);
+    let search = PeerSearch::AtMost(ms(1_500));
+    let checks = [(200, true), (500, true), (1_600, true)];
     assert_eq!(reply_time_with(search, &[1], &checks), Some(500));
     assert_eq!(reply_time_with(search, &[], &checks), Some(1_600));
 }
@@ -74,8 +74,12 @@ fn a_slow_connection_must_be_quiet_for_longer() {
     );
     let workspace = WorkspaceId::from_bytes([7; 32]);
     let mut is_answered = |now| {
-        let (now, round_trip) = (ms(now), ms(300));
-        let (idle, expects_connection, has_pending_dials, is_admitted) = (true, false, false, true);
+        let now = ms(now);
+        let round_trip = ms(300);
+        let idle = true;
+        let expects_connection = false;
+        let has_pending_dials = false;
+        let is_admitted = true;
         replies.send_due(SyncProgress {
             now,
             idle,
@@ -108,9 +112,12 @@ fn an_interrupted_transfer_is_not_taken_for_complete() {
                 replies.note_device(ms(now), ben);
                 replies.note_round_end(ms(now));
             }
-            let (now, round_trip) = (ms(now), ms(0));
-            let (idle, expects_connection, has_pending_dials, is_admitted) =
-                (true, false, false, true);
+            let now = ms(now);
+            let round_trip = ms(0);
+            let idle = true;
+            let expects_connection = false;
+            let has_pending_dials = false;
+            let is_admitted = true;
             replies.send_due(SyncProgress {
                 now,
                 idle,

@@ -57,8 +57,10 @@ impl Replica {
 
     /// Returns the orders to which the user hasn't agreed, each with the content that no agreed order covers.
     pub(crate) fn unconfirmed_orders(&self) -> BTreeMap<EnvelopeId, ErasedContent> {
-        let (control, erasures) = (self.control(), &self.state.erasures);
-        let (mut confirmed, mut unconfirmed) = (ErasedContent::default(), BTreeMap::new());
+        let control = self.control();
+        let erasures = &self.state.erasures;
+        let mut confirmed = ErasedContent::default();
+        let mut unconfirmed = BTreeMap::new();
         for (id, order) in &control.erasure_orders {
             let content = ErasedContent::of_order(control, order);
             if erasures.confirmed.contains(id) {

@@ -72,7 +72,8 @@ impl Replica {
         let (mut history, _looked_up) = self.read_records(&self.control_envelopes(), usize::MAX)?;
         history.extend_from_slice(records);
         let store = Box::new(SqliteStore::in_memory()?.with_local_key(self.identity.local_key()));
-        let (crypto, identity) = (Arc::clone(&self.crypto), self.identity.clone());
+        let crypto = Arc::clone(&self.crypto);
+        let identity = self.identity.clone();
         let mut trial = Self::open_with(crypto, self.workspace, identity, store, None)?;
         trial.accept_records(&history)?;
         Ok(trial.has_member_endpoint(sender))

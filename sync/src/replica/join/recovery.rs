@@ -231,7 +231,8 @@ impl Replica {
             return Ok(());
         }
         parse_recipient(&request.card.recipient).ok_or(Refusal::NoUsableKey)?;
-        let (card, proof) = (request.card.clone(), request.proof.clone());
+        let card = request.card.clone();
+        let proof = request.proof.clone();
         self.in_transaction(|it| {
             it.write_op(ControlOp::Recover { card, owner, proof }, now)?;
             it.renew_keys(now).map(drop)
@@ -265,7 +266,8 @@ impl Replica {
         else {
             return false;
         };
-        let (keys, me) = (&self.state.keys, self.identity.device_id());
+        let keys = &self.state.keys;
+        let me = self.identity.device_id();
         self.state.sealed.keys().any(|it| keys.reaches(*it, code.device) && !keys.reaches(*it, me))
     }
 

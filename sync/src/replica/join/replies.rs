@@ -97,7 +97,8 @@ impl Reply {
             bytes.split_first_chunk().filter(|_| bytes.len() <= MAX_REPLY)?;
         let reply: Self = decode_exact(content)?;
         let Self { card, claim, .. } = &reply;
-        let (mut length, mut last) = (0, NO_PREV);
+        let mut length = 0;
+        let mut last = NO_PREV;
         for record in &reply.records {
             let envelope = SealedEnvelope::parse(record).ok()?.verify(workspace).ok()?;
             let header = envelope.header();
@@ -109,7 +110,8 @@ impl Reply {
             {
                 return None;
             }
-            (length, last) = (header.seq, envelope.id());
+            length = header.seq;
+            last = envelope.id();
         }
         let statement = SignedStatement { author: card.device, signature: *signature };
         let is_valid = length == claim.length
@@ -247,7 +249,8 @@ impl Replica {
     /// Adds the reply of a waiting or admitted device to the log, from which [`Self::write_due_operations`] delivers it.
     /// Returns whether it is there, and still to be delivered.
     pub fn keep_reply(&mut self, opened: &OpenedReply, now: Timestamp) -> Result<bool, WriteError> {
-        let (reply, device) = (&opened.reply, opened.reply.card.device);
+        let reply = &opened.reply;
+        let device = opened.reply.card.device;
         if self.is_settled(reply) || !self.may_keep(reply, now) {
             return Ok(false);
         }
@@ -268,7 +271,8 @@ impl Replica {
     /// Returns whether the sender is admitted, or waits and has written as the invited person. Those who wait may fill half
     /// the quota of unknown devices.
     fn may_keep(&self, reply: &Reply, now: Timestamp) -> bool {
-        let (control, device) = (self.control(), reply.card.device);
+        let control = self.control();
+        let device = reply.card.device;
         let Some(request) = control.requests.get(&device) else {
             return control.devices.contains_key(&device);
         };
@@ -326,7 +330,8 @@ impl Replica {
     }
 
     fn deliver_reply(&mut self, reply: &Reply, now: Timestamp) -> Result<(), WriteError> {
-        let (review, member) = (reply.claim.review, reply.claim.member);
+        let review = reply.claim.review;
+        let member = reply.claim.member;
         self.write_op(reply.to_op(), now)?;
         self.announce_key(review, member, &ContentKey::from_bytes(reply.lane_key), now)?;
         // The keys of earlier replies are in the log, so their text has to be found and erased.

@@ -131,8 +131,8 @@ impl Sitting {
             self.questionnaire.clone()
         {
             let creation = ControlOp::CreateAssessment { framework, title: assessment, scope };
-            let (assessment, assignments) =
-                (AssessmentId::of_op(self.operation_id(&creation)), Vec::new());
+            let assessment = AssessmentId::of_op(self.operation_id(&creation));
+            let assignments = Vec::new();
             operations.push(creation);
             operations.push(ControlOp::OpenReview {
                 assessment,
@@ -150,8 +150,9 @@ impl Sitting {
     /// Makes up the invitation and the admission of one of the user's devices.
     fn admission(&self, device: DeviceId, dimensions: Vec<NodeId>) -> [ControlOp; 2] {
         let JoinRequest { card, name, proof, .. } = self.request.clone();
-        let (invite, role, expires) =
-            (InviteId::from_bytes(*device.as_bytes()), Role::Respondent, Invite::WHILE_COLLECTING);
+        let invite = InviteId::from_bytes(*device.as_bytes());
+        let role = Role::Respondent;
+        let expires = Invite::WHILE_COLLECTING;
         let member = (device != self.first_device()).then(|| self.member());
         [
             ControlOp::Invite { invite, role, member, dimensions, expires, name: name.clone() },
@@ -296,11 +297,12 @@ impl Replica {
         if self.my_role() < Some(Role::Facilitator) {
             return Ok(None);
         }
-        let (workspace, control) = (self.snapshot(), self.control());
+        let workspace = self.snapshot();
+        let control = self.control();
         let open = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
         let candidates = open.filter_map(|review| {
-            let (assessment, framework) =
-                (workspace.assessments.get(&review.assessment)?, workspace.framework_of(review)?);
+            let assessment = workspace.assessments.get(&review.assessment)?;
+            let framework = workspace.framework_of(review)?;
             // A known person who has begun the review waits for their earlier answers instead.
             let has_begun =
                 invite.member.is_some_and(|it| !control.lane_keys(review.id, it).is_empty());
@@ -451,7 +453,8 @@ impl Replica {
         if has_genesis {
             return Ok(());
         }
-        (self.state.is_provisional, self.sealing) = (true, Sealing::AtOnce);
+        self.state.is_provisional = true;
+        self.sealing = Sealing::AtOnce;
         for entry in sitting.history(&self.identity, questions) {
             self.state.views.add_operation(entry);
         }
@@ -561,7 +564,8 @@ impl Replica {
         review: ReviewId,
         now: Timestamp,
     ) -> Result<(), WriteError> {
-        let (me, device) = (sitting.member(), self.identity.device_id());
+        let me = sitting.member();
+        let device = self.identity.device_id();
         let text_key = self.identity.reply_text_key(review, self.state.reply_generation);
         self.share_personal_key(Personal::Notes(me), &text_key, now)?;
         if self.state.device_logs.last_in_lane(StreamId::lane(review, me), device).is_none() {

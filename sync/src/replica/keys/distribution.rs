@@ -102,7 +102,8 @@ impl Replica {
 
     /// Returns the copies of the current control key and group key that their readers lack, and the missing links.
     pub(super) fn missing_shared_keys(&self) -> Result<KeysPayload, WriteError> {
-        let (control, keys) = (self.control(), &self.state.keys);
+        let control = self.control();
+        let keys = &self.state.keys;
         let named = || control.named_keys.iter().rev();
         let control_keys: Vec<_> = named().filter_map(|it| keys.keyring.get(&it.control)).collect();
         let group_keys = named().filter_map(|it| self.group_key_of(it)).collect();
@@ -112,7 +113,8 @@ impl Replica {
             (Audience::Facilitators, Role::Facilitator, group_keys),
         ] {
             let Some(key) = self.usable_key(audience) else { continue };
-            let (id, is_reader) = (key.id(), |it: &DeviceId| control.role_of(it) >= Some(role));
+            let id = key.id();
+            let is_reader = |it: &DeviceId| control.role_of(it) >= Some(role);
             let lacking =
                 control.key_holders(role).filter(|it| keys.should_send(id, it.device, is_reader));
             payload.wraps.extend(wrap_key_with_id(&*self.crypto, &key, lacking));
@@ -127,7 +129,8 @@ impl Replica {
         key: &SealingKey,
         older: &[&ContentKey],
     ) -> Result<Vec<KeyRotationLink>, WriteError> {
-        let (mut reached, mut links) = (self.state.keys.linked_from(key.id()), Vec::new());
+        let mut reached = self.state.keys.linked_from(key.id());
+        let mut links = Vec::new();
         for it in older {
             if !reached.contains(&it.id()) {
                 reached.extend(self.state.keys.linked_from(it.id()));
@@ -138,9 +141,10 @@ impl Replica {
     }
 
     pub(in crate::replica) fn write_keys(&mut self, keys: &KeysPayload) -> WriteResult {
-        let (key, mut ids) = (SealingKey::public(self.workspace), Vec::new());
-        let (mut wraps, mut links) =
-            (keys.wraps.chunks(KEYS_PER_ENVELOPE), keys.links.chunks(KEYS_PER_ENVELOPE));
+        let key = SealingKey::public(self.workspace);
+        let mut ids = Vec::new();
+        let mut wraps = keys.wraps.chunks(KEYS_PER_ENVELOPE);
+        let mut links = keys.links.chunks(KEYS_PER_ENVELOPE);
         for _ in 0..wraps.len().max(links.len()) {
             let payload = KeysPayload {
                 wraps: wraps.next().unwrap_or_default().to_vec(),
@@ -164,10 +168,12 @@ impl Replica {
 
     /// Returns copies of the personal keys that the current group key, or a device of their member, doesn't lead to.
     fn missing_personal_keys(&self) -> Vec<PersonalKeyPayload> {
-        let (control, keys) = (self.control(), &self.state.keys);
+        let control = self.control();
+        let keys = &self.state.keys;
         let Some(current) = control.current_keys() else { return Vec::new() };
         let copies_of = |received: &ReceivedLabel| {
-            let (label, member) = (received.label, received.label.content.member());
+            let label = received.label;
+            let member = received.label.content.member();
             let holders = keys.holders(label.key, |it| {
                 control.member_id_of(it) == Some(member) || was_facilitator(control, it)
             });

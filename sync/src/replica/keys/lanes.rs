@@ -133,7 +133,8 @@ impl Replica {
 
     /// Returns the keys that the author of a reveal lacked: those of `me`, and for a facilitator all.
     fn keys_to_publish(&self, me: MemberId) -> Vec<(ReviewId, MemberId, ContentKey)> {
-        let (mut due, is_facilitator) = (Vec::new(), self.my_role() >= Some(Role::Facilitator));
+        let mut due = Vec::new();
+        let is_facilitator = self.my_role() >= Some(Role::Facilitator);
         for review in self.control().reviews.values().filter(|it| !it.is_secret()) {
             let lanes =
                 if is_facilitator { review.lanes.range(..) } else { review.lanes.range(me..=me) };
@@ -152,7 +153,9 @@ impl Replica {
     /// For example, Ben answers offline while he is demoted to observer. When he becomes a respondent again, his answers
     /// count, and the others need the key.
     fn keys_to_repeat(&self, me: MemberId) -> Vec<(ReviewId, MemberId, ContentKey)> {
-        let (control, keys, mut due) = (self.control(), &self.state.keys, Vec::new());
+        let control = self.control();
+        let keys = &self.state.keys;
+        let mut due = Vec::new();
         if self.my_role() < Some(Role::Respondent) {
             return due;
         }

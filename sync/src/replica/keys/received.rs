@@ -162,7 +162,8 @@ impl ReceivedKeys {
         payload: PersonalKeyPayload,
     ) {
         let PersonalKeyPayload { label, is_new, for_group, wraps } = payload;
-        let (envelope, author) = (envelope.id(), envelope.header().author);
+        let author = envelope.header().author;
+        let envelope = envelope.id();
         self.payloads = self.payloads.saturating_add(1);
         self.labels.entry(label.key).or_default().push(ReceivedLabel { label, author, envelope });
         if is_new && author == self.device {
@@ -299,7 +300,8 @@ impl ReceivedKeys {
         key: KeyId,
         is_trusted: impl Fn(&DeviceId) -> bool,
     ) -> BTreeSet<Holder> {
-        let (mut holders, mut to_visit) = (BTreeSet::new(), vec![key]);
+        let mut holders = BTreeSet::new();
+        let mut to_visit = vec![key];
         while let Some(id) = to_visit.pop() {
             for (holder, senders) in self.senders.get(&id).into_iter().flatten() {
                 if senders.iter().any(&is_trusted)

@@ -86,7 +86,8 @@ impl Deref for SealingKey {
 impl Replica {
     /// Returns the key that may seal for `audience` now, if this device has one.
     pub(in crate::replica) fn usable_key(&self, audience: Audience) -> Option<SealingKey> {
-        let (control, keys) = (self.control(), &self.state.keys);
+        let control = self.control();
+        let keys = &self.state.keys;
         let key = match audience {
             Audience::Members => keys.keyring.get(&control.current_keys()?.control),
             Audience::Facilitators => self.group_key_of(control.current_keys()?),

@@ -54,7 +54,8 @@ impl LogWriter<'_> {
         key: &ContentKey,
         payload: &[u8],
     ) -> Result<VerifiedEnvelope, WriteError> {
-        let (seq, prev) = (self.head.seq.saturating_add(1), self.head.id);
+        let seq = self.head.seq.saturating_add(1);
+        let prev = self.head.id;
         let nonce = self.crypto.random_bytes()?;
         let draft = EnvelopeDraft { seq, prev, stream, kind, nonce };
         let sealed = seal_envelope(self.identity.signer(), self.workspace, &draft, key, payload);
@@ -96,8 +97,8 @@ impl DeviceLogs {
         let mut accepted = Vec::new();
         let mut to_visit = vec![envelope];
         while let Some(envelope) = to_visit.pop() {
-            let (id, EnvelopeHeader { author, seq, prev, .. }) =
-                (envelope.id(), *envelope.header());
+            let id = envelope.id();
+            let EnvelopeHeader { author, seq, prev, .. } = *envelope.header();
             if views.has_log_link(author, seq, id) {
                 continue;
             }

@@ -86,7 +86,8 @@ fn bundles_in_both_directions_make_both_replicas_equal() {
         let summary = to.import_records(&opened.records).unwrap();
         assert_eq!(summary.refused, []);
     }
-    let (a, b) = (ana.snapshot(), ben.snapshot());
+    let a = ana.snapshot();
+    let b = ben.snapshot();
     assert_eq!(a.reviews[&review].fingerprint, b.reviews[&review].fingerprint);
     assert_eq!(a.reviews[&review].result, b.reviews[&review].result);
 }

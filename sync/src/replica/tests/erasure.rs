@@ -121,8 +121,8 @@ fn erased_content_depends_on_neither_restarts_nor_record_order() {
 fn only_an_owner_erases_the_notes_of_a_review_and_no_order_erases_a_level() {
     let (mut ana, mut ben, review) = closed_review();
     assert_eq!(refusal(ben.commit_edit(erase_notes(review), NOW)), RejectReason::NotOwner.into());
-    let (before, texts) =
-        (only_review(&ben.snapshot()).fingerprint.clone(), content_count(&mut ben));
+    let before = only_review(&ben.snapshot()).fingerprint.clone();
+    let texts = content_count(&mut ben);
     let envelopes = ana.index().all_ids().map(|(id, _)| id).collect();
     ana.commit_op(ControlOp::EraseNotes { review, envelopes }, NOW).unwrap();
     sync(&mut ana, &mut ben);
@@ -190,7 +190,8 @@ fn an_answer_without_content_is_synced_so_that_later_ones_can_be_read() {
         let store = Box::new(SqliteStore::in_memory().unwrap());
         Replica::open(id, Identity::from_seed([seed; 32]), store).unwrap()
     };
-    let (mut survivor, mut newcomer) = (open(1), open(2));
+    let mut survivor = open(1);
+    let mut newcomer = open(2);
     survivor.accept_records(&stripped).unwrap();
     let missing = survivor.missing_payloads().count();
     assert!(missing >= 3);

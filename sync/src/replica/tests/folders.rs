@@ -50,7 +50,8 @@ impl Client {
 
     /// Takes a turn `after_ms` from the beginning. Returns the number of files that it wrote.
     fn turn(&mut self, files: &mut Files, urgency: Urgency, after_ms: u64) -> usize {
-        let (Self { replica, folder }, now) = (self, Timestamp(NOW.0 + after_ms));
+        let Self { replica, folder } = self;
+        let now = Timestamp(NOW.0 + after_ms);
         let none = Attachments::default();
         let listing: FolderListing =
             files.iter().map(|(path, it)| (path.clone(), Some(stamp(it)))).collect();
@@ -129,7 +130,8 @@ fn answers_wait_some_minutes_and_a_submission_does_not() {
 fn answers_that_arrive_together_with_their_authors_removal_do_not_count() {
     let (mut ana, mut ben, mut files, review) = team();
     let mut cleo = join(&mut ana.replica, "Cleo", 3, JoinAs::NewMember);
-    let (member, role) = (member_id(&mut cleo), Role::Facilitator);
+    let member = member_id(&mut cleo);
+    let role = Role::Facilitator;
     ana.replica.commit_edit(Edit::SetRole { member, role }, NOW).unwrap();
     let mut cleo = Client::new(cleo, FolderKind::Shared);
     for _ in 0..2 {
@@ -223,7 +225,8 @@ fn only_a_facilitators_signature_makes_a_move_notice() {
 
 #[test]
 fn a_backup_is_reported_exactly_if_deleted_files_have_to_be_written_again() {
-    let (mut ana, mut complete) = (Client::new(new_workspace(), FolderKind::Backup), Files::new());
+    let mut ana = Client::new(new_workspace(), FolderKind::Backup);
+    let mut complete = Files::new();
     ana.visit(&mut complete);
     let me = member_id(&mut ana.replica);
     let review = open_review(&mut ana.replica, Secrecy::Open, &[me]);

@@ -185,7 +185,8 @@ fn members_decrypt_comments_and_only_facilitators_and_the_author_notes() {
 #[test]
 fn notes_of_an_interview_need_no_level_and_stay_with_facilitators() {
     let mut team = Team::answered(Secrecy::Blind);
-    let (ana, review) = (&mut team.ana, team.review);
+    let ana = &mut team.ana;
+    let review = team.review;
     ana.commit_edit(
         Edit::Guest(GuestEdit::Add { name: "Sue".to_owned(), dimensions: Vec::new() }),
         NOW,
@@ -260,7 +261,8 @@ fn a_note_and_a_level_merge_and_two_notes_conflict() {
 #[test]
 fn withdrawn_text_is_erased_in_every_version_and_the_signature_holds() {
     let mut team = Team::answered(Secrecy::Blind);
-    let (review, member) = (team.review, member_id(&mut team.ben));
+    let review = team.review;
+    let member = member_id(&mut team.ben);
     write(&mut team.ben, review, answer(1, "said:milder"));
     team.sync();
     team.finish();
@@ -279,7 +281,8 @@ fn withdrawn_text_is_erased_in_every_version_and_the_signature_holds() {
 #[test]
 fn a_withdrawal_holds_if_its_author_was_removed_meanwhile() {
     let mut team = Team::answered(Secrecy::Blind);
-    let (review, member) = (team.review, member_id(&mut team.ben));
+    let review = team.review;
+    let member = member_id(&mut team.ben);
     team.ana.commit_edit(Edit::Remove(member), NOW).unwrap();
     team.ben
         .commit_edit(
@@ -294,7 +297,8 @@ fn a_withdrawal_holds_if_its_author_was_removed_meanwhile() {
 #[test]
 fn a_revoked_device_erases_nothing() {
     let mut team = Team::answered(Secrecy::Blind);
-    let (review, member) = (team.review, member_id(&mut team.ben));
+    let review = team.review;
+    let member = member_id(&mut team.ben);
     let mut stolen = join(&mut team.ben, "Ben", 5, JoinAs::OwnDevice);
     sync(&mut team.ben, &mut stolen);
     team.ben.commit_edit(Edit::RevokeDevice(stolen.identity().device_id()), NOW).unwrap();
@@ -310,7 +314,8 @@ fn a_revoked_device_erases_nothing() {
 fn an_erased_member_leaves_levels_and_signatures_but_no_free_text() {
     let mut team = Team::answered(Secrecy::Blind);
     team.finish();
-    let (fingerprint, ben) = (signed_fingerprint(&mut team.ana), member_id(&mut team.ben));
+    let fingerprint = signed_fingerprint(&mut team.ana);
+    let ben = member_id(&mut team.ben);
     assert_eq!(team.ana.request_book().address(team.review, ben), "said:address");
     assert_eq!(team.ana.request_book().contacts[0].entry.words, "said:address");
     assert!(team.cleo.commit_edit(Edit::FreeText(FreeTextEdit::Erase(ben)), NOW).is_err());
@@ -331,7 +336,9 @@ fn an_erased_member_leaves_levels_and_signatures_but_no_free_text() {
 #[test]
 fn a_member_neither_writes_nor_withdraws_the_free_text_of_another() {
     let mut team = Team::answered(Secrecy::Open);
-    let (review, ben, cleo) = (team.review, member_id(&mut team.ben), member_id(&mut team.cleo));
+    let review = team.review;
+    let ben = member_id(&mut team.ben);
+    let cleo = member_id(&mut team.cleo);
     let before = only_review(&team.ana.snapshot()).clone();
     let subjects = [
         Subject::Answer(question(0), AnswerField::Note),
@@ -411,7 +418,8 @@ fn a_facilitator_erases_only_what_they_recorded_and_an_owner_anything() {
 #[test]
 fn a_successor_has_no_copy_of_the_interviews_that_a_handover_erased() {
     let Team { mut ana, mut ben, review, .. } = Team::new(Secrecy::Blind);
-    let (member, text) = (guests::add_guest(&mut ana, "Dora"), "said:frankly".to_owned());
+    let member = guests::add_guest(&mut ana, "Dora");
+    let text = "said:frankly".to_owned();
     ana.commit_edit(
         Edit::FreeText(FreeTextEdit::Note { review, member, question: question(0), text }),
         NOW,

@@ -20,7 +20,9 @@ impl Asking {
     fn new() -> Self {
         let mut ana = new_workspace();
         let assessment = create_assessment(&mut ana);
-        let (title, secrecy, assignments) = ("H2".to_owned(), Secrecy::Blind, Vec::new());
+        let title = "H2".to_owned();
+        let secrecy = Secrecy::Blind;
+        let assignments = Vec::new();
         let open = Edit::OpenReview { assessment, title, secrecy, due: None, assignments };
         ana.commit_edit(open, NOW).unwrap();
         let add = GuestEdit::Add { name: "Dora".to_owned(), dimensions: Vec::new() };
@@ -72,7 +74,8 @@ fn only_facilitators_read_requests_also_those_who_come_later() {
 
 #[test]
 fn a_code_is_random_and_stays_until_the_address_is_corrected() {
-    let (mut it, mut twin) = (Asking::new(), Asking::new());
+    let mut it = Asking::new();
+    let mut twin = Asking::new();
     let first = it.ask(Some("dora@example.net"));
     assert_ne!(first.code(it.review, it.dora), twin.ask(None).code(twin.review, twin.dora));
     assert_eq!(it.ask(None).requests(), first.requests());
@@ -140,7 +143,8 @@ fn addresses_go_with_the_notes_of_their_review() {
 #[test]
 fn the_route_and_the_time_of_asking_are_kept_without_changing_the_code() {
     let mut it = Asking::new();
-    let (review, member) = (it.review, it.dora);
+    let review = it.review;
+    let member = it.dora;
     let code = it.ask(Some("dora@example.com")).code(review, member);
     let sheet = Some(muster_scoring::answer::AnswerRoute::Sheet);
     let mut record = |route, entry| {

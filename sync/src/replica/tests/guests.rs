@@ -52,7 +52,8 @@ pub(super) fn recorded_levels(
 
 /// Opens a replica again, as after a restart.
 pub(super) fn reopen(replica: Replica) -> Replica {
-    let (workspace, identity) = (replica.workspace(), replica.identity().clone());
+    let workspace = replica.workspace();
+    let identity = replica.identity().clone();
     Replica::open(workspace, identity, replica.close()).unwrap()
 }
 
@@ -68,7 +69,8 @@ fn answers_of_a_guest_count_and_show_who_recorded_them() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let me = ana.snapshot().me.unwrap();
-    let (jana, tom) = (add_guest(&mut ana, "Jana"), add_guest(&mut ana, "Tom"));
+    let jana = add_guest(&mut ana, "Jana");
+    let tom = add_guest(&mut ana, "Tom");
     let review = open_review(&mut ana, Secrecy::Blind, &[me, jana, tom]);
     let levels = levels();
     record_answer(&mut ana, jana, review, &levels[2]).unwrap();
@@ -110,7 +112,8 @@ fn answers_of_a_guest_count_and_show_who_recorded_them() {
 fn two_facilitators_record_for_one_guest() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-    let (ana_id, ben_id) = (ana.snapshot().me.unwrap(), ben.snapshot().me.unwrap());
+    let ana_id = ana.snapshot().me.unwrap();
+    let ben_id = ben.snapshot().me.unwrap();
     let jana = add_guest(&mut ana, "Jana");
     let review = open_review(&mut ana, Secrecy::Blind, &[jana]);
     sync(&mut ana, &mut ben);
@@ -145,7 +148,8 @@ fn guests_remain_after_their_recorder_is_removed() {
     let ben_id = ben.snapshot().me.unwrap();
     ana.commit_edit(Edit::SetRole { member: ben_id, role: Role::Facilitator }, NOW).unwrap();
     sync(&mut ana, &mut ben);
-    let (jana, tom) = (add_guest(&mut ben, "Jana"), add_guest(&mut ben, "Tom"));
+    let jana = add_guest(&mut ben, "Jana");
+    let tom = add_guest(&mut ben, "Tom");
     sync(&mut ana, &mut ben);
     let review = open_review(&mut ana, Secrecy::Blind, &[jana]);
     sync(&mut ana, &mut ben);
@@ -224,7 +228,8 @@ fn recorded_answers_count_although_another_facilitator_has_ended_the_collection(
     let mut fay = join(&mut ana, "Fay", 2, JoinAs::NewMember);
     ana.commit_edit(Edit::SetRole { member: member_id(&mut fay), role: Role::Facilitator }, NOW)
         .unwrap();
-    let (guest, levels) = (add_guest(&mut ana, "Dora"), levels());
+    let guest = add_guest(&mut ana, "Dora");
+    let levels = levels();
     let review = open_review(&mut ana, Secrecy::Blind, &[guest]);
     sync(&mut ana, &mut fay);
     ana.commit_edit(Edit::Reveal(review), NOW).unwrap();

@@ -40,7 +40,8 @@ fn the_answer_to_a_request_file_admits_only_the_device_that_asked() {
     let id = open_review(&mut ana, Secrecy::Open, &[me]);
     answer_all(&mut ana, id, 2);
     let ticket = invite(&mut ana, "Benjamin", JoinAs::NewMember, 2);
-    let (ben, eve) = (Identity::from_seed([2; 32]), Identity::from_seed([3; 32]));
+    let ben = Identity::from_seed([2; 32]);
+    let eve = Identity::from_seed([3; 32]);
 
     let file = request_file(&ticket, &ben, "Benjamin");
     assert!(!file.windows(8).any(|it| it == b"Benjamin"), "outsiders read no name");
@@ -71,7 +72,8 @@ fn a_request_that_arrives_after_the_expiry_waits_for_a_member_who_may_invite() {
     let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
     let ticket = invite(&mut ana, "Ben", JoinAs::NewMember, 4);
     sync(&mut ana, &mut cleo);
-    let (ben, eve) = (Identity::from_seed([2; 32]), Identity::from_seed([5; 32]));
+    let ben = Identity::from_seed([2; 32]);
+    let eve = Identity::from_seed([5; 32]);
     let after_expiry = NOW.plus_millis(2_000_000);
     let file = request_file(&ticket, &ben, "Ben");
     for member in [&mut ana, &mut cleo] {
@@ -118,7 +120,8 @@ fn a_bundle_without_an_admission_admits_no_device() {
     let mut ana = new_workspace();
     let ticket = invite(&mut ana, "Ben", JoinAs::NewMember, 2);
     let ben = Identity::from_seed([2; 32]);
-    let (before, known) = (all_records(&mut ana), ana.holdings());
+    let before = all_records(&mut ana);
+    let known = ana.holdings();
     answer_request_file(&mut ana, &request_file(&ticket, &ben, "Ben"), NOW).unwrap().unwrap();
     let (later, _) = ana.pack_bundle(Some(&known), None, NOW, &PackedFiles::default()).unwrap();
     for records in [before, open_bundle_as(&later, ticket.workspace, &ben).unwrap()] {

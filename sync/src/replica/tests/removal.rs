@@ -256,7 +256,8 @@ fn late_envelopes_count_if_others_refer_to_them() {
         for it in [&mut ana, &mut gus] {
             assert_eq!(agreed_reasons(it), ["third"]);
             let warnings = it.snapshot().warnings;
-            let (by, title) = (Some("Fay".to_owned()), Some("Security".to_owned()));
+            let by = Some("Fay".to_owned());
+            let title = Some("Security".to_owned());
             let dropped =
                 Warning::ChangesExpired { changes: 1, by: by.clone(), title: title.clone() };
             for expected in [Warning::ExpiredChangesAccepted { changes: 2, by, title }, dropped] {
@@ -586,7 +587,8 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
 #[test]
 fn the_last_owner_can_not_leave_or_be_demoted() {
     let mut ana = new_workspace();
-    let (ana_id, device) = (member_id(&mut ana), ana.identity().device_id());
+    let ana_id = member_id(&mut ana);
+    let device = ana.identity().device_id();
     for edit in [
         Edit::Remove(ana_id),
         Edit::RevokeDevice(device),

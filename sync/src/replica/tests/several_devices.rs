@@ -135,7 +135,8 @@ fn admit_new_device(ana: &mut Replica, ben: MemberId) -> Replica {
 /// An owner comes back on another device, with the recovery code.
 fn recover_on_new_device(host: &mut Replica, code: &str) -> Replica {
     let owner = host.snapshot().members.values().find(|it| it.role == Role::Owner).unwrap().id;
-    let (identity, code) = (Identity::from_seed([9; 32]), RecoverySecret::parse(code).unwrap());
+    let identity = Identity::from_seed([9; 32]);
+    let code = RecoverySecret::parse(code).unwrap();
     let card = identity.device_card("new laptop");
     let request = JoinRequest::with_code(host.workspace(), &code, owner, card, identity.signer());
     assert!(matches!(host.answer_join_request(&request, NOW), Ok(JoinAnswer::Admitted { .. })));
@@ -291,7 +292,8 @@ fn answers_of_a_lost_device_count_after_a_change_of_role() {
     let mut devices = TwoDevices::new(Secrecy::Open);
     answer(&mut devices.laptop, devices.review, 1, &[(0, 3), (1, 2)]);
     sync(&mut devices.laptop, &mut devices.ana);
-    let (ben, lost) = (devices.ben, devices.laptop.identity().device_id());
+    let ben = devices.ben;
+    let lost = devices.laptop.identity().device_id();
     devices.ana.commit_edit(Edit::RevokeDevice(lost), NOW).unwrap();
     devices.ana.commit_edit(Edit::SetRole { member: ben, role: Role::Observer }, NOW).unwrap();
     sync(&mut devices.ana, &mut devices.phone);

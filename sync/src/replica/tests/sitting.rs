@@ -140,7 +140,8 @@ fn a_reply_counts_without_its_author_and_its_text_keeps_its_readers_and_erasure(
     for secrecy in [Secrecy::Blind, Secrecy::Open] {
         let mut it = Invited::new(secrecy);
         let mut ben = it.answered("Ben", 2);
-        let (member, file) = (member_id(&mut ben), pack(&mut ben));
+        let member = member_id(&mut ben);
+        let file = pack(&mut ben);
         assert_eq!(
             only_review(&ben.snapshot()).assignments[&member],
             [0, 7, 8, 9].map(question).into()
@@ -176,7 +177,8 @@ fn the_latest_answers_count_once_in_every_order_of_replies_and_return() {
     for steps in [&[0, 1, 0][..], &[1, 0, 1, 2], &[0, 2, 1, 0], &[3, 1], &[3, 2, 0]] {
         let mut it = Invited::new(Secrecy::Blind);
         let mut ben = it.answered("Ben", 2);
-        let (member, first) = (member_id(&mut ben), pack(&mut ben));
+        let member = member_id(&mut ben);
+        let first = pack(&mut ben);
         ben = restart(ben);
         write(&mut ben, it.review, answer(3, "said:better"));
         let files = [first, pack(&mut ben)];
@@ -220,7 +222,8 @@ fn a_sitting_that_is_half_finished_at_the_admission_goes_on_unsubmitted() {
 fn after_the_reveal_a_reply_counts_when_its_author_is_accepted() {
     let mut it = Invited::new(Secrecy::Blind);
     let mut ben = it.answered("Ben", 2);
-    let (member, review) = (member_id(&mut ben), it.review);
+    let member = member_id(&mut ben);
+    let review = it.review;
     it.commit(Edit::Reveal(review));
     assert!(!receive(&mut it.ana, &pack(&mut ben)));
     it.ana = restart(it.ana);
@@ -292,7 +295,8 @@ fn a_second_use_waits_and_the_notes_of_a_declined_one_are_erased() {
 #[test]
 fn a_device_that_is_admitted_as_a_members_new_one_answers_again_in_their_lane() {
     let mut it = Invited::new(Secrecy::Blind);
-    let (mut laptop, member) = (it.answered("Cleo", 2), member_id(&mut it.cleo));
+    let mut laptop = it.answered("Cleo", 2);
+    let member = member_id(&mut it.cleo);
     assert!(!receive(&mut it.ana, &pack(&mut laptop)));
     open_again(&mut laptop, &invite_as(&mut it.ana, Some(member), 10));
     assert!(!receive(&mut it.ana, &pack(&mut laptop)));
@@ -354,7 +358,8 @@ fn an_invitation_to_another_review_keeps_the_answers() {
 fn answers_that_are_given_again_replace_only_older_ones() {
     for (offset, level) in [(0, 1), (120_000, 3)] {
         let mut it = Invited::new(Secrecy::Open);
-        let (mut laptop, member) = (sit(&it.ticket, "Cleo", 2), member_id(&mut it.cleo));
+        let mut laptop = sit(&it.ticket, "Cleo", 2);
+        let member = member_id(&mut it.cleo);
         for (device, given, after) in [(&mut laptop, 1, 60_000), (&mut it.cleo, 3, offset)] {
             let answers = vec![(question(0), Some(answer(given, "")))];
             let edit = Edit::Answer { review: it.review, answers };
@@ -428,8 +433,9 @@ fn an_altered_or_transplanted_reply_is_never_opened() {
 #[test]
 fn a_reply_is_valid_only_whole_and_signed_by_its_device_with_its_ticket() {
     let it = Invited::new(Secrecy::Blind);
-    let (mut ben, mut eve, workspace) =
-        (it.answered("Ben", 2), it.answered("Eve", 5), it.ana.workspace());
+    let mut ben = it.answered("Ben", 2);
+    let mut eve = it.answered("Eve", 5);
+    let workspace = it.ana.workspace();
     let [genuine, other] =
         [&mut ben, &mut eve].map(|device| open(&it.ana, &pack(device)).unwrap().1.unwrap().reply);
     let is_valid = |reply: &Reply, signer: &Replica| {

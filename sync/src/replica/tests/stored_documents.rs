@@ -68,11 +68,10 @@ pub(super) fn reopen_in(
         let is_allowed = counter.fetch_add(1, Ordering::Relaxed) < limit;
         Ok(records.iter().filter(|it| is_allowed && rows.contains(&it.row)).cloned().collect())
     });
-    let (workspace, identity) = (replica.workspace(), replica.identity().clone());
-    let (crypto, storage) = (
-        Arc::new(SystemCrypto),
-        DocumentStorage { folder: folder.to_owned(), read_rows, max_loaded_edits: 0 },
-    );
+    let workspace = replica.workspace();
+    let identity = replica.identity().clone();
+    let crypto = Arc::new(SystemCrypto);
+    let storage = DocumentStorage { folder: folder.to_owned(), read_rows, max_loaded_edits: 0 };
     let opened = Replica::open_with(crypto, workspace, identity, replica.close(), Some(storage));
     (opened.unwrap(), move || reads.load(Ordering::Relaxed))
 }
@@ -84,7 +83,8 @@ fn first_question() -> NodeId {
 #[test]
 fn the_result_comes_from_the_stored_documents() {
     let (mut ana, _, id) = closed_review();
-    let (shown, history) = (ana.snapshot(), ana.history(id, &first_question(), None));
+    let shown = ana.snapshot();
+    let history = ana.history(id, &first_question(), None);
     let (mut ana, reads) = reopen_counting(ana, usize::MAX);
     assert_eq!(ana.snapshot(), shown);
     let edit =
@@ -109,7 +109,8 @@ fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
     });
     let storage =
         DocumentStorage { folder: folder.path().join("documents"), read_rows, max_loaded_edits: 0 };
-    let (crypto, identity) = (Arc::new(SystemCrypto), ana.identity().clone());
+    let crypto = Arc::new(SystemCrypto);
+    let identity = ana.identity().clone();
     let mut copy =
         Replica::open_with(crypto, ana.workspace(), identity, store, Some(storage)).unwrap();
 
@@ -221,7 +222,8 @@ fn a_damaged_foreign_or_outdated_document_is_rebuilt_from_the_log() {
     let outdated = fs::read(&path).unwrap();
     answer_all(&mut ben, id, 2);
     send_records(&mut ben, &mut ana);
-    let (shown, mut flipped) = (ana.snapshot(), fs::read(&path).unwrap());
+    let shown = ana.snapshot();
+    let mut flipped = fs::read(&path).unwrap();
     let cut = flipped[..flipped.len() / 2].to_vec();
     flipped[100] ^= 1;
     for bytes in [Vec::new(), cut, flipped, fs::read(own).unwrap(), outdated] {
@@ -263,7 +265,8 @@ fn an_unsent_edit_is_applied_on_top_of_the_stored_document() {
 #[test]
 fn the_single_pass_of_a_start_finds_the_damage_that_a_full_check_finds() {
     let mut ana = new_workspace();
-    let (workspace, identity) = (ana.workspace(), ana.identity().clone());
+    let workspace = ana.workspace();
+    let identity = ana.identity().clone();
     let records = ana.store.records_after(0, usize::MAX).unwrap();
     let envelopes: Vec<_> = records.iter().map(|it| it.verify_fully(workspace).unwrap()).collect();
     for damage in [

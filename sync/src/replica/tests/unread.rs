@@ -26,7 +26,8 @@ fn old_review(alter: fn(&mut SignedSummary)) -> (Replica, ReviewId) {
     answer_all(&mut ana, review, 1);
     ana.commit_edit(Edit::Reveal(review), NOW).unwrap();
     let workspace = ana.snapshot();
-    let (shown, assessment) = (&workspace.reviews[&review], workspace.reviews[&review].assessment);
+    let shown = &workspace.reviews[&review];
+    let assessment = workspace.reviews[&review].assessment;
     let mut summary = SignedSummary::new(workspace.framework_of(shown).unwrap(), shown).unwrap();
     alter(&mut summary);
     let edit = DossierEdit::Result { review, summary: Some(Box::new(summary)) };
@@ -41,7 +42,8 @@ fn old_review(alter: fn(&mut SignedSummary)) -> (Replica, ReviewId) {
 
 pub(super) fn open_two_more(ana: &mut Replica, assessment: AssessmentId) {
     for title in ["Second", "Third"].map(str::to_owned) {
-        let (secrecy, assignments) = (Secrecy::Blind, Vec::new());
+        let secrecy = Secrecy::Blind;
+        let assignments = Vec::new();
         ana.commit_edit(
             Edit::OpenReview { assessment, title, secrecy, due: None, assignments },
             NOW,

@@ -198,7 +198,8 @@ fn two_processes_show_and_seal_the_edits_of_each_other() {
     let (mut ana, mut ben, review) = offline_respondent();
     let folder = tempfile::tempdir().unwrap();
     let log = folder.path().join("log.sqlite");
-    let (mut window, mut command) = (open_at(&log, &mut ben), open_at(&log, &mut ben));
+    let mut window = open_at(&log, &mut ben);
+    let mut command = open_at(&log, &mut ben);
     answer(&mut window, review, 1);
     answer(&mut command, review, 2);
     assert!(window.has_external_changes().unwrap());
@@ -248,7 +249,8 @@ fn own_records_and_unsent_edits_are_stored_twice_and_no_others() {
     let log = folder.path().join("log.sqlite");
     let mut ben = open_at(&log, &mut ben);
     answer(&mut ben, review, 1);
-    let (unsent, own) = (ben.unsent_records().unwrap(), ben.own_envelopes());
+    let unsent = ben.unsent_records().unwrap();
+    let own = ben.own_envelopes();
     drop(ben);
     run_sql(
         &log,
@@ -290,7 +292,8 @@ fn an_envelope_with_no_edits_or_too_many_is_refused_once() {
         let (mut ana, mut ben, review) = offline_respondent();
         answer(&mut ben, review, 1);
         let me = member_id(&mut ben);
-        let (stream, key) = (StreamId::lane(review, me), ben.control().lane_keys(review, me)[0]);
+        let stream = StreamId::lane(review, me);
+        let key = ben.control().lane_keys(review, me)[0];
         let edit = ben
             .state
             .views

@@ -43,7 +43,8 @@ impl Team {
     }
 
     fn write(&mut self, kind: EnvelopeKind, stream: StreamId, payload: &[u8]) {
-        let (review, me) = (self.review, member_id(&mut self.ben));
+        let review = self.review;
+        let me = member_id(&mut self.ben);
         let written = self.ben.in_transaction(|it| {
             let key = if kind == EnvelopeKind::Lane {
                 it.lane_key(review, me, NOW, &mut Vec::new())?
@@ -139,7 +140,9 @@ impl Team {
 
 /// Opens a review without the checks of an edit.
 fn open_directly(replica: &mut Replica, assessment: AssessmentId) -> ReviewId {
-    let (title, secrecy, assignments) = ("Other".to_owned(), Secrecy::Open, Vec::new());
+    let title = "Other".to_owned();
+    let secrecy = Secrecy::Open;
+    let assignments = Vec::new();
     let open =
         ControlOp::OpenReview { assessment, title, secrecy, due: None, assignments, date: None };
     ReviewId::of_op(replica.commit_op(open, NOW).unwrap())
@@ -148,7 +151,8 @@ fn open_directly(replica: &mut Replica, assessment: AssessmentId) -> ReviewId {
 /// Lets `write` add unreadable data as Ben, and checks that it blocks signing only while he is a facilitator. `write` calls its
 /// second argument after each item.
 fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
-    let (mut team, mut count) = (Team::new(), 0);
+    let mut team = Team::new();
+    let mut count = 0;
     write(&mut team, &mut |team, what| {
         count += 1;
         assert_eq!(team.count_unreadable(), count, "{what}");
@@ -235,7 +239,8 @@ fn unknown_keys_variants_and_fields_of_dossiers_are_counted() {
 #[test]
 fn unknown_operations_and_envelopes_are_counted() {
     assert_rule(|team, is_counted| {
-        let (review, member) = (team.review, member_id(&mut team.ben));
+        let review = team.review;
+        let member = member_id(&mut team.ben);
         team.write_operation(1_000_u32);
         is_counted(team, "an operation");
         team.write_operation((ControlOp::SetDue { review, due: None }, "more"));
@@ -328,12 +333,13 @@ fn a_pack_with_unknown_descriptions_gives_the_same_result() {
 fn a_signature_over_other_figures_holds_unless_the_pack_is_newer() {
     let mut team = Team::new();
     team.ben.commit_edit(Edit::Reveal(team.review), NOW).unwrap();
-    let (review, shown) = (team.review, team.ben.snapshot());
+    let review = team.review;
+    let shown = team.ben.snapshot();
     let mut state = team.ben.state.views.state_to_sign(only_review(&shown)).unwrap();
     state.result[0] ^= 1;
     let sign = |team: &mut Team, review| {
-        let (state, signature) =
-            (state.clone(), Some(muster_model::control::op::Endorsement::default()));
+        let state = state.clone();
+        let signature = Some(muster_model::control::op::Endorsement::default());
         team.write_operation(ControlOp::Finish { review, state, replaces: Vec::new(), signature });
         team.receive().sign_offs[&review].signatures[0].status
     };

@@ -274,7 +274,8 @@ impl Replica {
             copy.set_local_value(APPLIED_HEADS, &heads)?;
         }
         self.unsent_records()?.iter().try_for_each(|it| copy.add_unsent(it))?;
-        let (crypto, identity) = (Arc::clone(&self.crypto), self.identity.clone());
+        let crypto = Arc::clone(&self.crypto);
+        let identity = self.identity.clone();
         let mut preview = Self::open_preview(crypto, self.workspace, identity, Box::new(copy))?;
         preview.import_records(records)
     }
@@ -283,7 +284,8 @@ impl Replica {
     pub fn import_records(&mut self, records: &[Vec<u8>]) -> Result<BundleSummary, StoreError> {
         self.read_new_records()?;
         let before = self.snapshot();
-        let (known, unread) = (self.count_complete(), self.count_unread());
+        let known = self.count_complete();
+        let unread = self.count_unread();
         let mut refused = Vec::new();
         for page in records.chunks(crate::replica::PAGE) {
             for flaw in self.accept_records(page)?.into_iter().filter_map(Result::err) {

@@ -31,7 +31,8 @@ impl Replica {
 
     /// Returns whether the holder of an invitation may be looking for this device.
     pub fn expects_newcomer(&self, now: Timestamp) -> bool {
-        let (control, is_running) = (self.control(), self.has_running_review());
+        let control = self.control();
+        let is_running = self.has_running_review();
         let mut invites =
             control.invites.values().filter(|it| !control.guest_invites.contains(&it.id));
         !control.requests.is_empty()

@@ -55,7 +55,8 @@ impl Replica {
         levels: &[(NodeId, Option<Answer>)],
         now: Timestamp,
     ) -> WriteResult {
-        let (me, mut ids) = (self.me().ok_or(Refusal::NotAdmitted)?, Vec::new());
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
+        let mut ids = Vec::new();
         let key = &self.lane_key(review, me, now, &mut ids)?;
         let empty = SharedDocument::new(DocumentKind::Lane);
         for part in levels.chunks(MAX_LEVELS) {
@@ -82,7 +83,8 @@ struct Copier<'a> {
 
 impl Copier<'_> {
     fn copy_all(&mut self) -> Result<(), WriteError> {
-        let (old, now) = (self.old, self.now);
+        let old = self.old;
+        let now = self.now;
         let mut members: Vec<&Member> = old.members.values().collect();
         members.sort_by_key(|it| it.seniority);
         for member in &members {
@@ -94,7 +96,8 @@ impl Copier<'_> {
             self.people.0.insert(member.id, id);
         }
 
-        let (taken, mut assessments) = (old.continuation(), BTreeMap::new());
+        let taken = old.continuation();
+        let mut assessments = BTreeMap::new();
         for it in &taken.assessments {
             let pack =
                 old.frameworks.get(&it.framework).ok_or(Refusal::PackNotHere)?.canonical_bytes();
@@ -187,7 +190,8 @@ impl Copier<'_> {
     }
 
     fn copy_levels(&mut self, original: &Review, review: ReviewId) -> Result<(), WriteError> {
-        let (framework, now) = (self.replica.framework_of(review)?, self.now);
+        let framework = self.replica.framework_of(review)?;
+        let now = self.now;
         for lane in original.lanes.values() {
             let mut levels = Vec::new();
             for (question, state) in lane.counted.iter() {

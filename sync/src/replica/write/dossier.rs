@@ -177,7 +177,8 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let key = &self.sealing_key(Audience::Members, now)?;
-        let (stream, author) = (StreamId::dossier(assessment), self.identity.device_id());
+        let stream = StreamId::dossier(assessment);
+        let author = self.identity.device_id();
         let empty = SharedDocument::new(DocumentKind::Dossier);
         let dossier = self.state.views.dossier(assessment).unwrap_or(Dossier(&empty));
         let payload = dossier.prepare_edit(author, now, edits).map_err(Refusal::from)?;

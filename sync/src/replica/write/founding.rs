@@ -90,7 +90,8 @@ impl WorkspaceFounding {
         };
         let genesis_op = ControlBody { parents: Vec::new(), at: now, op: genesis_op };
         let mut writer = LogWriter { crypto, identity, workspace: None, head: LogHead::EMPTY };
-        let (kind, stream) = (EnvelopeKind::Control, StreamId::CONTROL);
+        let kind = EnvelopeKind::Control;
+        let stream = StreamId::CONTROL;
         let genesis = writer.next_envelope(kind, stream, &shared.control, &genesis_op.encode())?;
         let workspace = genesis.workspace();
         writer.workspace = Some(workspace);

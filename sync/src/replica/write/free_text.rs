@@ -256,8 +256,10 @@ impl Replica {
         changes: Vec<AnswerChange>,
         now: Timestamp,
     ) -> Result<SplitAnswers, WriteError> {
-        let (framework, views) = (self.framework_of(review)?, &self.state.views);
-        let (lane, free_text) = (views.lane(review, me), views.answer_free_text(review, me));
+        let framework = self.framework_of(review)?;
+        let views = &self.state.views;
+        let lane = views.lane(review, me);
+        let free_text = views.answer_free_text(review, me);
         let is_guest = self.identity.guest_invite().is_some();
         let is_pinned = self.control().review(review).is_some_and(FoldedReview::is_pinned);
         let mut split = SplitAnswers::default();
@@ -335,7 +337,8 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.read_all_reviews()?;
-        let (control, views) = (self.control(), &self.state.views);
+        let control = self.control();
+        let views = &self.state.views;
         let is_guest = control.members.get(&member).is_some_and(|it| it.guest);
         let mut texts = Vec::new();
         for (envelope, text) in views.received_texts() {
@@ -391,7 +394,8 @@ impl Replica {
             .keys()
             .chain(self.state.replies.iter().map(|it| &it.claim.member));
         let streams = members.flat_map(|member| scopes.map(|it| it.of(*member).id())).collect();
-        let (mut rest, mut ids) = (self.state.erasures.remaining_in(&streams), Vec::new());
+        let mut rest = self.state.erasures.remaining_in(&streams);
+        let mut ids = Vec::new();
         // An order without envelopes still erases mail drafts, and ends the wait for replies.
         while ids.is_empty() || !rest.is_empty() {
             let envelopes = rest.split_off(rest.len().saturating_sub(MAX_ERASED_AT_ONCE));

@@ -67,8 +67,9 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let write = |it: &mut Self, edit| it.write_edit(Edit::Guest(edit), now);
-        let (mut additions, mut answers, mut names) =
-            (Vec::new(), Vec::new(), Vec::<String>::new());
+        let mut additions = Vec::new();
+        let mut answers = Vec::new();
+        let mut names = Vec::<String>::new();
         let mut ids = Vec::new();
         let mut routes = BTreeMap::<_, Vec<Contact>>::new();
         for edit in edits {

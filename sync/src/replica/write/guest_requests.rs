@@ -59,9 +59,13 @@ struct OpenedBatch {
 impl Replica {
     /// Returns the requests that this device can read, without those of removed reviews.
     pub fn request_book(&mut self) -> RequestBook {
-        let (mut requests, mut notes, mut status) = (Vec::new(), Vec::new(), Vec::new());
-        let (mut openings, mut has_unreadable) = (Vec::new(), false);
-        let (mut contacts, mut forms) = (Vec::new(), Vec::new());
+        let mut requests = Vec::new();
+        let mut notes = Vec::new();
+        let mut status = Vec::new();
+        let mut openings = Vec::new();
+        let mut has_unreadable = false;
+        let mut contacts = Vec::new();
+        let mut forms = Vec::new();
         for OpenedBatch { batch, exposure } in self.opened_batches() {
             // Unreadable entries come first. They matter until a member is asked again.
             let Some(batch) = batch else {
@@ -105,7 +109,9 @@ impl Replica {
         }
         let mut book = RequestBook::new(requests).with_notes(notes).with_openings(openings);
         book.has_unreadable = has_unreadable;
-        (book.status_requests, book.contacts, book.forms) = (status, contacts, forms);
+        book.status_requests = status;
+        book.contacts = contacts;
+        book.forms = forms;
         book
     }
 
@@ -146,7 +152,8 @@ impl Replica {
         asked: Vec<AskedOwner>,
         now: Timestamp,
     ) -> Result<RequestBook, WriteError> {
-        let (mut members, mut status) = (Vec::new(), Vec::new());
+        let mut members = Vec::new();
+        let mut status = Vec::new();
         for AskedOwner { owner, address, actions } in asked {
             let (member, name, address) = match owner {
                 ActionAssignee::Named(name) => (None, name, address.trim().to_owned()),
@@ -156,7 +163,8 @@ impl Replica {
                     (Some(member), String::new(), String::new())
                 }
             };
-            let (secret, exposure) = (self.crypto.random_bytes()?, RequestExposure::None);
+            let secret = self.crypto.random_bytes()?;
+            let exposure = RequestExposure::None;
             let sent = SentRequest { review, member, address, secret, exposure };
             status.push(StatusRequest { sent, name, written: now, actions });
         }
@@ -201,11 +209,14 @@ impl Replica {
         let book = self.request_book();
         let mut batch = RequestBatch::default();
         for it in asked {
-            let (member, known) = (it.member, book.address(review, it.member));
+            let member = it.member;
+            let known = book.address(review, it.member);
             let address = it.address.as_deref().unwrap_or(known).trim();
-            let (latest, exposure) = (book.latest(review, Some(member)), RequestExposure::None);
+            let latest = book.latest(review, Some(member));
+            let exposure = RequestExposure::None;
             if latest.is_none_or(|it| it.address != address || it.exposure != exposure) {
-                let (address, secret) = (address.to_owned(), self.crypto.random_bytes()?);
+                let address = address.to_owned();
+                let secret = self.crypto.random_bytes()?;
                 batch.requests.push(SentRequest {
                     review,
                     member: Some(member),
@@ -244,8 +255,8 @@ impl Replica {
         // Addresses are free text, so that they can be erased.
         for request in batch.requests.iter_mut().filter(|it| !it.address.is_empty()) {
             let Some(member) = request.member else { continue };
-            let (subject, address) =
-                (Subject::Address(request.code()), std::mem::take(&mut request.address));
+            let subject = Subject::Address(request.code());
+            let address = std::mem::take(&mut request.address);
             self.append_text(
                 FreeTextScope::Confidential(review).of(member),
                 subject,

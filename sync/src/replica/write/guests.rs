@@ -44,7 +44,8 @@ struct GuestAdmission {
 impl Replica {
     /// Completes the list of this device's stand-ins, also with those that a copy of this device admitted.
     pub(in crate::replica) fn find_stand_ins(&mut self) {
-        let (control, me) = (self.state.views.control(), self.identity.device_id());
+        let control = self.state.views.control();
+        let me = self.identity.device_id();
         let known = &mut self.state.stand_ins;
         for invite in &control.guest_invites {
             for (device, _) in control.invites.get(invite).into_iter().flat_map(|it| &it.joined) {
@@ -127,7 +128,8 @@ impl Replica {
         // The invitation assigns dimensions only to a new member, so a returning guest is assigned explicitly.
         if let Some(member) = member.filter(|_| !dimensions.is_empty()) {
             for review in self.open_review_ids() {
-                let (add, remove) = (dimensions.to_owned(), Vec::new());
+                let add = dimensions.to_owned();
+                let remove = Vec::new();
                 ids.push(self.write_op(ControlOp::Assign { review, member, add, remove }, now)?);
             }
         }
@@ -198,8 +200,8 @@ impl Replica {
             name: name.clone(),
         };
         ids.push(self.write_op(invite, now)?);
-        let (recorder, guest) =
-            (self.identity.device_id(), self.identity.for_guest(ticket.invite_id()));
+        let recorder = self.identity.device_id();
+        let guest = self.identity.for_guest(ticket.invite_id());
         let device_name = self.control().device_card(&recorder).map(|it| it.name.clone());
         let card = DeviceCard {
             recorder: Some(recorder),

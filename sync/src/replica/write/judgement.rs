@@ -91,7 +91,8 @@ impl Replica {
         if self.control().reviews.len() < 2 {
             return Ok(());
         }
-        let (workspace, key) = (self.snapshot(), JudgementKey::PreparedBy);
+        let workspace = self.snapshot();
+        let key = JudgementKey::PreparedBy;
         let Some(review) = workspace.reviews.get(&id) else { return Ok(()) };
         if review
             .settings

@@ -22,7 +22,8 @@ impl Replica {
     ) -> WriteResult {
         let workspace = self.snapshot();
         let assessment = workspace.assessments.get(&from).ok_or(Refusal::NoAssessment)?;
-        let (title, scope) = (assessment.title.clone(), assessment.scope.clone());
+        let title = assessment.title.clone();
+        let scope = assessment.scope.clone();
         let Some(old_framework) = workspace.frameworks.get(&assessment.framework) else {
             return refuse_edit(Refusal::PackNotHere);
         };

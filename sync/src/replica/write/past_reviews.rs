@@ -46,7 +46,8 @@ impl Replica {
                 entries: content.actions.iter().cloned().chain(origins).collect(),
             });
         }
-        let (mut of_guests, mut added) = (Vec::new(), Vec::<String>::new());
+        let mut of_guests = Vec::new();
+        let mut added = Vec::<String>::new();
         for (name, answers) in content.answers {
             let answers = answers.into_iter().map(|(question, it)| (question, Some(it))).collect();
             let Some(name) = name else {
@@ -73,13 +74,15 @@ impl Replica {
     /// Writes [`Edit::ExtendReview`].
     pub(super) fn extend_review(&mut self, open: Edit, now: Timestamp) -> WriteResult {
         let mut ids = self.write_opening(open, None, now)?;
-        let (workspace, me) = (self.snapshot(), self.me().ok_or(Refusal::NotAdmitted)?);
+        let workspace = self.snapshot();
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
         let opened = ids
             .iter()
             .find_map(|it| workspace.reviews.get(&ReviewId::of_op(*it)))
             .ok_or(Refusal::NoReview)?;
-        let (review, assessment, framework) =
-            (opened.id, opened.assessment, self.framework_of(opened.id)?);
+        let review = opened.id;
+        let assessment = opened.assessment;
+        let framework = self.framework_of(opened.id)?;
         let answers = workspace.answers_to_confirm(opened, me, &framework.questions()).answers;
         if !answers.is_empty() {
             ids.extend(self.write_edit(Edit::Answer { review, answers }, now)?);
@@ -113,7 +116,8 @@ impl Replica {
         review: ReviewId,
         guest: MemberId,
     ) -> Result<Vec<GuestEdit>, WriteError> {
-        let (workspace, framework) = (self.snapshot(), self.framework_of(review)?);
+        let workspace = self.snapshot();
+        let framework = self.framework_of(review)?;
         let opened = workspace.reviews.get(&review).ok_or(Refusal::NoReview)?;
         let answers = workspace.answers_to_confirm(opened, guest, &framework.questions()).answers;
         let asked = opened.questions_of(&framework, guest);

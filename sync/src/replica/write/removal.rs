@@ -149,7 +149,8 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let final_reviews = self.state.views.final_reviews();
-        let (mut ids, mut previous) = (Vec::new(), None);
+        let mut ids = Vec::new();
+        let mut previous = None;
         // An accepted review, guest or key brings more of the work to light.
         loop {
             self.state.views.process_pending();

@@ -109,7 +109,8 @@ impl Replica {
         review: ReviewId,
         member: MemberId,
     ) -> Option<SubmittedEnvelopes> {
-        let (control, logs) = (self.control(), &self.state.device_logs);
+        let control = self.control();
+        let logs = &self.state.device_logs;
         let latest = control.review(review)?.lanes.get(&member)?.latest_submissions();
         let operations: Vec<EnvelopeId> = latest.iter().map(|it| it.op).collect();
         if operations.is_empty() {

@@ -155,7 +155,8 @@ impl Replica {
     /// Records of other devices are skipped.
     pub fn adopt_unsent_edits(&mut self, records: &[Vec<u8>]) -> Result<usize, StoreError> {
         self.read_new_records()?;
-        let (key, mut count) = (self.identity.local_key(), 0_usize);
+        let key = self.identity.local_key();
+        let mut count = 0_usize;
         for record in records {
             if is_draft(record) {
                 count = count.saturating_add(usize::from(self.adopt_draft(record)?));
@@ -245,7 +246,8 @@ impl Replica {
         at: Timestamp,
     ) -> Result<EnvelopeId, WriteError> {
         let EditTarget { review, stream, key } = target;
-        let (author, guest_invite) = (self.identity.device_id(), self.identity.guest_invite());
+        let author = self.identity.device_id();
+        let guest_invite = self.identity.guest_invite();
         let edit =
             EditToSend { review, guest_invite, key: *key.as_bytes(), at, bytes, is_text: false };
         let precedes_operation =
@@ -290,7 +292,8 @@ impl Replica {
         edit: EditToSend,
     ) -> Result<EnvelopeId, WriteError> {
         let author = self.identity.device_id();
-        let (local_key, nonce) = (self.own_identity.local_key(), self.crypto.random_bytes()?);
+        let local_key = self.own_identity.local_key();
+        let nonce = self.crypto.random_bytes()?;
         let record = edit.to_record(self.identity.signer(), stream, &local_key, nonce);
         let record = record.map_err(Refusal::Envelope)?;
         self.store.add_unsent(&record)?;
@@ -305,7 +308,8 @@ impl Replica {
         // They are taken out first, because announcing a key for them is an operation, which calls this again.
         let mut rest = std::mem::take(&mut self.state.unsent.edits);
         while let Some(first) = rest.first() {
-            let (author, stream) = (first.author, first.stream);
+            let author = first.author;
+            let stream = first.stream;
             let writer = match first.edit.guest_invite {
                 Some(invite) => self.own_identity.for_guest(invite),
                 None => self.own_identity.clone(),

@@ -113,7 +113,8 @@ fn bytes_in_page(len: usize, mark_length: usize) -> Option<usize> {
     let record_type_length = if 12 + 2 * len < 1 << 14 { 2 } else { 3 };
     let record_offset = 4 + record_type_length + 32 + mark_length;
     let row = record_offset + len;
-    let (max_local, min_local) = (PAGE - 35, (PAGE - 12) * 32 / 255 - 23);
+    let max_local = PAGE - 35;
+    let min_local = (PAGE - 12) * 32 / 255 - 23;
     if row <= max_local {
         return None;
     }

@@ -144,7 +144,8 @@ fn a_crash_keeps_what_was_committed_and_nothing_else() {
 fn two_processes_see_what_the_other_wrote() {
     let temp = TempLog::new();
     let (_, written) = envelopes(&[10, 20, 30]);
-    let (mut window, mut command_line) = (temp.open(), temp.open());
+    let mut window = temp.open();
+    let mut command_line = temp.open();
     window.append_envelopes(&written[..1]).unwrap();
     assert!(command_line.has_changed().unwrap());
     assert!(!command_line.has_changed().unwrap());
@@ -158,7 +159,8 @@ fn two_processes_see_what_the_other_wrote() {
 fn two_processes_do_not_write_concurrently() {
     let temp = TempLog::new();
     let (_, written) = envelopes(&[10]);
-    let (mut window, mut command_line) = (temp.open(), temp.open());
+    let mut window = temp.open();
+    let mut command_line = temp.open();
     command_line.db.busy_timeout(std::time::Duration::ZERO).unwrap();
     window.begin().unwrap();
     assert!(matches!(command_line.begin(), Err(StoreError::Busy)));

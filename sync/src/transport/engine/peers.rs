@@ -221,7 +221,8 @@ impl PeerTable {
             }
             PeerInput::Displaced(endpoint) => {
                 let (count, last) = self.displacements.entry(endpoint).or_default();
-                (*count, *last) = (count.saturating_add(1), now);
+                *count = count.saturating_add(1);
+                *last = now;
             }
             PeerInput::Changed => {
                 for endpoint in self.displacements.keys().copied().collect::<Vec<_>>() {

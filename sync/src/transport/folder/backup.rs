@@ -83,7 +83,8 @@ impl FolderSync {
     }
 
     fn copies_of(&self, device: DeviceId) -> BTreeMap<CopyName<'_>, CopyFiles<'_>> {
-        let (subfolder, mut copies) = (subfolder_name(device), BTreeMap::<_, CopyFiles<'_>>::new());
+        let subfolder = subfolder_name(device);
+        let mut copies = BTreeMap::<_, CopyFiles<'_>>::new();
         for (path, file) in self.files.iter().filter(|(_, it)| it.retired.is_none()) {
             if let Some(name) = CopyName::parse(path)
                 && path.to_lowercase().starts_with(&subfolder)
@@ -141,7 +142,8 @@ impl FolderSync {
     pub(super) fn surplus_copies(&self, replica: &Replica) -> BTreeSet<String> {
         let pending = pending_erasures(replica, &[self]);
         let mut orders: Vec<EnvelopeId> = pending.into_iter().flat_map(|it| it.orders).collect();
-        let (mut days, mut surplus) = (BTreeSet::new(), BTreeSet::new());
+        let mut days = BTreeSet::new();
+        let mut surplus = BTreeSet::new();
         for (name, files) in self.copies_of(replica.identity().device_id()).into_iter().rev() {
             let coverage = Coverage::of(files.values().copied());
             let is_replaced = days.len() >= KEPT_DAYS || days.contains(name.day);

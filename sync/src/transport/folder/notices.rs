@@ -147,7 +147,9 @@ impl FolderSync {
         {
             return;
         }
-        let (mut gone, mut envelopes, mut files) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        let mut gone = Vec::new();
+        let mut envelopes = BTreeSet::new();
+        let mut files = BTreeSet::new();
         for (path, file) in &self.files {
             let Some(index) = file.bundle() else { continue };
             if listing.contains_key(path) || file.since >= listed_at {

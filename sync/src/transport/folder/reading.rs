@@ -200,7 +200,8 @@ impl FolderSync {
     fn set_content(&mut self, path: &str, mut content: FileContent) {
         let Some(file) = self.files.get_mut(path) else { return };
         if let (Some(old), FileContent::Bundle(new)) = (file.bundle(), &mut content) {
-            (new.was_referenced, new.was_fetched) = (old.was_referenced, old.was_fetched);
+            new.was_referenced = old.was_referenced;
+            new.was_fetched = old.was_fetched;
         }
         file.content = content;
     }
@@ -219,7 +220,8 @@ impl FolderSync {
         }
         for file in self.files.values_mut() {
             let FileContent::Request(pending) = &mut file.content else { continue };
-            let (control, device) = (replica.control(), pending.request.card.device);
+            let control = replica.control();
+            let device = pending.request.card.device;
             let was_waiting = control.requests.contains_key(&device);
             if control.member_id_of(&device).is_some() {
                 pending.refusal = None;
@@ -249,7 +251,8 @@ impl FolderSync {
 impl PendingRequest {
     /// Returns whether its reply isn't in the log, and a key, a role or an admission may have arrived since it was read.
     fn has_reply_to_read(&self, replica: &Replica) -> bool {
-        let (invite, device) = (self.request.invite, self.request.card.device);
+        let invite = self.request.invite;
+        let device = self.request.card.device;
         self.reply_read_at.is_some_and(|it| it != replica.control_revision())
             && replica.control().role_of(&replica.identity().device_id()) >= Some(Role::Facilitator)
             && self.reply.as_ref().is_none_or(|it| !replica.has_reply(invite, device, it))

@@ -158,7 +158,8 @@ struct Writer {
 
 impl Writer {
     fn of(replica: &Replica, folder: &FolderSync) -> Self {
-        let (device, control) = (replica.identity().device_id(), replica.control());
+        let device = replica.identity().device_id();
+        let control = replica.control();
         let cleaned = match folder.kind {
             // An owner cleans up for all devices, because some may never return.
             FolderKind::Shared if control.role_of(&device) == Some(Role::Owner) => None,
@@ -263,7 +264,8 @@ impl FolderSync {
             is_complete.then(|| (replica.index().root_digest(), attachments.here.len()));
         let mut files = self.due_refusals(&writer);
         if is_complete && self.due_receipt(replica, &writer, attachments, now)?.is_none() {
-            (self.pending_since, self.current_revision) = (None, Some(replica.control_revision()));
+            self.pending_since = None;
+            self.current_revision = Some(replica.control_revision());
         } else if urgency == Urgency::Now || self.is_time_to_write(replica, &difference.due, now) {
             // If the files don't fit into one batch or can't be written, the next batch doesn't wait either.
             self.pending_since = Some(Timestamp(0));
@@ -370,7 +372,8 @@ impl FolderSync {
         let retired = Coverage::of(self.files.values().filter(|it| it.retired.is_some()));
         let colleagues = self.colleagues(replica, writer);
         let own: BTreeSet<_> = replica.own_authors().iter().map(DevicePrefix::of_device).collect();
-        let (mut difference, mut brings_back) = (Difference::default(), false);
+        let mut difference = Difference::default();
+        let mut brings_back = false;
         for (author, id, is_control) in replica.index().all_entries() {
             let is_own = own.contains(&author);
             if (if is_own { &own_files } else { &anywhere }).covers(replica, &id) {
@@ -446,7 +449,8 @@ impl FolderSync {
         }
         let refusals = self.files.values().filter_map(|file| {
             let FileContent::Request(pending) = &file.content else { return None };
-            let (card, reason) = (&pending.request.card, pending.refusal.as_ref()?);
+            let card = &pending.request.card;
+            let reason = pending.refusal.as_ref()?;
             let bytes =
                 replied.insert(card.device).then(|| joining::seal_refusal(card, reason))??;
             Some(NewFile::new(writer.device, 'n', bytes, FileContent::Refusal(card.device)))
@@ -458,7 +462,8 @@ impl FolderSync {
     fn settled_replies(&self, replica: &Replica) -> impl Iterator<Item = String> {
         self.files.iter().filter_map(|(path, file)| {
             let FileContent::Request(pending) = &file.content else { return None };
-            let (request, claim) = (&pending.request, pending.reply.as_ref()?);
+            let request = &pending.request;
+            let claim = pending.reply.as_ref()?;
             replica
                 .control()
                 .is_reply_settled(request.invite, request.card.device, claim)
@@ -587,7 +592,8 @@ fn pack_attachments(
     attachments: &Attachments<'_>,
     now: Timestamp,
 ) -> Result<Vec<NewFile>, TransferError> {
-    let (mut files, mut length) = (Vec::new(), 0_usize);
+    let mut files = Vec::new();
+    let mut length = 0_usize;
     for (id, stored) in due.iter().filter_map(|it| Some((*it, (attachments.read)(*it)?))) {
         length = length.saturating_add(stored.len());
         let content = BundleContent { files: &[stored], ..BundleContent::default() };

@@ -274,7 +274,8 @@ pub(super) fn is_for_others(socket: &SocketAddr) -> bool {
 /// A computer has the first address in each network that it runs for containers or virtual machines, so those come last.
 /// Ranges of addresses take turns, so that many of one range don't crowd out another.
 pub(super) fn rank_sockets(sockets: impl Iterator<Item = SocketAddr>) -> Vec<SocketAddr> {
-    let (mut kinds, mut ranked) = (Vec::new(), Vec::new());
+    let mut kinds = Vec::new();
+    let mut ranked = Vec::new();
     for socket in sockets {
         let (is_gateway, range) = match socket.ip() {
             IpAddr::V4(ip) => (ip.octets()[3] == 1, u16::from(ip.octets()[0])),

@@ -81,7 +81,8 @@ impl FromStr for ProxyUrl {
     fn from_str(text: &str) -> Result<Self, RelayError> {
         let text = text.trim();
         let (scheme, rest) = text.split_once("://").unwrap_or(("http", text));
-        let (scheme, rest) = (scheme.to_ascii_lowercase(), rest.strip_suffix('/').unwrap_or(rest));
+        let scheme = scheme.to_ascii_lowercase();
+        let rest = rest.strip_suffix('/').unwrap_or(rest);
         let is_plain = |it: char| it.is_ascii_graphic() && !matches!(it, '/' | '?' | '#' | '\\');
         let is_http = scheme == "http" || scheme == "https";
         if text.len() > MAX_LENGTH || !is_http || !rest.chars().all(is_plain) {
@@ -155,7 +156,8 @@ mod tests {
 
     #[test]
     fn the_setting_comes_first_then_the_variable_for_the_scheme() {
-        let (secure, plain) = ("https://relay.example.org", "http://10.1.2.3:3340");
+        let secure = "https://relay.example.org";
+        let plain = "http://10.1.2.3:3340";
         let both = "HTTP_PROXY=a:1 https_proxy=http://b:2/";
         assert_eq!(chosen(secure, Some("c:3"), both), "http://c:3 setting");
         assert_eq!(chosen(secure, None, both), "http://b:2 https_proxy");

@@ -49,7 +49,8 @@ pub struct RelayCheck {
 pub async fn check_relay(policy: &NetworkPolicy) -> Option<RelayCheck> {
     let key = SecretKey::from_bytes(&randomness::random_bytes().ok()?);
     let check = |relay: RelayUrl| {
-        let (key, proxy) = (key.clone(), policy.proxy_in_use());
+        let key = key.clone();
+        let proxy = policy.proxy_in_use();
         async move {
             let trial = timeout(CHECK_TIMEOUT, connect(policy, &relay, proxy.as_ref(), key)).await;
             let problem = trial.unwrap_or(Err(RelayProblem::Connection)).err();

@@ -46,7 +46,8 @@ fn decode(frame: Option<Vec<u8>>) -> SyncMessage {
 
 /// Returns two members' endpoints. Ann knows the address of Bob.
 async fn ann_and_bob() -> (NetworkEndpoint, NetworkEndpoint) {
-    let (ann, bob) = (loopback(101).await, loopback(102).await);
+    let ann = loopback(101).await;
+    let bob = loopback(102).await;
     ann.add_address(&bob.address());
     bob.allow_members([ann.address().endpoint].into());
     (ann, bob)
@@ -129,7 +130,8 @@ async fn a_device_with_an_older_format_is_recognised() {
 
 #[tokio::test]
 async fn a_stranger_may_ask_to_join_and_is_answered() {
-    let (ann, bob) = (loopback(103).await, loopback(104).await);
+    let ann = loopback(103).await;
+    let bob = loopback(104).await;
     let address = bob.address();
     let answers = async {
         let Some(IncomingConnection::Join { remote, request, reply }) = bob.accept().await else {

@@ -355,8 +355,8 @@ fn the_facilitator_picks_quotations_and_rewords_or_hides_strengths() {
     ana.quote("The flood");
     assert_says(&report(&ana, &[]), &["“The flood”"]);
     let strengths = brief(&ana)["strengths"].clone();
-    let (review, question) =
-        (ana.review().id, |n: usize| strengths[n]["question"].as_str().unwrap().parse().unwrap());
+    let review = ana.review().id;
+    let question = |n: usize| strengths[n]["question"].as_str().unwrap().parse().unwrap();
     ana.commit(&HideJudgement { review, strength: question(0) });
     let texts = vec![(JudgementKey::Strength(question(1)), "We are ready".to_owned())];
     ana.commit(&WriteJudgement { review, texts });

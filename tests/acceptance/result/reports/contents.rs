@@ -17,7 +17,8 @@ const NO_COUNTS: ReportCounts =
 
 /// Checks that the file of `report` can be parsed, and has as much content as the report states.
 pub(crate) fn check_contents(report: &FinishedReport, format: ReportFormat, language: Locale) {
-    let (bytes, stated) = (report.bytes.as_slice(), report.counts);
+    let bytes = report.bytes.as_slice();
+    let stated = report.counts;
     let found = match format {
         ReportFormat::Json => count_json(bytes),
         ReportFormat::Csv => count_csv(bytes),

@@ -70,7 +70,8 @@ pub(super) fn assert_lacks(text: &str, needles: &[&str]) {
 
 /// Checks that `sentence` is once in the report's appendix and nowhere else, and that no deliverable has `details`.
 pub(crate) fn assert_only_counted(device: &Device, sentence: &str, details: &[&str]) {
-    let (report, short) = (export(device, "md", &[]), page_and_slides(device));
+    let report = export(device, "md", &[]);
+    let short = page_and_slides(device);
     let (body, appendix) = report.split_once("## Appendix").unwrap();
     assert_eq!(appendix.matches(sentence).count(), 1, "{sentence}: {appendix}");
     assert_lacks(&format!("{body}{short}"), &[sentence]);
@@ -106,7 +107,8 @@ fn deliverables(workspace: &Workspace, id: ReviewId) -> Vec<String> {
 #[test]
 fn swapping_the_names_of_respondents_changes_no_deliverable() {
     let mut sample = SampleReview::new(Secrecy::Blind).revealed().with_agreement();
-    let (workspace, id) = (sample.snapshot(FOUNDER), sample.review);
+    let workspace = sample.snapshot(FOUNDER);
+    let id = sample.review;
     let renamed = |first: &str, second: &str| {
         let mut renamed = workspace.clone();
         for member in renamed.members.values_mut() {
@@ -165,7 +167,8 @@ fn notes_reasons_comments_and_ids_are_only_in_the_record() {
 #[test]
 fn a_broken_signature_and_unreadable_answers_are_stated_without_the_respondent() {
     let mut sample = full_review();
-    let (mut workspace, id) = (sample.snapshot(FOUNDER), sample.review);
+    let mut workspace = sample.snapshot(FOUNDER);
+    let id = sample.review;
     let second = workspace.members.values().find(|it| it.name == SECOND).unwrap().id;
     workspace.sign_offs.get_mut(&id).unwrap().signatures[0].status =
         SignatureStatus::Broken(second);
@@ -491,7 +494,8 @@ fn the_plan_has_one_order_everywhere() {
     ana.ok(&["action", "add", "Alpha", "--due", "2099-01-01"]);
     ana.ok(&["action", "add", "--finding", "1", "Omega"]);
     ana.ok(&["action", "edit", "Omega", "--due", "2099-02-01"]);
-    let (list, report) = (ana.json(&["action", "list"]), ana.report());
+    let list = ana.json(&["action", "list"]);
+    let report = ana.report();
     for text in [
         // The window draws this view.
         list["actions"].to_string(),

@@ -183,7 +183,8 @@ fn a_reader_needs_the_issuers_code_and_erasing_words_changes_no_verdict() {
     let (folder, ana) = start_review("five-dimensions");
     ana.ok(&["answer", "S2", "1", "--note", "walnut"]);
     ana.ok(&["review", "finish", "--yes"]);
-    let (code, reader) = (ana.issuer_code(), Device::new(folder.path().join("reader")));
+    let code = ana.issuer_code();
+    let reader = Device::new(folder.path().join("reader"));
     let path = |name: &str| folder.path().join(name).display().to_string();
     let assert_refused = |args: &[&str], reason: &str| {
         // The issuer's own device makes no exception.

@@ -76,7 +76,8 @@ fn answer_staffing(sample: &mut SampleReview, option: &str) {
 fn charts_of_a_later_review_compare_it_with_the_previous_one() {
     let mut sample = SampleReview::new(Secrecy::Open);
     answer_staffing(&mut sample, "level2");
-    let (first, snapshot) = (sample.review, sample.snapshot(FOUNDER));
+    let first = sample.review;
+    let snapshot = sample.snapshot(FOUNDER);
     sample.edit(FOUNDER, Edit::CloseReview(first));
     sample.review = sample.world.open_review(Secrecy::Open);
     assert_eq!(sample.snapshot(FOUNDER).reviews.len(), snapshot.reviews.len() + 1);

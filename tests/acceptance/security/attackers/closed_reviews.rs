@@ -71,11 +71,13 @@ fn dossier_edits(review: ReviewId, question: &NodeId, option: OptionId) -> [Doss
 async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_review() {
     let scene = AttackScene::new(Secrecy::Blind).await;
     let AttackScene { ana, ben, review, workspace, .. } = &scene;
-    let (review, ana_address) = (*review, ana.address().await);
+    let review = *review;
+    let ana_address = ana.address().await;
     let mut mallory = scene.mallory().await;
     let snapshot = ana.snapshot();
     let member = |name: &str| snapshot.members.values().find(|it| it.name == name).unwrap().id;
-    let (mallory_id, ben_id) = (member("Mallory"), member("Ben"));
+    let mallory_id = member("Mallory");
+    let ben_id = member("Ben");
     ana.edit(Edit::SetRole { member: mallory_id, role: Role::Facilitator }).await;
     for node in [ana, ben] {
         node.answer(review, "as it is").await;
@@ -87,7 +89,8 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
     let records_before_closing = mallory.records();
 
     let (question, options) = question(&snapshot, review);
-    let (low, high) = (options[1].clone(), options.last().unwrap().clone());
+    let low = options[1].clone();
+    let high = options.last().unwrap().clone();
     ana.edit(Edit::Agree { review, agreed: vec![(question.clone(), Some(agreement(low)))] }).await;
     let fingerprint = ana.snapshot().reviews[&review].fingerprint.clone();
     ana.edit(Edit::Finish { review, fingerprint, note: String::new() }).await;

@@ -172,7 +172,8 @@ async fn the_thief_of_a_device_cannot_backdate_records_to_before_its_revocation(
 async fn answers_changed_after_the_reveal_are_late_and_do_not_count() {
     let scene = AttackScene::new(Secrecy::Blind).await;
     let AttackScene { ana, ben, review, .. } = &scene;
-    let (ana_address, now) = (ana.address().await, Timestamp(1_795_000_000_000));
+    let ana_address = ana.address().await;
+    let now = Timestamp(1_795_000_000_000);
     let mut mallory = scene.mallory().await;
     let edit = answer_edit(&mut mallory, *review, "what I said");
     mallory.replica.commit_edit(edit, now).unwrap();
@@ -246,7 +247,8 @@ async fn of_two_owners_who_remove_each_other_a_colleague_keeps_to_the_first() {
     let mut mallory = scene.mallory().await;
     let ana_address = scene.ana.address().await;
     let snapshot = scene.ana.snapshot();
-    let (ana_id, mallory_id) = (member(&snapshot, "Ana"), member(&snapshot, "Mallory"));
+    let ana_id = member(&snapshot, "Ana");
+    let mallory_id = member(&snapshot, "Mallory");
     scene.ana.edit(Edit::SetRole { member: mallory_id, role: Role::Owner }).await;
     mallory.sync(&ana_address).await;
     scene.ben.sync_with(&scene.ana).await;
@@ -273,7 +275,8 @@ async fn a_member_who_floods_the_log_does_not_affect_others() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let mut mallory = scene.mallory().await;
     let ana_address = scene.ana.address().await;
-    let (me, records) = (mallory.identity.clone(), mallory.records());
+    let me = mallory.identity.clone();
+    let records = mallory.records();
     let mut insider = Insider::new(&me, scene.workspace, &records, SeededRng::new(6));
     let many: Vec<Vec<u8>> = (0..600)
         .flat_map(|_| insider.forge_op(muster_world::insider::empty_finish(scene.review)))

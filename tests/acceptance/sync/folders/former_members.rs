@@ -32,7 +32,8 @@ fn sync(devices: &[&Device]) {
 /// Returns Ana's organisation, the facilitator Fred and the respondent Cem.
 fn with_fred_and_cem() -> (SharedWorkspace, Device, Device) {
     let shared = SharedWorkspace::new();
-    let (fred, cem) = (shared.admit("Fred"), shared.admit("Cem"));
+    let fred = shared.admit("Fred");
+    let cem = shared.admit("Cem");
     shared.ana.ok(&["member", "edit", "Fred", "--role", "facilitator"]);
     sync(&[&fred, &cem]);
     (shared, fred, cem)
@@ -50,7 +51,8 @@ fn hide_command(shared: &SharedWorkspace, command: &[&str]) {
 #[test]
 fn a_person_whose_admission_is_void_reads_nothing_new() {
     let (shared, fred, cem) = with_fred_and_cem();
-    let (ana, xia) = (&shared.ana, shared.device("Xia"));
+    let ana = &shared.ana;
+    let xia = shared.device("Xia");
     hide_command(&shared, &["member", "edit", "Fred", "--role", "respondent", "--yes"]);
     let ticket = fred.ok(&["invite", "Xia", "--out=-"]);
     xia.ok(&["join", ticket.trim(), "--me", "Xia", "--folder", &shared.folder]);
@@ -78,7 +80,9 @@ fn a_removed_facilitator_does_not_return_by_signing_a_review() {
 #[test]
 fn an_invitation_opens_nothing_under_another_name() {
     let shared = SharedWorkspace::new();
-    let (ana, cem, eva) = (&shared.ana, shared.admit("Cem"), shared.device("Eva"));
+    let ana = &shared.ana;
+    let cem = shared.admit("Cem");
+    let eva = shared.device("Eva");
     let ticket = ana.ok(&["invite", "Dag Moe", "--out=-", "--dimensions", "all"]);
     eva.ok(&["join", ticket.trim(), "--me", "Eva Roth", "--folder", &shared.folder]);
     eva.ok(&["answer", "S2", "1"]);
@@ -92,7 +96,9 @@ fn an_invitation_opens_nothing_under_another_name() {
 #[test]
 fn a_newcomer_does_not_wait_for_the_last_file_of_an_owner_who_left() {
     let shared = SharedWorkspace::new();
-    let (ana, ben, cem) = (&shared.ana, shared.admit("Ben"), shared.device("Cem"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
+    let cem = shared.device("Cem");
     ana.ok(&["member", "edit", "Ben", "--role", "owner", "--yes"]);
     sync(&[&ben]);
     ana.ok(&["member", "remove", "Ana", "--yes"]);

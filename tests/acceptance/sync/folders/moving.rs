@@ -19,7 +19,9 @@ fn paths(device: &Device) -> Vec<String> {
 #[test]
 fn a_member_who_stays_in_the_old_folder_is_told_and_loses_nothing() {
     let shared = SharedWorkspace::new();
-    let (ana, ben, new) = (&shared.ana, shared.admit("Ben"), place(&shared, "Cloud"));
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
+    let new = place(&shared, "Cloud");
     copy_folder(shared.folder.as_ref(), new.as_ref());
     let moved = ana.json(&["folder", "add", "--replace", &shared.folder, &new]);
     assert_eq!(moved["replaced"], json!([shared.folder]));
@@ -43,10 +45,13 @@ fn a_member_who_stays_in_the_old_folder_is_told_and_loses_nothing() {
 #[test]
 fn a_renamed_folder_is_recognised_by_its_content() {
     let shared = SharedWorkspace::new();
-    let (ana, _ben, new) = (&shared.ana, shared.admit("Ben"), place(&shared, "Cloud"));
+    let ana = &shared.ana;
+    let _ben = shared.admit("Ben");
+    let new = place(&shared, "Cloud");
     let root = fs::read_dir(&shared.folder).unwrap().next().unwrap().unwrap().file_name();
     let usual = Path::new(&new).join(&root).to_str().unwrap().to_owned();
-    let (numbered, other) = (format!("{usual} (1)"), place(&shared, "Security"));
+    let numbered = format!("{usual} (1)");
+    let other = place(&shared, "Security");
     for (from, to, listed) in
         [(&shared.folder, &new, &new), (&usual, &numbered, &new), (&numbered, &other, &other)]
     {
@@ -61,7 +66,8 @@ fn a_renamed_folder_is_recognised_by_its_content() {
 #[test]
 fn an_emptied_backup_is_reported_until_the_user_decides_and_an_unplugged_one_stays() {
     let shared = SharedWorkspace::new();
-    let (ana, [stick, cloud]) = (&shared.ana, ["Stick", "Cloud"].map(|it| place(&shared, it)));
+    let ana = &shared.ana;
+    let [stick, cloud] = ["Stick", "Cloud"].map(|it| place(&shared, it));
     fs::create_dir(&stick).unwrap();
     ana.ok(&["folder", "add", &stick, "--backup"]);
     for (path, _) in read_files(stick.as_ref()) {

@@ -101,7 +101,8 @@ impl Device {
 
     /// Connects to `host`, and waits until it has this device's submission.
     pub(super) async fn deliver_to(&self, host: &Self, review: ReviewId) {
-        let (id, mut state) = (self.id(), self.node.watch_state());
+        let id = self.id();
+        let mut state = self.node.watch_state();
         self.node.dial(id, host.node.address(id).await.unwrap()).await.unwrap();
         let delivered = state.wait_for(|it| {
             it.workspaces[&id]
@@ -119,7 +120,8 @@ impl Device {
 
     /// Invites a device with the data directory `home`, and admits it by files.
     pub(super) async fn admit(&self, invitation: InvitationTerms, home: &Path) -> Self {
-        let (name, new) = (invitation.name.clone(), Self::start(home).await);
+        let name = invitation.name.clone();
+        let new = Self::start(home).await;
         let ticket = self.node.make_ticket(self.id(), invitation).await.unwrap();
         new.node.join(ticket, name, "laptop".to_owned()).await.unwrap();
         let answer =

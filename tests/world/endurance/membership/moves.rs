@@ -96,7 +96,8 @@ impl Team {
         member: Option<MemberId>,
     ) -> Option<Ticket> {
         let ticket = Ticket::new(self.workspace, self.crypto().random_bytes().unwrap());
-        let (invite, expires) = (ticket.invite_id(), NOW.plus_millis(1));
+        let invite = ticket.invite_id();
+        let expires = NOW.plus_millis(1);
         let dimensions = Vec::new();
         self.edit(
             host,
@@ -125,7 +126,8 @@ impl Team {
 
     fn restore(&mut self, device: Name) -> Option<()> {
         self.add_device(device, &self.backup.clone())?;
-        let (keys, code) = (identity(device), RecoverySecret::parse(&self.codes[0].1).unwrap());
+        let keys = identity(device);
+        let code = RecoverySecret::parse(&self.codes[0].1).unwrap();
         let ana = MemberId::of_first_device(identity("ana").device_id());
         let request = JoinRequest::with_code(
             self.workspace,

@@ -128,8 +128,8 @@ impl Team {
     /// Checks that `holder` decrypts only what they may read in the writer's history or in one that extends it, and all
     /// that they may read in the end.
     fn check_keys(&self, name: Name, holder: Identity, end: Option<&View>) -> Result<(), String> {
-        let (id, envelopes) =
-            (holder.device_id(), self.envelopes.values().cloned().collect::<Vec<_>>());
+        let id = holder.device_id();
+        let envelopes = self.envelopes.values().cloned().collect::<Vec<_>>();
         let opened = open_all(self.crypto(), &envelopes, &[holder]);
         for writing @ Writing { device, secrets, .. } in &self.writings {
             for &(envelope, readers) in secrets {

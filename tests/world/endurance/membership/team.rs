@@ -75,8 +75,8 @@ impl Team {
         let names = FoundingNames { workspace: "Harbour", member: "ana", device: "ana" };
         let founding =
             WorkspaceFounding::prepare_with(&crypto, &identity("ana"), &names, NOW).unwrap();
-        let (workspace, codes) =
-            (founding.workspace, vec![(founding.envelopes[0].id(), founding.recovery)]);
+        let workspace = founding.workspace;
+        let codes = vec![(founding.envelopes[0].id(), founding.recovery)];
         let (devices, backup, invitation, steps, writings, envelopes) = Default::default();
         let mut team = Self {
             crypto,
@@ -94,7 +94,8 @@ impl Team {
             let ticket = team.invite("ana", name, role, None).unwrap();
             team.admit("ana", name, &ticket).unwrap();
         }
-        let (pack, title) = (small_framework().canonical_bytes(), "Security".to_owned());
+        let pack = small_framework().canonical_bytes();
+        let title = "Security".to_owned();
         team.edit("ana", Edit::CreateAssessment { pack, title, scope: String::new() }).unwrap();
         team.open_review("ana", secrecy).unwrap();
         // Nobody has this name, so Ana's device repeats no void admission by itself.
@@ -165,8 +166,8 @@ impl Team {
 
     pub(super) fn open_review(&mut self, device: Name, secrecy: Secrecy) -> Option<ReviewId> {
         let shown = self.replica(device).snapshot();
-        let (assessment, title) =
-            (*shown.assessments.keys().next()?, format!("Review {}", shown.reviews.len()));
+        let assessment = *shown.assessments.keys().next()?;
+        let title = format!("Review {}", shown.reviews.len());
         let edit =
             Edit::OpenReview { assessment, title, secrecy, due: None, assignments: Vec::new() };
         self.replica(device).commit_edit(edit, NOW).ok().map(|it| ReviewId::of_op(it[0]))
@@ -269,7 +270,8 @@ impl Team {
         if view.is_undecided() {
             return Ok(());
         }
-        let (number, mut secrets) = (self.writings.len(), Vec::new());
+        let number = self.writings.len();
+        let mut secrets = Vec::new();
         let failed = |err| format!("{device} can't write: {err:?}");
         let mut note_readers = |team: &mut Self, of_free_text: Readers| {
             for id in team.collect_written(device) {

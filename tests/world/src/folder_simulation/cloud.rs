@@ -101,7 +101,8 @@ impl Cloud {
 
     pub(super) fn write(&mut self, device: &str, path: &str, bytes: &[u8]) -> FileStamp {
         let file = self.new_file(bytes);
-        let (stamp, copy) = (file.stamp(), self.copy(device));
+        let stamp = file.stamp();
+        let copy = self.copy(device);
         copy.files.insert(path.to_owned(), file);
         copy.changed.push(path.to_owned());
         stamp

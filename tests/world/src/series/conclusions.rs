@@ -31,7 +31,8 @@ pub fn decision(review: ReviewId, question: NodeId, answer: Option<Answer>) -> A
 impl Series {
     /// Ends collecting, and records decisions, findings, a summary and actions.
     pub fn discuss(&mut self) {
-        let (review, number) = (self.review(), self.reviews.len());
+        let review = self.review();
+        let number = self.reviews.len();
         self.commit(FACILITATOR, vec![Edit::Submit(review), Edit::Reveal(review)]);
         let mut questions = Vec::new();
         let own = answers(&self.world.framework, 0, number);
@@ -59,7 +60,8 @@ impl Series {
 
     /// Marks the earlier actions as done, and adds new ones.
     fn plan_actions(&mut self, questions: &[NodeId], rng: &mut SeededRng) {
-        let (workspace, review) = (self.world.snapshot(FACILITATOR), Some(self.review()));
+        let workspace = self.world.snapshot(FACILITATOR);
+        let review = Some(self.review());
         let assessment = *workspace.assessments.keys().next().expect("a review has an assessment");
         let earlier = workspace.plans.values().flat_map(|it| it.actions.keys());
         let done = earlier.map(|it| (*it, ActionEntry::Status(ActionState::Done(NOW.date()))));

@@ -48,7 +48,8 @@ impl SavedSeries {
 
     fn open_in(&self, store: SqliteStore, folder: &Path) -> Replica {
         let store = FaultyStore::new(Box::new(self.fill(store)), FaultTrigger::default());
-        let (folder, read_rows) = (folder.to_owned(), store.row_reader());
+        let folder = folder.to_owned();
+        let read_rows = store.row_reader();
         let storage = DocumentStorage { folder, read_rows, max_loaded_edits: usize::MAX };
         Replica::open_stored(self.workspace, self.identity.clone(), Box::new(store), storage)
             .expect("the log can be read")

@@ -35,11 +35,13 @@ pub(super) fn difference(a: &Workspace, b: &Workspace) -> Option<String> {
         it.warnings.dedup();
         it
     };
-    let (a, b) = (with_sorted_warnings(a), with_sorted_warnings(b));
+    let a = with_sorted_warnings(a);
+    let b = with_sorted_warnings(b);
     if a == b {
         return None;
     }
-    let (a, b) = (format!("{a:#?}"), format!("{b:#?}"));
+    let a = format!("{a:#?}");
+    let b = format!("{b:#?}");
     let pairs = a.lines().zip(b.lines()).filter(|(a, b)| a != b).take(3);
     let summary: Vec<String> = pairs.map(|(a, b)| format!("{} / {}", a.trim(), b.trim())).collect();
     Some(if summary.is_empty() { "one snapshot is longer".to_owned() } else { summary.join("; ") })

@@ -47,7 +47,8 @@ impl Simulation {
         question: usize,
         level: usize,
     ) -> Result<(), String> {
-        let (name, question) = (self.name(who), self.question(question));
+        let name = self.name(who);
+        let question = self.question(question);
         let framework = Arc::clone(&self.world.framework);
         let scale = framework.node(&question).and_then(|it| framework.scale_of(it));
         let Some(options) = scale.map(|it| &it.options) else { return Ok(()) };
@@ -75,7 +76,8 @@ impl Simulation {
         person: usize,
         seed: u64,
     ) -> Result<(), String> {
-        let (name, target) = (self.name(who), self.name(person));
+        let name = self.name(who);
+        let target = self.name(person);
         let person = self.person_of_device.get(&target).cloned().unwrap_or_default();
         let snapshot = self.world.snapshot(&name);
         let member = snapshot.members.values().find(|it| it.name == person).map(|it| it.id);
@@ -101,7 +103,8 @@ impl Simulation {
         let name = self.name(who);
         let snapshot = self.world.snapshot(&name);
         let Some(review) = snapshot.reviews.get(&self.review) else { return Ok(()) };
-        let (fingerprint, note) = (review.fingerprint.clone(), "as shown".to_owned());
+        let fingerprint = review.fingerprint.clone();
+        let note = "as shown".to_owned();
         let is_allowed = self.may_sign(&name);
         let edit = Edit::SignOff { review: self.review, fingerprint, note };
         let written = self.world.edit(&name, edit);

@@ -36,9 +36,10 @@ impl Simulation {
     ) -> Result<(), String> {
         let mut records = self.world.records(&self.name(from));
         SeededRng::new(seed).shuffle(&mut records);
-        let (receiver, erases) = (self.name(to), self.erases());
-        let (crypto, replica) =
-            (Arc::clone(self.world.crypto()), &self.world.device(&receiver).replica);
+        let receiver = self.name(to);
+        let erases = self.erases();
+        let crypto = Arc::clone(self.world.crypto());
+        let replica = &self.world.device(&receiver).replica;
         let workspace = replica.workspace();
         let parsed = records.iter().filter_map(|it| SealedEnvelope::parse(it).ok());
         let parsed = parsed.filter(|it| it.header().kind.may_be_bare()).take(5);

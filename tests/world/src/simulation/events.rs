@@ -35,7 +35,8 @@ impl Simulation {
                 self.edit(who, Edit::Answer { review: self.review, answers })
             }
             SimulationEvent::Comment { who, question } => {
-                let (review, question) = (self.review, self.question(question));
+                let review = self.review;
+                let question = self.question(question);
                 self.edit(who, Edit::Comment { review, question, text: "a word".to_owned() })
             }
             SimulationEvent::Agree { who, question, level } => self.agree(who, question, level),
@@ -214,7 +215,8 @@ impl Simulation {
 
     /// Revokes a device, except Ana's first one, which is needed until the end.
     fn revoke(&mut self, who: usize, device: usize) -> Result<(), String> {
-        let (name, target) = (self.name(who), self.name(device));
+        let name = self.name(who);
+        let target = self.name(device);
         let [device, own, first] =
             [&target, &name, "ana"].map(|it| self.world.device(it).replica.identity().device_id());
         if device == first || device == own {
@@ -232,7 +234,8 @@ impl Simulation {
     }
 
     fn remove(&mut self, who: usize, person: usize) -> Result<(), String> {
-        let (name, target) = (self.name(who), self.name(person));
+        let name = self.name(who);
+        let target = self.name(person);
         let person = self.person_of_device.get(&target).cloned().unwrap_or_default();
         let snapshot = self.world.snapshot(&name);
         let member = snapshot.members.values().find(|it| it.name == person).map(|it| it.id);
@@ -272,7 +275,8 @@ impl Simulation {
 
     /// Admits a new member. Joins and bundles aren't tested with disk faults, so a pending fault is cancelled.
     fn join(&mut self, host: usize) -> Result<(), String> {
-        let (host, name) = (self.name(host), format!("p{}", self.names.len()));
+        let host = self.name(host);
+        let name = format!("p{}", self.names.len());
         if self.names.len() < self.max_devices && self.is_owner(&host) {
             self.world.device(&host).disk_fault.cancel();
             self.world.join(&host, &name);
@@ -282,7 +286,8 @@ impl Simulation {
     }
 
     fn join_own_device(&mut self, host: usize) -> Result<(), String> {
-        let (host, name) = (self.name(host), format!("p{}", self.names.len()));
+        let host = self.name(host);
+        let name = format!("p{}", self.names.len());
         let is_member = self.world.snapshot(&host).me.is_some();
         if self.names.len() < self.max_devices && is_member {
             let person = self.person_of_device.get(&host).cloned().unwrap_or_default();
@@ -294,7 +299,8 @@ impl Simulation {
     }
 
     fn reinvite(&mut self, who: usize) -> Result<(), String> {
-        let (name, person) = (format!("p{}", self.names.len()), self.name(who));
+        let name = format!("p{}", self.names.len());
+        let person = self.name(who);
         let person = self.person_of_device.get(&person).cloned().unwrap_or_default();
         let members = self.world.snapshot("ana").members;
         let is_known = members.values().any(|it| it.name == person);
@@ -346,7 +352,8 @@ impl Simulation {
 
     /// Writes a bundle with everything that the receiver lacks, and imports it there.
     fn exchange_bundle(&mut self, from: usize, to: usize) -> Result<(), String> {
-        let (sender, receiver) = (self.name(from), self.name(to));
+        let sender = self.name(from);
+        let receiver = self.name(to);
         let describe_error =
             |err: &dyn std::fmt::Debug| format!("a bundle from {sender} to {receiver}: {err:?}");
         for name in [&sender, &receiver] {
@@ -508,7 +515,8 @@ impl Simulation {
         let Some(target) = AttackTarget::choose(&snapshot, &mut rng) else { return Ok(()) };
         let records = self.world.records(&name);
         let replica = &self.world.device(&name).replica;
-        let (identity, workspace) = (replica.identity().clone(), replica.workspace());
+        let identity = replica.identity().clone();
+        let workspace = replica.workspace();
         let crypto = Arc::clone(self.world.crypto());
         let mut insider = Insider::with_crypto(crypto, &identity, workspace, &records, rng);
         let written = insider.perform(attack, &target);

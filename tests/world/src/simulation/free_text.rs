@@ -40,8 +40,11 @@ impl Simulation {
         question: usize,
         seed: u64,
     ) -> Result<(), String> {
-        let (name, question, review) = (self.name(who), self.question(question), self.review);
-        let (snapshot, mut rng) = (self.world.snapshot(&name), SeededRng::new(seed));
+        let name = self.name(who);
+        let question = self.question(question);
+        let review = self.review;
+        let snapshot = self.world.snapshot(&name);
+        let mut rng = SeededRng::new(seed);
         let members: Vec<_> = snapshot.members.values().collect();
         let (Some(me), Some(other)) = (snapshot.own_member(), rng.one_of(&members).copied()) else {
             return Ok(());
@@ -94,7 +97,8 @@ impl Simulation {
     /// from all remaining devices. Returns the number of erased texts.
     pub(super) fn check_free_text(&mut self) -> Result<usize, String> {
         self.note_erased_envelopes();
-        let (snapshot, removed) = (self.world.snapshot("ana"), self.removed_devices());
+        let snapshot = self.world.snapshot("ana");
+        let removed = self.removed_devices();
         let gone = snapshot.members.values().filter(|it| it.is_erased);
         let scopes = FreeTextScope::of_review(self.review);
         let gone: BTreeSet<_> =
@@ -134,8 +138,8 @@ impl Simulation {
     }
 
     fn text_envelopes(&mut self, name: &str) -> Vec<VerifiedEnvelope> {
-        let (records, workspace) =
-            (self.world.records(name), self.world.device(name).replica.workspace());
+        let records = self.world.records(name);
+        let workspace = self.world.device(name).replica.workspace();
         let parsed = records.iter().filter_map(|it| SealedEnvelope::parse(it).ok());
         let of_free_text = parsed.filter(|it| {
             matches!(
@@ -197,6 +201,7 @@ fn keep_levels(state: &mut AnswerState) {
     state.conflicting_values.retain(|it| edits.insert(it.change));
     for version in state.conflicting_values.iter_mut().chain([&mut state.now]) {
         version.answer = version.scored().cloned();
-        (version.level, version.is_confidential) = (None, false);
+        version.level = None;
+        version.is_confidential = false;
     }
 }

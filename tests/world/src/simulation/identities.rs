@@ -42,7 +42,9 @@ impl Simulation {
     pub(super) fn next_note(&mut self, device: &str, author: &str, question: &NodeId) -> String {
         self.answer_count += 1;
         let note = format!("needle-{author}-{}", self.answer_count);
-        let (device, author, question) = (device.to_owned(), author.to_owned(), question.clone());
+        let device = device.to_owned();
+        let author = author.to_owned();
+        let question = question.clone();
         self.answers.push(WrittenAnswer {
             device,
             author,
@@ -92,13 +94,16 @@ impl Simulation {
         question: usize,
         seed: u64,
     ) -> Result<(), String> {
-        let (name, question, review) = (self.name(who), self.question(question), self.review);
+        let name = self.name(who);
+        let question = self.question(question);
+        let review = self.review;
         let snapshot = self.world.snapshot(&name);
         let guests: Vec<_> = snapshot.members.values().filter(|it| it.guest).collect();
         let index = usize::try_from(seed / 4).unwrap_or(0).checked_rem(guests.len());
         let Some(member) = index.and_then(|it| guests.get(it)) else { return Ok(()) };
         let note = self.next_note(&name, &member.name, &question);
-        let (guest, answers) = (member.id, vec![(question, Some(answer_with_evidence(note)))]);
+        let guest = member.id;
+        let answers = vec![(question, Some(answer_with_evidence(note)))];
         let edit = GuestEdit::Answer {
             guest,
             review,
@@ -118,7 +123,8 @@ impl Simulation {
     }
 
     pub(super) fn clone_machine(&mut self, who: usize) -> Result<(), String> {
-        let (original, name) = (self.name(who), format!("p{}", self.names.len()));
+        let original = self.name(who);
+        let name = format!("p{}", self.names.len());
         if self.names.len() < self.max_devices {
             let person = self.person_of_device.get(&original).cloned().unwrap_or_default();
             self.world.clone_machine(&original, &name);
@@ -129,7 +135,8 @@ impl Simulation {
 
     /// Restores Ana from a device's records.
     pub(super) fn recover(&mut self, from: usize) -> Result<(), String> {
-        let (source, name) = (self.name(from), format!("p{}", self.names.len()));
+        let source = self.name(from);
+        let name = format!("p{}", self.names.len());
         if self.names.len() < self.max_devices {
             self.world.restore_founder(&source, &name);
             self.add_device(&name, &name, "ana")?;
@@ -160,7 +167,8 @@ impl Simulation {
         if !is_readable || snapshot.warnings.iter().any(is_gap) {
             return Ok((0, 0));
         }
-        let (mut all, mut of_guests) = (0, 0);
+        let mut all = 0;
+        let mut of_guests = 0;
         for answer in self.answers.clone() {
             let writer = self.person_of_device.get(&answer.device).cloned().unwrap_or_default();
             let is_kept = !answer.envelopes.is_empty()

@@ -196,7 +196,8 @@ impl Simulation {
         let number = self.network.last_number;
         let max_delay_ms = *self.network.rng.one_of(&[2, 20, 300, 5_000]).unwrap_or(&2);
         let last_arrival = [self.now; 2];
-        let (sent_messages, sent_bytes) = (0, 0);
+        let sent_messages = 0;
+        let sent_bytes = 0;
         self.network.open.insert(
             (a, b),
             SimulatedConnection {

@@ -159,9 +159,12 @@ enum ReviewEnd {
 /// Returns a random event. Device 0 is Ana's, who owns the workspace; for operations that few members may do, she is chosen
 /// more often.
 fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> SimulationEvent {
-    let (who, to) = (rng.below(devices + LATER_DEVICES), rng.below(devices + LATER_DEVICES));
+    let who = rng.below(devices + LATER_DEVICES);
+    let to = rng.below(devices + LATER_DEVICES);
     let other = (who % devices).max(1);
-    let (question, level, seed) = (rng.below(12), rng.below(5), rng.next_number());
+    let question = rng.below(12);
+    let level = rng.below(5);
+    let seed = rng.next_number();
     let often_ana = if rng.once_in(2) { 0 } else { who };
     // The ranges decide how often each event occurs.
     match rng.below(160) {

@@ -8,7 +8,8 @@ const MAX_TRIALS: usize = 150;
 /// Removes steps, many first, then fewer, as long as the scenario fails in the same way. Returns the shortest scenario
 /// and its error.
 pub fn shrink(scenario: &Scenario, original_error: &str) -> (Scenario, String) {
-    let (mut best, mut best_error) = (scenario.clone(), original_error.to_owned());
+    let mut best = scenario.clone();
+    let mut best_error = original_error.to_owned();
     let mut removed_count = best.steps.len() / 2;
     let mut trials = 0;
     while removed_count > 0 {
@@ -23,7 +24,8 @@ pub fn shrink(scenario: &Scenario, original_error: &str) -> (Scenario, String) {
                 Err(error)
                     if words_without_names(&error) == words_without_names(original_error) =>
                 {
-                    (best, best_error) = (shorter, error);
+                    best = shorter;
+                    best_error = error;
                 }
                 Ok(_) | Err(_) => from += removed_count,
             }

@@ -53,7 +53,8 @@ impl Simulation {
             .unwrap_or_default();
         let record = SealedEnvelope::parse(&record);
         let record = record.map_err(|_flaw| format!("{device} didn't store its unsent edit"))?;
-        let (author, stream) = (record.header().author, record.header().stream);
+        let author = record.header().author;
+        let stream = record.header().stream;
         let earlier = self.envelopes_of(device, author, stream);
         self.waiting.push(WaitingEdit {
             device: device.to_owned(),

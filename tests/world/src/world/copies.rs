@@ -88,7 +88,8 @@ impl World {
         envelopes: &[VerifiedEnvelope],
     ) {
         let (store, disk_fault) = store_in_memory(&identity, envelopes);
-        let (read_rows, crypto) = (store.row_reader(), Arc::clone(&self.crypto));
+        let read_rows = store.row_reader();
+        let crypto = Arc::clone(&self.crypto);
         let replica = Replica::open_with(crypto, workspace, identity, Box::new(store), None);
         let replica = replica.expect("a copy can be opened");
         let device = Device { name: name.to_owned(), replica, disk_fault, read_rows, ahead: 0 };

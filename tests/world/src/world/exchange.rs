@@ -75,7 +75,9 @@ fn run(a: &mut Replica, b: &mut Replica, interruption: Interruption) -> (Traffic
     }
     let sessions =
         [&*a, &*b].map(|it| SyncSession::new(&it.identity().device_id(), 7, Duration::ZERO));
-    let (in_transit, traffic, captured) = (VecDeque::new(), Traffic::default(), Vec::new());
+    let in_transit = VecDeque::new();
+    let traffic = Traffic::default();
+    let captured = Vec::new();
     let mut connection =
         InMemoryConnection { replicas: [a, b], sessions, in_transit, traffic, captured };
     connection.handle_input(0, SessionInput::Connected);

@@ -24,7 +24,8 @@ pub(super) fn match_name(name: &str, wanted: &str) -> Option<MatchQuality> {
     if name == wanted {
         return Some(MatchQuality::Exact);
     }
-    let (name, wanted) = (name.to_lowercase(), wanted.to_lowercase());
+    let name = name.to_lowercase();
+    let wanted = wanted.to_lowercase();
     if name == wanted {
         Some(MatchQuality::Equivalent)
     } else if wanted.chars().count() >= 2 && name.starts_with(&wanted) {
@@ -38,7 +39,8 @@ pub(super) fn match_name(name: &str, wanted: &str) -> Option<MatchQuality> {
 pub(super) fn match_any_word(name: &str, wanted: &str) -> Option<MatchQuality> {
     let full_match = match_name(name, wanted).filter(|it| *it < MatchQuality::Word);
     full_match.or_else(|| {
-        let (name, wanted) = (name.to_lowercase(), wanted.trim().to_lowercase());
+        let name = name.to_lowercase();
+        let wanted = wanted.trim().to_lowercase();
         if wanted.chars().count() < 2 {
             return None;
         }
@@ -60,7 +62,8 @@ pub(super) fn match_any_word(name: &str, wanted: &str) -> Option<MatchQuality> {
 
 /// Compares `wanted` with the last parts of an id, which begin after a separator.
 pub(super) fn match_ending(id: &str, wanted: &str) -> Option<MatchQuality> {
-    let (id, wanted) = (id.to_lowercase(), wanted.trim().to_lowercase());
+    let id = id.to_lowercase();
+    let wanted = wanted.trim().to_lowercase();
     let before = id.strip_suffix(&wanted)?;
     (!wanted.is_empty() && before.ends_with(['.', ':', '-', '/', '_', ' ']))
         .then_some(MatchQuality::Ending)

@@ -35,7 +35,8 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let (mut entries, mut title) = (args.fields.to_entries(&context, out)?, args.title);
+    let mut entries = args.fields.to_entries(&context, out)?;
+    let mut title = args.title;
     if let Some(about) = &args.about {
         let node = find::node(&context.framework, about)?.id.clone();
         let origin = ActionOrigin::Gap(node.clone());

@@ -87,7 +87,8 @@ async fn ask(
     out: &mut CliOutput,
 ) -> Result<Move, Failure> {
     out.line(show::format_question(&context.framework, question))?;
-    let (asked, stored) = (context.asked(question), stored_answer(context, question));
+    let asked = context.asked(question);
+    let stored = stored_answer(context, question);
     let view = asked.answer_of(respondent(context)?);
     let last = view.last_time.as_ref().map(|it| &it.answer);
     let scale = context.framework.scale_of(question);

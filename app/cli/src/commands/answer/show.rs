@@ -120,7 +120,8 @@ pub(super) fn print_saved(
 
 /// Returns a note if `answer` is tested or has evidence, but lacks the dated record that the question asks for.
 fn missing_record(question: &Node, answer: &Answer) -> Option<String> {
-    let (kind, name) = (&question.evidence.as_ref()?.kind, labels::short_name(question));
+    let kind = &question.evidence.as_ref()?.kind;
+    let name = labels::short_name(question);
     let is_supported =
         matches!(answer.basis, AnswerBasis::Tested(_)) || !answer.evidence.is_empty();
     (is_supported && answer.record_days(kind).is_empty()).then(|| {

@@ -12,7 +12,8 @@ use super::{HealthFinding, bad_finding, good_finding};
 pub(super) async fn check_relays(node_state: &NodeState) -> Vec<HealthFinding> {
     let mut findings = Vec::new();
     for synced in node_state.workspaces.values() {
-        let (mode, relay) = (synced.sync.mode, synced.sync.relay.clone());
+        let mode = synced.sync.mode;
+        let relay = synced.sync.relay.clone();
         let policy = NetworkPolicy { mode, relay, proxy: node_state.proxy.clone() };
         let Some(check) = net::check_relay(&policy).await else { continue };
         let route = match &check.proxy {

@@ -48,7 +48,8 @@ pub(super) async fn run(
         else {
             return Err(Failure::Failed(advice::folder::on_error(&FolderError::NotAdded(old))));
         };
-        (case.kind, case.replaces) = (status.kind, Some(status.path.clone()));
+        case.kind = status.kind;
+        case.replaces = Some(status.path.clone());
     }
     let outcome = session.run(&case, UserConsent::Missing).await?;
     out.outcome(&outcome)?;

@@ -42,7 +42,8 @@ pub(super) async fn run(
 }
 
 async fn turn_off(session: &CliSession, path: &Path, out: &mut CliOutput) -> Result<(), Failure> {
-    let (synced, place) = (session.synced_workspace()?, path.display());
+    let synced = session.synced_workspace()?;
+    let place = path.display();
     if !synced
         .sync
         .folders

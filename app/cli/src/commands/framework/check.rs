@@ -20,7 +20,8 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn run(Args { file }: &Args, out: &mut CliOutput) -> Result<(), Failure> {
-    let (bytes, path) = (files::read_file(file, MAX_PACK)?, file.display().to_string());
+    let bytes = files::read_file(file, MAX_PACK)?;
+    let path = file.display().to_string();
     let (kind, found) = if is_sheet(file) {
         ("sheet", import_sheet(&path, &bytes))
     } else {

@@ -137,7 +137,8 @@ impl Args {
         let folder = session.import_folder()?;
         let mut crosswalks = Vec::new();
         for ImportedCrosswalk { crosswalk, skipped } in found {
-            let ([from, to], n) = (crosswalk.names(), crosswalk.rows.len());
+            let [from, to] = crosswalk.names();
+            let n = crosswalk.rows.len();
             let relations = labels::count(n, "relation", "relations");
             out.line(format!("Crosswalk from {from} to {to}: {relations}"))?;
             skipped.iter().try_for_each(|it| out.line(format!("  Note: {it}")))?;
@@ -236,7 +237,8 @@ fn print_import(found: &ImportedFramework, out: &mut CliOutput) -> Result<(), Fa
 
 /// Returns a remark if two frameworks with the same id and version differ in content, and suggests another version.
 fn same_version_note(before: &Framework, after: &Framework) -> Option<String> {
-    let (old_pack, new_pack) = (before.pack(), after.pack());
+    let old_pack = before.pack();
+    let new_pack = after.pack();
     let has_same_version = (&old_pack.id, &old_pack.version) == (&new_pack.id, &new_pack.version)
         && before.hash() != after.hash();
     has_same_version.then(|| {

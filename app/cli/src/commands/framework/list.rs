@@ -16,7 +16,8 @@ use crate::{
 pub(crate) struct Args;
 
 pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-    let (all, synced) = (known_frameworks(session), session.synced_workspace().ok());
+    let all = known_frameworks(session);
+    let synced = session.synced_workspace().ok();
     let views: Vec<_> = all.iter().map(|it| FrameworkView::new(it)).collect();
     let mut rows = vec![["id", "version", "title", "questions", ""].map(str::to_owned).into()];
     for (framework, view) in all.iter().zip(&views) {

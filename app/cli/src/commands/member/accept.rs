@@ -48,7 +48,8 @@ pub(super) async fn run(
     }
     let workspace = &session.synced_workspace()?.workspace;
     let request = find::request(workspace, &args.who)?;
-    let (device, name) = (request.card.device, workspace.requester_name(request));
+    let device = request.card.device;
+    let name = workspace.requester_name(request);
     session.commit(workspace, &DecideRequest::Accept(device), args.yes.into()).await?;
     out.line(format!("{name} is in"))?;
     waiting::note_admission(&session.synced_workspace()?.workspace, device, out)?;
@@ -94,7 +95,8 @@ async fn answer_file(
 /// Returns a name for the bundle beside `request` that no file has.
 fn free_name(request: &Path) -> PathBuf {
     let extension = FileKind::Bundle.extension();
-    let (mut path, mut number) = (request.with_extension(extension), 1);
+    let mut path = request.with_extension(extension);
+    let mut number = 1;
     while path.exists() {
         number += 1;
         path = request.with_extension(format!("{number}.{extension}"));

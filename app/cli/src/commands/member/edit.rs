@@ -60,8 +60,8 @@ pub(super) async fn run(
         changes.push(Box::new(Rename { of: RenameTarget::Member(member), to }));
     }
     if let Some(title) = args.title {
-        let (review, texts) =
-            (session.context()?.review.id, vec![(JudgementKey::JobTitle(member), title)]);
+        let review = session.context()?.review.id;
+        let texts = vec![(JudgementKey::JobTitle(member), title)];
         changes.push(Box::new(WriteJudgement { review, texts }));
     }
     // The role comes last: a user who steps down may lose the right to the other changes.

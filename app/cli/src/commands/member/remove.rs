@@ -59,7 +59,9 @@ async fn remove_member(
 ) -> Result<(), Failure> {
     let before = session.synced_workspace()?;
     let member = find::member_to_remove(&before.workspace, who)?;
-    let (id, name, intent) = (member.id, &member.name, intent_for(member.id));
+    let id = member.id;
+    let name = &member.name;
+    let intent = intent_for(member.id);
     before.workspace.may(intent.permission())?;
     let is_me = before.workspace.me == Some(id);
     if member.removed.is_none() {

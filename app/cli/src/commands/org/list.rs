@@ -49,7 +49,8 @@ pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failu
     }
     let unopened = node_state.unopened.iter();
     let unopened = unopened.map(|it| json!({ "sentence": it.sentence, "locked": it.locked }));
-    let (sites, due) = (print_sites(session, out)?, print_due(session, out)?);
+    let sites = print_sites(session, out)?;
+    let due = print_due(session, out)?;
     out.json(json!({
         "workspaces": workspaces,
         "sites": sites,
@@ -78,7 +79,8 @@ fn own_dates(session: &CliSession) -> Vec<DatedItem> {
 
 /// Prints a row for each organisation or site, once one of them has a rating or findings. Returns the rows.
 fn print_sites(session: &CliSession, out: &mut CliOutput) -> Result<Vec<SiteSummary>, Failure> {
-    let (node_state, today) = (session.node_state(), local_time::today());
+    let node_state = session.node_state();
+    let today = local_time::today();
     let mut sites: Vec<_> = node_state
         .workspaces
         .values()

@@ -25,7 +25,8 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
-    let (node, workspace) = (session.node(), synced.workspace.id);
+    let node = session.node();
+    let workspace = synced.workspace.id;
     let state = match args.with {
         Protection::Passphrase => {
             node.protect(workspace, Some(files::read_new_passphrase()?)).await?;

@@ -27,7 +27,9 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
-    let (node, workspace, name) = (session.node(), synced.workspace.id, &synced.workspace.name);
+    let node = session.node();
+    let workspace = synced.workspace.id;
+    let name = &synced.workspace.name;
     synced.workspace.may(Permission::ReplaceRecoveryCode)?;
     if let Some(file) = &args.file {
         safety::check_code_path(session, &synced, file)?;

@@ -37,7 +37,9 @@ pub(super) fn print_screen(
     view: &Output<'_>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (workspace, review, page) = (context.workspace(), &context.review, &view.page);
+    let workspace = context.workspace();
+    let review = &context.review;
+    let page = &view.page;
     let state = match workspace.sign_off(review.id) {
         Some(it) => sign_off::describe_progress(Some(it)),
         None => labels::review_state(review.state).to_owned(),

@@ -59,7 +59,8 @@ pub(super) async fn run(
     session
         .commit(workspace, &CorrectReview { review: review.id, reason }, args.yes.into())
         .await?;
-    let (title, version) = (labels::review_title(workspace, &review), review.version() + 1);
+    let title = labels::review_title(workspace, &review);
+    let version = review.version() + 1;
     out.line(format!("Started version {version} of {title}. It is a draft until it is signed."))?;
     out.note("Change what was wrong, then use `muster review finish`.")?;
     if workspace.reviews.values().any(|it| it.id != review.id && it.state != ReviewState::Closed) {

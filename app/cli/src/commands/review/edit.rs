@@ -62,7 +62,8 @@ pub(super) async fn run(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (context, consent) = (session.context()?, args.yes.into());
+    let context = session.context()?;
+    let consent = args.yes.into();
     let settings = parse_settings(&args, &context.framework)?;
     let edits = prepare_edits(args, settings.clone(), &context)?;
     confirm_cautions(context.workspace(), edits.cautions(), consent)?;
@@ -87,7 +88,8 @@ fn prepare_edits(
     settings: Vec<Setting>,
     context: &ReviewContext,
 ) -> Result<Changeset, Failure> {
-    let (workspace, review) = (context.workspace(), context.review.id);
+    let workspace = context.workspace();
+    let review = context.review.id;
     let mut changesets = Vec::new();
     if !settings.is_empty() {
         let assessment = context.review.assessment;

@@ -43,7 +43,8 @@ pub(super) async fn run(
     // The signature covers all answers.
     let context =
         session.selected_review_preferring(Review::can_be_amended)?.read_early(UserConsent::Given);
-    let (workspace, assessment) = (context.workspace(), context.review.assessment);
+    let workspace = context.workspace();
+    let assessment = context.review.assessment;
     crate::shared::answer::replies::note_unclear_lines(&context, out)?;
     let finish = FinishReview { review: context.review.id, note: args.note.unwrap_or_default() };
     let current = || session.selected_review_preferring(|it| it.id == finish.review);
@@ -67,7 +68,8 @@ pub(super) async fn run(
     session.commit_confirmed(workspace.id, edits).await?;
 
     let finished = current()?;
-    let (workspace, review) = (finished.workspace(), &finished.review);
+    let workspace = finished.workspace();
+    let review = &finished.review;
     out.line(describe_headline(workspace, review))?;
     if review.can_be_amended() {
         return Err(Failure::decision(

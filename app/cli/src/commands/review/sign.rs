@@ -36,7 +36,8 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let (workspace, review) = (context.workspace(), context.review.id);
+    let workspace = context.workspace();
+    let review = context.review.id;
     if !args.ask.is_empty() {
         let members = args.ask.iter().map(|it| find::member(workspace, it).map(|it| it.id));
         let ask = AskToSign { review, add: members.collect::<Result<_, _>>()?, remove: Vec::new() };
@@ -50,7 +51,8 @@ pub(super) async fn run(
 
 fn print_signatures(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let context = session.context()?;
-    let (workspace, review) = (context.workspace(), &context.review);
+    let workspace = context.workspace();
+    let review = &context.review;
     let headline = sign_off::describe_progress(workspace.sign_off(review.id));
     let people =
         sign_off::sign_off_rows(workspace, review, &|it| labels::member_name(workspace, it));

@@ -106,7 +106,8 @@ async fn import_sheet(
     options: &ReplyImport,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (workspace, mode) = (context.workspace(), options.mode);
+    let workspace = context.workspace();
+    let mode = options.mode;
     let origin = origin_of(sheet);
     let history = session.node().guest_history(workspace.id).await?;
     let source = context.guest.as_ref().map(|it| it.source);

@@ -303,10 +303,8 @@ async fn record_notices(
                 .await?;
         }
         for notice in &response.context.notices {
-            let (name, state) = (
-                labels::member_name(workspace, notice.member),
-                notice.state.label().to_lowercase(),
-            );
+            let name = labels::member_name(workspace, notice.member);
+            let state = notice.state.label().to_lowercase();
             if notice.is_ticked {
                 out.line(format!("{name}: {state}"))?;
             } else {

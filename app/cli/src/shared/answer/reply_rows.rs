@@ -95,7 +95,8 @@ pub(super) fn print(
     previewed: &PreviewedResponse,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (framework, context) = (framework_of(workspace, previewed)?, &previewed.response.context);
+    let framework = framework_of(workspace, previewed)?;
+    let context = &previewed.response.context;
     out.line(describe::summarize(workspace, previewed))?;
     out.line(format!("  {}", describe::origin(&previewed.response)))?;
     for row in &previewed.rows {

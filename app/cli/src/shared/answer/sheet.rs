@@ -25,7 +25,8 @@ pub(crate) fn export_answers(
 ) -> Result<(), Failure> {
     super::note_promise(context, out)?;
     let path = to.path;
-    let (questions, answers) = (own_questions(context), current_answers(context));
+    let questions = own_questions(context);
+    let answers = current_answers(context);
     let source = super::source_name(context);
     let respondent = source.as_deref().or_else(|| respondent_name(context));
     let review = Some(context.review.title.as_str());
@@ -104,7 +105,8 @@ fn answers_json(
         let title = context.framework.pack().in_english(&it.text);
         json!({ "question": it.id, "title": title, "answer": answers.get(&it.id) })
     };
-    let (review, framework) = (context.review.id, context.framework.hash());
+    let review = context.review.id;
+    let framework = context.framework.hash();
     let rows: Vec<_> = questions.iter().map(row).collect();
     let json = json!({ "review": review, "framework": framework, "answers": rows });
     Ok(json_text(json)?.into_bytes())

@@ -255,8 +255,8 @@ pub(crate) fn confirm(
     if open > 0 {
         import.choose(TableChoice::Confirm(TableDoubt::OpenCells));
     }
-    let (accepted, doubts) =
-        (Accepted { cautions: consent, doubts: rows.accept.into() }, import.doubts());
+    let accepted = Accepted { cautions: consent, doubts: rows.accept.into() };
+    let doubts = import.doubts();
     let unsettled = (open > 0 && !rows.skip_open).then(|| {
         Failure::decision(
             format!("{} still open", labels::count(open, "cell is", "cells are")),

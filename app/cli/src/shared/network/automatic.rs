@@ -76,7 +76,8 @@ pub(crate) async fn fetch_changes(
     }
     let last_sync = synced.sync.peers.values().filter_map(|it| it.last_seen).max();
     let since = last_sync.map(|it| format!(" Last sync: {}.", local_time::format_minute(it)));
-    let (reason, since) = (end_sentence(&reason), since.unwrap_or_default());
+    let reason = end_sentence(&reason);
+    let since = since.unwrap_or_default();
     out.note(format!("{reason}{since}"))
 }
 

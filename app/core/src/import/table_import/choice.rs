@@ -192,8 +192,9 @@ impl TableImport {
     fn set_layout(&mut self, layout: TableLayout) {
         if layout != self.mapping.layout {
             let proposed = self.reader().propose(layout);
-            (self.mapping.layout, self.mapping.columns, self.mapping.edits) =
-                (proposed.layout, proposed.columns, BTreeMap::new());
+            self.mapping.layout = proposed.layout;
+            self.mapping.columns = proposed.columns;
+            self.mapping.edits = BTreeMap::new();
             self.settled.retain(|it| *it == TableDoubt::Tabs);
             self.order.clear();
         }
@@ -246,7 +247,8 @@ impl TableImport {
     /// Returns the name for a person who is known only by the heading of their column.
     pub(super) fn person_of_column(&self, column: usize) -> String {
         let table = &self.reading.table;
-        let (name, heading) = (table.person_in_heading(column), table.heading(column));
+        let name = table.person_in_heading(column);
+        let heading = table.heading(column);
         if heading.is_empty() || table.headings.iter().filter(|it| *it == heading).count() > 1 {
             self.column_name(column)
         } else if name.is_empty() || heading.contains(char::is_numeric) {

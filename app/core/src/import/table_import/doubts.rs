@@ -188,7 +188,8 @@ impl TableImport {
         let offer = |start: usize| {
             let question = &values.first()?.question;
             let levels: Vec<_> = self.scale(question)?.numbered_levels().collect();
-            let (lowest, best) = (levels.first()?, levels.last()?);
+            let lowest = levels.first()?;
+            let best = levels.last()?;
             let partly = levels.iter().rfind(|it| it.1.met == Some(false))?;
             let level = |(position, value): (usize, &&MappedValue)| {
                 let is_lowest = position == 0 && value.number <= Some(Exact::one());
@@ -203,7 +204,8 @@ impl TableImport {
             };
             let chosen: Vec<_> = values.iter().enumerate().map(level).collect();
             let parts = chosen.chunk_by(|one, next| one.1 == next.1).rev().filter_map(|run| {
-                let (first, last) = (run.first()?, run.last()?);
+                let first = run.first()?;
+                let last = run.last()?;
                 let name = self.short_choice_name(question, first.1);
                 Some(if run.len() == 1 {
                     format!("{}: {name}", first.0)
@@ -222,8 +224,8 @@ impl TableImport {
     }
 
     fn describe_doubt(&self, subject: TableDoubt) -> Vec<MappingDoubt> {
-        let (reading, right) =
-            (&self.reading, [Offer::new(tr!("tables-right"), TableChoice::Confirm(subject))]);
+        let reading = &self.reading;
+        let right = [Offer::new(tr!("tables-right"), TableChoice::Confirm(subject))];
         let people = |found| reading.people.iter().filter(move |it| it.found == found);
         vec![match subject {
             // Their lists are marked as proposed.
@@ -373,7 +375,9 @@ impl TableImport {
 
     fn replacement_doubts(&self) -> Vec<MappingDoubt> {
         let replace = || Offer::new(tr!("tables-replace"), TableChoice::Replace(true));
-        let (mut replaced, mut kept, mut all) = (Vec::new(), Vec::new(), Vec::new());
+        let mut replaced = Vec::new();
+        let mut kept = Vec::new();
+        let mut all = Vec::new();
         for person in self.changes.iter() {
             let name = &person.contact.name;
             replaced.extend(

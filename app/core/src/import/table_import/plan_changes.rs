@@ -251,9 +251,10 @@ impl TargetPlan<'_> {
         older: OlderValues,
         changes: &mut PlanChanges,
     ) -> bool {
-        let (title, field) = (&action.title, labels::action_field(entry.field()));
-        let (before, after) =
-            (self.describe(&action.current_entry(entry.field())), self.describe(entry));
+        let title = &action.title;
+        let field = labels::action_field(entry.field());
+        let before = self.describe(&action.current_entry(entry.field()));
+        let after = self.describe(entry);
         // A sheet has only the names of owners, and two people may share one.
         if entry.field() == ActionField::Owner && before == after {
             return false;

@@ -58,7 +58,8 @@ impl TableImport {
 
     /// Changes the purpose. The mapping stays if it can serve it.
     pub(super) fn set_purpose(&mut self, purpose: TableUse) {
-        (self.purpose, self.wording_for) = (purpose, None);
+        self.purpose = purpose;
+        self.wording_for = None;
         let (kind, framework) = match (purpose, self.kind()) {
             (TableUse::Answers, _) | (TableUse::EarlierReview, TableKind::Actions) => {
                 (TableKind::Ratings, self.context.framework())
@@ -97,7 +98,8 @@ impl TableImport {
             remembered,
             ..reader.propose(layouts.first().cloned().unwrap_or_else(blank))
         };
-        (self.layouts, self.is_framework_guessed) = (layouts, false);
+        self.layouts = layouts;
+        self.is_framework_guessed = false;
         self.settled.clear();
         self.order.clear();
         self.read();
@@ -128,7 +130,8 @@ impl TableImport {
 
     /// Returns the number of questions that speak for the framework; 0 if they may match by chance.
     fn fit(&self) -> usize {
-        let (reading, questions) = (&self.reading, self.reading.table.questions);
+        let reading = &self.reading;
+        let questions = self.reading.table.questions;
         // With most of the framework's ids, other titles are rather those of another language.
         let is_unrelated = reading.cells.len() < CLEAR_FIT
             && reading.is_mostly_foreign()

@@ -219,12 +219,14 @@ impl TableImport {
 
     /// Returns the intents that record the answers of members, and that add the other people with theirs.
     pub(crate) fn to_intents(&self, today: Date) -> (ImportReplies, Vec<ImportGuest>) {
-        let (mut known, mut new) = (ImportReplies::default(), Vec::new());
+        let mut known = ImportReplies::default();
+        let mut new = Vec::new();
         let Some((running, by)) = self.fitting_review().zip(self.context.me().map(|it| it.id))
         else {
             return (known, new);
         };
-        let (review, route) = (running.id, self.route());
+        let review = running.id;
+        let route = self.route();
         for person in self.changes.iter().filter(|it| !it.answers.is_empty()) {
             let date = person.day.map_or(today, |it| it.min(today));
             let answers = person.answers.iter().map(|change| {
@@ -263,7 +265,8 @@ impl TableImport {
     /// Returns the intents that give guests the questions which they answered unasked, so that their progress shows them.
     pub(crate) fn to_assignments(&self) -> Vec<Assign> {
         let assign = |person: &PersonChanges| {
-            let (review, member) = (self.fitting_review()?, person.member?);
+            let review = self.fitting_review()?;
+            let member = person.member?;
             let is_own = Some(member) == self.context.me().map(|it| it.id);
             if is_own || review.assignments.is_empty() || review.state != ReviewState::Open {
                 return None;

@@ -29,7 +29,8 @@ impl TableImport {
         {
             return None;
         }
-        let (framework, content) = (&self.framework, &self.reading.content);
+        let framework = &self.framework;
+        let content = &self.reading.content;
         let mut inputs = content.clone().scoring_inputs(framework, local_time::today());
         let listed: BTreeSet<&NodeId> =
             self.reading.cells.keys().map(|it| &it.1).chain(inputs.answers.keys()).collect();
@@ -68,7 +69,8 @@ impl TableImport {
     /// Returns the table's content with its scope. Later reviews inherit the scope, unless the assessment has answers
     /// already, which would stop counting. A rating counts even if another import left out its question.
     pub(super) fn scoped_content(&self, workspace: &Workspace) -> ImportedContent {
-        let (mut content, assessment) = (self.reading.content.clone(), self.assessment());
+        let mut content = self.reading.content.clone();
+        let assessment = self.assessment();
         let reviews = || workspace.reviews.values().filter(|it| Some(it.assessment) == assessment);
         let imported = reviews().filter(|it| it.is_imported());
         let answered = content.answers.values().flat_map(|it| it.keys());

@@ -65,7 +65,8 @@ impl TableImport {
     }
 
     pub(super) fn settings(&self) -> Vec<Selector> {
-        let (layout, mut all) = (&self.mapping.layout, self.destination_settings());
+        let layout = &self.mapping.layout;
+        let mut all = self.destination_settings();
         if self.file.tab_count() > 1 {
             let current = TableChoice::Tabs(layout.tabs.iter().map(|it| it.tab).collect());
             all.push(self.marked(
@@ -193,8 +194,8 @@ impl TableImport {
         let mut selector =
             Selector::new(tr!("mapping-heading-row"), options, Some(&TableChoice::Headings(line)));
         if line > 0 {
-            (selector.shown, selector.state) =
-                (tr!("mapping-row-short", line = line), SelectorState::Set);
+            selector.shown = tr!("mapping-row-short", line = line);
+            selector.state = SelectorState::Set;
         }
         selector
     }
@@ -230,7 +231,8 @@ impl TableImport {
 
     pub(super) fn column_selectors(&self) -> Vec<Selector> {
         let selector = |column: usize| {
-            let (heading, current) = (self.reading.table.heading(column), self.meaning_of(column));
+            let heading = self.reading.table.heading(column);
+            let current = self.meaning_of(column);
             let mut meanings = self.meanings(column);
             meanings.retain(|it| self.takes(it));
             meanings.extend(current.filter(|it| !meanings.contains(it)).cloned());
@@ -411,7 +413,8 @@ impl TableImport {
         if self.purpose != TableUse::EarlierReview || content.answers.len() > 1 {
             return None;
         }
-        let (numbers, scale) = (content.numbers.as_ref()?, self.scale(question)?);
+        let numbers = content.numbers.as_ref()?;
+        let scale = self.scale(question)?;
         let score = labels::format_figure(&numbers.between_levels(scale, number)?);
         let level = self.framework.localized(&numbers.level_reached(scale, number)?.label);
         Some(format!("{score} · {level}"))
@@ -452,7 +455,8 @@ impl TableImport {
     }
 
     pub(super) fn word_groups(&self) -> Vec<WordGroup> {
-        let (reading, mapping) = (&self.reading, &self.mapping);
+        let reading = &self.reading;
+        let mapping = &self.mapping;
         // A form's choices state their level, and are worded differently for each question.
         let is_stated = |it: &MappedValue| {
             self.is_form()
@@ -506,7 +510,8 @@ impl TableImport {
         if let (LevelChoice::Level(_), Some(number)) = (value.choice, &value.number)
             && let Some(name) = self.name_between_levels(&value.question, number)
         {
-            (selector.current, selector.shown) = (None, name);
+            selector.current = None;
+            selector.shown = name;
         } else if current.is_some() {
             selector.shown = self.short_choice_name(&value.question, value.choice);
         }

@@ -22,7 +22,8 @@ impl TableImport {
     }
 
     pub(super) fn subtitle(&self) -> String {
-        let (file, table) = (&self.file_name, &self.reading.table);
+        let file = &self.file_name;
+        let table = &self.reading.table;
         if self.kind() != TableKind::Ratings {
             return format!("{file} · {}", tr!("mapping-rows", n = table.rows().len()));
         }
@@ -66,8 +67,9 @@ impl TableImport {
     }
 
     fn count_ratings(&self) -> String {
-        let (content, n, is_running) =
-            (&self.reading.content, self.count_changes(), self.running_review().is_some());
+        let content = &self.reading.content;
+        let n = self.count_changes();
+        let is_running = self.running_review().is_some();
         let mut names: Vec<&str> =
             content.answers.keys().map(|it| it.as_deref().unwrap_or_default()).collect();
         if is_running {
@@ -78,7 +80,8 @@ impl TableImport {
                 .map(|it| it.contact.name.as_str())
                 .collect();
         }
-        let (answers, mut targets) = (tr!("bundles-n-answers", n = n), content.targets.len());
+        let answers = tr!("bundles-n-answers", n = n);
+        let mut targets = content.targets.len();
         let what = match (&content.numbers, names.as_slice()) {
             (Some(numbers), _) if self.mapping.layout.rates_groups => {
                 targets = numbers.targets.len();
@@ -120,10 +123,8 @@ impl TableImport {
         if !self.takes_ratings() || self.are_numbers_open() {
             return String::new();
         }
-        let (open, same) = (
-            self.reading.open_cells().count(),
-            self.changes.iter().map(|it| it.same).sum::<usize>(),
-        );
+        let open = self.reading.open_cells().count();
+        let same = self.changes.iter().map(|it| it.same).sum::<usize>();
         let sentences = [
             (open > 0).then(|| tr!("tables-open-cells", n = open)),
             (same > 0).then(|| tr!("tables-same", n = same)),
@@ -162,7 +163,8 @@ impl TableImport {
 
     /// Returns the sentences that name the tabs, rows and comments which aren't imported.
     pub(crate) fn omissions(&self) -> Vec<String> {
-        let (read, mut lines) = (&self.mapping.layout.tabs, Vec::new());
+        let read = &self.mapping.layout.tabs;
+        let mut lines = Vec::new();
         if let Some(Ok(wording)) = &self.wording {
             lines.extend(explain::wording_gaps(wording));
         }
@@ -240,7 +242,8 @@ fn reason_name(reason: SkipReason) -> &'static str {
 fn list_rows(rows: &[RowPlace]) -> String {
     let runs = rows.chunk_by(|one, next| one.sheet == next.sheet && one.line + 1 == next.line);
     let describe = |run: &[RowPlace]| {
-        let (first, last) = (run.first()?, run.last()?);
+        let first = run.first()?;
+        let last = run.last()?;
         let lines = match run {
             [one] if one.id.is_empty() => one.line.to_string(),
             [one] => format!("{} ({})", one.line, one.id),

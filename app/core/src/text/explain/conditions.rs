@@ -111,8 +111,9 @@ fn describe_unmet_limit(
     always_required: &[String],
 ) -> String {
     let excused: Vec<String> = excused.iter().map(describe_excused).collect();
-    let (most, exceptions, required) =
-        (format_exact(max_points), list_names(&excused), list_names(always_required));
+    let most = format_exact(max_points);
+    let exceptions = list_names(&excused);
+    let required = list_names(always_required);
     match (exceptions.is_empty(), required.is_empty()) {
         (true, true) => tr!("explain-unmet-limit", most = most),
         (false, true) => tr!("explain-unmet-limit-but", most = most, but = exceptions),

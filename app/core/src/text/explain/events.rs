@@ -122,7 +122,8 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         Kind::ErasedNotes(Some(it)) => tr!("explain-erased-notes", who = who, title = it),
         Kind::ErasedNotes(None) => tr!("explain-erased-notes-unknown", who = who),
         Kind::MovedDue(it, Some(due)) => {
-            let (review, date) = (title(it), labels::format_day(*due));
+            let review = title(it);
+            let date = labels::format_day(*due);
             tr!("explain-due-set", who = who, review = review, date = date)
         }
         Kind::MovedDue(it, None) => tr!("explain-due-removed", who = who, review = title(it)),
@@ -210,7 +211,8 @@ fn describe_assignment(
     remove: &NameSummary,
     review: &str,
 ) -> String {
-    let (added, removed) = (list_first_names(add), list_first_names(remove));
+    let added = list_first_names(add);
+    let removed = list_first_names(remove);
     match (add.is_empty(), remove.is_empty()) {
         (true, true) => {
             tr!("explain-assigned-nothing", who = who, member = member, review = review)
@@ -239,7 +241,8 @@ fn describe_assignment(
 }
 
 fn describe_signers(who: &str, add: &NameSummary, remove: &NameSummary, review: &str) -> String {
-    let (added, removed) = (list_first_names(add), list_first_names(remove));
+    let added = list_first_names(add);
+    let removed = list_first_names(remove);
     match (add.is_empty(), remove.is_empty()) {
         (true, true) => tr!("explain-asked-nobody", who = who, review = review),
         (false, true) => tr!("explain-asked-to-sign", who = who, add = added, review = review),

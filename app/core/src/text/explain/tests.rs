@@ -182,7 +182,8 @@ fn rare_conditions() -> Vec<ConditionText> {
     let bound = FigureBound::Times(exact("1/3"), text("Sites"));
     let excused = vec![ExcusedQuestion { question: text("3.1"), from: Some(text("Partly")) }];
     let required: Vec<String> = (0..12).map(|it| it.to_string()).collect();
-    let (title, rung) = (text("Overall"), text("Two"));
+    let title = text("Overall");
+    let rung = text("Two");
     let figure = ConditionText::Figure {
         title: title.clone(),
         min: Some(bound.clone()),
@@ -259,7 +260,8 @@ fn two_names_and(more: usize) -> NameSummary {
 
 /// Returns events that add names to a list, remove some, do both or do neither.
 fn changes_of_name_lists() -> Vec<EventKind> {
-    let (none, review) = (NameSummary::default, Some(text("H2")));
+    let none = NameSummary::default;
+    let review = Some(text("H2"));
     let mut all = Vec::new();
     for (add, remove) in [
         (none(), none()),
@@ -267,8 +269,10 @@ fn changes_of_name_lists() -> Vec<EventKind> {
         (none(), two_names_and(2)),
         (two_names_and(2), two_names_and(0)),
     ] {
-        let (member, review) = (text("Ben"), review.clone());
-        let (add_signers, remove_signers) = (add.clone(), remove.clone());
+        let member = text("Ben");
+        let review = review.clone();
+        let add_signers = add.clone();
+        let remove_signers = remove.clone();
         all.push(EventKind::Assigned { member, add, remove, review: review.clone() });
         all.push(EventKind::AskedToSign { add: add_signers, remove: remove_signers, review });
     }
@@ -385,7 +389,8 @@ pub(super) fn find_english_word(sentence: &str) -> Option<&'static str> {
 #[test]
 fn german_sentences_contain_no_english_words() {
     let clauses = rare_clauses();
-    let (conditions, outcomes) = (rare_conditions(), outcomes());
+    let conditions = rare_conditions();
+    let outcomes = outcomes();
     let rules = outcomes.iter().flat_map(|it| it.measures.iter().map(|it| &it.rule));
     let events = event_kinds().into_iter().map(|kind| HistoryEvent { who: None, kind });
     with_locale(Locale::German, || {

@@ -100,7 +100,8 @@ fn describe_problem(it: &VerifyProblem) -> String {
 
 /// Explains why parts of a bundle were refused: envelopes in alphabetical order, then files.
 pub fn describe_bundle_refusals(all: &[BundleRefusal]) -> Vec<String> {
-    let (mut envelopes, mut files) = (Vec::new(), Vec::new());
+    let mut envelopes = Vec::new();
+    let mut files = Vec::new();
     for it in all {
         match it {
             BundleRefusal::Envelope(flaw) => envelopes.push(describe_flaw(flaw)),
@@ -122,11 +123,13 @@ pub fn describe_warning(it: &Warning) -> String {
         Warning::LateWork(it) => removals::describe_late_work(it),
         Warning::HistoryWaits(n) => tr!("explain-warning-history-waits", n = *n),
         Warning::ChangesExpired { changes, by, title } => {
-            let (by, place) = (name_or_somebody(by.as_ref()), review_name(title.as_ref()));
+            let by = name_or_somebody(by.as_ref());
+            let place = review_name(title.as_ref());
             tr!("explain-warning-changes-expired", n = *changes, by = by, place = place)
         }
         Warning::ExpiredChangesAccepted { changes, by, title } => {
-            let (by, place) = (name_or_somebody(by.as_ref()), review_name(title.as_ref()));
+            let by = name_or_somebody(by.as_ref());
+            let place = review_name(title.as_ref());
             tr!("explain-warning-expired-changes-accepted", n = *changes, by = by, place = place)
         }
         Warning::ChangeRefused { by, why } => {
@@ -134,7 +137,8 @@ pub fn describe_warning(it: &Warning) -> String {
             tr!("explain-warning-refused", by = by, why = describe_refused_change(why))
         }
         Warning::ReviewAlarm { member, review, alarm } => {
-            let (who, what) = (name_or_somebody(member.as_ref()), describe_alarm(*alarm));
+            let who = name_or_somebody(member.as_ref());
+            let what = describe_alarm(*alarm);
             tr!("explain-warning-review-alarm", who = who, review = review, what = what)
         }
         Warning::SignatureBroken { by, review, whose } => {
@@ -153,7 +157,9 @@ pub fn describe_warning(it: &Warning) -> String {
             tr!("explain-warning-invalid-record", row = *row, why = describe_flaw(why))
         }
         Warning::InvalidEnvelope { envelope, device, why } => {
-            let (it, by, why) = (envelope.short(), device.short(), describe_flaw(why));
+            let it = envelope.short();
+            let by = device.short();
+            let why = describe_flaw(why);
             tr!("explain-warning-invalid-envelope", envelope = it, device = by, why = why)
         }
         Warning::UnusableKey { key, from } => {

@@ -273,21 +273,22 @@ mod tests {
     #[test]
     fn a_message_without_arguments_is_formatted_once() {
         let catalog = MessageCatalog::new(Locale::English);
-        let (once, again) =
-            (catalog.plain("home-title").unwrap(), catalog.plain("home-title").unwrap());
+        let once = catalog.plain("home-title").unwrap();
+        let again = catalog.plain("home-title").unwrap();
         assert!(std::ptr::eq(once, again));
         assert_eq!(catalog.plain("home-open"), None, "it has an argument");
     }
 
     #[test]
     fn the_pseudo_locale_is_two_fifths_longer() {
-        let (english, pseudo) =
-            (MessageCatalog::new(Locale::English), MessageCatalog::new(Locale::Pseudo));
+        let english = MessageCatalog::new(Locale::English);
+        let pseudo = MessageCatalog::new(Locale::Pseudo);
         let length = |catalog: &'static MessageCatalog| {
             let texts = keys(catalog).filter_map(|(_, key)| catalog.plain(key));
             texts.map(|it| it.chars().count()).sum::<usize>()
         };
-        let (short, long) = (length(english), length(pseudo));
+        let short = length(english);
+        let long = length(pseudo);
         assert!(long * 100 > short * 125 && long * 100 < short * 155, "{short} {long}");
     }
 }

@@ -55,7 +55,8 @@ fn merge(mut answers: impl Iterator<Item = ReplyAnswer>) -> Option<ReplyAnswer> 
         if merged.states_same_as(&next) {
             merged.doubt = merged.doubt.or(next.doubt);
         } else if merged.statement.is_some() && next.statement.is_some() {
-            (merged.statement, merged.doubt) = (None, Some(AnswerDoubt::Twice));
+            merged.statement = None;
+            merged.doubt = Some(AnswerDoubt::Twice);
         } else if merged.doubt != Some(AnswerDoubt::Twice) {
             merged.statement = merged.statement.or(next.statement);
             merged.doubt = Some(AnswerDoubt::Unclear);

@@ -98,7 +98,8 @@ impl AskedQuestions {
                 let words = line.before(word).normalized().split_whitespace().count();
                 named.has_preamble = words > usize::from(next.is_prompt);
             }
-            (current, rest) = (Some(next), next.rest);
+            current = Some(next);
+            rest = next.rest;
         }
         named.parts.extend(current);
         named

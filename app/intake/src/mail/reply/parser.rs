@@ -108,7 +108,8 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str) -> ParsedReply {
 /// Tells the lines of the request from the others.
 fn classify<'a>(asked: &AskedQuestions, lines: &'a [ReplyLine]) -> Vec<ClassifiedLine<'a>> {
     let request = &asked.request_words;
-    let (mut above, mut searches) = (String::new(), MAX_SEARCHES);
+    let mut above = String::new();
+    let mut searches = MAX_SEARCHES;
     // Depth of the first line of the request. It is 0 in a copied text, which may have no marks of quotation.
     let mut request_depth = None;
     let classify_line = |source: &'a ReplyLine| {
@@ -321,7 +322,8 @@ impl ReplyParser<'_> {
 
     /// Takes a line that names questions.
     fn take_named(&mut self, named: &NamedLine<'_>, line: &ClassifiedLine<'_>) {
-        let (source, first) = (line.source, self.found.len());
+        let source = line.source;
+        let first = self.found.len();
         let whole = source.line.text().typed();
         let is_alone = named.is_alone();
         let mut is_mixed =
@@ -392,7 +394,8 @@ impl ReplyParser<'_> {
         let is_alone = named.is_alone();
         let mut answer = self.asked.read_answer(part.question, part.rest)?;
         if part.is_bare() {
-            (answer.statement, answer.doubt) = (None, Some(AnswerDoubt::Unclear));
+            answer.statement = None;
+            answer.doubt = Some(AnswerDoubt::Unclear);
         }
         if part.is_joined {
             answer.doubt = Some(AnswerDoubt::Unclear);

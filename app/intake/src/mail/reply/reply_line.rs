@@ -34,9 +34,11 @@ pub(super) fn split_lines(text: &str) -> Vec<ReplyLine> {
     // Headings of mails that are quoted without an extra `>`, as Outlook does. Each is the index of the first line
     // after the heading, and the heading's number of `>`.
     let mut headings: Vec<(usize, usize)> = Vec::new();
-    let (mut at, mut marks_above) = (0, 0);
+    let mut at = 0;
+    let mut marks_above = 0;
     while let Some(line) = lines.get(at) {
-        let (end, marks) = (heading_end(&lines, at), line.marks);
+        let end = heading_end(&lines, at);
+        let marks = line.marks;
         // Apple Mail puts the heading inside the quotation, whose `>` already gives the depth.
         let begins_quotation = marks > marks_above;
         if !line.line.text().is_empty() {
@@ -91,7 +93,9 @@ fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
     if !is_field(first.line.text()) {
         return at;
     }
-    let (mut fields, mut end, mut has_date) = (0, at, false);
+    let mut fields = 0;
+    let mut end = at;
+    let mut has_date = false;
     let block = lines.iter().enumerate().skip(at).take(MAX_HEADER_LINES);
     for (index, line) in block.take_while(|(_, it)| it.marks == first.marks) {
         let text = line.line.text();

@@ -59,8 +59,9 @@ fn question(name: &str, text: &str, levels: &[(&[&str], &str)]) -> AskedQuestion
 }
 
 fn asked() -> AskedQuestions {
-    let (ad_hoc, partial, defined): (&[&str], &[&str], &[&str]) =
-        (&["Ad hoc"], &["Partial", "Teilweise"], &["Defined", "Definiert"]);
+    let ad_hoc: &[&str] = &["Ad hoc"];
+    let partial: &[&str] = &["Partial", "Teilweise"];
+    let defined: &[&str] = &["Defined", "Definiert"];
     let questions = vec![
         question(
             "S1",

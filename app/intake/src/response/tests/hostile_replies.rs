@@ -105,7 +105,8 @@ proptest! {
     fn altered_replies_cause_no_panic(changes in prop::collection::vec(any::<(Index, Index, u8)>(), 1..6)) {
         for (read, mut bytes) in fuzz_cases() {
             for (to, from, byte) in &changes {
-                let (to, from) = (to.index(bytes.len()), from.index(bytes.len()));
+                let to = to.index(bytes.len());
+                let from = from.index(bytes.len());
                 // Half of the changes copy a byte of the input, which is more often valid than a random one.
                 bytes[to] = if byte % 2 == 0 { bytes[from] } else { *byte };
             }

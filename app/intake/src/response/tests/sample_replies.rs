@@ -260,7 +260,8 @@ fn encoded_and_decorated() -> Vec<SampleReply> {
 
 /// Replies that quote the request.
 fn with_quotation(en: &QuotedRequest, de: &QuotedRequest) -> Vec<SampleReply> {
-    let (filled, filled_de) = (en.fill(ANSWERS), de.fill(ANSWERS));
+    let filled = en.fill(ANSWERS);
+    let filled_de = de.fill(ANSWERS);
     vec![
         sample(
             "above the quotation",
@@ -297,7 +298,8 @@ fn with_quotation(en: &QuotedRequest, de: &QuotedRequest) -> Vec<SampleReply> {
 
 /// Replies in Outlook, which doesn't put `>` before quoted lines.
 fn from_outlook(en: &QuotedRequest, de: &QuotedRequest) -> Vec<SampleReply> {
-    let (filled, filled_de) = (en.fill(ANSWERS), de.fill(ANSWERS));
+    let filled = en.fill(ANSWERS);
+    let filled_de = de.fill(ANSWERS);
     vec![
         sample(
             "Outlook, above",

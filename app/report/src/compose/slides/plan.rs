@@ -94,7 +94,8 @@ fn month_number(day: Date) -> usize {
 
 impl TimeAxis {
     fn new(from: Date, to: Date) -> Self {
-        let (first, last) = (month_number(from), month_number(to.max(from)));
+        let first = month_number(from);
+        let last = month_number(to.max(from));
         let count = |step: usize| last / step - first / step + 1;
         let step = if count(1) <= MAX_MONTHS {
             1
@@ -114,7 +115,8 @@ impl TimeAxis {
     fn labels(&self) -> Vec<String> {
         let label = |period: usize| {
             let first = self.start + period * self.step;
-            let (year, month) = ((first / 12).to_string(), first % 12);
+            let year = (first / 12).to_string();
+            let month = first % 12;
             match self.step {
                 1 => tr!("labels-months")
                     .split(' ')
@@ -139,7 +141,8 @@ mod tests {
     fn the_axis_holds_every_due_date_in_a_few_periods() {
         for from in (20_000..20_400).step_by(17) {
             for days in (0..9_000).step_by(29) {
-                let (from, to) = (Date::of_days(from), Date::of_days(from + days));
+                let to = Date::of_days(from + days);
+                let from = Date::of_days(from);
                 let axis = TimeAxis::new(from, to);
                 assert!(axis.periods <= MAX_MONTHS, "{from} to {to}");
                 assert!(

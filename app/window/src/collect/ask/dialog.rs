@@ -138,7 +138,8 @@ impl AskDialog {
                     )
                     .changed()
                     {
-                        (row.is_opened, self.written) = (false, Task::Idle);
+                        row.is_opened = false;
+                        self.written = Task::Idle;
                     }
                 }
                 _ => {
@@ -204,8 +205,8 @@ impl AskDialog {
         cx: &mut PageContext<'_, Drafts>,
         problem: Option<&str>,
     ) -> Option<bool> {
-        let (next, n) =
-            (self.rows.iter().position(|it| !it.is_opened), data::count_opened(&self.rows));
+        let next = self.rows.iter().position(|it| !it.is_opened);
+        let n = data::count_opened(&self.rows);
         let close = Button::secondary(tr!("shell-close"));
         if self.rows.is_empty() || (self.medium == RequestMedium::Sheets && next.is_some()) {
             return dialog::only_button(ui, close).map(|()| false);

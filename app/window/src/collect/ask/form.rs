@@ -42,7 +42,8 @@ impl FormFields {
 impl AskDialog {
     /// Returns the form, if it was saved for the chosen tool and has the questions of all who are to use it.
     fn saved_form(&self, cx: &PageContext<'_, Drafts>) -> Option<&FormOutline> {
-        let (tool, shown) = (self.form.as_ref()?.tool, cx.shown()?);
+        let tool = self.form.as_ref()?.tool;
+        let shown = cx.shown()?;
         let saved = self.book.form(shown.review.id)?;
         let mut guests = self
             .rows

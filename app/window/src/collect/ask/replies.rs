@@ -165,8 +165,11 @@ fn begin_reading(
 ) -> Result<ReadingStage, String> {
     let (synced, review) =
         cx.synced_workspace().zip(cx.review()).ok_or(tr!("ask-no-open-review"))?;
-    let (workspace, review, now) = (Arc::clone(&synced.workspace), review.id, cx.now);
-    let (today, pasted) = (local_time::local_day(now), tr!("reply-pasted"));
+    let workspace = Arc::clone(&synced.workspace);
+    let review = review.id;
+    let now = cx.now;
+    let today = local_time::local_day(now);
+    let pasted = tr!("reply-pasted");
     let read = move || {
         let context = IntakeContext {
             workspace: &workspace,

@@ -33,7 +33,8 @@ const START_TIME: Duration = Duration::from_secs(2);
 impl AskDialog {
     /// Returns the use case that writes to respondents.
     pub(super) fn to_case(&self, cx: &PageContext<'_, Drafts>) -> Option<Ask> {
-        let (shown, is_sheets) = (cx.shown()?, self.medium == RequestMedium::Sheets);
+        let shown = cx.shown()?;
+        let is_sheets = self.medium == RequestMedium::Sheets;
         let (target, overwrite) = if is_sheets {
             (AskTarget::Sheets(cx.drafts.ask.folder.value()?.clone()), Overwrite::Never)
         } else {
@@ -149,8 +150,10 @@ impl AskDialog {
     ) {
         let Some(RequestFile { path, draft, .. }) = self.file_of(index).cloned() else { return };
         let Some(draft) = draft else { return cx.push_effect(Effect::OpenFile(path)) };
-        (self.current, self.failure) = (index, None);
-        let (link, copy) = (draft.to_link(), |it| Effect::Copy(it, tr!("ask-copied")));
+        self.current = index;
+        self.failure = None;
+        let link = draft.to_link();
+        let copy = |it| Effect::Copy(it, tr!("ask-copied"));
         if part == MailPart::Whole
             && cx.state.settings.mail_way != MailWay::Draft
             && let Some(file) = &draft.attachment
@@ -170,8 +173,8 @@ impl AskDialog {
             (MailPart::Whole, MailWay::NewMail) => {
                 if !link.has_text {
                     ctx.copy_text(draft.text.body);
-                    let (headline, remedy) =
-                        (tr!("ask-paste").to_owned(), tr!("ask-paste-about").to_owned());
+                    let headline = tr!("ask-paste").to_owned();
+                    let remedy = tr!("ask-paste-about").to_owned();
                     cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
                 }
                 ctx.open_url(OpenUrl::same_tab(link.url));

@@ -25,15 +25,17 @@ pub(super) fn status(context: &CollectContext<'_>, member: MemberId) -> ContactS
 /// Adds the state of the mails to a row that has the state of the answers.
 pub(super) fn add_state(context: &CollectContext<'_>, row: &mut CollectRow) {
     let Some(member) = row.member else { return };
-    let (review, state) = (context.review, row.contact.state);
+    let review = context.review;
+    let state = row.contact.state;
     let is_about_mails = row.stage.is_missing() || state == ContactState::Thanked;
     if row.is_me || !is_about_mails || !context.may(Permission::ImportReplies) {
         return;
     }
     row.menu.splice(..0, offers(context, member, &row.contact));
     if context.is_asking() && waiting::has_line_of(context.workspace, review, member) {
-        (row.stage, row.state, row.step) =
-            (RowStage::Blocked, tr!("ask-state-to-check").to_owned(), None);
+        row.stage = RowStage::Blocked;
+        row.state = tr!("ask-state-to-check").to_owned();
+        row.step = None;
         return;
     }
     // Progress, and the silence of a colleague's device, stay in sight.
@@ -56,7 +58,8 @@ pub(super) fn add_state(context: &CollectContext<'_>, row: &mut CollectRow) {
             Offer::new(tr!("ask-again"), CollectAction::Ask(RequestMedium::Mails, vec![member]))
         });
         if state == ContactState::Bounced {
-            (row.stage, row.step) = (RowStage::Blocked, again);
+            row.stage = RowStage::Blocked;
+            row.step = again;
         } else {
             row.stage = RowStage::Declined;
             row.menu.splice(..0, again);

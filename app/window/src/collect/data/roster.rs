@@ -127,7 +127,8 @@ pub(super) fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timest
 /// Returns the commands about `member` that need no review.
 pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offer> {
     let SyncedWorkspace { workspace, sync } = synced;
-    let (id, is_me) = (member.id, workspace.me == Some(member.id));
+    let id = member.id;
+    let is_me = workspace.me == Some(member.id);
     let mut menu = Vec::new();
     let is_reachable = devices::is_online(synced, member)
         || shared_folder(sync).is_some_and(|it| it.problem.is_none());

@@ -290,11 +290,13 @@ fn add_invitation(context: &CollectContext<'_>, row: &mut CollectRow) {
         && let Some(invite) = usable.find(|it| it.member == row.member)
     {
         let pending = roster::invitation_row(workspace, invite, now);
-        (row.stage, row.state) = (pending.stage, pending.state);
+        row.stage = pending.stage;
+        row.state = pending.state;
         row.menu.extend(pending.menu);
         if is_guest {
             // Their earlier way returns when the invitation is withdrawn.
-            (row.route, row.step) = (None, pending.step);
+            row.route = None;
+            row.step = pending.step;
             row.routes.clear();
         }
     }
@@ -311,7 +313,8 @@ fn offer_invitation(context: &CollectContext<'_>, guest: MemberId, row: &mut Col
         && context.may(invite.permission())
         && context.workspace.used_muster_before(context.review, guest)
     {
-        (row.route, row.stage) = (None, RowStage::NotAsked);
+        row.route = None;
+        row.stage = RowStage::NotAsked;
         tr!("collect-not-asked").clone_into(&mut row.state);
         row.step = Some(Offer::new(tr!("people-deed-back"), CollectAction::Member(invite)));
     }
@@ -398,7 +401,8 @@ fn member_state(
     progress: Progress,
 ) -> (RowStage, String) {
     let CollectContext { workspace, review, .. } = *context;
-    let (lane, is_me) = (review.lanes.get(&member.id), workspace.me == Some(member.id));
+    let lane = review.lanes.get(&member.id);
+    let is_me = workspace.me == Some(member.id);
     let is_known = lane.is_none_or(|it| workspace.shows_progress(review, it));
     let is_submitted = has_submission(workspace, review, member);
     // A guest, or a user who works alone, has nothing to submit.
@@ -486,7 +490,8 @@ fn member_step(
 
 /// Returns the offer to ask a person who is done but has unanswered questions, such as those beyond the short form.
 fn remaining_questions(context: &CollectContext<'_>, row: &CollectRow) -> Option<Offer> {
-    let (CollectContext { workspace, review, framework, .. }, member) = (*context, row.member?);
+    let CollectContext { workspace, review, framework, .. } = *context;
+    let member = row.member?;
     if row.stage != RowStage::Done || !row.gets_mail() || !context.may(Permission::Ask(review.id)) {
         return None;
     }
@@ -501,7 +506,8 @@ fn remaining_questions(context: &CollectContext<'_>, row: &CollectRow) -> Option
 
 fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
     let CollectContext { workspace, review, synced, .. } = *context;
-    let (id, is_me) = (member.id, workspace.me == Some(member.id));
+    let id = member.id;
+    let is_me = workspace.me == Some(member.id);
     let mut menu = Vec::new();
     if member.guest && context.may(Permission::Answer(review.id, Some(id))) {
         menu.push(Offer::new(tr!("collect-record"), CollectAction::Answer(Some(id))));

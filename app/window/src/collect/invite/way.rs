@@ -82,7 +82,8 @@ fn draw_question(
     synced: &SyncedWorkspace,
     activity: SyncActivity,
 ) {
-    let (title, workspace) = (tr!("invite-way-question"), synced.workspace.id);
+    let title = tr!("invite-way-question");
+    let workspace = synced.workspace.id;
     let why_not = cx.read_only().or(activity.in_folders.then_some(tr!("people-under-way")));
     let syncs = !cx.drafts.invite.way.is_direct_off || synced.sync.can_be_served();
     let result = dialog::show(ui, title, super::DIALOG_WIDTH, |ui| {

@@ -197,7 +197,8 @@ impl MemberDialogTexts {
     }
 
     fn for_removal(workspace: &Workspace, member: &Member) -> Self {
-        let (id, name) = (member.id, &member.name);
+        let id = member.id;
+        let name = &member.name;
         if Some(id) == workspace.me {
             let title = tr!("people-leave-title", name = &workspace.name);
             return Self {
@@ -231,7 +232,8 @@ impl MemberDialogTexts {
     }
 
     fn for_new_device(member: &Member) -> Self {
-        let (name, button) = (&member.name, tr!("people-back-button"));
+        let name = &member.name;
+        let button = tr!("people-back-button");
         let mut details = vec![tr!("people-back-words", name = name)];
         if member.guest {
             let title = tr!("people-take-over-title", name = name);

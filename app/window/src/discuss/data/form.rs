@@ -79,7 +79,8 @@ impl AgreementForm {
             None => Decision::LeftOpen,
             Some(_) => decision_with_dissent(review, &card.id, dissent.len()),
         };
-        let (question, reason) = (card.id.clone(), self.reason.clone());
+        let question = card.id.clone();
+        let reason = self.reason.clone();
         Agree { review: review.id, question, value, decision, reason, dissent }
     }
 

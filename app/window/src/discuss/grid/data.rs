@@ -399,7 +399,8 @@ fn compare_answer(
     let Some(answer) = version.and_then(|it| it.answer.as_ref()) else {
         let is_private = workspace.is_guest(lane.member);
         let written = lane.notes.get(&node.id)?.clone();
-        let (text, words) = (tr!("labels-no-answer").to_owned(), quote_on_one_line(&written)?);
+        let text = tr!("labels-no-answer").to_owned();
+        let words = quote_on_one_line(&written)?;
         return Some(GridAnswer {
             who,
             text,

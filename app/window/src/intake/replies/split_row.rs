@@ -24,7 +24,8 @@ pub(super) fn draw(
     words: impl FnOnce(&mut Ui),
     meaning: impl FnOnce(&mut Ui),
 ) {
-    let (colors, free) = (theme::colors(ui), ui.available_rect_before_wrap());
+    let colors = theme::colors(ui);
+    let free = ui.available_rect_before_wrap();
     let (left, right) = free.split_left_right_at_fraction(WORDS_SHARE);
     let background = ui.painter().add(Shape::Noop);
     let left_end = draw_cell(ui, left, |ui| {

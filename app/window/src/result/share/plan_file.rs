@@ -75,7 +75,9 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
     else {
         return;
     };
-    let (synced, review, framework) = (synced.clone(), review.clone(), framework.clone());
+    let synced = synced.clone();
+    let review = review.clone();
+    let framework = framework.clone();
     let today = local_time::local_day(cx.now);
     let site = site_name(&synced.workspace, review.assessment);
     let name =

@@ -45,7 +45,8 @@ pub fn describe_changes(summary: &BundleSummary) -> String {
         return tr!("bundles-nothing-new").to_owned();
     }
     let changes = &summary.changes;
-    let (people, reviews) = (changes.people.len(), changes.reviews.len());
+    let people = changes.people.len();
+    let reviews = changes.reviews.len();
     let parts = [
         (changes.answers > 0).then(|| tr!("bundles-n-answers", n = changes.answers)),
         (people > 0).then(|| tr!("bundles-n-people", n = people)),

@@ -96,7 +96,8 @@ pub(super) fn poll_opening(
 }
 
 fn begin_import(cx: &mut PageContext<'_, Drafts>, incoming: IncomingBundle) -> BundleStage {
-    let (passphrase, bytes) = (incoming.passphrase(), incoming.bundle.bytes.clone());
+    let passphrase = incoming.passphrase();
+    let bytes = incoming.bundle.bytes.clone();
     BundleStage::Importing(
         incoming,
         cx.call(ImportBundle { bytes, passphrase, mode: BundleImportMode::Apply }),

@@ -79,7 +79,8 @@ fn draw_backup(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWor
 
 /// Returns whether the user has the current code.
 fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> bool {
-    let (SyncedWorkspace { workspace, sync }, why_not) = (synced, cx.read_only());
+    let SyncedWorkspace { workspace, sync } = synced;
+    let why_not = cx.read_only();
     if sync.safety.keeps_recovery_code {
         draw_state(ui, tr!("safety-code-not-written"), |ui| {
             if Button::link(tr!("safety-code-show")).why_not(why_not).ui(ui).clicked() {

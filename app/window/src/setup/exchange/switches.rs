@@ -97,9 +97,10 @@ fn draw_consent_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Syn
 }
 
 fn draw_folder_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
-    let (name, here) =
-        (synced.sync.switches.folder.as_deref(), folder::shared_folder(&synced.sync));
-    let (no_right, busy) = (cx.why_not(Permission::SetSync), folders::why_not(cx));
+    let name = synced.sync.switches.folder.as_deref();
+    let here = folder::shared_folder(&synced.sync);
+    let no_right = cx.why_not(Permission::SetSync);
+    let busy = folders::why_not(cx);
     let head = SwitchHead {
         icon: icon::FOLDER,
         title: tr!("state-folder-switch"),

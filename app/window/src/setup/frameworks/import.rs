@@ -305,7 +305,8 @@ fn parse_again(
     options: ReadingOptions,
 ) {
     let draft = &mut cx.drafts.frameworks.import;
-    let (name, source) = (result.name.clone(), Arc::clone(&result.source));
+    let name = result.name.clone();
+    let source = Arc::clone(&result.source);
     let work = move || Some(Ok(reading::parse_file(name, source, options)));
     draft.problem = None;
     draft.opening = Task::spawn(ui.ctx().clone(), work);

@@ -70,7 +70,9 @@ impl NewReviewForm {
 
     /// Chooses a framework, and clears the choices that depend on it.
     pub fn choose_framework(&mut self, framework: &Framework) {
-        (self.framework, self.subject, self.baselines) = (Some(framework.hash()), None, None);
+        self.framework = Some(framework.hash());
+        self.subject = None;
+        self.baselines = None;
     }
 
     /// Chooses the next review of `site`.
@@ -156,7 +158,8 @@ impl NewReviewPage {
                 ReviewedAssessment::Migrated(Migrate { from, to: Arc::clone(&framework) })
             }
             ReviewSubject::New => {
-                let (title, scope) = (or_default(&form.name, &default_name), form.scope.clone());
+                let title = or_default(&form.name, &default_name);
+                let scope = form.scope.clone();
                 let create = CreateAssessment { framework: Arc::clone(&framework), title, scope };
                 ReviewedAssessment::New(create, baselines.clone())
             }

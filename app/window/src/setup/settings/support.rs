@@ -15,7 +15,8 @@ pub(super) fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let busy = cx.drafts.settings.support_report.is_running().then_some(tr!("bundles-being-saved"));
     let button = Button::link(tr!("settings-support-save")).why_not(busy);
     if button.ui(ui).clicked() {
-        let (data_dir, state) = (data_dir.clone(), NodeState::clone(cx.node_state));
+        let data_dir = data_dir.clone();
+        let state = NodeState::clone(cx.node_state);
         let make =
             move || Ok((diagnostics::support_report(&data_dir, &state, &[]).into_bytes(), ()));
         cx.drafts.settings.support_report = files::save_with(ui.ctx(), FILE_NAME, make);

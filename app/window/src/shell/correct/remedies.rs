@@ -177,7 +177,8 @@ pub(super) fn draw_framework_dialog(
         return CorrectionDialog::Closed;
     };
     cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
-    let (available, title) = (cx.shared.packs.all(), tr!("correct-framework-title"));
+    let available = cx.shared.packs.all();
+    let title = tr!("correct-framework-title");
     let result = dialog::show(ui, title, 580.0, |ui| {
         dialog::head(ui, title, tr!("correct-framework-means"));
         dialog::scrolled(ui, |ui| {

@@ -137,7 +137,8 @@ fn an_answer_that_is_still_being_saved_counts_as_the_previous_one() {
 
 #[test]
 fn undo_and_redo_wait_for_the_changes_sent_before_them() {
-    let (mut undo, id) = (UndoHistory::default(), WorkspaceId::from_bytes([1; 32]));
+    let mut undo = UndoHistory::default();
+    let id = WorkspaceId::from_bytes([1; 32]);
     assert!(!undo.postpone_if_saving(UndoDirection::Undo), "nothing is being saved");
     undo.note_sent(id, &[answer_edit(Some("one"))]);
     assert!(

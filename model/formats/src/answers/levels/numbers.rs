@@ -36,7 +36,8 @@ impl SourceScale {
         let tokens: Vec<&str> = tokens.filter(|it| !it.is_empty()).collect();
         let numbers =
             tokens.iter().filter_map(|it| it.parse::<usize>().ok()).filter(|it| *it <= 100);
-        let (lowest, highest) = (numbers.clone().min()?, numbers.max()?);
+        let lowest = numbers.clone().min()?;
+        let highest = numbers.max()?;
         let means = |number: usize, level: Option<&ScaleOption>, usual: &str| {
             let mut rest = tokens.iter().skip_while(|it| it.parse() != Ok(number));
             let name = rest.nth(1).copied().unwrap_or_default();
@@ -56,7 +57,8 @@ impl SourceScale {
 
     /// Returns the place of `number` from 0 (worst) to 1 (best); `None` if it is outside.
     pub fn share(self, number: &Exact) -> Option<Exact> {
-        let (worst, best) = (Exact::count(self.worst), Exact::count(self.best));
+        let worst = Exact::count(self.worst);
+        let best = Exact::count(self.best);
         (number - &worst)
             .checked_div(&(&best - &worst))
             .filter(|it| !it.is_negative() && *it <= Exact::one())

@@ -136,7 +136,8 @@ impl AnswerSheet {
         &self,
         current: &BTreeMap<NodeId, Answer>,
     ) -> Result<Vec<(NodeId, Answer)>, Vec<SheetProblem>> {
-        let (mut answers, mut problems) = (Vec::new(), Vec::new());
+        let mut answers = Vec::new();
+        let mut problems = Vec::new();
         for (question, entry) in &self.entries {
             match entry.applied_to(current.get(question)) {
                 Ok(answer) => answers.extend(answer.map(|it| (question.clone(), it))),

@@ -62,7 +62,8 @@ impl ExportedSheet {
         for row in &self.0.rows {
             people.entry(header.cell(row, RESPONDENT).trim()).or_default().push(row.clone());
         }
-        let (mut table, mut answers) = (self.0.clone(), BTreeMap::new());
+        let mut table = self.0.clone();
+        let mut answers = BTreeMap::new();
         for (name, rows) in people {
             table.rows = rows;
             let mut reader =
@@ -114,7 +115,8 @@ impl RecordedAnswer {
             AnswerValue::DontKnow => dont_know.push_str("yes"),
             AnswerValue::Text(it) | AnswerValue::Number(it) => text = it,
         }
-        let ((basis, date), evidence) = (basis_cells(self.basis), cell::join_items(&self.evidence));
+        let (basis, date) = basis_cells(self.basis);
+        let evidence = cell::join_items(&self.evidence);
         let [question, basis, respondent] = [question, basis, respondent].map(str::to_owned);
         vec![question, level, na, dont_know, self.note, basis, date, evidence, text, respondent]
     }

@@ -100,7 +100,9 @@ impl SheetHeader {
         // If there is a column with ids, the column “question” contains texts.
         let has_ids = table.find_column(&["id", "question id"]).is_some();
         let identifies_questions = has_ids || table.find_column(&["question", "ref"]).is_some();
-        let (mut positions, mut unknown, mut problems) = (BTreeMap::new(), Vec::new(), Vec::new());
+        let mut positions = BTreeMap::new();
+        let mut unknown = Vec::new();
+        let mut problems = Vec::new();
         for (index, name) in table.header.iter().enumerate() {
             let plain = plain_header(name);
             let is_needed = plain == QUESTION_TEXT && !identifies_questions;

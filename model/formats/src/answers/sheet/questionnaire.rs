@@ -123,17 +123,20 @@ fn filled_cells(
 
 /// Estimates the height of a text that is wrapped in a column of `width` characters. Only Excel fits rows by itself.
 fn row_height(text: &str, width: u16) -> f64 {
-    let (width, mut lines) = (usize::from(width), 0.0);
+    let width = usize::from(width);
+    let mut lines = 0.0;
     for paragraph in text.lines() {
         let mut used = 0;
         lines += 1.0;
         for word in paragraph.split(' ').map(|it| it.chars().count()) {
             if used > 0 && used + word > width {
-                (lines, used) = (lines + 1.0, 0);
+                lines = lines + 1.0;
+                used = 0;
             }
             used += word + 1;
             while used > width + 1 {
-                (lines, used) = (lines + 1.0, used - width);
+                lines = lines + 1.0;
+                used = used - width;
             }
         }
     }

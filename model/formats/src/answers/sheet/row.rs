@@ -130,7 +130,8 @@ impl<'a> AnswerSheetReader<'a> {
 
     fn add_problem(&mut self, line: u64, column: &str, text: String, hint: &str) {
         if self.problems.len() < MAX_PROBLEMS {
-            let (column, hint) = (column.to_owned(), hint.to_owned());
+            let column = column.to_owned();
+            let hint = hint.to_owned();
             self.problems.push(SheetProblem { sheet: None, line, column, text, hint });
         } else {
             self.unreported += 1;
@@ -184,7 +185,8 @@ impl<'a> AnswerSheetReader<'a> {
             let row = index.ok().and_then(|it| table.rows.get(it));
             let question =
                 row.and_then(|it| *self.questions.get(self.header.cell(it, "question").trim())?);
-            let (cell, text) = (comment.cell_name(), comment.text.clone());
+            let cell = comment.cell_name();
+            let text = comment.text.clone();
             self.sheet.notes.push(format!("the comment on cell {cell} was not read: “{text}”"));
             self.sheet.comments.push((cell, text, question.map(|it| it.id.clone())));
         }

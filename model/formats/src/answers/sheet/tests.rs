@@ -90,7 +90,8 @@ fn a_number_is_read_as_level_number_not_as_value_or_id() {
     let levels = |question: &str, texts: &[&str]| -> Vec<Option<String>> {
         texts.iter().map(|it| level(question, it)).collect()
     };
-    let (first, second) = (Some("0".to_owned()), Some("1".to_owned()));
+    let first = Some("0".to_owned());
+    let second = Some("1".to_owned());
     assert_eq!(levels("q", &["1", "1.0", "1 – None", "1 (None)", "none"]), vec![first.clone(); 5]);
     assert_eq!(levels("q", &["2", "2,0", "2 – Some", "some"]), vec![second.clone(); 4]);
     // Earlier versions wrote the value before the label.
@@ -129,7 +130,8 @@ fn a_german_sheet_is_read_in_both_languages() {
     let table = books::read_sheets(&SourceFile { path: "", bytes: &book }).unwrap().swap_remove(0);
     let headings = table.header.join("; ");
     assert_eq!((&*table.name, &*headings), ("Antworten", GERMAN_HEADINGS));
-    let (first, second) = (&table.rows[0].cells, &table.rows[1].cells);
+    let first = &table.rows[0].cells;
+    let second = &table.rows[1].cells;
     assert_eq!([&*first[0], &*first[6], &*first[8]], [&*with_scale[0].reference, "ja", "belegt"]);
     let dimension = german.localized(&german.dimensions()[0].text);
     assert_eq!([&*second[1], &*second[3]], [dimension, "2 – Teilweise"]);
@@ -154,7 +156,8 @@ fn a_german_sheet_is_read_in_both_languages() {
 fn questions_are_found_by_reference_or_text() {
     let framework = framework();
     let question = |id: &str| framework.node(&id.parse().unwrap()).unwrap();
-    let (plan, share) = (question("leadership.plan"), question("staffing.preparing-share"));
+    let plan = question("leadership.plan");
+    let share = question("staffing.preparing-share");
     check_sheet(
         &format!(
             "Frage;Stufe;Kommentar;Antwort;Weiß nicht;Grundlage\n{};3;gut;;nein;belegt\n{};;;12,5;;\n\
@@ -311,7 +314,8 @@ fn a_missing_column_changes_nothing() {
 #[test]
 fn an_exported_row_tells_whether_it_was_edited_and_which_answer_it_is_based_on() {
     let framework = framework();
-    let (original, other) = (tested_answer("seen"), tested_answer("later"));
+    let original = tested_answer("seen");
+    let other = tested_answer("later");
     let plan = framework.node(&"leadership.plan".parse().unwrap()).unwrap();
     let answers = BTreeMap::from([(plan.id.clone(), original.clone())]);
     let book = write_workbook(framework, &[plan], &answers, SheetForm::default()).unwrap();

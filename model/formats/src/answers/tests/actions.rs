@@ -7,7 +7,8 @@ use super::*;
 fn read_plan(bytes: impl AsRef<[u8]>) -> TableReading {
     let framework = shipped_framework("five-dimensions").unwrap();
     let file = TableFile::read(&SourceFile { path: "", bytes: bytes.as_ref() }).unwrap();
-    let (reader, layouts) = (TableReader::new(&file, &framework, &[], ""), file.find_plans());
+    let reader = TableReader::new(&file, &framework, &[], "");
+    let layouts = file.find_plans();
     reader.read(&reader.propose(layouts[0].clone()), &layouts)
 }
 
@@ -84,7 +85,8 @@ fn a_title_is_made_to_fit_and_loses_no_words() {
 
 #[test]
 fn a_typo_in_an_exported_row_is_one_problem_with_its_line() {
-    let (first, second) = ("05".repeat(16), "06".repeat(16));
+    let first = "05".repeat(16);
+    let second = "06".repeat(16);
     for row in [
         "zz,b,open,,",
         "#,b,opne,,",

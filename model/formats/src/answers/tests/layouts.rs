@@ -157,9 +157,10 @@ impl Sample {
 
     /// Returns the workbook, and the mapping that its author would choose.
     fn write(&self, questions: &[(NodeId, String)]) -> (Vec<u8>, TableMapping) {
-        let (mut book, mut mapping) = (rust_xlsxwriter::Workbook::new(), TableMapping::default());
-        let (people, top): (Vec<usize>, _) =
-            ((0..self.levels.len()).collect(), u32::try_from(self.titles).unwrap());
+        let mut book = rust_xlsxwriter::Workbook::new();
+        let mut mapping = TableMapping::default();
+        let people: Vec<usize> = (0..self.levels.len()).collect();
+        let top: _ = u32::try_from(self.titles).unwrap();
         mapping.layout.tabs_are_people = self.people_in == PeopleIn::Tabs;
         let mut tabs = vec![("Answers", &people[..], 0)];
         if mapping.layout.tabs_are_people {
@@ -238,12 +239,15 @@ fn levels_of(reading: &TableReading, respondent: &str) -> Levels {
 
 #[test]
 fn the_right_mapping_gives_the_answers_back_and_a_proposal_is_right_or_in_doubt() {
-    let (framework, known) = (shipped_framework("five-dimensions").unwrap(), members());
-    let (questions, unasked) = (&framework.questions()[10..16], Cell::new(0));
+    let framework = shipped_framework("five-dimensions").unwrap();
+    let known = members();
+    let questions = &framework.questions()[10..16];
+    let unasked = Cell::new(0);
     let config = ProptestConfig { failure_persistence: None, ..ProptestConfig::default() };
     let outcome = TestRunner::new(config).run(&samples(), |sample| {
         let name = |question: &&Node| {
-            let (id, title) = (question.reference.as_str(), framework.short_title(question));
+            let id = question.reference.as_str();
+            let title = framework.short_title(question);
             (
                 question.id.clone(),
                 [id, &format!("{id} {title}"), title, framework.localized(&question.text)]
@@ -254,7 +258,8 @@ fn the_right_mapping_gives_the_answers_back_and_a_proposal_is_right_or_in_doubt(
         let (bytes, right) = sample.write(&questions.iter().map(name).collect::<Vec<_>>());
         let file = TableFile::read(&SourceFile { path: "", bytes: &bytes }).unwrap();
         let reader = TableReader::new(&file, &framework, &known, "Response");
-        let (layouts, expected) = (reader.find_layouts(), sample.expected(questions));
+        let layouts = reader.find_layouts();
+        let expected = sample.expected(questions);
         let remembered: BTreeMap<_, _> = sample
             .notation
             .0

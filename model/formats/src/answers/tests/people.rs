@@ -18,14 +18,10 @@ fn voices(reading: &TableReading) -> String {
 
 #[test]
 fn the_exports_of_three_tools_in_two_languages_need_no_question() {
-    let (titles, answers) = (
-        "[S1] Roles?,[S1] Comment (optional) (Part B: Finance),[S3] Skills?",
-        "3 = Defined: tasks are named or listed,!,Don’t know",
-    );
-    let (titel, antworten) = (
-        "[S1] Rollen?,[S1] Kommentar (optional)2,[S3] Wissen?",
-        "C. 3 = Definiert: benannt,!,Weiß nicht",
-    );
+    let titles = "[S1] Roles?,[S1] Comment (optional) (Part B: Finance),[S3] Skills?";
+    let answers = "3 = Defined: tasks are named or listed,!,Don’t know";
+    let titel = "[S1] Rollen?,[S1] Kommentar (optional)2,[S3] Wissen?";
+    let antworten = "C. 3 = Definiert: benannt,!,Weiß nicht";
     for text in [
         format!(
             "ID,Start time,Completion time,Email,Name,{titles}\n1,3/21/26 9:00,3/21/26 9:09,BEN@example.org,Benjamin,{answers}"

@@ -119,7 +119,8 @@ fn add_scale(
     let mut levels: BTreeMap<Exact, (LocalizedText, LocalizedText)> = BTreeMap::new();
     for level in range.levels {
         let Ok(score) = level.text_at("score").parse::<Exact>() else { continue };
-        let (mut label, mut description) = (LocalizedText::new(), LocalizedText::new());
+        let mut label = LocalizedText::new();
+        let mut description = LocalizedText::new();
         builder.add_text(&mut label, language, level.text_at("name"));
         builder.add_text(&mut description, language, level.text_at("description"));
         let translations = level.get("translations").and_then(LocatedValue::entries);
@@ -152,7 +153,8 @@ fn add_scale(
 }
 
 fn build_scale(levels: BTreeMap<Exact, (LocalizedText, LocalizedText)>) -> Scale {
-    let (low, high) = (levels.keys().next().cloned(), levels.keys().next_back().cloned());
+    let low = levels.keys().next().cloned();
+    let high = levels.keys().next_back().cloned();
     let mut descriptions = Map::new();
     let mut options = Vec::new();
     for (score, (label, description)) in levels {

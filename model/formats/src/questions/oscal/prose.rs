@@ -32,7 +32,8 @@ impl<'a> OscalParameters<'a> {
 
     /// Returns the statement of a control, and its explanation.
     pub(super) fn read_parts(&self, parts: &[LocatedValue]) -> (String, String) {
-        let (mut statement, mut explanation) = (String::new(), String::new());
+        let mut statement = String::new();
+        let mut explanation = String::new();
         for part in parts {
             match part.text_at("name") {
                 "statement" | "item" => self.write_part(part, 0, &mut statement),

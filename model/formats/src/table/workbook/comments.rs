@@ -97,7 +97,8 @@ fn resolve(folder: &str, target: &str) -> String {
 }
 
 fn map_elements<T>(xml: &str, name: &str, map: impl Fn(&BytesStart<'_>) -> T) -> Vec<T> {
-    let (mut reader, mut found) = (Reader::from_str(xml), Vec::new());
+    let mut reader = Reader::from_str(xml);
+    let mut found = Vec::new();
     loop {
         match reader.read_event() {
             Ok(Event::Start(it) | Event::Empty(it)) if it.local_name().as_ref() == name => {
@@ -111,8 +112,10 @@ fn map_elements<T>(xml: &str, name: &str, map: impl Fn(&BytesStart<'_>) -> T) ->
 
 /// Returns the texts in a file of comments, by line and column. The replies of a thread are joined.
 fn read_texts(xml: &str) -> BTreeMap<(u32, usize), String> {
-    let (mut reader, mut texts) = (Reader::from_str(xml), BTreeMap::<_, String>::new());
-    let (mut cell, mut is_text) = (None, false);
+    let mut reader = Reader::from_str(xml);
+    let mut texts = BTreeMap::<_, String>::new();
+    let mut cell = None;
+    let mut is_text = false;
     loop {
         let text = match reader.read_event() {
             Ok(Event::Start(it)) => {

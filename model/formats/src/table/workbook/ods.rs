@@ -60,7 +60,9 @@ fn count(element: &BytesStart<'_>, name: &str) -> u32 {
 fn read_tables(xml: &str, budget: &mut WorkbookBudget<'_>) -> Result<Vec<SourceTable>, ReadStop> {
     let mut reader = Reader::from_str(xml);
     reader.config_mut().expand_empty_elements = true;
-    let (mut tables, mut style, mut hidden_styles) = (Vec::new(), String::new(), BTreeSet::new());
+    let mut tables = Vec::new();
+    let mut style = String::new();
+    let mut hidden_styles = BTreeSet::new();
     loop {
         let event = reader.read_event()?;
         if event == Event::Eof {
@@ -94,7 +96,9 @@ fn read_sheet(
 ) -> Result<SheetCells, ReadStop> {
     let mut sheet = SheetCells::default();
     // The rows that the current element stands for, and its filled cells.
-    let (mut rows, mut filled, mut column) = (0..0_u32, Vec::<(u32, String)>::new(), 0_u32);
+    let mut rows = 0..0_u32;
+    let mut filled = Vec::<(u32, String)>::new();
+    let mut column = 0_u32;
     loop {
         match reader.read_event()? {
             Event::Start(it) if it.name().as_ref() == "table:table-row" => {
@@ -145,7 +149,9 @@ fn read_text(
     reader: &mut Reader<&[u8]>,
     mut comment: Option<&mut String>,
 ) -> Result<String, ReadStop> {
-    let (mut text, mut depth, mut paragraphs) = (String::new(), 0_usize, 0_usize);
+    let mut text = String::new();
+    let mut depth = 0_usize;
+    let mut paragraphs = 0_usize;
     loop {
         match reader.read_event()? {
             Event::Start(it) if !it.name().as_ref().starts_with("text:") => {

@@ -90,7 +90,8 @@ impl<'a> Record<'a> {
     fn refill(&mut self) -> Option<()> {
         while self.data.is_empty() {
             let next = Self::first(self.rest).filter(|it| it.kind == CONTINUE)?;
-            (self.data, self.rest) = (next.data, next.rest);
+            self.data = next.data;
+            self.rest = next.rest;
         }
         Some(())
     }
@@ -159,12 +160,14 @@ impl SharedData {
             DATE_MODE => self.is_1904 = record.short()? == 1,
             STYLE => self.styles.push(record.short().and_then(|_font| record.short())?),
             FORMAT => {
-                let (id, code) = (record.short()?, record.text()?);
+                let id = record.short()?;
+                let code = record.text()?;
                 let is_number = !NumberFormat::is_date(&code);
                 self.formats.insert(id, is_number.then(|| NumberFormat::parse_code(&code)));
             }
             SHEET => {
-                let (position, [state, kind, length]) = (record.long()?, record.bytes()?);
+                let position = record.long()?;
+                let [state, kind, length] = record.bytes()?;
                 let name = record.characters(length.into())?;
                 // Other kinds are charts and macros.
                 if kind == 0 {
@@ -287,7 +290,8 @@ fn read_records(
     stream: &[u8],
     budget: &mut WorkbookBudget<'_>,
 ) -> Result<Vec<SourceTable>, ReadStop> {
-    let (mut shared, mut rest) = (SharedData::default(), stream);
+    let mut shared = SharedData::default();
+    let mut rest = stream;
     loop {
         let mut record = Record::first(rest).ok_or(ReadStop::DAMAGED)?;
         if record.kind == PASSWORD {
@@ -319,7 +323,9 @@ fn read_sheet(
     let mut sheet = SheetCells::default();
     let mut objects = DrawnObjects::default();
     // Charts within a sheet are nested between `BEGIN` and `END`.
-    let (mut depth, mut row, mut column) = (0_usize, 0, 0);
+    let mut depth = 0_usize;
+    let mut row = 0;
+    let mut column = 0;
     loop {
         let mut record = Record::first(stream).ok_or(ReadStop::DAMAGED)?;
         let mut values = Some(Vec::new());

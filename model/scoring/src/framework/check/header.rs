@@ -8,7 +8,8 @@ use crate::framework::{HeadlineField, problem::ValuePath};
 
 impl PackChecker<'_, '_, '_> {
     pub(super) fn check_header(&mut self) {
-        let (top, pack) = (ValuePath::default(), self.pack());
+        let top = ValuePath::default();
+        let pack = self.pack();
         if pack.version.trim().is_empty() {
             self.add_problem(
                 &top.with_key("version"),
@@ -69,7 +70,8 @@ impl PackChecker<'_, '_, '_> {
     }
 
     fn check_barriers(&mut self) {
-        let (top, barriers) = (ValuePath::default().with_key("barriers"), &self.pack().barriers);
+        let top = ValuePath::default().with_key("barriers");
+        let barriers = &self.pack().barriers;
         self.check_count(&top, barriers.len(), 100);
         for (index, it) in barriers.iter().enumerate() {
             let path = top.with_index(index);
@@ -105,7 +107,8 @@ impl PackChecker<'_, '_, '_> {
     }
 
     fn check_mappings(&mut self) {
-        let (top, mappings) = (ValuePath::default().with_key("mappings"), &self.pack().mappings);
+        let top = ValuePath::default().with_key("mappings");
+        let mappings = &self.pack().mappings;
         self.check_count(&top, mappings.len(), 100_000);
         for (index, it) in mappings.iter().enumerate() {
             if self.flat.node_index(&it.node).is_none() {
@@ -115,7 +118,8 @@ impl PackChecker<'_, '_, '_> {
     }
 
     fn check_cadence(&mut self) {
-        let (top, cadence) = (ValuePath::default().with_key("cadence"), &self.pack().cadence);
+        let top = ValuePath::default().with_key("cadence");
+        let cadence = &self.pack().cadence;
         self.check_count(&top, cadence.len(), 1000);
         for (index, it) in cadence.iter().enumerate() {
             let path = top.with_index(index);

@@ -8,7 +8,8 @@ use crate::framework::problem::ValuePath;
 
 impl PackChecker<'_, '_, '_> {
     pub(super) fn check_respondents(&mut self) {
-        let (path, rule) = (ValuePath::default().with_key("respondents"), &self.pack().respondents);
+        let path = ValuePath::default().with_key("respondents");
+        let rule = &self.pack().respondents;
         if rule.quorum == 0 || rule.quorum > 1000 {
             self.add_problem(
                 &path.with_key("quorum"),

@@ -136,8 +136,8 @@ fn read_valid_keys(
             candidate.insert(key.clone(), value.clone());
             read(candidate)
         };
-        let (as_written, with_text_numbers) =
-            (value.to_value(), value.to_value_with_text_numbers());
+        let as_written = value.to_value();
+        let with_text_numbers = value.to_value_with_text_numbers();
         if let Err(err) = try_value(&as_written) {
             // A version, id, reference or label may look like a number, but is text.
             if try_value(&with_text_numbers).is_ok() {

@@ -214,7 +214,8 @@ impl TreeBuilder {
             }
             return refuse_document(line, "this alias points into itself", "write the value out");
         };
-        let (mut value, size) = (value.clone(), *size);
+        let mut value = value.clone();
+        let size = *size;
         self.budget.add_tree(line, size)?;
         self.size.values += size.values;
         self.size.text += size.text;

@@ -60,7 +60,9 @@ struct EvaluatedCondition {
 
 impl EvaluatedCondition {
     fn new(text: ConditionText, holds: Option<bool>) -> Self {
-        let (value, limit, detail) = (None, None, Vec::new());
+        let value = None;
+        let limit = None;
+        let detail = Vec::new();
         Self { text, holds, value, limit, detail, may_still_hold: false, nothing_applies: false }
     }
 
@@ -237,7 +239,9 @@ impl<'a> ConditionEvaluator<'a> {
             Ok(value) => value,
             Err(missing) => return EvaluatedCondition::missing_value(text, missing),
         };
-        let (mut holds, mut shown_limit, mut missing_limit) = (true, None, None);
+        let mut holds = true;
+        let mut shown_limit = None;
+        let mut missing_limit = None;
         for (limit, is_min) in [(&it.min, true), (&it.below, false)] {
             let Some(limit) = limit else { continue };
             match self.resolve_limit(limit) {
@@ -380,7 +384,8 @@ impl<'a> ConditionEvaluator<'a> {
     /// Evaluates the condition that another ladder reaches at least the rung `min` at this node.
     fn evaluate_ladder(&self, it: &LadderCondition) -> EvaluatedCondition {
         let Some(other) = self.find_rung(&it.id, &it.min) else {
-            let (ladder, rung) = (it.id.to_string(), it.min.to_string());
+            let ladder = it.id.to_string();
+            let rung = it.min.to_string();
             return EvaluatedCondition::new(
                 ConditionText::UnknownLadder { ladder, rung, everywhere: false },
                 None,
@@ -409,7 +414,8 @@ impl<'a> ConditionEvaluator<'a> {
     /// node. Places where nothing applies are left out.
     fn evaluate_each_ladder(&self, it: &EachLadderCondition) -> EvaluatedCondition {
         let Some(other) = self.find_rung(&it.ladder, &it.min) else {
-            let (ladder, rung) = (it.ladder.to_string(), it.min.to_string());
+            let ladder = it.ladder.to_string();
+            let rung = it.min.to_string();
             return EvaluatedCondition::new(
                 ConditionText::UnknownLadder { ladder, rung, everywhere: true },
                 None,
@@ -417,7 +423,9 @@ impl<'a> ConditionEvaluator<'a> {
         };
         let title = ladder_title(self.flat(), other.ladder);
         let text = ConditionText::RungEverywhere { title, rung: other.name.clone() };
-        let (mut below_limit, mut undetermined, mut applicable) = (Vec::new(), Vec::new(), 0_usize);
+        let mut below_limit = Vec::new();
+        let mut undetermined = Vec::new();
+        let mut applicable = 0_usize;
         let mut may_still_hold = true;
         for node_index in self.flat().nearest_below(&other.ladder.at, self.node_index) {
             let name = || self.flat().title_at(node_index);

@@ -247,10 +247,8 @@ impl RungRangeFinder<'_> {
 
     /// Returns the result of a condition without applicable inputs, as the ladder defines it.
     fn result_without_inputs(&self) -> PossibleResult {
-        let (may_hold, may_fail) = (
-            self.ladder.empty == Some(EmptyConditionResult::Pass),
-            self.ladder.empty == Some(EmptyConditionResult::Fail),
-        );
+        let may_hold = self.ladder.empty == Some(EmptyConditionResult::Pass);
+        let may_fail = self.ladder.empty == Some(EmptyConditionResult::Fail);
         PossibleResult { may_hold, may_fail, nothing_applies: Likelihood::Surely }
     }
 
@@ -306,7 +304,8 @@ impl RungRangeFinder<'_> {
                     };
                     may_not_apply |= other.is_some_and(|it| it.may_not_apply);
                     // A negative factor swaps the two.
-                    let (first, second) = (&range.0 * times, &range.1 * times);
+                    let first = &range.0 * times;
+                    let second = &range.1 * times;
                     (first.clone().min(second.clone()), first.max(second))
                 }
             };
@@ -326,9 +325,11 @@ impl RungRangeFinder<'_> {
         let measure = scheme.index_of(it.measure.as_str()).and_then(|it| scheme.measure_at(it));
         let places =
             measure.map_or_else(Vec::new, |it| scheme.flat.nearest_below(&it.at, self.node_index));
-        let (mut surely_below, mut maybe_below) = (0, 0);
+        let mut surely_below = 0;
+        let mut maybe_below = 0;
         // “Empty” means that the measure applies at none of the nodes.
-        let (mut may_be_empty, mut is_empty) = (true, true);
+        let mut may_be_empty = true;
+        let mut is_empty = true;
         for node_index in places {
             let Some(value_range) = self.measure_range(it.measure.as_str(), node_index) else {
                 continue;
@@ -360,9 +361,11 @@ impl RungRangeFinder<'_> {
     }
 
     fn evaluate_share(&self, filter: &InputFilter, min: &Exact) -> PossibleResult {
-        let (mut surely_met, mut surely_unmet) = (0, 0);
+        let mut surely_met = 0;
+        let mut surely_unmet = 0;
         // The result of an uncertain question depends on missing answers. Some of them may also drop out.
-        let (mut uncertain, mut may_drop_out) = (0, 0);
+        let mut uncertain = 0;
+        let mut may_drop_out = 0;
         for node_index in self.flat().selected_questions(filter, self.node_index) {
             let met = self.possible_met(node_index);
             match (met.may_be_met, met.may_be_unmet) {
@@ -464,7 +467,8 @@ impl RungRangeFinder<'_> {
         let Some((index, _, needed)) = found else { return PossibleResult::UNDETERMINED };
         let rungs = self.rung_ranges.get(index).and_then(|it| it.get(&self.node_index));
         let Some(rungs) = rungs else { return PossibleResult::UNDETERMINED };
-        let (may_hold, may_fail) = (rungs.best >= Some(needed), rungs.worst < Some(needed));
+        let may_hold = rungs.best >= Some(needed);
+        let may_fail = rungs.worst < Some(needed);
         PossibleResult { may_hold, may_fail, nothing_applies: rungs.nothing_applies }
     }
 
@@ -474,7 +478,8 @@ impl RungRangeFinder<'_> {
         let found = self.find_rung(it.ladder.as_str(), it.min.as_str());
         let Some((index, other, needed)) = found else { return PossibleResult::UNDETERMINED };
         let mut result = PossibleResult::HOLDS;
-        let (mut may_be_empty, mut is_empty) = (true, true);
+        let mut may_be_empty = true;
+        let mut is_empty = true;
         for node_index in self.flat().nearest_below(&other.at, self.node_index) {
             let rungs = self.rung_ranges.get(index).and_then(|it| it.get(&node_index));
             let Some(rungs) = rungs else { return PossibleResult::UNDETERMINED };

@@ -41,7 +41,8 @@ pub(crate) fn interchangeable_members(
     node_index: usize,
 ) -> Vec<Vec<MemberId>> {
     let Some(question) = QuestionContext::new(flat, inputs, node_index) else { return Vec::new() };
-    let (node, scale) = (question.node, question.scale.scale);
+    let node = question.node;
+    let scale = question.scale.scale;
     let by_tag = scale.options.iter().flat_map(|it| &it.met_if).map(|it| it.needs);
     let needed: Vec<ProofKind> = by_tag.chain(node.met_needs).collect();
     let mut classes: BTreeMap<AnswerClass<'_>, Vec<MemberId>> = BTreeMap::new();

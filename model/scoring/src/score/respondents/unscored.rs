@@ -11,7 +11,9 @@ use crate::{
 pub(crate) fn open_question(answers: Option<&QuestionAnswers>) -> QuestionOutcome {
     let empty = QuestionAnswers::new();
     let mut figures = Vec::new();
-    let (mut n, mut dont_know, mut not_applicable) = (0, 0, 0);
+    let mut n = 0;
+    let mut dont_know = 0;
+    let mut not_applicable = 0;
     for answer in answers.unwrap_or(&empty).values() {
         match &answer.value {
             AnswerValue::Text(text) if text.trim().is_empty() => {}

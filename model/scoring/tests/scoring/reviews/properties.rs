@@ -344,7 +344,8 @@ proptest! {
             set_answer(&mut swapped, "zoe", first);
             set_answer(&mut swapped, "alice", second);
         }
-        let (a, b) = (score_review(&framework, &inputs), score_review(&reversed, &swapped));
+        let a = score_review(&framework, &inputs);
+        let b = score_review(&reversed, &swapped);
         prop_assert_eq!(&a.tier, &b.tier);
         prop_assert_eq!(&a.coverage, &b.coverage);
         prop_assert_eq!(&a.provisional, &b.provisional);
@@ -465,7 +466,8 @@ fn naive_tier_without_one(framework: &Framework, inputs: &ScoringInputs) -> Opti
 
 #[test]
 fn the_tier_without_one_person_is_the_one_found_by_scoring_without_each() {
-    let (strategy, mut runner) = (group_review(), TestRunner::deterministic());
+    let strategy = group_review();
+    let mut runner = TestRunner::deterministic();
     let mut found = 0;
     for _ in 0..cases(300).max(300) {
         let (pack, inputs) = strategy.new_tree(&mut runner).unwrap().current();

@@ -75,7 +75,8 @@ fn describe_ladders(framework: &Framework, script: &str) -> String {
         write!(out, "{place}: {}", tier(it.reached.as_ref())).unwrap();
         if let Some(provisional) = &it.provisional {
             let exact = if provisional.exact { "" } else { ", at most" };
-            let (worst, best) = (tier(provisional.worst.as_ref()), tier(provisional.best.as_ref()));
+            let worst = tier(provisional.worst.as_ref());
+            let best = tier(provisional.best.as_ref());
             write!(out, " [{worst} to {best}{exact}]").unwrap();
         }
         if let Some(why) = &it.undetermined {

@@ -98,7 +98,8 @@ impl PendingOperation<'_> {
         id: ReviewId,
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
-        let (removal, past) = (self.authored_by(author.member), self.context.past);
+        let removal = self.authored_by(author.member);
+        let past = self.context.past;
         let review = self.review(id)?;
         if review.removed.is_some() {
             return Err(RejectReason::ReviewRemoved);

@@ -22,7 +22,8 @@ impl PendingOperation<'_> {
         lanes: &[RevealedLane],
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
-        let (op, past) = (self.id, self.context.past);
+        let op = self.id;
+        let past = self.context.past;
         let lanes: Vec<_> = lanes.iter().filter(|it| self.may_have_lane(id, it.member)).collect();
         let review = self.changeable_review(id)?;
         let mut named = BTreeMap::new();
@@ -45,7 +46,8 @@ impl PendingOperation<'_> {
         id: ReviewId,
         mut named: BTreeMap<MemberId, Vec<EditId>>,
     ) -> Result<(), RejectReason> {
-        let (ending, past) = (self.authored_by(author.member), self.context.past);
+        let ending = self.authored_by(author.member);
+        let past = self.context.past;
         let review = self.review(id)?;
         if !review.had_ended_for(past, ending.op) {
             for (member, lane) in &mut review.lanes {
@@ -70,7 +72,9 @@ impl PendingOperation<'_> {
         member: MemberId,
         heads: &[EditId],
     ) -> Result<(), RejectReason> {
-        let (op, at, past) = (self.id, self.timestamp(), self.context.past);
+        let op = self.id;
+        let at = self.timestamp();
+        let past = self.context.past;
         let review = self.review(id)?;
         let submissions = review.lanes.get(&member).into_iter().flat_map(|it| &it.submissions);
         let blind = submissions.filter(|it| {
@@ -110,7 +114,9 @@ impl PendingOperation<'_> {
         if !target.removed.is_some_and(|it| self.follows_from(self.id, it.op)) {
             return Err(RejectReason::StillMember);
         }
-        let (op, at, past) = (self.id, self.timestamp(), self.context.past);
+        let op = self.id;
+        let at = self.timestamp();
+        let past = self.context.past;
         let review = self.changeable_review(id)?;
         if review.amendments.iter().any(|it| it.excludes(member) && past.includes(op, it.op)) {
             return Err(RejectReason::AlreadyExcluded);

@@ -48,11 +48,13 @@ impl PendingOperation<'_> {
         state: &SignedState,
         named: &[EnvelopeId],
     ) -> Option<FoldedFinish> {
-        let (review, at) = (self.control.reviews.get(&id)?, self.timestamp());
+        let review = self.control.reviews.get(&id)?;
+        let at = self.timestamp();
         let is_seen = |op| self.follows_from(self.id, op);
         let replaces: Vec<EnvelopeId> =
             named.iter().copied().filter(|it| *it != self.id && is_seen(*it)).collect();
-        let (mut people, mut corrections) = (self.known_roles(), Vec::new());
+        let mut people = self.known_roles();
+        let mut corrections = Vec::new();
         if let Some(previous) =
             review.standing_among(&is_seen).into_iter().find(|it| replaces.contains(&it.op))
         {
@@ -98,7 +100,9 @@ impl PendingOperation<'_> {
         reason: &str,
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
-        let (op, at, past) = (self.id, self.timestamp(), self.context.past);
+        let op = self.id;
+        let at = self.timestamp();
+        let past = self.context.past;
         let review = self.review(id)?;
         let is_seen = |it| past.includes(op, it);
         if !review.is_finished_among(&is_seen) {
@@ -126,7 +130,8 @@ impl PendingOperation<'_> {
         id: ReviewId,
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
-        let (op, past) = (self.id, self.context.past);
+        let op = self.id;
+        let past = self.context.past;
         let review = self.review(id)?;
         for reopening in review.reopenings.iter_mut().filter(|it| past.includes(op, it.op)) {
             reopening.ended_by.push(op);

@@ -170,9 +170,12 @@ impl PendingOperation<'_> {
         let ControlOp::Submit { review: id, heads, keeps_earlier } = &self.entry.body.op else {
             return Ok(());
         };
-        let (id, keeps_earlier) = (*id, *keeps_earlier);
+        let id = *id;
+        let keeps_earlier = *keeps_earlier;
         self.check_can_answer(author.member)?;
-        let (op, at, past) = (self.id, self.timestamp(), self.context.past);
+        let op = self.id;
+        let at = self.timestamp();
+        let past = self.context.past;
         let device = self.entry.author;
         let review = self.changeable_review(id)?;
         if !review.has_lane(author.member) {
@@ -194,7 +197,9 @@ impl PendingOperation<'_> {
             return Ok(());
         };
         author.require_facilitator()?;
-        let (op, past, device) = (self.id, self.context.past, card.device);
+        let op = self.id;
+        let past = self.context.past;
+        let device = card.device;
         let member = claim.member;
         if self.control.member_id_of(&device) != Some(member) {
             return Err(RejectReason::NoSuchDevice);

@@ -206,7 +206,8 @@ impl PendingOperation<'_> {
 
     /// Revokes the invitations that `is_selected` selects, and drops the requests that may no longer wait.
     pub(super) fn revoke_invites(&mut self, is_selected: impl Fn(&Invite) -> bool) {
-        let (id, past) = (self.id, self.context.past);
+        let id = self.id;
+        let past = self.context.past;
         for invite in self.control.invites.values_mut().filter(|it| is_selected(it)) {
             invite.revoked = true;
             self.control.revoked_by.entry(invite.id).or_insert(id);

@@ -42,8 +42,10 @@ fn random_history(operations: &[RandomOperation]) -> Story {
             number => format!("n{number}"),
         };
         let parents: Vec<String> = parents.iter().map(label).collect();
-        let (who, other) = (PEOPLE[who.index(PEOPLE.len())], PEOPLE[one.index(PEOPLE.len())]);
-        let (one, two) = (label(one), label(two));
+        let who = PEOPLE[who.index(PEOPLE.len())];
+        let other = PEOPLE[one.index(PEOPLE.len())];
+        let one = label(one);
+        let two = label(two);
         let role = ["observer", "respondent", "facilitator", "owner"][usize::from(verb / 64)];
         let ticket = format!("t{}", verb / 86);
         let what = match verb % 16 {
@@ -85,7 +87,8 @@ fn plausible_history(operations: &[RandomOperation]) -> Story {
             number => format!("m{number}"),
         };
         let parents: Vec<String> = parents.iter().map(label).collect();
-        let (who, other) = (PEOPLE[who.index(4)], PEOPLE[one.index(4)]);
+        let who = PEOPLE[who.index(4)];
+        let other = PEOPLE[one.index(4)];
         let what = match verb % 8 {
             0 => format!("submits x2 {}", label(two)),
             1 => format!("reveals x2 {other}={} {who}=h", label(two)),

@@ -172,7 +172,8 @@ fn only_a_guest_without_a_higher_role_gets_a_first_device() {
     ] {
         let mut control = fold(FURTHER_DEVICES);
         let ben = control.members.get_mut(&member("ben")).unwrap();
-        (ben.guest, ben.role) = (is_guest, role);
+        ben.guest = is_guest;
+        ben.role = role;
         let mark = control.mark_for(member("ben"), &card("new"), device("ana"), Timestamp(0));
         assert_eq!(mark.unwrap().is_first, is_first);
     }

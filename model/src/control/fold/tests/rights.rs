@@ -542,7 +542,8 @@ fn a_stand_in_device_only_answers_and_leaves() {
 #[test]
 fn a_key_that_names_other_rights_is_retired() {
     let mut story = Story::from_script(&format!("{TEAM}a ana removes ben\nb ana rekeys k1"));
-    let (key, rights) = (story.fold().current_key().unwrap(), ControlState::default().rights());
+    let key = story.fold().current_key().unwrap();
+    let rights = ControlState::default().rights();
     let entry = story.entries.get_mut(&op("b")).unwrap();
     entry.body.op = ControlOp::ChangeKey { key, rights, group: None };
     assert_eq!(story.fold().current_key(), None);

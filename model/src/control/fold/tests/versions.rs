@@ -98,7 +98,8 @@ proptest! {
         let mut known = ["r", "b1", "v", "c1", "k", "b2", "a"].map(str::to_owned).to_vec();
         let mut text = CORRECTED.to_owned();
         for (number, (author, parent, verb)) in steps.into_iter().enumerate() {
-            let (parent, verb) = (parent.get(&known), verb.get(&verbs));
+            let parent = parent.get(&known);
+            let verb = verb.get(&verbs);
             let author = if verb.starts_with("submits") { "ben" } else { *author.get(&["ana", "gus"]) };
             writeln!(text, "n{number} {author} <{parent} @0 {verb}").unwrap();
             known.push(format!("n{number}"));

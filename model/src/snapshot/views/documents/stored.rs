@@ -57,7 +57,9 @@ pub(super) struct StoredDocument {
 
 impl StoredDocument {
     fn new(summary: DocumentSummary, source: &Arc<dyn DocumentSource>) -> Self {
-        let (source, stream, changes) = (Arc::clone(source), OnceLock::new(), OnceLock::new());
+        let source = Arc::clone(source);
+        let stream = OnceLock::new();
+        let changes = OnceLock::new();
         Self { summary, source, revision: 0, generation: 0, stream, changes }
     }
 
@@ -176,7 +178,8 @@ impl WorkspaceViews {
         {
             return false;
         }
-        let (revision, generation) = (documents.revision(id), documents.generation(id));
+        let revision = documents.revision(id);
+        let generation = documents.generation(id);
         let replaced = documents.streams.remove(&id).unwrap_or_default().changes.into_values();
         documents.stored.insert(
             id,

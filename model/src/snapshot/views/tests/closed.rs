@@ -40,7 +40,8 @@ fn nothing_written_after_the_closing_counts() {
             it.agrees("fay", "1");
         }),
         ("an agreed answer taken back", |it| {
-            let (review, question) = (review_id("r"), node("restore"));
+            let review = review_id("r");
+            let question = node("restore");
             it.write_in_dossier("ana", DossierEdit::Agree { review, question, agreed: None });
         }),
         ("a target", |it| {
@@ -100,7 +101,8 @@ fn decisions_after_the_closing_are_listed_as_late_and_stay_in_the_history() {
 
     let history = views.history(review_id("r"), &node("restore"), None).agreed;
     let entries: Vec<_> = history.iter().map(|it| (it.by, it.status, it.replaced.len())).collect();
-    let (fay, ana) = (Some(member("fay")), Some(member("ana")));
+    let fay = Some(member("fay"));
+    let ana = Some(member("ana"));
     assert_eq!(entries, [(fay, AgreementStatus::Current, 0), (ana, AgreementStatus::Late, 1)]);
 }
 
@@ -123,7 +125,8 @@ fn a_closed_review_refuses_only_edits_that_would_change_its_result() {
         Edit::Answer { review: review_id(label), answers }
     };
     let set_in_closed = |setting: Setting| {
-        let (assessment, review) = (assessment_id(), Some(review_id("r")));
+        let assessment = assessment_id();
+        let review = Some(review_id("r"));
         Edit::Set { assessment, review, settings: vec![setting] }
     };
     assert!(refuses(&world, &answer_in("r")) && !refuses(&world, &answer_in("q")));

@@ -7,7 +7,8 @@ use crate::{
 };
 
 fn cautions(world: &World, label: &str) -> Vec<Caution> {
-    let (workspace, now) = (&world.views("ana").snapshot(&has_every_key), Timestamp(1_000_000));
+    let workspace = &world.views("ana").snapshot(&has_every_key);
+    let now = Timestamp(1_000_000);
     let finish = FinishReview { review: review_id(label), note: String::new() };
     finish
         .prepare(&IntentContext { workspace, now, today: now.date() })
@@ -26,13 +27,15 @@ fn agrees_on(world: &mut World, label: &str, question: &str, option: &str) {
         dissent: Vec::new(),
         based_on: shown.reviews[&review_id(label)].current_answers(&node(question)),
     };
-    let (review, question) = (review_id(label), node(question));
+    let review = review_id(label);
+    let question = node(question);
     world.write_in_dossier("fay", DossierEdit::Agree { review, question, agreed: Some(agreement) });
 }
 
 #[test]
 fn an_agreed_answer_settles_a_disagreement_until_an_answer_changes() {
-    let (mut world, review) = (revealed_world(), review_id("r"));
+    let mut world = revealed_world();
+    let review = review_id("r");
     assert_eq!(cautions(&world, "r"), [Caution::Disagreement(review, node("restore"), 0)]);
     agrees_on(&mut world, "r", "restore", "2");
     assert_eq!(cautions(&world, "r"), [], "single and untested answers are ordinary");

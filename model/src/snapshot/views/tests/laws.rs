@@ -57,7 +57,8 @@ fn busy_world() -> World {
         .answers("dan r restore=2")
         .answers("eve r restore=4")
         .answers("ben q restore=1");
-    let (ben, cleo) = (world.heads("r", "ben"), world.heads("r", "cleo"));
+    let ben = world.heads("r", "ben");
+    let cleo = world.heads("r", "cleo");
     world.replace_op("s", |it| {
         if let ControlOp::Submit { heads, .. } = it {
             heads.clone_from(&ben);
@@ -111,7 +112,9 @@ fn revoking_world() -> World {
     ));
     // Ana had seen these changes, so they are the cutoffs of her three revocations.
     world.answers("ben2/ben r restore=2").answers("cleo r restore=1").agrees("fay", "2");
-    let (phone, cleo, fay) = (op("change 0"), op("change 1"), op("change 2"));
+    let phone = op("change 0");
+    let cleo = op("change 1");
+    let fay = op("change 2");
     // She hadn't seen the following ones. Ben builds on an answer of his revoked phone, and Gus overwrites a
     // decision of Fay, so these two count. The other changes of the phone, Cleo and Fay expire.
     world
@@ -123,7 +126,8 @@ fn revoking_world() -> World {
     world.replace_op("p", |it| *it = ControlOp::Revoke { cutoff: cutoff("ben2", phone) });
     let cutoffs = vec![cutoff("cleo", cleo)];
     world.replace_op("n", |it| *it = ControlOp::Remove { member: member("cleo"), cutoffs });
-    let (cutoffs, role) = (vec![cutoff("fay", fay)], Role::Respondent);
+    let cutoffs = vec![cutoff("fay", fay)];
+    let role = Role::Respondent;
     world.replace_op("o", |it| *it = ControlOp::SetRole { member: member("fay"), role, cutoffs });
     world
 }
@@ -270,7 +274,8 @@ proptest! {
         let mut views = world.views("ana");
         let before = views.snapshot(&has_every_key);
         for (n, payload) in noise.iter().enumerate() {
-            let (author, envelope) = (device("ben"), op(&format!("noise {n}")));
+            let author = device("ben");
+            let envelope = op(&format!("noise {n}"));
             let stream = StreamId::lane(review_id("r"), member("ben"));
             views.add_changes(vec![DocumentChange::decode(envelope, author, stream, None, payload)]);
         }

@@ -162,7 +162,8 @@ fn concurrent_settings_conflict_until_the_setting_is_made_again() {
         all.map(|it| (it.value.clone().unwrap(), it.by.unwrap())).collect::<Vec<_>>()
     };
     let level = |option: &str| TargetLevel::Option(node(option));
-    let (fay, ana) = (member("fay"), member("ana"));
+    let fay = member("fay");
+    let ana = member("ana");
     assert_eq!(levels("restore"), [(level("3"), fay), (level("4"), ana)]);
     assert_eq!(levels("joiners").len(), 1);
     let narrowed = settings.baselines.unwrap();
@@ -197,7 +198,8 @@ fn a_baseline_narrows_the_questions_and_keeps_every_answer() {
     let before = world.views("ana").snapshot(&has_every_key);
     world.sets("fay", Some("q"), baselines(&["short"]));
     let after = world.views("ana").snapshot(&has_every_key);
-    let (before, after) = (&before.reviews[&review_id("q")], &after.reviews[&review_id("q")]);
+    let before = &before.reviews[&review_id("q")];
+    let after = &after.reviews[&review_id("q")];
     let framework = extended_pack();
     let asked = |it: &Review| it.questions(&framework).len();
     assert_eq!((asked(before), asked(after)), (3, 1));

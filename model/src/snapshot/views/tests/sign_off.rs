@@ -24,7 +24,8 @@ pub(super) fn revealed_world() -> World {
     );
     let mut world = World::from_story(&story);
     world.answers("ben r restore=3 joiners=4").answers("cleo r restore=1");
-    let (ben, cleo) = (world.heads("r", "ben"), world.heads("r", "cleo"));
+    let ben = world.heads("r", "ben");
+    let cleo = world.heads("r", "cleo");
     for (label, own) in [("s", ben.clone()), ("c", cleo.clone())] {
         world.replace_op(label, |it| {
             if let ControlOp::Submit { heads, .. } = it {

@@ -58,7 +58,8 @@ fn after_the_reveal_all_answers_are_readable_and_later_ones_do_not_count() {
         "
     ));
     world.answers("ben r restore=3 joiners=1").answers("cleo r restore=1");
-    let (ben, cleo) = (world.heads("r", "ben"), world.heads("r", "cleo"));
+    let ben = world.heads("r", "ben");
+    let cleo = world.heads("r", "cleo");
     reveal(&mut world, &ben, &cleo);
     world.replace_op("s", |it| submit(it, &ben));
     world.answers("ben r restore=2").answers("ben r joiners=1").answers("cleo r joiners=4");
@@ -103,7 +104,8 @@ fn a_reveal_that_names_other_answers_than_were_submitted_raises_an_alarm() {
     world.answers("ben r restore=3");
     let old = world.heads("r", "ben");
     world.answers("ben r restore=1").answers("cleo r restore=2");
-    let (ben, cleo) = (world.heads("r", "ben"), world.heads("r", "cleo"));
+    let ben = world.heads("r", "ben");
+    let cleo = world.heads("r", "cleo");
     reveal(&mut world, &old, &cleo);
     world.replace_op("s", |it| submit(it, &ben));
     check(

@@ -300,7 +300,8 @@ proptest! {
 #[test]
 fn a_key_file_says_that_the_keychain_opens_it() {
     let folder = tempfile::tempdir().unwrap();
-    let (path, identity) = (folder.path().join("key"), Identity::from_seed([7; 32]));
+    let path = folder.path().join("key");
+    let identity = Identity::from_seed([7; 32]);
     identity.save(&path).unwrap();
     assert_eq!(KeyProtection::of_file(&path).unwrap(), KeyProtection::Plain);
     let [right, wrong] = ["a random passphrase", "another passphrase"].map(Passphrase::new);

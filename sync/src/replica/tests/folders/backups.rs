@@ -34,10 +34,12 @@ fn open_copy(of: &Replica, identity: Identity, records: &[Vec<u8>]) -> Replica {
 fn the_log_is_erased_on_arrival_and_the_backup_when_its_user_agrees() {
     for case in 0..3 {
         let (mut ana, mut ben, review) = closed_review();
-        let (member, records) = (member_id(&mut ben), all_records(&mut ana));
+        let member = member_id(&mut ben);
+        let records = all_records(&mut ana);
         // Not even this device's own signature counts as consent.
         let thief = open_copy(&ana, ana.identity().clone(), &records);
-        let (mut ana, mut files) = (Client::new(ana, FolderKind::Backup), Files::new());
+        let mut ana = Client::new(ana, FolderKind::Backup);
+        let mut files = Files::new();
         ana.visit(&mut files);
         let all = content_count(&mut ana.replica);
         let (mut author, order) = match case {
@@ -67,7 +69,8 @@ fn a_dated_copy_brings_back_what_the_thief_of_an_owners_laptop_erased() {
     let (mut stolen, mut ben, review) = closed_review();
     let code = RecoverySecret::parse(&stolen.replace_recovery_code(NOW).unwrap()).unwrap();
     sync(&mut stolen, &mut ben);
-    let (mut ben, mut files) = (Client::new(ben, FolderKind::Backup), Files::new());
+    let mut ben = Client::new(ben, FolderKind::Backup);
+    let mut files = Files::new();
     ben.visit(&mut files);
     let dated = files.keys().find(|it| it.contains("/c-")).unwrap().clone();
     stolen.commit_edit(erase_notes(review), NOW).unwrap();
@@ -76,7 +79,8 @@ fn a_dated_copy_brings_back_what_the_thief_of_an_owners_laptop_erased() {
     assert_eq!(free_text::shown(&mut ben.replica), "");
 
     let records = ben.replica.open_bundle(&files[&dated], None).unwrap().records;
-    let (identity, owner) = (Identity::from_seed([9; 32]), member_id(&mut stolen));
+    let identity = Identity::from_seed([9; 32]);
+    let owner = member_id(&mut stolen);
     let mut new = open_copy(&stolen, identity.clone(), &records);
     let card = identity.device_card("new laptop");
     let request = crate::format::join_request::JoinRequest::with_code(
@@ -102,7 +106,8 @@ fn the_last_copy_from_before_an_order_stays_until_the_user_agrees() {
     let before_the_note = files.keys().find(|it| it.contains("/c-")).unwrap().clone();
     free_text::write(&mut ana.replica, review, free_text::answer(1, "note"));
     ana.visit(&mut files);
-    let (member, records) = (member_id(&mut ana.replica), all_records(&mut ana.replica));
+    let member = member_id(&mut ana.replica);
+    let records = all_records(&mut ana.replica);
     let mut thief = open_copy(&ana.replica, ana.replica.identity().clone(), &records);
     let order = FreeTextEdit::Withdraw { review, member, question: free_text::question(0) };
     thief.commit_edit(Edit::FreeText(order), NOW).unwrap();
@@ -122,7 +127,8 @@ fn the_last_copy_from_before_an_order_stays_until_the_user_agrees() {
 fn a_backup_keeps_three_dated_copies_and_survives_the_loss_of_any_file() {
     let mut ana = new_workspace();
     let review = open_review(&mut ana, Secrecy::Open, &[]);
-    let (mut ana, mut files) = (Client::new(ana, FolderKind::Backup), Files::new());
+    let mut ana = Client::new(ana, FolderKind::Backup);
+    let mut files = Files::new();
     for (day, level) in (0..5).zip([0, 1, 2, 1, 0]) {
         answer_all(&mut ana.replica, review, level);
         ana.turn(&mut files, Urgency::Now, day * DAY);
@@ -144,7 +150,8 @@ fn a_backup_keeps_three_dated_copies_and_survives_the_loss_of_any_file() {
 fn the_last_copy_for_the_users_code_stays_when_another_owner_replaces_the_code() {
     let (mut ana, mut ben, _) = closed_review();
     promote_to_owner(&mut ana, &mut ben);
-    let (mut ana, mut files) = (Client::new(ana, FolderKind::Backup), Files::new());
+    let mut ana = Client::new(ana, FolderKind::Backup);
+    let mut files = Files::new();
     ana.visit(&mut files);
     let own = files.keys().find(|it| it.contains("/c-")).unwrap().clone();
     for day in 0..5 {

@@ -11,7 +11,9 @@ fn concurrent_removals_by_two_owners_end_with_a_key_that_no_removed_member_has()
     let mut bo = join(&mut ana, "Bo", 2, JoinAs::NewMember);
     let mut x = join(&mut ana, "X", 3, JoinAs::NewMember);
     let mut y = join(&mut ana, "Y", 4, JoinAs::NewMember);
-    let (bo_id, x_id, y_id) = (member_id(&mut bo), member_id(&mut x), member_id(&mut y));
+    let bo_id = member_id(&mut bo);
+    let x_id = member_id(&mut x);
+    let y_id = member_id(&mut y);
     set_role(&mut ana, bo_id, Role::Owner);
     sync(&mut ana, &mut bo);
     ana.commit_edit(Edit::Remove(x_id), NOW).unwrap();
@@ -104,8 +106,8 @@ fn wrap_key_for(key: &ContentKey, replica: &Replica) -> WrappedKey {
 /// Ben creates a key and sends it to Ana, and random bytes to Cleo.
 fn send_invalid_key(ana: &mut Replica, ben: &mut Replica, cleo: &Replica) -> KeyId {
     let shared = SharedKeys::derive(ContentKey::from_bytes([77; 32]), ben.identity().device_id());
-    let (key, op) =
-        (shared.control.clone(), shared.to_op(Role::Facilitator, ben.control().rights()));
+    let key = shared.control.clone();
+    let op = shared.to_op(Role::Facilitator, ben.control().rights());
     let group = (shared.group.id(), wrap_key_for(&shared.group, ana));
     let good = wrap_key_for(&key, ana);
     let invalid_wrap = WrappedKey { device: cleo.identity().device_id(), sealed: vec![9; 200] };
@@ -125,7 +127,8 @@ fn an_invalid_key_is_reported_once_and_received_from_another_member() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
-    let (ben_id, cleo_id) = (member_id(&mut ben), member_id(&mut cleo));
+    let ben_id = member_id(&mut ben);
+    let cleo_id = member_id(&mut cleo);
     let id = open_review(&mut ana, Secrecy::Open, &[ben_id, cleo_id]);
     set_role(&mut ana, ben_id, Role::Facilitator);
     sync(&mut ana, &mut ben);
@@ -199,7 +202,8 @@ fn an_invalid_copy_of_a_lane_key_does_not_lock_out_its_readers() {
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
     let mut mallory = join(&mut ana, "Mallory", 4, JoinAs::NewMember);
-    let (ben_id, cleo_id) = (member_id(&mut ben), member_id(&mut cleo));
+    let ben_id = member_id(&mut ben);
+    let cleo_id = member_id(&mut cleo);
     let id = open_review(&mut ana, Secrecy::Blind, &[ben_id]);
     sync(&mut ana, &mut ben);
     answer_all(&mut ben, id, 2);
@@ -242,7 +246,8 @@ fn a_later_facilitator_can_reveal_answers_of_a_removed_member() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
-    let (ben_id, cleo_id) = (member_id(&mut ben), member_id(&mut cleo));
+    let ben_id = member_id(&mut ben);
+    let cleo_id = member_id(&mut cleo);
     let id = open_review(&mut ana, Secrecy::Blind, &[ben_id]);
     sync(&mut ana, &mut ben);
     answer_all(&mut ben, id, 2);
@@ -269,7 +274,8 @@ fn a_superseded_key_still_decrypts_what_was_written_with_it() {
     let mut bo = join(&mut ana, "Bo", 2, JoinAs::NewMember);
     let mut ben = join(&mut ana, "Ben", 3, JoinAs::NewMember);
     let mut x = join(&mut ana, "X", 4, JoinAs::NewMember);
-    let (bo_id, x_id) = (member_id(&mut bo), member_id(&mut x));
+    let bo_id = member_id(&mut bo);
+    let x_id = member_id(&mut x);
     let id = open_review(&mut ana, Secrecy::Open, &[]);
     set_role(&mut ana, bo_id, Role::Owner);
     sync(&mut ana, &mut bo);
@@ -298,8 +304,9 @@ fn an_early_key_is_not_sealed_under_a_key_known_to_removed_members() {
         let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
         let mut x = join(&mut ana, "X", 3, JoinAs::NewMember);
         let id = open_review(&mut ana, Secrecy::Open, &[]);
-        let (ben_id, x_id, device) =
-            (member_id(&mut ben), member_id(&mut x), x.identity().device_id());
+        let ben_id = member_id(&mut ben);
+        let x_id = member_id(&mut x);
+        let device = x.identity().device_id();
         set_role(&mut ana, ben_id, role);
         sync(&mut ana, &mut ben);
         send_records(&mut ana, &mut x);
@@ -335,7 +342,8 @@ fn envelopes_sealed_with_an_undeclared_key_are_ignored() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let mut mallory = join(&mut ana, "Mallory", 3, JoinAs::NewMember);
-    let (mallory_id, ben_id) = (member_id(&mut mallory), member_id(&mut ben));
+    let mallory_id = member_id(&mut mallory);
+    let ben_id = member_id(&mut ben);
     let id = open_review(&mut ana, Secrecy::Open, &[mallory_id]);
     set_role(&mut ana, mallory_id, Role::Facilitator);
     set_role(&mut ana, ben_id, Role::Owner);
@@ -459,8 +467,9 @@ fn answers_revealed_without_permission_are_sealed_again() {
     let mut fay = join(&mut ana, "Fay", 2, JoinAs::NewMember);
     let mut ben = join(&mut ana, "Ben", 3, JoinAs::NewMember);
     let mut cleo = join(&mut ana, "Cleo", 4, JoinAs::NewMember);
-    let (fay_id, ben_id, cleo_id) =
-        (member_id(&mut fay), member_id(&mut ben), member_id(&mut cleo));
+    let fay_id = member_id(&mut fay);
+    let ben_id = member_id(&mut ben);
+    let cleo_id = member_id(&mut cleo);
     let id = open_review(&mut ana, Secrecy::Blind, &[ben_id, cleo_id]);
     set_role(&mut ana, fay_id, Role::Facilitator);
     for it in [&mut fay, &mut ben, &mut cleo] {
@@ -486,7 +495,8 @@ fn answers_revealed_without_permission_are_sealed_again() {
 fn a_respondent_gets_no_key_by_calling_it_their_own() {
     let mut ana = new_workspace();
     let mut mallory = join(&mut ana, "Mallory", 2, JoinAs::NewMember);
-    let (review, member) = (open_review(&mut ana, Secrecy::Blind, &[]), member_id(&mut mallory));
+    let review = open_review(&mut ana, Secrecy::Blind, &[]);
+    let member = member_id(&mut mallory);
     free_text::write(&mut ana, review, free_text::answer(1, "said:note"));
     sync(&mut ana, &mut mallory);
     answer_all(&mut mallory, review, 1);
@@ -497,7 +507,8 @@ fn a_respondent_gets_no_key_by_calling_it_their_own() {
         for content in [Personal::Notes(member), Personal::Levels(review, member)] {
             let mut claim =
                 mallory.wrap_personal_key(content, &ContentKey::from_bytes([7; 32]), NOW).unwrap();
-            (claim.label.key, claim.wraps) = (key, Vec::new());
+            claim.label.key = key;
+            claim.wraps = Vec::new();
             mallory.write_personal_key(&claim, NOW).unwrap();
         }
     }
@@ -550,7 +561,8 @@ fn a_second_genesis_under_a_private_key_holds_up_no_removal() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let mut mallory = join(&mut ana, "Mallory", 3, JoinAs::NewMember);
-    let (member, key) = (member_id(&mut mallory), ContentKey::from_bytes([66; 32]));
+    let member = member_id(&mut mallory);
+    let key = ContentKey::from_bytes([66; 32]);
     let copy = KeysPayload { wraps: vec![(key.id(), wrap_key_for(&key, &ana))], links: Vec::new() };
     let op = ControlOp::Genesis {
         workspace: "Other".to_owned(),

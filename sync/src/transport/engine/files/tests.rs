@@ -96,7 +96,8 @@ fn exchange_messages(
     now: Duration,
 ) -> (usize, usize) {
     let mut in_transit: VecDeque<(bool, FileMessage)> = VecDeque::new();
-    let (mut count, mut pieces) = (0, 0);
+    let mut count = 0;
+    let mut pieces = 0;
     for (to_b, side) in [(true, &mut *a), (false, &mut *b)] {
         side.handle_input(now, FileInput::Disconnected(LINK));
         let messages = sent_messages(side.handle_input(now, FileInput::Connected(LINK)));
@@ -122,7 +123,8 @@ fn exchange_messages(
 #[test]
 fn a_file_is_downloaded_once_and_not_again() {
     let sealed_files = [sealed(1, 3 * PIECE_LENGTH), sealed(2, 10)];
-    let (mut ana, mut ben) = (with_files(&sealed_files), without_files());
+    let mut ana = with_files(&sealed_files);
+    let mut ben = without_files();
     ben.handle_input(NOW, missing_files(&sealed_files));
     let (_, pieces) = exchange_messages(&mut ana, &mut ben, usize::MAX, NOW);
     assert_eq!(pieces, 5);
@@ -160,7 +162,8 @@ proptest! {
     ) {
         let file = sealed(3, len);
         let sealed_files = [file.clone()];
-        let (mut ana, mut ben) = (with_files(&sealed_files), without_files());
+        let mut ana = with_files(&sealed_files);
+        let mut ben = without_files();
         ben.handle_input(NOW, missing_files(&sealed_files));
         let mut pieces = 0;
         let mut now = NOW;

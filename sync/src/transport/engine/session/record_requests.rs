@@ -54,7 +54,8 @@ impl RecordRequests {
         rest: Vec<EnvelopeId>,
     ) {
         let is_missing = |it: &EnvelopeId| !index.knows(it);
-        let (old_control_len, old_rest_len) = (self.control.len(), self.rest.len());
+        let old_control_len = self.control.len();
+        let old_rest_len = self.rest.len();
         // The control history gets room first, however full `rest` is. Without it, members' devices are unknown.
         let room = MAX_QUEUED.saturating_sub(self.control.len());
         self.control.extend(control.into_iter().filter(is_missing).take(room));

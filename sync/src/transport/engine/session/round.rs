@@ -207,7 +207,8 @@ fn send_buckets(index: &EnvelopeIndex, groups: &[DevicePrefix], out: &mut Vec<Se
         size += digests.len();
         if size > MAX_DIGESTS && !message.is_empty() {
             size = digests.len();
-            let (groups, part) = (std::mem::take(&mut message), MessagePart::More);
+            let groups = std::mem::take(&mut message);
+            let part = MessagePart::More;
             out.push(SessionAction::Send(SyncMessage::Buckets { groups, part }));
         }
         message.push(BucketGroup { prefix, digests });

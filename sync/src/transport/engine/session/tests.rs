@@ -472,7 +472,8 @@ fn the_control_history_is_requested_despite_many_other_missing_records() {
         bytes[..4].copy_from_slice(&n.to_le_bytes());
         EnvelopeId::from_bytes(bytes)
     };
-    let (index, mut requests) = (EnvelopeIndex::default(), RecordRequests::default());
+    let index = EnvelopeIndex::default();
+    let mut requests = RecordRequests::default();
     for part in 0..40 {
         requests.add_offered(&index, Vec::new(), (0..4096).map(|n| id(part * 4096 + n)).collect());
     }

@@ -67,7 +67,8 @@ async fn run_session(replica: &mut Replica, device: u8, by: DialledBy, link: Pee
 #[tokio::test]
 async fn a_new_device_and_a_member_sync_over_real_endpoints() {
     let (ann, bob) = ann_and_bob().await;
-    let (mut newcomer, mut member) = (Replica::default(), Replica::default());
+    let mut newcomer = Replica::default();
+    let mut member = Replica::default();
     for device in 0..50 {
         for seq in 0..120 {
             member.insert_envelope(entry(device, seq, 0), 450);

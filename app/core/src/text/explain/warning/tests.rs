@@ -42,7 +42,8 @@ fn member_warnings() -> Vec<Warning> {
         all.push(Warning::ReviewAlarm { member: Some(text("Ana")), review: text("H2"), alarm });
     }
     for whose in [Some(text("Ben")), None] {
-        let (by, review) = (Some(text("Ana")), text("H2"));
+        let by = Some(text("Ana"));
+        let review = text("H2");
         all.push(Warning::SignatureBroken { by, review, whose });
     }
     all
@@ -120,7 +121,8 @@ fn expired_changes() -> Vec<ExpiredChanges> {
 fn sentences() -> Vec<String> {
     let warnings = all_warnings();
     let exits = exits();
-    let (exits, expired) = (exits.iter().map(describe_removal), expired_changes());
+    let exits = exits.iter().map(describe_removal);
+    let expired = expired_changes();
     let expired = expired.iter().map(describe_expired);
     warnings.iter().map(describe_warning).chain(exits).chain(expired).collect()
 }

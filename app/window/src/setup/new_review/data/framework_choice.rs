@@ -50,7 +50,8 @@ impl FrameworkChoice {
             .filter(|own| available.iter().all(|it| it.hash() != own.hash()));
         let all: Vec<&Arc<Framework>> = own.chain(available).collect();
         let choice = |framework: &&Arc<Framework>| {
-            let (pack, hash) = (framework.pack(), framework.hash());
+            let pack = framework.pack();
+            let hash = framework.hash();
             let is_newer = used.is_some_and(|it| is_newer_edition(framework, it));
             let badge = if is_newer {
                 Some(tr!("new-review-newer"))
@@ -97,7 +98,8 @@ fn framework_origin(
     all: &[&Arc<Framework>],
     framework: &Framework,
 ) -> &'static str {
-    let (id, hash) = (&framework.pack().id, framework.hash());
+    let id = &framework.pack().id;
+    let hash = framework.hash();
     let is_used = workspace.assessments.values().any(|it| it.framework == hash);
     let has_variant = all.iter().any(|it| it.pack().id == *id && it.hash() != hash);
     let is_shipped = shipped_framework(id.as_str()).is_some_and(|it| it.hash() == hash);

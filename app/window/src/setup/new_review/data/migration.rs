@@ -107,8 +107,10 @@ impl MigrationPreview {
 
 /// Names two versions by their numbers if they have the same title, otherwise by their titles.
 fn describe_versions(from: &Framework, to: &Framework) -> String {
-    let (old, new) = (from.pack(), to.pack());
-    let (old_title, new_title) = (from.localized(&old.title), to.localized(&new.title));
+    let old = from.pack();
+    let new = to.pack();
+    let old_title = from.localized(&old.title);
+    let new_title = to.localized(&new.title);
     if old_title == new_title {
         tr!("new-review-versions", from = &old.version, to = &new.version)
     } else {
@@ -138,7 +140,8 @@ fn count_changes(migration: &AnswerMigration) -> Vec<(&'static str, String, Stri
         let sum = |count: &dyn Fn(&editions::MigrationRow) -> usize| {
             migration.rows_with(change).map(count).sum::<usize>()
         };
-        let (before, after) = (sum(&|it| it.found.before.len()), sum(&|it| it.found.after.len()));
+        let before = sum(&|it| it.found.before.len());
+        let after = sum(&|it| it.found.after.len());
         let questions = match change {
             QuestionChange::Same | QuestionChange::Reworded | QuestionChange::Removed => {
                 tr!("questions-count", n = before)
@@ -148,7 +151,8 @@ fn count_changes(migration: &AnswerMigration) -> Vec<(&'static str, String, Stri
                 tr!("new-review-became-n", was = before, is = after)
             }
         };
-        let (answers, migrated) = (sum(&|it| it.answers), sum(&|it| it.taken_over));
+        let answers = sum(&|it| it.answers);
+        let migrated = sum(&|it| it.taken_over);
         let answers = match (answers, change) {
             (0, _) => String::new(),
             (n, QuestionChange::Removed) => tr!("new-review-answers-stay", n = n),
@@ -197,7 +201,8 @@ fn describe_match(from: &Framework, to: &Framework, found: &QuestionMatch) -> St
         };
         ids.iter().map(name).collect::<Vec<_>>()
     };
-    let (before, after) = (names(from, &found.before), names(to, &found.after));
+    let before = names(from, &found.before);
+    let after = names(to, &found.after);
     match found.change {
         QuestionChange::Same | QuestionChange::New => after.join(" · "),
         QuestionChange::Removed => before.join(" · "),

@@ -61,7 +61,8 @@ impl<'a> ConditionEvaluator<'a> {
         min: &Exact,
     ) -> EvaluatedCondition {
         let text = ConditionText::Share { of: Box::new(filter.clone()), min: min.clone() };
-        let (mut met, mut unfulfilled) = (0, UnfulfilledQuestions::default());
+        let mut met = 0;
+        let mut unfulfilled = UnfulfilledQuestions::default();
         // Number of “not applicable” questions that count as unmet, because the ladder has `na: deny`.
         let mut denied = 0;
         for node in self.flat().selected_questions(filter, self.node_index) {
@@ -114,7 +115,8 @@ impl<'a> ConditionEvaluator<'a> {
             excused: it.but.iter().map(|it| self.excused_question(it)).collect(),
             always_required: it.never.iter().map(|it| self.question_reference(it)).collect(),
         };
-        let (mut violations, mut unanswered) = (Vec::new(), Vec::new());
+        let mut violations = Vec::new();
+        let mut unanswered = Vec::new();
         for question in self.flat().questions_at(self.node_index) {
             let Some(node) = self.flat().node(*question) else { continue };
             let scale = self.flat().scale_at(*question).map(|it| it.scale);
@@ -190,7 +192,8 @@ impl<'a> ConditionEvaluator<'a> {
         let needed = usize::try_from(it.at_least).unwrap_or(usize::MAX);
         let figures =
             (Some(Exact::count(recent_days.len())), Some(Exact::whole(it.at_least.into())));
-        let (items, inputs) = (self.context.items, self.context.inputs);
+        let items = self.context.items;
+        let inputs = self.context.inputs;
         let may_still_hold =
             may_get_evidence(self.flat(), items, inputs, self.node_index, &it.kind);
         let evaluated =

@@ -209,7 +209,8 @@ fn a_change_reaches_500_devices_in_five_steps_with_little_traffic() {
     for (link, side, input) in inputs_for_others(&mesh.links, (0, usize::MAX), &[new]) {
         mesh.handle_input(link, side, input);
     }
-    let (mut steps, mut bytes) = (0, 0);
+    let mut steps = 0;
+    let mut bytes = 0;
     while !mesh.nodes.iter().all(|it| it.index.contains(&new)) {
         bytes += mesh.deliver_all();
         steps += 1;

@@ -43,7 +43,9 @@ impl Replica {
 
     /// Stores records. Returns the input for the session that delivered them, and the new ids for other sessions.
     pub(crate) fn store_records(&mut self, records: &[Vec<u8>]) -> (SessionInput, Vec<EnvelopeId>) {
-        let (mut ids, mut new_ids, mut invalid) = (Vec::new(), Vec::new(), 0);
+        let mut ids = Vec::new();
+        let mut new_ids = Vec::new();
+        let mut invalid = 0;
         for record in records {
             let Some(entry) = parse_record(record) else {
                 invalid += 1;
