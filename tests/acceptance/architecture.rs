@@ -314,8 +314,8 @@ const LAYERS: &[(&str, &[&str])] = &[
 /// Returns whether the root module of `folder` imports `name` from another package.
 fn is_from_other_package(code: &[(String, String)], folder: &str, name: &str) -> bool {
     let roots = [format!("{folder}.rs"), format!("{folder}/lib.rs")];
-    let root = code.iter().filter(|it| roots.contains(&it.0));
-    let imports = root.flat_map(|it| it.1.split("use muster_").skip(1));
+    let root = code.iter().filter(|(path, _)| roots.contains(path));
+    let imports = root.flat_map(|(_, text)| text.split("use muster_").skip(1));
     imports.filter_map(|it| it.split(';').next()).any(|it| mentions(it, name))
 }
 
@@ -447,7 +447,7 @@ fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
 fn front_ends_build_no_edit_except_to_undo() {
     let undo = ["app/window/src/state/undo", "app/window/src/app/undo"];
     let mut problems = Vec::new();
-    for (path, code) in product_code("app/").iter().filter(|it| !is_in(&it.0, &undo)) {
+    for (path, code) in product_code("app/").iter().filter(|(path, _)| !is_in(path, &undo)) {
         let names = ["Edit::", "GuestEdit::", "Changeset::unchecked"];
         problems.extend(
             names.iter().filter(|it| mentions(code, it)).map(|it| format!("{path} names {it}")),

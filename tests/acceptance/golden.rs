@@ -77,7 +77,7 @@ impl Golden {
         assert_eq!(comments(device), ["Ana: Ask HR first.", "Ana: Who stands in?"]);
 
         let files = read_files(&self.ana().dir);
-        let (file, _) = files.iter().find(|it| it.1.starts_with(b"MUSTERFILE")).unwrap();
+        let (file, _) = files.iter().find(|(_, bytes)| bytes.starts_with(b"MUSTERFILE")).unwrap();
         let id = file.file_name().unwrap().to_str().unwrap();
         assert_eq!(
             crate::collect::evidence::fetch_file(device, id).trim_ascii(),

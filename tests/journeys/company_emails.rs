@@ -167,7 +167,7 @@ fn one_click_records_ten_emails_with_every_level_and_reason() {
     let mut count = 0;
     for (person, (name, ..)) in PEOPLE.into_iter().enumerate() {
         let request = mara.copy(&format!("Copy the text for {name}"));
-        let references: Vec<_> = recorded(&mara, name).into_iter().map(|it| it.0).collect();
+        let references: Vec<_> = recorded(&mara, name).into_iter().map(|(id, _)| id).collect();
         write_reply(replies.path(), person, &request, &references);
         count += references.len();
     }

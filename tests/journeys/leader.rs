@@ -39,7 +39,7 @@ fn dissent_on_backups(mara: &User, replies: &TempDir, level: usize) {
     let [usual, other] = [level, 5 - level].map(|it| format!("\n{} {it}", question.reference));
     let paths = BY_MAIL.map(|it| replies.path().join(format!("{it}.eml")));
     let mut all = paths.iter().map(|it| (it, fs::read_to_string(it).unwrap()));
-    let (path, reply) = all.find(|it| it.1.contains(&usual)).unwrap();
+    let (path, reply) = all.find(|(_, text)| text.contains(&usual)).unwrap();
     fs::write(path, reply.replace(&usual, &other)).unwrap();
 }
 

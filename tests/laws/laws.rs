@@ -209,14 +209,17 @@ fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
     let new = &now.ledger;
     let old = &before.ledger;
     let raters = |it: &Ledger, id| {
-        it.answers[id].iter().map(|it| (*it.0, it.1.level().is_some())).collect::<Vec<_>>()
+        it.answers[id]
+            .iter()
+            .map(|(member, said)| (*member, said.level().is_some()))
+            .collect::<Vec<_>>()
     };
     for id in now.shared(before) {
         let parts = causes.questions.get(id).map(|it| &it.parts).into_iter().flatten();
         let is_veiled = stated_causes(now).contains(&Cause::Other) || !now.brief.has_result();
         let direction = now.ratings[id].cmp(&before.ratings[id]);
         assert_eq!(
-            parts.clone().map(|it| it.1).sum::<Exact>().cmp(&Exact::zero()),
+            parts.clone().map(|(_, amount)| amount).sum::<Exact>().cmp(&Exact::zero()),
             direction,
             "law 2: {id}"
         );
@@ -272,7 +275,7 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
         let checks = |id| now.ledger.checked_level(id).zip(before.ledger.checked_level(id));
         let moved = |id| {
             same_people_moved(now, before, id, way)
-                || checks(id).is_some_and(|it| it.0.cmp(&it.1) == way)
+                || checks(id).is_some_and(|(new, old)| new.cmp(&old) == way)
         };
         !before.ledger.is_imported && now.shared(before).any(moved)
     };
@@ -320,7 +323,7 @@ fn what_was_seen_outranks_claims(now: &Round) {
     for (id, check) in &ledger.latest_checks {
         assert!(now.level(id) <= Some(ledger.position(id, &check.value.level)), "law 3: {id}");
     }
-    let checks = ledger.checks.iter().filter(|it| ledger.asks(it.0));
+    let checks = ledger.checks.iter().filter(|&(id, _)| ledger.asks(id));
     assert_eq!(checks.clone().count(), now.brief.checks.len(), "law 3");
     for (id, check) in checks {
         assert_eq!(now.level(id), ledger.checked_level(id), "law 3: {id}");
@@ -421,7 +424,7 @@ fn advice_is_that_of_the_level_reached(now: &Round) {
         now.brief.findings.iter().filter_map(|it| Some((it.questions.first()?, &it.next_step)));
     let of_findings = of_findings.filter(|(id, _)| now.falls_short(id));
     let of_gaps = now.brief.gaps.iter().map(|it| (&it.question, &it.advice));
-    for (id, advice) in of_findings.chain(of_gaps).filter(|it| !it.1.is_empty()) {
+    for (id, advice) in of_findings.chain(of_gaps).filter(|(_, advice)| !advice.is_empty()) {
         let node = framework.node(id).unwrap();
         let levels = now.ledger.levels(id);
         let level = now.level(id).unwrap();

@@ -252,10 +252,10 @@ impl Ledger {
         let mut inputs = ScoringInputs::new(self.day);
         inputs.baselines.clone_from(&self.baselines);
         inputs.left_out.clone_from(&self.left_out);
-        for (id, answers) in self.answers.iter().filter(|it| !it.1.is_empty()) {
-            inputs
-                .answers_mut(id.clone())
-                .extend(answers.iter().map(|it| (*it.0, self.answer(id, *it.1).into())));
+        for (id, answers) in self.answers.iter().filter(|(_, answers)| !answers.is_empty()) {
+            inputs.answers_mut(id.clone()).extend(
+                answers.iter().map(|(member, said)| (*member, self.answer(id, *said).into())),
+            );
         }
         for (id, it) in &self.decisions {
             inputs.agreed.insert(id.clone(), self.answer(id, Said::Level(it.value)).value);
@@ -296,7 +296,7 @@ impl Round {
     }
 
     pub(crate) fn level(&self, question: &NodeId) -> Option<usize> {
-        self.ratings.get(question).map(|it| it.0)
+        self.ratings.get(question).map(|&(level, _)| level)
     }
 
     pub(crate) fn score(&self) -> Option<&Exact> {

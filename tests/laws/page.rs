@@ -231,11 +231,11 @@ fn routines_are_those_entered(page: &BoardSummary, today: &Ledger) {
     let figures: Vec<_> = today.routines.iter().filter_map(|it| it.figures.last()).collect();
     assert_eq!(page.measured.entries.len(), figures.len(), "law 5");
     assert!(
-        figures.iter().all(|figure| page
+        figures.iter().all(|(_, figure)| page
             .measured
             .entries
             .iter()
-            .any(|it| shows(&it.text, Some(&figure.1)))),
+            .any(|it| shows(&it.text, Some(figure)))),
         "law 5"
     );
 }

@@ -178,11 +178,14 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         }
         Statement::OnePersonDecides => {
             let people: BTreeSet<&MemberId> =
-                ledger.answers.values().flatten().map(|it| it.0).collect();
+                ledger.answers.values().flatten().map(|(member, _)| member).collect();
             people.into_iter().any(|person| {
                 let mut without = ledger.clone();
                 for answers in without.answers.values_mut() {
-                    if answers.iter().any(|it| it.0 != person && it.1.level().is_some()) {
+                    if answers
+                        .iter()
+                        .any(|(member, said)| member != person && said.level().is_some())
+                    {
                         answers.remove(person);
                     }
                 }

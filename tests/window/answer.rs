@@ -299,7 +299,8 @@ fn the_details_request_earlier_answers_once_and_show_them() {
     assert!(fake_node.requested()[0].starts_with("History {"));
     let workspace = fake_node.state().node_state.workspaces[&fake_node::workspace_id(1)].clone();
     let review = workspace.workspace.current_review().unwrap();
-    let (me, lane) = review.lanes.iter().find(|it| Some(*it.0) == workspace.workspace.me).unwrap();
+    let (me, lane) =
+        review.lanes.iter().find(|&(member, _)| Some(*member) == workspace.workspace.me).unwrap();
     let value = lane.answers[&node_id("leadership.ownership")].now.clone();
     let past = vec![PastAnswer { value, counts: true, is_late: false }];
     let history = QuestionHistory { lanes: vec![(*me, past)], agreed: Vec::new() };

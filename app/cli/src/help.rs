@@ -167,7 +167,7 @@ fn guess(muster: &Command, group: &str, words: &[&str]) -> Option<String> {
     let guesses =
         GUESSES.iter().flat_map(|(command, names)| names.iter().map(move |it| (*it, *command)));
     let listed = guesses.filter(|(name, _)| is_typed(name)).max_by_key(|(name, _)| name.len());
-    let verb = VERBS.iter().find(|it| it.0 == word).map_or(word, |it| it.1);
+    let verb = VERBS.iter().find(|&&(alias, _)| alias == word).map_or(word, |&(_, meant)| meant);
     let all = command_paths(muster);
     let is_near = |it: &&String| {
         it.strip_prefix(group).is_some_and(|it| strsim::osa_distance(it, verb) <= verb.len() / 4)
@@ -176,7 +176,7 @@ fn guess(muster: &Command, group: &str, words: &[&str]) -> Option<String> {
         .iter()
         .find(is_near)
         .or_else(|| all.iter().find(|it| it.rsplit(' ').next() == Some(word)));
-    let command = listed.map(|it| it.1).or(similar.map(String::as_str))?;
+    let command = listed.map(|(_, meant)| meant).or(similar.map(String::as_str))?;
     Some(format!("Did you mean `muster {command}`?"))
 }
 

@@ -443,8 +443,11 @@ impl ActionCounts {
             (self.undated, tr!("plan-count-undated")),
             (self.dropped, tr!("plan-count-dropped")),
         ];
-        let parts: Vec<String> =
-            parts.iter().filter(|it| it.0 > 0).map(|(n, state)| format!("{n} {state}")).collect();
+        let parts: Vec<String> = parts
+            .iter()
+            .filter(|&&(count, _)| count > 0)
+            .map(|(n, state)| format!("{n} {state}"))
+            .collect();
         tr!("plan-counts", n = self.total(), parts = parts.join(", "))
     }
 }

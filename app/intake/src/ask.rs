@@ -224,8 +224,12 @@ impl Ask {
 
     /// Returns the reason why the mail about the form can't be written yet, if one is needed.
     pub fn find_form_problem(&self) -> Option<String> {
-        let mut guests =
-            self.members.iter().map(|it| it.0).filter(|it| self.uses_form(*it)).peekable();
+        let mut guests = self
+            .members
+            .iter()
+            .map(|&(member, _)| member)
+            .filter(|it| self.uses_form(*it))
+            .peekable();
         let link = match &self.purpose {
             AskPurpose::AnswersAt(link) => Some(link),
             AskPurpose::Answers | AskPurpose::Reminder
@@ -251,7 +255,7 @@ impl Ask {
 
     /// Returns the recipients of each email that carries a sync file. Guests get none.
     fn sync_file_readers(&self, requests: &RequestBook) -> Vec<Vec<MemberId>> {
-        let mut members: Vec<MemberId> = self.members.iter().map(|it| it.0).collect();
+        let mut members: Vec<MemberId> = self.members.iter().map(|&(member, _)| member).collect();
         members.retain(|it| !self.workspace.is_guest(*it));
         let mut groups = match (&self.target, &self.purpose) {
             (AskTarget::Sheets(_), _) => Vec::new(),
@@ -308,7 +312,7 @@ impl Ask {
         missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
         let context = self.context(framework, requests);
         if self.purpose == AskPurpose::Thanks {
-            let members: Vec<MemberId> = self.members.iter().map(|it| it.0).collect();
+            let members: Vec<MemberId> = self.members.iter().map(|&(member, _)| member).collect();
             return Ok(outbox::compose_thanks(context, &members, sync_files));
         }
         match &self.target {

@@ -111,19 +111,20 @@ fn split_shares(framework: &Framework, shares: &[Vec<NodeId>]) -> Vec<Vec<NodeId
     let mut groups: Vec<(Vec<bool>, Vec<NodeId>)> = Vec::new();
     for Node { id, .. } in framework.questions() {
         let holders: Vec<bool> = shares.iter().map(|it| it.contains(id)).collect();
-        match groups.iter_mut().find(|it| it.0 == holders) {
+        match groups.iter_mut().find(|(known, _)| *known == holders) {
             Some(group) => group.1.push(id.clone()),
             None if holders.contains(&true) => groups.push((holders, vec![id.clone()])),
             None => {}
         }
     }
-    groups.into_iter().map(|it| it.1).collect()
+    groups.into_iter().map(|(_, ids)| ids).collect()
 }
 
 /// Creates a part that is named after its number and its dimensions.
 fn to_part(framework: &Framework, number: usize, questions: Vec<NodeId>) -> FormPart {
     let dimensions = questions.iter().filter_map(|it| labels::dimension_of(framework, it));
-    let mut names: Vec<&str> = dimensions.map(|it| framework.short_title(it.1)).collect();
+    let mut names: Vec<&str> =
+        dimensions.map(|(_, dimension)| framework.short_title(dimension)).collect();
     names.dedup();
     FormPart { title: tr!("ask-form-part-title", n = number, name = names.join(", ")), questions }
 }
@@ -210,7 +211,7 @@ impl WriteForm {
     /// Creates the form for the recipients of `ask`.
     pub fn new(ask: Ask, tool: FormTool, path: PathBuf) -> Self {
         let Ask { workspace, review, framework, book, members, overwrite, language, .. } = ask;
-        let members = members.into_iter().map(|it| it.0).collect();
+        let members = members.into_iter().map(|(member, _)| member).collect();
         Self { workspace, review, framework, book, members, tool, path, overwrite, language }
     }
 

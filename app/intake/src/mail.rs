@@ -325,7 +325,8 @@ fn find_unread_reason(headers: &[MailHeader<'_>], address: &str) -> Option<Unrea
 
 /// Returns whether the name of a file has one of `extensions`, which are in lower case.
 pub(crate) fn has_extension(name: &str, extensions: &[&str]) -> bool {
-    name.rsplit_once('.').is_some_and(|it| extensions.contains(&it.1.to_lowercase().as_str()))
+    name.rsplit_once('.')
+        .is_some_and(|(_, extension)| extensions.contains(&extension.to_lowercase().as_str()))
 }
 
 /// Joins the lines that were wrapped as `format=flowed` (RFC 3676): they end with a space.

@@ -64,7 +64,8 @@ fn covering_fonts(mut missing: BTreeSet<char>, installed: &Database) -> Vec<Font
         faces.into_iter().filter_map(|it| covers(it.id)).collect();
     let mut chosen = Vec::new();
     while !missing.is_empty() {
-        let newly_covered = |it: &(ID, BTreeSet<char>)| it.1.intersection(&missing).count();
+        let newly_covered =
+            |(_, covered): &(ID, BTreeSet<char>)| covered.intersection(&missing).count();
         // `max_by_key` returns the last maximum, so `rev` makes it the first of equally good fonts.
         let best = useful.iter().enumerate().rev().max_by_key(|(_, it)| newly_covered(it));
         let Some((index, _)) = best.filter(|(_, it)| newly_covered(it) > 0) else { break };

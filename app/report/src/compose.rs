@@ -140,7 +140,7 @@ fn first_page_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(String, Str
     out.push(pair(tr!("reports-fingerprint"), &review.fingerprint));
     out.push(pair(tr!("reports-replaces"), &review.replaced_fingerprint));
     out.extend(remarks.iter().map(|it| pair(tr!("reports-note"), it)));
-    out.retain(|it| !it.1.is_empty());
+    out.retain(|(_, value)| !value.is_empty());
     out
 }
 

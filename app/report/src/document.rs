@@ -105,7 +105,8 @@ pub(crate) fn shorten(text: &str, max: usize) -> String {
         return text.to_owned();
     }
     let start: String = text.chars().take(max).collect();
-    let words = start.rsplit_once(' ').map(|it| it.0).filter(|it| 2 * it.len() > start.len());
+    let words =
+        start.rsplit_once(' ').map(|(before, _)| before).filter(|it| 2 * it.len() > start.len());
     format!("{}…", words.unwrap_or(&start).trim_end_matches([',', ';', ':', '.']))
 }
 

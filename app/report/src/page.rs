@@ -219,7 +219,7 @@ impl PrintedList {
     }
 
     fn texts(&self) -> impl Iterator<Item = &str> {
-        let lines = self.lines.iter().map(|it| &it.1);
+        let lines = self.lines.iter().map(|(_, text)| text);
         [&self.heading].into_iter().chain(lines).chain([&self.more]).map(String::as_str)
     }
 }
@@ -404,7 +404,7 @@ fn print_work(item: &OpenItem, count: usize, characters: usize) -> Vec<String> {
 fn print_remark(list: &PageList, limits: Limits) -> Option<[String; 2]> {
     list.entries.first()?;
     let printed = PrintedList::new(list, limits.names, limits.characters());
-    let names = printed.lines.into_iter().map(|it| it.1).collect::<Vec<_>>().join("; ");
+    let names = printed.lines.into_iter().map(|(_, text)| text).collect::<Vec<_>>().join("; ");
     let text = match list.entries.len().saturating_sub(limits.names) {
         0 => names,
         n if names.is_empty() => n.to_string(),

@@ -70,7 +70,7 @@ fn typeset_job(
         LogoKind::Jpeg => ("logo.jpg", it.bytes()),
     });
     let has_glyph = |it: char| shipped.contains(&it) || installed.contains(&it);
-    let report = template_json::template_data(document, logo.map(|it| it.0), &has_glyph);
+    let report = template_json::template_data(document, logo.map(|(name, _)| name), &has_glyph);
     let json = report.to_string();
     let files = logo.into_iter().chain([("report.json", json.as_bytes())]);
     let date = document.date.parse::<Date>().ok().map(Date::parts);

@@ -163,7 +163,7 @@ fn service_by_name(folder: &Path) -> Option<&'static str> {
             || (is_on_macos && rest.starts_with('-'))
     };
     let mut roots = ROOT_NAMES.iter();
-    roots.find(|(root, _)| name.strip_prefix(root).is_some_and(is_account)).map(|it| it.1)
+    roots.find(|(root, _)| name.strip_prefix(root).is_some_and(is_account)).map(|&(_, name)| name)
 }
 
 fn service_by_marker(folder: &Path) -> Option<&'static str> {

@@ -188,7 +188,7 @@ fn cached_agenda(
     let left_over = left_over.take();
     let question = cx.state.question.as_ref().filter(|it| Some(*it) != left_over.as_ref());
     let agenda = agenda.get_or_compute(synced, (review.id, question.cloned()), || {
-        let kept = order.take().filter(|it| it.0 == review.id).map(|it| it.1);
+        let kept = order.take().filter(|&(id, _)| id == review.id).map(|(_, questions)| questions);
         let kept = kept.unwrap_or_else(|| Agenda::order(review));
         let agenda = Agenda::new(review, framework, question, &kept);
         *order = Some((review.id, kept));

@@ -37,7 +37,7 @@ pub fn find_missing_scripts() -> Vec<&'static str> {
     let fonts = SystemFonts::read();
     let family = FontFamily::Proportional;
     let has_font = |cluster| fonts.find(&FallbackRequest { cluster, family: &family }).is_some();
-    SCRIPTS.iter().filter(|it| !has_font(it.1)).map(|it| it.0).collect()
+    SCRIPTS.iter().filter(|&&(_, sample)| !has_font(sample)).map(|&(script, _)| script).collect()
 }
 
 /// The fonts of the computer.

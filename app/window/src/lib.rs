@@ -293,7 +293,8 @@ fn show_window(ctx: &egui::Context) -> impl Fn() + Send + use<> {
 /// Returns the useful part of a windowing error: the text after the source location.
 fn error_cause(message: &str) -> String {
     if message.contains("glutin configs") {
-        let reason = message.rsplit_once("Error: ").map_or("nothing more is said", |it| it.1);
+        let reason =
+            message.rsplit_once("Error: ").map_or("nothing more is said", |(_, rest)| rest);
         let reason = reason.trim().trim_end_matches('.');
         return format!("the display offers no OpenGL to draw with ({reason})");
     }

@@ -168,7 +168,8 @@ pub fn ui(
                 (tr!("results-nothing-yet"), may_answer.then_some(next))
             }
         };
-        let is_pressed = layout::empty(ui, icon::SHIELD_CHECK, sentence, next.map(|it| it.0));
+        let is_pressed =
+            layout::empty(ui, icon::SHIELD_CHECK, sentence, next.map(|(label, _)| label));
         if let (true, Some((_, screen))) = (is_pressed, next) {
             cx.push_effect(Effect::Go(screen));
         }

@@ -34,7 +34,7 @@ impl TryFrom<String> for Currency {
 
 impl Currency {
     fn parse(text: &str) -> Option<Self> {
-        let by_sign = SIGNS.iter().find(|it| it.1 == text).map(|it| it.0);
+        let by_sign = SIGNS.iter().find(|&&(_, sign)| sign == text).map(|&(code, _)| code);
         let code = by_sign.or_else(|| CODES.split(' ').find(|it| it.eq_ignore_ascii_case(text)))?;
         Some(Self(code.to_owned()))
     }
@@ -45,7 +45,7 @@ impl Currency {
 
     /// Returns its sign; `None` if it is written with its code.
     pub fn sign(&self) -> Option<&'static str> {
-        SIGNS.iter().find(|it| it.0 == self.0).map(|it| it.1)
+        SIGNS.iter().find(|&&(code, _)| code == self.0).map(|&(_, sign)| sign)
     }
 }
 

@@ -74,7 +74,7 @@ fn to_latin(name: &str) -> String {
     let latin = |character: char| {
         let mut pairs =
             LOOKALIKES.iter().flat_map(|(other, latin)| other.chars().zip(latin.chars()));
-        pairs.find(|it| it.0 == character).map_or(character, |it| it.1)
+        pairs.find(|&(from, _)| from == character).map_or(character, |(_, to)| to)
     };
     name.nfkd().filter(|it| !is_invisible(*it)).map(latin).collect()
 }

@@ -123,7 +123,7 @@ impl TableFile {
         let names_people = |it: &String| people::asks_for_name(it) || has_word(it, columns::PERSON);
         let is_too_long = |tab: usize| {
             self.rows(tab).len() > MAX_ITEMS + table::MAX_TITLE_ROWS
-                && !self.first_rows(tab).flat_map(|it| it.1).any(names_people)
+                && !self.first_rows(tab).flat_map(|(_, cells)| cells).any(names_people)
         };
         if is_too_long(self.largest_tab()) && self.visible_tabs().all(is_too_long) {
             return Err(ImportError::TooLarge(self.length_problem()));
@@ -149,7 +149,7 @@ impl TableFile {
 
     /// Returns the tabs that may hold a table.
     pub fn visible_tabs(&self) -> impl Iterator<Item = usize> {
-        self.sheets.iter().enumerate().filter(|it| !it.1.hidden).map(|it| it.0)
+        self.sheets.iter().enumerate().filter(|(_, sheet)| !sheet.hidden).map(|(tab, _)| tab)
     }
 
     fn problem(
@@ -189,8 +189,9 @@ impl TableFile {
             if sheet.name.is_empty()
                 && let Some(headings) = rows.find(|it| it.line == range.heading)
             {
-                let long =
-                    rows.find(|row| row.filled_cells().any(|it| it.0 >= headings.cells.len()));
+                let long = rows.find(|row| {
+                    row.filled_cells().any(|(column, _)| column >= headings.cells.len())
+                });
                 problems.extend(
                     long.map(|it| self.problem(it.line, table::NO_HEADING.0, table::NO_HEADING.1)),
                 );
@@ -207,7 +208,7 @@ impl TableFile {
     /// Returns the visible tab with the most rows.
     pub fn largest_tab(&self) -> usize {
         let tabs = self.sheets.iter().enumerate().rev();
-        tabs.max_by_key(|(_, it)| (!it.hidden, it.rows.len())).map_or(0, |it| it.0)
+        tabs.max_by_key(|(_, it)| (!it.hidden, it.rows.len())).map_or(0, |(tab, _)| tab)
     }
 
     /// Returns the name of a tab; empty for CSV.

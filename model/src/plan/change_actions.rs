@@ -64,8 +64,9 @@ impl ChangeActions {
     /// Returns the entries that clear the days of asking and replying, if `entry` gives `action` another owner.
     fn outdated_by(&self, action: Option<&Action>, entry: &ActionEntry) -> Vec<ActionEntry> {
         let (Some(action), ActionEntry::Owner(owner)) = (action, entry) else { return Vec::new() };
-        let is_given =
-            |field| self.entries.iter().any(|it| it.0 == action.id && it.1.field() == field);
+        let is_given = |field| {
+            self.entries.iter().any(|(id, entry)| *id == action.id && entry.field() == field)
+        };
         let mut cleared = vec![ActionEntry::Asked(None), ActionEntry::Heard(None)];
         cleared.retain(|it| action.owner != *owner && !is_given(it.field()));
         Action::changed_entries(Some(action), cleared)

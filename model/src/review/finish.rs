@@ -86,7 +86,7 @@ fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution>
         return disputed.next().map(|_| Caution::SkipsDiscussion);
     }
     let mut doubted = review.doubted_checks(framework).into_iter();
-    if let Some((question, _)) = doubted.find(|it| it.1 <= CheckReason::OutvotedTest) {
+    if let Some((question, _)) = doubted.find(|&(_, reason)| reason <= CheckReason::OutvotedTest) {
         return Some(Caution::NeedsCheck(review.id, question));
     }
     if let Some(it) = disputed.next() {
@@ -95,9 +95,9 @@ fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution>
     }
     let (question, _) = agreed.iter().find(|(question, all)| {
         review.check_of(question).is_none()
-            && all
-                .first()
-                .is_some_and(|it| !review.changed_since_agreement(question, &it.0).is_empty())
+            && all.first().is_some_and(|(agreement, ..)| {
+                !review.changed_since_agreement(question, agreement).is_empty()
+            })
     })?;
     Some(Caution::DecisionOutdated(review.id, question.clone()))
 }

@@ -14,8 +14,9 @@ impl Workspace {
     /// Returns whether `invite` stands for a new member who has yet to join. Of several that [repeat](Invite::repeats)
     /// each other, only one does, and none once the person has joined.
     pub fn awaits_newcomer(&self, invite: &Invite) -> bool {
-        let is_member =
-            |device| self.device_of_member(device).is_some_and(|it| it.0.removed.is_none());
+        let is_member = |device| {
+            self.device_of_member(device).is_some_and(|(member, _)| member.removed.is_none())
+        };
         let rank = |it: &Invite| {
             (self.requests.values().any(|request| request.invite == it.id), it.expires, it.id)
         };
@@ -23,7 +24,7 @@ impl Workspace {
         invite.member.is_none()
             && invite.is_open()
             && !repeats.any(|other| {
-                other.joined.iter().any(|it| is_member(it.0))
+                other.joined.iter().any(|&(device, _)| is_member(device))
                     || other.is_open() && rank(other) > rank(invite)
             })
     }
@@ -75,7 +76,7 @@ impl Workspace {
             invite.member.is_none()
                 && person
                     .own_devices()
-                    .any(|card| invite.joined.iter().any(|it| it.0 == card.device))
+                    .any(|card| invite.joined.iter().any(|&(device, _)| device == card.device))
         });
         let nodes = invite.into_iter().flat_map(|it| &it.dimensions);
         nodes.filter(|it| framework.node(it).is_some()).cloned().collect()

@@ -97,8 +97,10 @@ impl RecordAnswers {
             .review_before(workspace.review(self.review)?)
             .and_then(|it| it.lanes.get(&source.guest));
         let is_repeated = |it: &Answer| before.is_some_and(|lane| lane.has_interview_text_of(it));
-        let answers =
-            self.answers.extract_if(.., |it| it.1.as_ref().is_some_and(is_repeated)).collect();
+        let answers = self
+            .answers
+            .extract_if(.., |(_, answer)| answer.as_ref().is_some_and(is_repeated))
+            .collect();
         let source = Some(GuestSource { route: AnswerRoute::Interview, ..source });
         let repeated = Self { review: self.review, source, answers };
         Ok([self, repeated]

@@ -89,8 +89,8 @@ pub fn carry_over(
         carry_over.entries.extend(entries.into_iter().map(|it| (action.id, it)));
     }
     let follow_ups = plan.into_iter().flat_map(|it| it.follow_ups.clone());
-    let kept =
-        follow_ups.filter(|it| matches!(it.0, FollowUpKey::Completion(..) | FollowUpKey::Interval));
+    let kept = follow_ups
+        .filter(|(key, _)| matches!(*key, FollowUpKey::Completion(..) | FollowUpKey::Interval));
     carry_over.follow_ups = kept.map(|(key, value)| (key, Some(value))).collect();
     carry_over.follow_ups.extend(plan.into_iter().flat_map(ActionPlan::estimate_entries));
     carry_over

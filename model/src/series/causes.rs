@@ -252,7 +252,7 @@ impl<'a> Transition<'a> {
         }
         let scores = before.outcome.overall().zip(after.outcome.overall());
         let scores = scores.filter(|(old, new)| old.measure == new.measure && new.value.is_some());
-        let score = scores.and_then(|it| it.0.value.clone());
+        let score = scores.and_then(|(old, _)| old.value.clone());
         let tier = before.outcome.tier.as_ref().map(|it| it.rank);
         Self { after, shared, inputs, scored: None, score, tier, causes }
     }
@@ -376,7 +376,7 @@ impl<'a> Transition<'a> {
             })
             .collect();
         let step = ahead(&rating, &it.level);
-        moves.iter().map(|it| &it.0).sum::<Exact>() > Exact::zero()
+        moves.iter().map(|(amount, _)| amount).sum::<Exact>() > Exact::zero()
             && moves.iter().any(|(moved, beyond)| *moved >= step && !beyond.is_negative())
     }
 

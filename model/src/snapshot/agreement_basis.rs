@@ -43,9 +43,10 @@ impl Review {
         };
         let changed = current.symmetric_difference(&basis).map(|(member, _)| *member);
         let is_restored = |member: &MemberId| {
-            let recorded = agreed.based_on.iter().find(|it| it.0 == *member);
-            recorded
-                .is_some_and(|it| self.dossier.restored_answers.contains(&(question.clone(), it.1)))
+            let recorded = agreed.based_on.iter().find(|&&(person, _)| person == *member);
+            recorded.is_some_and(|&(_, edit)| {
+                self.dossier.restored_answers.contains(&(question.clone(), edit))
+            })
         };
         changed.filter(readable).filter(|it| !is_restored(it)).collect()
     }
@@ -63,7 +64,7 @@ pub(super) fn restored_answers(
     let value = |it: &AnswerVersion| it.answer.as_ref().map(|it| it.value.clone());
     let mut found = BTreeSet::new();
     for (question, agreements) in &dossier.agreed {
-        for (member, change) in agreements.iter().flat_map(|it| &it.0.based_on) {
+        for (member, change) in agreements.iter().flat_map(|(agreement, ..)| &agreement.based_on) {
             let lane = lanes.get(member).filter(|it| it.access != LaneAccess::Sealed);
             let current = lane.and_then(|it| it.answers.get(question)).map(|it| &it.now);
             let Some(current) = current.filter(|it| it.answer.is_some() && it.change != *change)

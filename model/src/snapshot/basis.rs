@@ -109,12 +109,12 @@ impl EvidenceCounts {
         let has_evidence = |it: &Answer| {
             it.value.option().is_some() && it.evidence.iter().any(|it| !it.is_blank())
         };
-        for (id, _) in outcome.questions.iter().filter(|it| it.1.option.is_some()) {
+        for (id, _) in outcome.questions.iter().filter(|(_, outcome)| outcome.option.is_some()) {
             let mut answers = inputs.answers_to(id).into_iter().flatten();
             *match inputs.checks.get(id).map(|it| it.method) {
                 Some(CheckMethod::Tested) => &mut counts.tested,
                 Some(CheckMethod::Document) => &mut counts.documents,
-                None if answers.any(|it| has_evidence(it.1)) => &mut counts.supported,
+                None if answers.any(|(_, answer)| has_evidence(answer)) => &mut counts.supported,
                 None => &mut counts.claimed,
             } += 1;
         }

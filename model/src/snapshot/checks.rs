@@ -116,7 +116,7 @@ impl Review {
         {
             if all.len() < MAX_SUGGESTED
                 && self.check_of(id).is_none()
-                && all.iter().all(|it| it.0 != *id)
+                && all.iter().all(|(listed, _)| *listed != *id)
             {
                 all.push((id.clone(), reason));
             }
@@ -143,7 +143,7 @@ impl Review {
             Some((id.clone(), reason))
         };
         let mut all: Vec<_> = self.ranked_questions(framework).iter().filter_map(doubt).collect();
-        all.sort_by_key(|it| it.1);
+        all.sort_by_key(|&(_, reason)| reason);
         all
     }
 
@@ -156,7 +156,10 @@ impl Review {
             level.is_some_and(|level| level < it.position().0)
                 && self.check_of(id).is_none_or(|it| it.date < day)
         };
-        self.answers_with_free_text(id).into_iter().filter(|it| is_outvoted(it.1)).collect()
+        self.answers_with_free_text(id)
+            .into_iter()
+            .filter(|&(_, answer)| is_outvoted(answer))
+            .collect()
     }
 
     /// Returns whether more people don't know the answer to `question` than rated it, and no check settles it.
@@ -168,8 +171,13 @@ impl Review {
     /// Returns whether a rating is in dispute. A check settles all doubts but a later test.
     pub fn is_disputed(&self, it: &QuestionStanding<'_>) -> bool {
         let id = &it.question.id;
-        let has_dissent =
-            self.dossier.agreed.get(id).into_iter().flatten().any(|it| !it.0.dissent.is_empty());
+        let has_dissent = self
+            .dossier
+            .agreed
+            .get(id)
+            .into_iter()
+            .flatten()
+            .any(|(agreement, ..)| !agreement.dissent.is_empty());
         let is_contested =
             has_dissent || it.is_contested_by(self.chosen_levels(id).values().flatten());
         (is_contested && self.check_of(id).is_none()) || !self.outvoted_tests(it).is_empty()

@@ -69,7 +69,9 @@ impl Workspace {
             uses.extend(
                 kinds
                     .into_iter()
-                    .filter(|it| it.1 && (is_doubted || it.0 == MarkedUseKind::Signed))
+                    .filter(|&(kind, is_used)| {
+                        is_used && (is_doubted || kind == MarkedUseKind::Signed)
+                    })
                     .map(|(kind, _)| MarkedDeviceUse { mark, kind }),
             );
         }

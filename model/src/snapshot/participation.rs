@@ -83,7 +83,8 @@ impl Workspace {
             return false;
         }
         let invites = self.invites.values().filter(|it| it.member != Some(lane.member));
-        let first_admission = invites.flat_map(|it| &it.joined).map(|it| it.1.at).min();
+        let first_admission =
+            invites.flat_map(|it| &it.joined).map(|(_, admission)| admission.at).min();
         let last_answer = lane.answers.values().map(|it| it.now.at).max();
         if last_answer.zip(first_admission).is_none_or(|(answered, admitted)| answered >= admitted)
         {

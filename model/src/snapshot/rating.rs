@@ -218,7 +218,9 @@ impl Review {
 
 impl DossierView {
     pub(crate) fn is_left_open(&self, question: &NodeId) -> bool {
-        self.agreed.get(question).is_some_and(|all| all.iter().all(|it| it.0.value.is_none()))
+        self.agreed
+            .get(question)
+            .is_some_and(|all| all.iter().all(|(agreement, ..)| agreement.value.is_none()))
     }
 }
 

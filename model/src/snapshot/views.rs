@@ -210,8 +210,8 @@ impl WorkspaceViews {
         self.standpoint.add_operation(&entry);
         Arc::make_mut(&mut self.entries).insert(id, entry);
         self.checked_proofs.insert(id, OnceLock::new());
-        let next_state = self.next_state.take().filter(|it| it.0 == id);
-        self.control = next_state.map(|it| it.1).unwrap_or_default();
+        let next_state = self.next_state.take().filter(|&(tried, _)| tried == id);
+        self.control = next_state.map(|(_, state)| state).unwrap_or_default();
         self.is_up_to_date = false;
     }
 

@@ -122,8 +122,8 @@ impl Summary {
             marks: numbers.marked_devices(control),
             withdrawn: (0..3)
                 .flat_map(|text| (0..DEVICES).map(move |by| (text, by)))
-                .filter(|it| {
-                    control.erasure.withdrawn.contains(history::text(it.0), history::device(it.1))
+                .filter(|&(text, by)| {
+                    control.erasure.withdrawn.contains(history::text(text), history::device(by))
                 })
                 .collect(),
             tickets: numbers.summarize_tickets(control),
@@ -210,7 +210,7 @@ fn summarize_reference_review(
         assigned: it.assigned.clone(),
         asked_to_sign: it.asked_to_sign.clone(),
         signed: it.finishes.iter().flat_map(|it| it.signed.clone()).collect(),
-        excluded: it.excluded.iter().map(|it| it.1).collect(),
+        excluded: it.excluded.iter().map(|&(_, person)| person).collect(),
         lanes: it
             .lanes
             .iter()
@@ -356,8 +356,8 @@ impl Numbers {
             excluded: self
                 .people
                 .iter()
-                .filter(|it| review.is_excluded(*it.0))
-                .map(|it| *it.1)
+                .filter(|&(id, _)| review.is_excluded(*id))
+                .map(|(_, person)| *person)
                 .collect(),
             signed: signed.map(|it| (self.indexes[&it.op], self.people[&it.by])).collect(),
             lanes: review

@@ -218,7 +218,8 @@ impl BundleCover {
 /// Returns the version that follows `magic`, and the rest of the file.
 fn strip_header<'a>(bytes: &'a [u8], magic: &[u8]) -> Result<(u8, &'a [u8]), BundleError> {
     let rest = bytes.strip_prefix(magic).ok_or(BundleError::NotABundle)?;
-    let (found, rest) = rest.split_first().filter(|it| *it.0 > 0).ok_or(BundleError::Damaged)?;
+    let (found, rest) =
+        rest.split_first().filter(|&(first, _)| *first > 0).ok_or(BundleError::Damaged)?;
     check_readable(found.saturating_sub(1)).map_err(BundleError::OtherFormat)?;
     Ok((*found, rest))
 }

@@ -65,8 +65,9 @@ impl Holdings {
     /// If `index` has only a part of a bucket that is listed as full, that part counts as missing.
     pub fn missing_envelopes(&self, index: &EnvelopeIndex) -> Vec<EnvelopeId> {
         let differing = all_buckets(index).filter(|it| !self.buckets.contains(it));
-        let mut missing: Vec<_> =
-            differing.flat_map(|it| self.unlisted(index, it.0, it.1)).collect();
+        let mut missing: Vec<_> = differing
+            .flat_map(|(prefix, number, _)| self.unlisted(index, prefix, number))
+            .collect();
         missing.sort_by_key(|(_, is_control)| !is_control);
         missing.into_iter().map(|(id, _)| id).collect()
     }
@@ -78,8 +79,11 @@ impl Holdings {
         prefix: DevicePrefix,
     ) -> impl Iterator<Item = EnvelopeId> {
         let buckets = index.buckets(prefix);
-        let differing = buckets.filter(move |it| !self.buckets.contains(&(prefix, it.0, it.1)));
-        differing.flat_map(move |(number, _)| self.unlisted(index, prefix, number)).map(|it| it.0)
+        let differing = buckets
+            .filter(move |(number, digest)| !self.buckets.contains(&(prefix, *number, *digest)));
+        differing
+            .flat_map(move |(number, _)| self.unlisted(index, prefix, number))
+            .map(|(id, _)| id)
     }
 
     /// Returns whether no envelope of `index` is missing.
@@ -95,10 +99,13 @@ impl Holdings {
     ) -> impl Iterator<Item = EnvelopeId> {
         let is_full = |prefix, number| {
             let mut later = self.buckets.range((prefix, number, Digest::default())..);
-            later.next().is_some_and(|it| (it.0, it.1) == (prefix, number))
+            later.next().is_some_and(|&(device, bucket, _)| (device, bucket) == (prefix, number))
         };
-        let unfilled = all_buckets(index).filter(move |it| !is_full(it.0, it.1));
-        unfilled.flat_map(|(prefix, number, _)| self.unlisted(index, prefix, number)).map(|it| it.0)
+        let unfilled =
+            all_buckets(index).filter(move |&(prefix, number, _)| !is_full(prefix, number));
+        unfilled
+            .flat_map(|(prefix, number, _)| self.unlisted(index, prefix, number))
+            .map(|(id, _)| id)
     }
 
     /// Returns whether it lists envelopes that `index` lacks.
@@ -108,7 +115,8 @@ impl Holdings {
         let is_unfilled = |prefix, number| {
             u32::try_from(index.ids_in(prefix, number).len()).is_ok_and(|it| it < BUCKET_SIZE)
         };
-        !self.envelopes.is_subset(&here) || self.buckets.iter().any(|it| is_unfilled(it.0, it.1))
+        !self.envelopes.is_subset(&here)
+            || self.buckets.iter().any(|&(prefix, number, _)| is_unfilled(prefix, number))
     }
 
     /// Returns the envelopes in one bucket of `index` that aren't listed one by one, each with whether it belongs to the

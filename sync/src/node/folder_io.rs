@@ -239,7 +239,9 @@ fn holds_workspace(root: &Path, workspace: WorkspaceId) -> bool {
     let devices = subfolders(root).into_iter().filter(|it| is_device(&file_name(it)));
     let files = devices.filter_map(|it| fs::read_dir(it).ok()).flatten().flatten();
     let mut heads = files.filter_map(|it| read_file(&it.path(), |_| false).ok());
-    heads.any(|head| BundleCover::parse_cover(&head).is_ok_and(|it| it.0.workspace == workspace))
+    heads.any(|head| {
+        BundleCover::parse_cover(&head).is_ok_and(|(cover, _)| cover.workspace == workspace)
+    })
 }
 
 /// Searches small text files breadth first, until [`SEARCH_TIME`] is over. Others aren't opened, because a cloud service
@@ -273,7 +275,10 @@ fn find_codes(top: &Path) -> Vec<(PathBuf, RecoverySecret)> {
 /// Returns the folders in `path` in the order of their names; none if it can't be listed.
 fn subfolders(path: &Path) -> Vec<PathBuf> {
     let entries = list_entries(path).unwrap_or_default().into_iter();
-    let mut paths: Vec<_> = entries.filter(|it| it.1.is_dir()).map(|it| path.join(it.0)).collect();
+    let mut paths: Vec<_> = entries
+        .filter(|(_, metadata)| metadata.is_dir())
+        .map(|(name, _)| path.join(name))
+        .collect();
     paths.sort();
     paths
 }

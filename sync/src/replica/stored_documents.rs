@@ -121,7 +121,7 @@ impl StreamReader {
         let is_linked = |it: &VerifiedEnvelope| {
             views.has_log_link(it.header().author, it.header().seq, it.id())
         };
-        Ok(read?.into_iter().flatten().filter(|it| is_linked(&it.0)).collect())
+        Ok(read?.into_iter().flatten().filter(|(envelope, _)| is_linked(envelope)).collect())
     }
 
     fn decrypt(&self, envelope: &VerifiedEnvelope) -> Option<Vec<u8>> {
@@ -156,7 +156,8 @@ impl DocumentSource for StreamReader {
 
     fn read_changes(&self, stream: StreamId) -> Vec<DocumentChange> {
         let opened = self.read_stream(stream).ok();
-        let lists: Option<Vec<_>> = opened.and_then(|all| all.into_iter().map(|it| it.1).collect());
+        let lists: Option<Vec<_>> =
+            opened.and_then(|all| all.into_iter().map(|(_, changes)| changes).collect());
         let lists = lists.unwrap_or_else(|| {
             tracing::warn!("the changes of a document can't be read from the log");
             self.has_failed.store(true, Ordering::Relaxed);
@@ -244,14 +245,15 @@ impl Replica {
             self.open_indexed(unsent);
             return self.read_needed_reviews();
         };
-        let dossiers = self.state.stream_rows.iter().filter(|it| it.1.is_dossier);
+        let dossiers = self.state.stream_rows.iter().filter(|(_, rows)| rows.is_dossier);
         let mut dossiers: Vec<_> = dossiers.map(|(id, it)| (*id, it.coverage, None)).collect();
         rayon::in_place_scope(|scope| {
             for (id, coverage, loaded) in &mut dossiers {
                 scope.spawn(move |_| {
-                    let current = folder.read(*id).filter(|it| it.0.coverage == *coverage);
-                    *loaded =
-                        current.and_then(|it| SharedDocument::load(DocumentKind::Dossier, &it.1));
+                    let current =
+                        folder.read(*id).filter(|(header, _)| header.coverage == *coverage);
+                    *loaded = current
+                        .and_then(|(_, bytes)| SharedDocument::load(DocumentKind::Dossier, &bytes));
                 });
             }
             self.open_indexed(unsent);
@@ -260,7 +262,9 @@ impl Replica {
             self.choose_unread_reviews();
             self.read_skipped(Self::store_documents_if_many)
         })?;
-        for (id, dossier) in dossiers.into_iter().filter_map(|it| Some((it.0, it.2?))) {
+        for (id, dossier) in
+            dossiers.into_iter().filter_map(|(stream, _, document)| Some((stream, document?)))
+        {
             self.state.views.offer_loaded(id, dossier);
         }
         Ok(())

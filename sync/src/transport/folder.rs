@@ -429,7 +429,10 @@ impl FolderSync {
     }
 
     fn regarded_files(&self) -> impl Iterator<Item = &KnownFile> {
-        self.files.iter().filter(|(path, _)| !self.disregarded.contains(*path)).map(|it| it.1)
+        self.files
+            .iter()
+            .filter(|(path, _)| !self.disregarded.contains(*path))
+            .map(|(_, file)| file)
     }
 
     /// Returns the files that are skipped now, ordered by path.

@@ -158,7 +158,9 @@ fn a_distributed_team_needs_nothing_but_its_folder_for_the_second_review() {
         assert_eq!(steps, ["status", "review end", "result", "review finish"]);
         let signed = ana.device.json(&["result"])["fingerprint"].clone();
         assert!(signed.is_string());
-        assert!(others.iter().all(|it| it.1.device.json(&["result"])["fingerprint"] == signed));
+        assert!(
+            others.iter().all(|(_, user)| user.device.json(&["result"])["fingerprint"] == signed)
+        );
         ana.run(&["status"]);
         ana.follow_until("answer");
     }

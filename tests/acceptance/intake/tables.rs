@@ -159,8 +159,10 @@ fn targets_and_notes_follow_the_chosen_period_unless_they_are_named() {
             map,
             "--dry-run",
         ]);
-        let columns = ('A'..).zip(read["columns"].as_array().unwrap()).filter(|it| !it.1.is_null());
-        assert_eq!(columns.map(|it| it.0).collect::<String>(), used);
+        let columns = ('A'..)
+            .zip(read["columns"].as_array().unwrap())
+            .filter(|(_, meaning)| !meaning.is_null());
+        assert_eq!(columns.map(|(letter, _)| letter).collect::<String>(), used);
     }
 }
 

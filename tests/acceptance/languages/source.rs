@@ -87,7 +87,7 @@ impl Source {
     }
 
     fn token(&self, index: usize) -> Option<&Token> {
-        self.tokens.get(index).map(|it| &it.1)
+        self.tokens.get(index).map(|(_, token)| token)
     }
 
     fn is_punct(&self, index: usize, mark: char) -> bool {
@@ -167,7 +167,7 @@ fn leave_out_tests(tokens: &mut Vec<(usize, Token)>) {
         Token::Punct(']'),
         word("mod"),
     ];
-    let is_begin = |it: &[(usize, Token)]| it.iter().map(|it| &it.1).eq(begin.iter());
+    let is_begin = |it: &[(usize, Token)]| it.iter().map(|(_, token)| token).eq(begin.iter());
     while let Some(index) = tokens.windows(begin.len()).position(is_begin) {
         let mut depth = 0_usize;
         let end = (index + begin.len()..tokens.len()).find(|it| {

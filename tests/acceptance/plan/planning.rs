@@ -103,8 +103,8 @@ impl Device {
         let all = quotable_answers(workspace, workspace.framework_of(&review).unwrap(), &review);
         let mut texts = all
             .into_iter()
-            .flat_map(|(node, texts)| texts.into_iter().map(|it| (node.id.clone(), it.0)));
-        let (question, text) = texts.find(|it| it.1.contains(words)).unwrap();
+            .flat_map(|(node, texts)| texts.into_iter().map(|(text, _)| (node.id.clone(), text)));
+        let (question, text) = texts.find(|(_, text)| text.contains(words)).unwrap();
         self.commit(&PickQuotation { review: review.id, question, text, is_quoted: true });
     }
 

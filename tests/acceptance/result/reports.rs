@@ -348,7 +348,7 @@ fn an_exported_sheet_can_be_imported_unchanged() {
             let sheet =
                 sheet::read_answers_of(&report.bytes, &sample.world.framework, Some(name)).unwrap();
             let mut imported = sheet.applied_to(&BTreeMap::new()).unwrap();
-            imported.sort_by(|a, b| a.0.cmp(&b.0));
+            imported.sort_by(|(one, _), (other, _)| one.cmp(other));
             let expected: Vec<(NodeId, Answer)> = lane
                 .counted
                 .iter()

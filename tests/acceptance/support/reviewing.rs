@@ -58,7 +58,7 @@ impl Device {
         let workspace = &self.snapshot().workspace;
         let removed = workspace.removed_reviews.iter().map(|(id, it)| (*id, &it.title));
         let mut all = removed.chain(workspace.reviews.values().map(|it| (it.id, &it.title)));
-        all.find(|it| it.1 == title).unwrap().0
+        all.find(|&(_, found)| found == title).unwrap().0
     }
 
     pub(crate) fn erase_notes(&self, title: &str) {

@@ -71,7 +71,7 @@ impl SharedWorkspace {
 
     fn files(&self) -> Vec<PathBuf> {
         let mut paths: Vec<_> =
-            read_files(Path::new(&self.folder)).into_iter().map(|it| it.0).collect();
+            read_files(Path::new(&self.folder)).into_iter().map(|(path, _)| path).collect();
         paths.sort();
         paths
     }

@@ -170,7 +170,10 @@ fn a_person_chooses_between_conflicting_answers_and_both_stay_in_the_history() {
         let is_author = device.dir != ana.dir;
         assert_eq!(
             notes,
-            expected.into_iter().filter(|it| is_author || it.1).collect::<Vec<_>>(),
+            expected
+                .into_iter()
+                .filter(|&(_, is_shared)| is_author || is_shared)
+                .collect::<Vec<_>>(),
             "{output}"
         );
     }

@@ -178,7 +178,7 @@ fn an_import_gives_what_its_edits_give_one_by_one() {
         let book = replica.request_book();
         let review = shown.current_review().unwrap();
         let mut people = Vec::new();
-        for (id, lane) in review.lanes.iter().filter(|it| it.1.submitted.is_some()) {
+        for (id, lane) in review.lanes.iter().filter(|(_, lane)| lane.submitted.is_some()) {
             let answers: Vec<_> = lane.counted.values().map(|it| it.now.answer.clone()).collect();
             people.push((
                 book.address(review.id, *id).to_owned(),
@@ -186,7 +186,7 @@ fn an_import_gives_what_its_edits_give_one_by_one() {
                 answers,
             ));
         }
-        people.sort_by_key(|it| it.0.clone());
+        people.sort_by_key(|(name, ..)| name.clone());
         assert_eq!((people.len(), &shown.warnings), (3, &Vec::new()));
         (people, shown.events.len())
     });

@@ -65,7 +65,7 @@ pub fn open_all(
             let holder = holders.iter().find(|it| it.device_id() == wrap.device);
             found.extend(holder.and_then(|it| crypto.unwrap_key(&wrap.sealed, it).ok()));
         }
-        for (group, sealed) in for_groups.extract_if(.., |it| keys.contains_key(&it.0)) {
+        for (group, sealed) in for_groups.extract_if(.., |(key, _)| keys.contains_key(key)) {
             found.extend(
                 keys.get(&group)
                     .and_then(|it| crypto.unwrap_key(&sealed, &identity_of_key(it)).ok()),

@@ -76,12 +76,13 @@ pub(crate) fn format_of<T: Copy>(path: &Path, formats: &[(&str, T)]) -> Result<T
     let extension = path.extension().map(|it| it.to_string_lossy().to_lowercase());
     let found = match &extension {
         None => formats.first(),
-        Some(wanted) => formats.iter().find(|it| it.0 == wanted),
+        Some(wanted) => formats.iter().find(|&&(extension, _)| extension == wanted),
     };
-    found.map(|it| it.1).ok_or_else(|| {
+    found.map(|(_, format)| *format).ok_or_else(|| {
         let headline =
             format!("“.{}” is not a supported output format", extension.unwrap_or_default());
-        let known: Vec<String> = formats.iter().map(|it| format!(".{}", it.0)).collect();
+        let known: Vec<String> =
+            formats.iter().map(|&(extension, _)| format!(".{}", extension)).collect();
         Failure::usage(headline, format!("Name a file that ends in {}", known.join(", ")))
     })
 }

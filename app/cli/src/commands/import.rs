@@ -127,7 +127,8 @@ pub(super) async fn run(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let own = args.files.iter().map(|it| (it, OpenedFile::recognise(it))).find(|it| it.1.is_own());
+    let own =
+        args.files.iter().map(|it| (it, OpenedFile::recognise(it))).find(|(_, file)| file.is_own());
     match own {
         None => record_answers(args, session, out).await,
         Some((file, OpenedFile::Bundle)) if args.files.len() == 1 => {

@@ -72,7 +72,7 @@ pub(crate) fn split_pairs(list: &str) -> Vec<(&str, &str)> {
     let mut rest = list;
     while let Some((name, after)) = rest.split_once('=') {
         let (value, next) =
-            after.split_once(',').filter(|it| it.1.contains('=')).unwrap_or((after, ""));
+            after.split_once(',').filter(|(_, tail)| tail.contains('=')).unwrap_or((after, ""));
         pairs.push((name.trim(), value.trim()));
         rest = next;
     }

@@ -60,7 +60,7 @@ pub(crate) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
     }
     let lookalikes = workspace.lookalikes(|it| it.removed.is_none());
     for (earlier, later) in
-        lookalikes.into_iter().filter(|it| !is_same_name(&it.0.name, &it.1.name))
+        lookalikes.into_iter().filter(|(one, other)| !is_same_name(&one.name, &other.name))
     {
         let sentence = labels::describe_lookalike(earlier, later);
         let id = later.id.short();

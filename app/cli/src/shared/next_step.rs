@@ -202,8 +202,8 @@ fn next_question(context: &ReviewContext, member: MemberId) -> Option<NextStep> 
 fn after_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
     let review = &context.review;
     let leads = context.workspace().may(Permission::OpenReview).is_ok();
-    let first = agenda(review).into_iter().find(|it| leads && it.1.is_pending());
-    let pending = first.and_then(|it| context.framework.node(it.0));
+    let first = agenda(review).into_iter().find(|(_, state)| leads && state.is_pending());
+    let pending = first.and_then(|(id, _)| context.framework.node(id));
     let is_estimate = context.workspace().is_first_estimate(review);
     Some(match (last, pending) {
         (LastStep::SawResult | LastStep::Reported, _) if !leads => return None,

@@ -156,8 +156,12 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
         // The words agree with the printed parts: one that is too small to be printed isn't mentioned.
         let parts = before.causes.clone().for_readers().parts;
         let (shown, _) = format.split_change(old, value, &parts.values().collect::<Vec<_>>());
-        let progress: Exact =
-            parts.keys().zip(&shown).filter(|it| it.0.is_progress()).map(|it| it.1).sum();
+        let progress: Exact = parts
+            .keys()
+            .zip(&shown)
+            .filter(|(cause, _)| cause.is_progress())
+            .map(|(_, amount)| amount)
+            .sum();
         let trend = find_trend(source, direction, progress.cmp(&Exact::zero()), before);
         statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
     }
@@ -265,8 +269,10 @@ pub(super) fn trend_points(source: &BriefSource<'_>) -> Vec<TrendPoint> {
     let own = source.workspace.past_result(review);
     let point = |it: &PastResult| {
         let value = comparable_score(it, outcome);
-        let format =
-            it.score.as_ref().map(|score| ScoreFormat::new(framework, &score.0, it.range.as_ref()));
+        let format = it
+            .score
+            .as_ref()
+            .map(|(measure, _)| ScoreFormat::new(framework, measure, it.range.as_ref()));
         let figure = format.zip(value).map(|(format, it)| format.with_unit(it));
         TrendPoint {
             review: it.title.clone(),

@@ -75,7 +75,7 @@ fn count_carried(now: ScoredReview<'_>) -> (usize, usize) {
     let review = now.review;
     let mut n = 0;
     let mut changed = 0;
-    for (id, it) in now.outcome.questions.iter().filter(|it| it.1.option.is_some()) {
+    for (id, it) in now.outcome.questions.iter().filter(|(_, outcome)| outcome.option.is_some()) {
         if review.check_of(id).is_some() {
             n += usize::from(review.earlier_check(id).is_some());
             changed += usize::from(review.contradicts_earlier_check(id));

@@ -49,8 +49,8 @@ pub(super) fn first_sentence(text: &str) -> &str {
         let starts_sentence = after.trim_start_matches(['.', ' ']).starts_with(char::is_uppercase);
         word.len() > 1 && word.contains(char::is_alphabetic) && !is_title && starts_sentence
     };
-    let mut splits = line.match_indices(". ").filter_map(|it| line.split_at_checked(it.0));
-    splits.find(is_end).map_or(line.trim_end_matches('.'), |it| it.0)
+    let mut splits = line.match_indices(". ").filter_map(|(end, _)| line.split_at_checked(end));
+    splits.find(is_end).map_or(line.trim_end_matches('.'), |(sentence, _)| sentence)
 }
 
 #[cfg(test)]

@@ -71,5 +71,5 @@ fn places_below(it: &ConditionOutcome) -> Vec<&str> {
         it.detail.0.iter().filter_map(|it| {
             if let Clause::Below { places, .. } = it { Some(places) } else { None }
         });
-    lists.flatten().map(|it| it.0.as_str()).collect()
+    lists.flatten().map(|(place, _)| place.as_str()).collect()
 }

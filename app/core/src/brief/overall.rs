@@ -31,7 +31,8 @@ impl OverallScore {
         if framework.has_tier_headline()
             && let Some(ladder) = ladder::main_ladder(source.now)
         {
-            let limits = (0..).map(|rank| ladder::score_limit(source.now, rank).map(|it| it.1));
+            let limits =
+                (0..).map(|rank| ladder::score_limit(source.now, rank).map(|(_, limit)| limit));
             overall.tiers = ladder.rungs.iter().map(|it| it.name.clone()).zip(limits).collect();
             overall.rank = outcome.tier.as_ref().map(|it| it.rank);
         }
@@ -52,8 +53,9 @@ impl OverallScore {
     pub fn scale(&self) -> Option<(Vec<(f32, String)>, f32)> {
         let range = self.range.as_ref()?;
         let value = self.value.as_ref()?;
-        let limits =
-            [Some(&range.0)].into_iter().chain(self.tiers.iter().skip(1).map(|it| it.1.as_ref()));
+        let limits = [Some(&range.0)]
+            .into_iter()
+            .chain(self.tiers.iter().skip(1).map(|(_, limit)| limit.as_ref()));
         let limits: Vec<&Exact> = limits.collect::<Option<_>>()?;
         if limits.iter().rposition(|it| *it <= value)? != self.rank? || limits.contains(&&range.1) {
             return None;

@@ -191,7 +191,11 @@ impl ScoreTable {
         ScoreChart {
             title: self.title.clone(),
             rows: self.rows.iter().map(|it| it.chart_row(&self.previous_title)).collect(),
-            bands: self.bands.iter().filter_map(|it| Some((share(&it.0)?, it.1.clone()))).collect(),
+            bands: self
+                .bands
+                .iter()
+                .filter_map(|(start, name)| Some((share(start)?, name.clone())))
+                .collect(),
             ticks,
             legend: [tr!("brief-now"), &self.previous_title, tr!("brief-target")]
                 .map(str::to_owned),
@@ -201,7 +205,7 @@ impl ScoreTable {
     /// Returns the ends of `range` and between them the limits of the bands, or else whole numbers, or else quarters.
     fn ticks(&self, range: &(Exact, Exact)) -> Vec<Exact> {
         let (low, high) = range;
-        let mut ticks: Vec<Exact> = self.bands.iter().map(|it| it.0.clone()).collect();
+        let mut ticks: Vec<Exact> = self.bands.iter().map(|(start, _)| start.clone()).collect();
         if ticks.is_empty() {
             let span = high - low;
             let parts = (1..=6).map(Exact::whole).find(|it| *it == span).unwrap_or(Exact::whole(4));
@@ -234,7 +238,7 @@ impl ScoreRow {
             self.values.each_ref().map(|it| Some(self.share(it.as_ref()?)?.for_drawing()));
         let others = [previous_title, tr!("brief-target")].into_iter().zip(&self.texts[1..]);
         let others =
-            others.filter(|it| !it.1.is_empty()).map(|(name, it)| format!(", {name} {it}"));
+            others.filter(|(_, text)| !text.is_empty()).map(|(name, it)| format!(", {name} {it}"));
         ScoreChartRow {
             title: self.title.clone(),
             now,
@@ -299,13 +303,15 @@ impl ScoreReader<'_> {
             all.find(|it| it.node == main.node && it.measure == main.measure)?.value.clone()
         };
         let target = if let Some(TargetLevel::Rung(id)) = review.settings.targets().get(&node.id) {
-            main.range.as_ref().and_then(|it| self.lowest_score_of(&node.id, id, &it.0))
+            main.range.as_ref().and_then(|(lowest, _)| self.lowest_score_of(&node.id, id, lowest))
         } else {
             let has_target = gaps::has_target(inputs, node);
             self.at_targets.as_ref().filter(|_| has_target).and_then(value_in)
         };
         let before = self.source.before.as_ref().and_then(|it| it.scores.get(&node.id));
-        let before = before.filter(|it| it.0 == main.measure).and_then(|it| it.1.clone());
+        let before = before
+            .filter(|(measure, _)| *measure == main.measure)
+            .and_then(|(_, score)| score.clone());
         let format = ScoreFormat::new(framework, &main.measure, main.range.as_ref());
         let change =
             before.as_ref().zip(main.value.as_ref()).map(|(old, new)| format.change(old, new));
@@ -340,8 +346,8 @@ impl ScoreReader<'_> {
 
     /// Returns the score at which the rung `id` of `node` begins. Where the score counts the rungs, that is its position.
     fn lowest_score_of(&self, node: &NodeId, id: &RungId, lowest: &Exact) -> Option<Exact> {
-        let band = self.bands(node, lowest).into_iter().find(|it| it.0 == *id);
-        band.map(|it| it.1).or_else(|| {
+        let band = self.bands(node, lowest).into_iter().find(|(rung, ..)| *rung == *id);
+        band.map(|(_, start, _)| start).or_else(|| {
             let rungs = &self.source.now.outcome.ladder_of(node)?.rungs;
             let counts_rungs = headline::has_field(self.source.now, HeadlineField::Levels);
             rungs.iter().position(|it| it.id == *id).filter(|_| counts_rungs).map(Exact::count)
@@ -369,7 +375,7 @@ impl ScoreReader<'_> {
         });
         let bands: Vec<_> = bands.collect::<Option<_>>().unwrap_or_default();
         // A band that begins at the highest score would have no width.
-        let highest = score.and_then(|it| it.range.as_ref()).map(|it| &it.1);
-        if bands.iter().any(|it| Some(&it.1) == highest) { Vec::new() } else { bands }
+        let highest = score.and_then(|it| it.range.as_ref()).map(|(_, top)| top);
+        if bands.iter().any(|(_, start, _)| Some(start) == highest) { Vec::new() } else { bands }
     }
 }

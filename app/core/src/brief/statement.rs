@@ -249,7 +249,12 @@ impl fmt::Display for Statement {
 
 /// Joins the texts whose counts aren't zero.
 pub(crate) fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String {
-    parts.into_iter().filter(|it| it.0 > 0).map(|it| it.1).collect::<Vec<_>>().join(", ")
+    parts
+        .into_iter()
+        .filter(|&(count, _)| count > 0)
+        .map(|(_, text)| text)
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 fn tier_change(now: &str, before: &str, last: &str, trend: Trend) -> String {

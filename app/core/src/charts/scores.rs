@@ -111,7 +111,7 @@ pub fn draw_rows(chart: &ScoreChart, width: f32, min_height: f32) -> (ChartScene
 
 /// Draws the bands down to `bottom`. Their names stand at the top if all fit, or else the numbers of the axis.
 fn draw_bands(chart: &ScoreChart, columns: &Columns, bottom: f32) -> Vec<ChartMark> {
-    let starts = chart.bands.iter().map(|it| columns.x(it.0));
+    let starts = chart.bands.iter().map(|&(share, _)| columns.x(share));
     let mut spans: Vec<_> = starts.clone().zip(starts.skip(1).chain([columns.right])).collect();
     let names = spans.iter().zip(&chart.bands).map(|((from, to), (_, name))| {
         let fits = name.chars().count() <= characters_in((to - from) * 1.15);
@@ -119,9 +119,10 @@ fn draw_bands(chart: &ScoreChart, columns: &Columns, bottom: f32) -> Vec<ChartMa
     });
     let (top, labels) = match names.collect::<Option<Vec<_>>>() {
         Some(names) if !names.is_empty() => (0.0, names),
-        Some(_) | None => {
-            (BAND_HEIGHT, chart.ticks.iter().map(|it| (columns.x(it.0), &it.1)).collect())
-        }
+        Some(_) | None => (
+            BAND_HEIGHT,
+            chart.ticks.iter().map(|(share, label)| (columns.x(*share), label)).collect(),
+        ),
     };
     if spans.is_empty() {
         spans.push((columns.left, columns.right));

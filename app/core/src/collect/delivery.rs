@@ -399,8 +399,9 @@ impl ReceivedAnswers {
 
 /// Finds out what has become of the answers that came with the request of the admitted `device`.
 pub fn received_answers(workspace: &Workspace, device: DeviceId) -> ReceivedAnswers {
-    let member =
-        workspace.device_of_member(device).map_or(MemberId::of_first_device(device), |it| it.0.id);
+    let member = workspace
+        .device_of_member(device)
+        .map_or(MemberId::of_first_device(device), |(member, _)| member.id);
     let submitted = workspace.reviews.values().filter_map(|it| {
         Some((it, it.lanes.get(&member).filter(|lane| lane.submitted.is_some())?))
     });

@@ -145,12 +145,14 @@ pub fn describe_new_late(before: &Workspace, current: &Workspace) -> Vec<String>
         own_late_changes(current, before).into_iter().collect();
     new.retain(|it| !known.contains(it) && !was_announced(it));
     let mut sentences = Vec::new();
-    for changes in new.chunk_by(|a, b| a.0 == b.0) {
-        let review = changes.first().and_then(|it| current.reviews.get(&it.0));
+    for changes in new.chunk_by(|&(one, _), &(next, _)| one == next) {
+        let review = changes.first().and_then(|(id, _)| current.reviews.get(id));
         let Some(review) = review else { continue };
         let framework = current.framework_of(review).map(AsRef::as_ref);
-        let mut names: Vec<String> =
-            changes.iter().map(|it| describe_late_change(current, framework, &it.1)).collect();
+        let mut names: Vec<String> = changes
+            .iter()
+            .map(|(_, change)| describe_late_change(current, framework, change))
+            .collect();
         let rest = names.len().saturating_sub(MAX_NAMED);
         names.truncate(MAX_NAMED);
         let names = names.join(", ");

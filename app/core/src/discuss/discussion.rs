@@ -84,7 +84,7 @@ pub fn agenda(review: &Review) -> Vec<(&NodeId, AgreementState)> {
         review.stakes().into_iter().map(|(id, _)| (id, state_of(review, id))).collect();
     for question in review.dossier.agreed.keys() {
         let state = state_of(review, question);
-        if state.is_pending() && all.iter().all(|it| it.0 != question) {
+        if state.is_pending() && all.iter().all(|&(listed, _)| listed != question) {
             all.push((question, state));
         }
     }

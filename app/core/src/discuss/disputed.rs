@@ -52,7 +52,7 @@ impl<'a> DisputedQuestion<'a> {
     /// with the most important on top.
     pub fn list(workspace: &Workspace, framework: &Framework, review: &'a Review) -> Vec<Self> {
         let agenda = discussion::agenda(review);
-        let place = |id: &NodeId| agenda.iter().position(|it| it.0 == id);
+        let place = |id: &NodeId| agenda.iter().position(|&(listed, _)| listed == id);
         let mut all = Vec::new();
         let stakes = BTreeMap::from_iter(review.stakes());
         let several =

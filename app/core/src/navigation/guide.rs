@@ -108,7 +108,7 @@ impl Guide {
         // The picture has a line of its own: `![caption](file)`.
         let (above, rest) = text.split_once("\n![").unwrap_or((text, ""));
         let (line, below) = rest.split_once('\n').unwrap_or((rest, ""));
-        let caption = line.split_once("](").map_or("", |it| it.0);
+        let caption = line.split_once("](").map_or("", |(text, _)| text);
         let picture = self.files(locale).picture;
         GuideBody { above: above.trim(), caption, picture, below: below.trim() }
     }

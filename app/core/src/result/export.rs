@@ -94,7 +94,7 @@ impl ExportSource<'_> {
 
     fn question(self, question: &Node) -> ExportedValue {
         let answers = self.review.lanes.values().filter_map(|it| self.answer(question, it));
-        let comments = self.review.dossier.comments.iter().filter(|it| it.0 == question.id);
+        let comments = self.review.dossier.comments.iter().filter(|(id, ..)| *id == question.id);
         let comments = comments.map(|(_, by, at, comment)| {
             let by = labels::author_name(self.workspace, *by);
             Map(fields([("by", Text(by)), ("at", Time(*at)), ("text", text(comment))]))
@@ -202,7 +202,10 @@ fn finding(it: &BriefFinding) -> ExportedValue {
 
 /// Returns the fields that have a value.
 fn fields<const N: usize>(all: [(&str, ExportedValue); N]) -> Fields {
-    all.into_iter().filter(|it| it.1 != Null).map(|(key, it)| (key.to_owned(), it)).collect()
+    all.into_iter()
+        .filter(|(_, value)| *value != Null)
+        .map(|(key, it)| (key.to_owned(), it))
+        .collect()
 }
 
 fn text(content: &str) -> ExportedValue {

@@ -462,7 +462,7 @@ fn latest_figures(plan: &PlanView) -> impl Iterator<Item = PageEntry> {
         let (day, figure) = runs.next()?;
         let text =
             tr!("board-figure", figure = figure.phrase(), month = format_month(day, plan.day));
-        Some(match runs.next().filter(|it| it.1 != figure) {
+        Some(match runs.next().filter(|&(_, earlier)| earlier != figure) {
             Some((_, before)) => {
                 (day, format!("{text}, {}", tr!("board-was", value = &before.value)))
             }
@@ -470,6 +470,6 @@ fn latest_figures(plan: &PlanView) -> impl Iterator<Item = PageEntry> {
         })
     };
     let mut figures: Vec<_> = plan.routines.iter().filter_map(describe).collect();
-    figures.sort_by_key(|it| Reverse(it.0));
-    figures.into_iter().map(|it| PageEntry::plain(it.1))
+    figures.sort_by_key(|&(day, _)| Reverse(day));
+    figures.into_iter().map(|(_, text)| PageEntry::plain(text))
 }

@@ -53,7 +53,7 @@ fn reviews_by_site<'a>(
 
 /// Returns whether at least two sites have a result by the framework of `review`.
 pub fn has_other_sites(workspace: &Workspace, review: &Review) -> bool {
-    reviews_by_site(workspace, review).iter().filter(|it| it.1.is_some()).count() > 1
+    reviews_by_site(workspace, review).iter().filter(|(_, last)| last.is_some()).count() > 1
 }
 
 impl SiteComparison {

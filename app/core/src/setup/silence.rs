@@ -69,8 +69,8 @@ impl<'a> Silence<'a> {
         let answers = review.lanes.get(&member.id)?.answers.values().map(|it| it.now.at);
         let joined = self.workspace.invites.values().flat_map(|it| &it.joined);
         let admissions = joined
-            .filter(|it| member.own_devices().any(|card| card.device == it.0))
-            .map(|it| it.1.at);
+            .filter(|&&(device, _)| member.own_devices().any(|card| card.device == device))
+            .map(|(_, admission)| admission.at);
         let mut last = Timestamp::default();
         for time in reports.chain([review.opened, member.joined]).chain(admissions).chain(answers) {
             if !is_long_ago(time, self.now) {

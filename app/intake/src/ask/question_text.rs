@@ -66,7 +66,7 @@ fn shortened_title(framework: &Framework, question: &Node, length: usize) -> Str
     if beginning == title {
         return title.trim_end_matches(['.', ':']).to_owned();
     }
-    format!("{} …", beginning.rsplit_once(' ').map_or(beginning.as_str(), |it| it.0))
+    format!("{} …", beginning.rsplit_once(' ').map_or(beginning.as_str(), |(first, _)| first))
 }
 
 /// Returns the numbers and names of a question's levels in one line.
@@ -147,7 +147,7 @@ pub(crate) fn last_answer_line(
     let answer = match last {
         AnswerValue::Option(option) => {
             let mut levels = framework.scale_of(question)?.numbered_levels();
-            let (number, choice) = levels.find(|it| it.1.id == *option)?;
+            let (number, choice) = levels.find(|(_, candidate)| candidate.id == *option)?;
             level_name(framework, number, choice)
         }
         AnswerValue::NotApplicable { .. } => tr!("page-not-applicable").to_owned(),
@@ -163,8 +163,10 @@ pub(crate) fn standing_line(
     question: &Node,
     level: &OptionId,
 ) -> Option<String> {
-    let (number, choice) =
-        framework.scale_of(question)?.numbered_levels().find(|it| it.1.id == *level)?;
+    let (number, choice) = framework
+        .scale_of(question)?
+        .numbered_levels()
+        .find(|(_, candidate)| candidate.id == *level)?;
     Some(tr!("ask-last-decided", answer = level_name(framework, number, choice)))
 }
 

@@ -349,7 +349,8 @@ pub(crate) fn write_questions(
     let mut paragraphs = Vec::new();
     let mut dimension = None;
     for question in questions {
-        let question_dimension = labels::dimension_of(framework, &question.id).map(|it| it.1);
+        let question_dimension =
+            labels::dimension_of(framework, &question.id).map(|(_, dimension)| dimension);
         if question_dimension.map(|it| &it.id) != dimension {
             paragraphs
                 .extend(question_dimension.map(|it| framework.localized(&it.text).to_owned()));

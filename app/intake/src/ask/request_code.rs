@@ -56,6 +56,6 @@ fn split_words(text: &str) -> impl Iterator<Item = &str> {
 fn normalize(word: &str) -> Option<String> {
     let characters = word.chars().filter(char::is_ascii_alphanumeric);
     let plain: String = characters.map(|it| it.to_ascii_uppercase()).collect();
-    let (first, second) = plain.split_at_checked(4).filter(|it| it.1.len() == 4)?;
+    let (first, second) = plain.split_at_checked(4).filter(|(_, half)| half.len() == 4)?;
     plain.chars().all(|it| CODE_CHARACTERS.contains(it)).then(|| format!("{first}-{second}"))
 }

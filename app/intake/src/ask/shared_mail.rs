@@ -55,8 +55,8 @@ impl RequestContext<'_> {
             }
             let mut names: Vec<String> = people
                 .iter()
-                .filter(|it| it.1.contains(&part))
-                .map(|it| spoken_name(&it.0.name))
+                .filter(|(_, parts)| parts.contains(&part))
+                .map(|(member, _)| spoken_name(&member.name))
                 .collect();
             names.sort();
             if !names.is_empty() {

@@ -9,7 +9,7 @@ use super::{FormContent, FormQuestion};
 
 pub(super) fn write(form: &FormContent) -> String {
     let question = |it: &FormQuestion| {
-        let choices: Vec<&String> = it.choices.iter().map(|it| &it.1).collect();
+        let choices: Vec<&String> = it.choices.iter().map(|(_, label)| label).collect();
         json!({ "title": it.title, "choices": choices, "comment": it.comment })
     };
     let parts = form.parts.iter().map(|(title, questions)| {

@@ -50,11 +50,11 @@ pub(super) fn write(form: &FormContent) -> String {
     add(["G", "2", tr!("ask-sheet-name"), "1", "", ""]);
     let mut written = BTreeSet::new();
     let mut codes = ["name", "email", "part"].map(str::to_owned).into();
-    let questions = form.parts.iter().flat_map(|it| &it.1);
+    let questions = form.parts.iter().flat_map(|(_, questions)| questions);
     for question in questions.filter(|it| written.insert(&it.reference)) {
         let shown: Vec<String> = parts()
             .filter(|it| it.0.1.contains(question))
-            .map(|it| format!("part == 'P{}'", it.1))
+            .map(|(_, number)| format!("part == 'P{}'", number))
             .collect();
         let condition =
             if shown.len() == form.parts.len() { "1".to_owned() } else { shown.join(" or ") };

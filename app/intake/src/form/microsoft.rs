@@ -41,7 +41,7 @@ pub(super) fn write(form: &FormContent) -> Result<Vec<u8>, Advice> {
     document.add_field(tr!("ask-form-address"), []);
     let has_parts = form.parts.len() > 1;
     // Notes give way if they would make the form too long.
-    let all = form.parts.iter().flat_map(|it| &it.1);
+    let all = form.parts.iter().flat_map(|(_, questions)| questions);
     let fields: usize = all.map(|it| 1 + usize::from(it.comment.is_some())).sum();
     let has_notes = document.fields + fields <= MAX_FIELDS;
     for (part, questions) in &form.parts {
@@ -52,7 +52,7 @@ pub(super) fn write(form: &FormContent) -> Result<Vec<u8>, Advice> {
             } else {
                 question.title.clone()
             };
-            document.add_field(&title, question.choices.iter().map(|it| &it.1));
+            document.add_field(&title, question.choices.iter().map(|(_, label)| label));
             if has_notes && let Some(comment) = &question.comment {
                 document.add_field(comment, []);
             }

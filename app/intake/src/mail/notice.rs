@@ -86,7 +86,8 @@ pub(crate) fn add_notices(
     let (state, members, is_certain) = if mail.unread == Some(UnreadReason::NotDelivered) {
         let subjects = std::iter::once(mail).chain(&mail.forwarded).map(|it| &it.subject);
         let codes = RequestCodes::new(book);
-        let request = subjects.chain(&mail.texts).find_map(|it| codes.find(it)).map(|it| it.0);
+        let request =
+            subjects.chain(&mail.texts).find_map(|it| codes.find(it)).map(|(request, _)| request);
         match (failed_recipients(mail), request) {
             (_, Some(it)) if book.is_shared(it) => return,
             (Some(failed), _) if failed.is_empty() => return,

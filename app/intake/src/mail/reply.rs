@@ -118,7 +118,7 @@ impl ReplyAnswer {
 
     fn states_same_as(&self, other: &Self) -> bool {
         let both = self.statement.as_ref().zip(other.statement.as_ref());
-        both.is_some_and(|it| it.0.is_same_answer(it.1))
+        both.is_some_and(|(one, other)| one.is_same_answer(other))
     }
 }
 

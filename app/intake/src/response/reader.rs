@@ -496,13 +496,13 @@ impl ResponseReader<'_> {
         }
         let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let found = written.find_map(|it| self.codes.find(it));
-        let request = found.map(|it| it.0);
+        let request = found.map(|(request, _)| request);
         let review = request.map_or(self.context.review, |it| it.review);
         let Some(questions) = self.questions(review) else {
             self.add_problem(origin.source, FileProblemReason::NoFramework);
             return None;
         };
-        let code = found.map(|it| it.1.to_owned()).unwrap_or_default();
+        let code = found.map(|(_, code)| code.to_owned()).unwrap_or_default();
         let mut reply = parse_shown_text(&questions.asked, texts, &code);
         let mut response = self.empty_response(origin, request, AnswerRoute::Mail);
         if reply.answers.is_empty()
@@ -585,7 +585,7 @@ impl ResponseReader<'_> {
             return self.add_problem(origin.source, FileProblemReason::TooLarge);
         }
         let titles = sheet::read_titles(bytes);
-        let request = titles.iter().find_map(|it| self.codes.find(it)).map(|it| it.0);
+        let request = titles.iter().find_map(|it| self.codes.find(it)).map(|(request, _)| request);
         let review = request.map_or(self.context.review, |it| it.review);
         let Some(questions) = self.questions(review) else {
             return self.add_problem(origin.source, FileProblemReason::NoFramework);
@@ -597,8 +597,11 @@ impl ResponseReader<'_> {
                     response.is_foreign = titles.iter().any(|it| contains_code(it));
                     self.add_named_origin(&mut response, &read, &questions.framework);
                 }
-                response.answers =
-                    read.entries.into_iter().map(|it| ReceivedAnswer::new(it.0, it.1)).collect();
+                response.answers = read
+                    .entries
+                    .into_iter()
+                    .map(|(id, entry)| ReceivedAnswer::new(id, entry))
+                    .collect();
                 for (question, words, entry) in read.unclear {
                     problems.retain(|it| it.line != entry.line);
                     response.answers.extend(questions.read_cell(&question, &words, entry.note));

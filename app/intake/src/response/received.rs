@@ -154,7 +154,7 @@ impl ReceivedAnswer {
         let numbers = named_numbers(&self.words);
         let levels = scale.into_iter().flat_map(Scale::numbered_levels);
         let named = levels.filter(|(number, _)| numbers.contains(number));
-        named.map(|it| AnswerValue::Option(it.1.id.clone())).collect()
+        named.map(|(_, level)| AnswerValue::Option(level.id.clone())).collect()
     }
 
     /// Returns whether the user replaced a clear value, or took 5 for “2 or 3”. Any other choice only

@@ -122,5 +122,6 @@ pub fn is_address(text: &str) -> bool {
     let is_part = |it: &str| {
         !it.is_empty() && !it.contains(|it: char| it.is_whitespace() || "<>,;\"".contains(it))
     };
-    text.split_once('@').is_some_and(|it| is_part(it.0) && is_part(it.1) && !it.1.contains('@'))
+    text.split_once('@')
+        .is_some_and(|(user, host)| is_part(user) && is_part(host) && !host.contains('@'))
 }

@@ -383,7 +383,7 @@ proptest! {
                 // The answer may be on the next line with text, also behind a line of signs.
                 let is_empty = |line: &str| !line.contains(char::is_alphanumeric);
                 let lines: Vec<&str> = text.lines().filter(|it| !is_empty(it)).collect();
-                let pairs = lines.iter().zip(lines.iter().skip(1)).map(|it| format!("{} {}", it.0, it.1));
+                let pairs = lines.iter().zip(lines.iter().skip(1)).map(|(line, next)| format!("{} {}", line, next));
                 let mut places = lines.iter().map(|it| (*it).to_owned()).chain(pairs);
                 prop_assert!(places.any(|it| states_level(&it, name, level + 1, labels[level])), "{text:?}: {answer:?}");
             }
@@ -410,7 +410,7 @@ proptest! {
         thread_local! {
             static QUESTIONS: AskedQuestions = question_text::prepare_questions(&framework::shipped_framework("five-dimensions").unwrap());
         }
-        let text: Vec<String> = parts.iter().flat_map(|it| [it.1, it.0]).map(str::to_owned).collect();
+        let text: Vec<String> = parts.iter().flat_map(|&(one, other)| [other, one]).map(str::to_owned).collect();
         QUESTIONS.with(|asked| {
             let read = asked.parse_reply(&text.join("\n"));
             let mut found = read.remarks.clone();

@@ -47,7 +47,7 @@ pub(super) fn compose_context(facts: &ReportFacts) -> Vec<Block> {
         };
         let sources = (1..)
             .zip(&brief.peer_sources)
-            .filter(|it| is_cited(it.0))
+            .filter(|&(number, _)| is_cited(number))
             .map(|(number, it)| format!("[{number}] {it}"));
         out.push(Block::Aside(sources.collect::<Vec<_>>().join(" · ")));
     }

@@ -67,7 +67,7 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
         subtitle: subtitle(facts),
         byline: byline.into_iter().filter(|it| !it.is_empty()).collect(),
         logo: options.logo.clone(),
-        tiers: overall.iter().flat_map(|it| &it.tiers).map(|it| it.0.clone()).collect(),
+        tiers: overall.iter().flat_map(|it| &it.tiers).map(|(name, _)| name.clone()).collect(),
         rank: overall.and_then(|it| it.rank),
         cover_notes: first_page_facts(facts, &review.later_changes)
             .iter()
@@ -134,7 +134,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
         (of > MAX_DIMENSIONS).then(|| tr!("slides-some-dimensions", n = MAX_DIMENSIONS, of = of));
     chart.rows.drain(..of.saturating_sub(MAX_DIMENSIONS));
     let essentials = print_essentials(&page.essentials, MAX_LINES);
-    let asterisk = explain_asterisk(essentials.lines.iter().map(|it| &it.1));
+    let asterisk = explain_asterisk(essentials.lines.iter().map(|(_, text)| text));
     Slide {
         topic: tr!("slides-scores"),
         title: page.dated_headline(),
@@ -167,7 +167,7 @@ fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     Some(Slide {
         topic: tr!("slides-change"),
         title,
-        footnote: explain_asterisk(lists.iter().flat_map(|it| &it.lines).map(|it| &it.1)),
+        footnote: explain_asterisk(lists.iter().flat_map(|it| &it.lines).map(|(_, text)| text)),
         content: SlideContent::Lists(lists),
         notes: to_lines(brief.change.iter().chain(&brief.since)),
     })

@@ -83,5 +83,5 @@ pub(super) fn count_irregularities(source: ReportSource<'_>) -> Vec<String> {
             tr!("reports-confusable-names").to_owned(),
         ),
     ];
-    sentences.into_iter().filter(|it| it.0 > 0).map(|it| it.1).collect()
+    sentences.into_iter().filter(|&(count, _)| count > 0).map(|(_, sentence)| sentence).collect()
 }

@@ -46,7 +46,8 @@ fn heading_height(text: &str, width: f32) -> f32 {
 }
 
 fn list_height(list: &PrintedList, width: f32) -> f32 {
-    let lines = list.lines.iter().map(|it| &it.1).chain([&list.more]).filter(|it| !it.is_empty());
+    let lines =
+        list.lines.iter().map(|(_, text)| text).chain([&list.more]).filter(|it| !it.is_empty());
     heading_height(&list.heading, width)
         + lines.map(|it| regular(it, 9.5, width) + 3.0).sum::<f32>()
 }

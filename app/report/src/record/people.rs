@@ -109,7 +109,7 @@ fn person_facts(source: ReportSource<'_>, member: &Member) -> PersonFacts {
         removed: removed.map(|it| (local_time::local_day(it.at), source.name_of(it.by))),
         assigned_titles: assigned.iter().map(title).collect(),
         assigned,
-        submitted: lane.and_then(|it| it.submitted.as_ref()).map(|it| it.0),
+        submitted: lane.and_then(|it| it.submitted.as_ref()).map(|&(at, _)| at),
         answered: readable
             .map(|it| it.counted.values().filter(|it| it.now.answer.is_some()).count()),
         alarm: lane.and_then(|it| it.alarm).map(describe_alarm),

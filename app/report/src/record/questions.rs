@@ -191,7 +191,7 @@ pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
     }
     let lanes = review.lanes.values().flat_map(|it| it.answers.keys().chain(it.counted.keys()));
     let dossier =
-        review.dossier.agreed.keys().chain(review.dossier.comments.iter().map(|it| &it.0));
+        review.dossier.agreed.keys().chain(review.dossier.comments.iter().map(|(id, ..)| id));
     let dropped: BTreeSet<&NodeId> =
         lanes.chain(dossier).filter(|it| !known.contains(*it)).collect();
     let dropped = dropped.into_iter().map(|it| reader.question_facts(it, None));
@@ -340,7 +340,7 @@ impl<'a> QuestionReader<'a> {
     fn underlying_answers(&self, agreed: &Agreement) -> Vec<UnderlyingAnswer> {
         let members = &self.source.workspace.members;
         let mut all: Vec<&(MemberId, EditId)> = agreed.based_on.iter().collect();
-        all.sort_by_key(|it| members.get(&it.0).map_or(usize::MAX, |it| it.seniority));
+        all.sort_by_key(|(member, _)| members.get(member).map_or(usize::MAX, |it| it.seniority));
         let to_underlying_answer = |(who, change): &(MemberId, EditId)| UnderlyingAnswer {
             by: self.respondent_name(*who),
             change: *change,

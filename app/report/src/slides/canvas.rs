@@ -160,14 +160,14 @@ impl SlideArea {
 
     /// Returns whether `texts` fit whole, without a broken word.
     pub(super) fn holds(self, texts: &[SlideText<'_>]) -> bool {
-        self.fit(texts)
-            .iter()
-            .all(|it| it.1.as_ref().is_some_and(|it| !it.is_shortened && !it.breaks_word))
+        self.fit(texts).iter().all(|(_, fitted)| {
+            fitted.as_ref().is_some_and(|it| !it.is_shortened && !it.breaks_word)
+        })
     }
 
     /// Returns as much of `text` as fits.
     pub(super) fn clip(self, text: SlideText<'_>) -> String {
-        self.fit(&[text]).into_iter().filter_map(|it| it.1).map(|it| it.text).collect()
+        self.fit(&[text]).into_iter().filter_map(|(_, fitted)| fitted).map(|it| it.text).collect()
     }
 
     /// Fits the `texts` that aren't empty below each other. Those for which no line is left get `None`.

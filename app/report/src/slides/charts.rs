@@ -45,7 +45,7 @@ impl Axis {
         top: f32,
         height: f32,
     ) {
-        let ends = bands.iter().skip(1).map(|it| it.0).chain([1.0]);
+        let ends = bands.iter().skip(1).map(|&(start, _)| start).chain([1.0]);
         let mut names = Vec::new();
         for (step, ((start, name), end)) in bands.iter().zip(ends).enumerate() {
             let x = self.x(*start);
@@ -146,7 +146,7 @@ fn draw_legend(canvas: &mut Canvas<'_>, chart: &ScoreChart, mut x: f32) {
         has_before,
         has_target,
     ]);
-    for ((place, name), _) in entries.filter(|it| it.1) {
+    for ((place, name), _) in entries.filter(|&(_, is_shown)| is_shown) {
         let width = (to_float(name.chars().count()) * 8.0 + 10.0).min(170.0);
         *place = Some(x + 7.0);
         canvas.text(

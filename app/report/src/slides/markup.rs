@@ -9,7 +9,7 @@ pub(super) fn fill(template: &str, values: &[(&str, &str)]) -> String {
     while let Some((before, after)) = rest.split_once("{{") {
         let (name, after) = after.split_once("}}").unwrap_or((after, ""));
         out.push_str(before);
-        out.push_str(values.iter().find(|it| it.0 == name).map_or("", |it| it.1));
+        out.push_str(values.iter().find(|&&(key, _)| key == name).map_or("", |&(_, value)| value));
         rest = after;
     }
     out.push_str(rest);

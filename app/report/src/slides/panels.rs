@@ -64,7 +64,10 @@ pub(super) fn draw_findings(canvas: &mut Canvas<'_>, cards: &[FindingCard]) {
     let slot = (WIDTH + GAP) / to_float(cards.len());
     let width = slot - 3.0 * GAP;
     let fits = |divider: &f32| {
-        cards.iter().flat_map(|it| card_texts(it, 0.0, width, *divider)).all(|it| it.0.holds(&it.1))
+        cards
+            .iter()
+            .flat_map(|it| card_texts(it, 0.0, width, *divider))
+            .all(|(area, texts)| area.holds(&texts))
     };
     let divider = DIVIDERS.into_iter().find(fits).unwrap_or(DIVIDERS[0]);
     let mut texts = Vec::new();

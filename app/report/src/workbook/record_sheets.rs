@@ -112,8 +112,8 @@ fn question_sheet(record: &RecordFacts) -> WorkbookSheet {
             SheetCell::score(value.as_ref()),
             SheetCell::text(&it.rating),
             SheetCell::count(it.answers.len()),
-            SheetCell::score(range.map(|it| &it.0)),
-            SheetCell::score(range.map(|it| &it.1)),
+            SheetCell::score(range.map(|(low, _)| low)),
+            SheetCell::score(range.map(|(_, high)| high)),
             SheetCell::text(if splits { tr!("reports-yes") } else { "" }),
             SheetCell::text(&it.explanation),
         ]

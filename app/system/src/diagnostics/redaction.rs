@@ -57,7 +57,8 @@ fn path_from_crate(file: &str) -> String {
 
 /// Returns the error of the operating system that `text` mentions, or else the known causes in it.
 fn classify_error(text: &str) -> String {
-    let code = text.rsplit_once("(os error ").and_then(|it| it.1.split_once(')')?.0.parse().ok());
+    let code =
+        text.rsplit_once("(os error ").and_then(|(_, rest)| rest.split_once(')')?.0.parse().ok());
     if let Some(code) = code {
         return io::Error::from_raw_os_error(code).to_string();
     }

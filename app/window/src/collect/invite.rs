@@ -296,7 +296,7 @@ fn finish_files(cx: &mut PageContext<'_, Drafts>) {
 
 fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
     let draft = &cx.drafts.invite;
-    let tickets: Vec<Ticket> = draft.listed().map(|it| it.1.clone()).collect();
+    let tickets: Vec<Ticket> = draft.listed().map(|(_, ticket)| ticket.clone()).collect();
     let next = draft.shown.iter().copied().find(|it| !draft.mailed.contains(it));
     let title = tr!("invite-ready", n = tickets.len());
     let result = dialog::show(ui, &title, DIALOG_WIDTH, |ui| {

@@ -74,7 +74,7 @@ impl KeyShortcut {
         if cfg!(target_os = "macos") {
             let key = if self.key == ShortcutKey::Enter { "↩" } else { self.key.label() };
             let all = [(self.alt, "⌥"), (self.shift, "⇧"), (self.ctrl, "⌘"), (true, key)];
-            return all.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+            return all.into_iter().filter(|&(applies, _)| applies).map(|(_, hint)| hint).collect();
         }
         let ctrl = self.ctrl.then_some(tr!("command-key-ctrl"));
         let shift = self.shift.then_some(tr!("command-key-shift"));

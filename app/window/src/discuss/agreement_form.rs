@@ -74,7 +74,7 @@ impl CurrentQuestion<'_> {
     /// Returns whether the group has yet to decide it, and the user can record that.
     fn awaits_decision(&self) -> bool {
         self.why_not.is_none()
-            && self.agenda.current_row().is_some_and(|it| it.1.state.is_pending())
+            && self.agenda.current_row().is_some_and(|(_, row)| row.state.is_pending())
     }
 }
 

@@ -78,7 +78,7 @@ impl ChecksDraft {
         let forms = self
             .forms
             .iter()
-            .filter(|it| workspace.reviews.contains_key(it.0) && !it.1.seen.is_empty());
+            .filter(|&(id, form)| workspace.reviews.contains_key(id) && !form.seen.is_empty());
         forms.map(|(id, it)| (*id, it.clone())).collect()
     }
 

@@ -105,8 +105,8 @@ impl Agenda {
     /// Returns the questions in the order of their importance now, the undecided ones first.
     pub fn order(review: &Review) -> Vec<NodeId> {
         let mut agenda = discussion::agenda(review);
-        agenda.sort_by_key(|it| !it.1.is_pending());
-        agenda.into_iter().map(|it| it.0.clone()).collect()
+        agenda.sort_by_key(|(_, state)| !state.is_pending());
+        agenda.into_iter().map(|(id, _)| id.clone()).collect()
     }
 
     /// Lists the questions in `order`; those that are not in it come last. The current one is `requested` if that has
@@ -164,7 +164,7 @@ impl Agenda {
 
     /// Returns the row of the current question, with its index.
     pub fn current_row(&self) -> Option<(usize, &AgendaRow)> {
-        self.rows.iter().enumerate().find(|it| Some(&it.1.id) == self.current.as_ref())
+        self.rows.iter().enumerate().find(|(_, row)| Some(&row.id) == self.current.as_ref())
     }
 
     /// Returns the next undecided question after the current one, continuing at the top.

@@ -49,8 +49,8 @@ impl Column {
                 (Self::Review, 0.21),
             ]
         };
-        let widths = shares.iter().map(|it| (it.1 * (width - MENU_WIDTH)).floor());
-        (shares.iter().map(|it| it.0).collect(), widths.chain([MENU_WIDTH]).collect())
+        let widths = shares.iter().map(|&(_, share)| (share * (width - MENU_WIDTH)).floor());
+        (shares.iter().map(|&(column, _)| column).collect(), widths.chain([MENU_WIDTH]).collect())
     }
 
     fn title(self) -> &'static str {

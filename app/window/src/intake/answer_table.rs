@@ -132,8 +132,9 @@ pub fn choose_actions(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
 /// Shows a table as a list of questions.
 pub fn read_questions(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     let read = table_reader(cx, Some(TableUse::Questions), None);
-    cx.drafts.answer_table.reading =
-        Task::spawn(ctx.clone(), move || Some(read(&path).map(|it| with_page(&path, it.0))));
+    cx.drafts.answer_table.reading = Task::spawn(ctx.clone(), move || {
+        Some(read(&path).map(|(table, _)| with_page(&path, table)))
+    });
 }
 
 /// Shows a dropped table; on Plan, its actions. Muster's own sheet of answers is passed on as a reply.

@@ -8,5 +8,5 @@ pub fn undecided_count(review: &Review) -> usize {
     if review.state == ReviewState::Closed || review.is_secret() {
         return 0;
     }
-    discussion::agenda(review).iter().filter(|it| it.1.is_pending()).count()
+    discussion::agenda(review).iter().filter(|(_, state)| state.is_pending()).count()
 }

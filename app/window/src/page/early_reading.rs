@@ -33,7 +33,7 @@ impl EarlyReadingDraft {
         if self.accepted.is_empty() {
             return published;
         }
-        self.last.take_if(|it| !Arc::ptr_eq(&it.0, &published));
+        self.last.take_if(|(source, _)| !Arc::ptr_eq(source, &published));
         let (_, opened) = self.last.get_or_insert_with(|| {
             let mut opened = NodeState::clone(&published);
             for synced in opened.workspaces.values_mut() {

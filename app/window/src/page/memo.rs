@@ -71,10 +71,10 @@ impl<K: PartialEq, V: Send + 'static> BackgroundMemo<K, V> {
         key: K,
         compute: impl FnOnce() -> V + Send + 'static,
     ) {
-        if let Some((key, mut task)) = self.running.take_if(|it| !it.1.poll().is_running()) {
+        if let Some((key, mut task)) = self.running.take_if(|(_, task)| !task.poll().is_running()) {
             self.latest = Some((key, task.take_value().map(Arc::new)));
         }
-        if let Some(latest) = self.latest.as_mut().filter(|it| it.0 == key) {
+        if let Some(latest) = self.latest.as_mut().filter(|(known, _)| *known == key) {
             // An equal key that shares its data with the next one makes the next comparison fast.
             latest.0 = key;
         } else if self.running.is_none() {

@@ -43,7 +43,7 @@ impl QuestionScroll {
         draw: impl FnOnce(&mut Ui, Range<usize>),
     ) {
         let mut area = ScrollArea::vertical().auto_shrink([false, false]);
-        let previous = self.current.as_ref().map(|it| (it.0, &it.1));
+        let previous = self.current.as_ref().map(|(position, id)| (*position, id));
         if let Some((index, _)) = rows.current
             && rows.current != previous
         {

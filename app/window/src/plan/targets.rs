@@ -140,11 +140,11 @@ fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &Tar
 
 /// Draws the drop-down list of targets.
 fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &TargetRow) {
-    let current = row.levels.iter().find(|it| Some(&it.0) == row.target_level.as_ref());
+    let current = row.levels.iter().find(|(level, _)| Some(level) == row.target_level.as_ref());
     let none = row.placeholder.as_str();
     let name = tr!("targets-target-of", place = &row.title);
     let mut target_level = row.target_level.clone();
-    let shown = current.map_or(none, |it| it.1.as_str());
+    let shown = current.map_or(none, |(_, label)| label.as_str());
     let levels = row.levels.iter().map(|(level, name)| (Some(level.clone()), name.clone()));
     ui.push_id(row.id.as_str(), |ui| {
         let selection = picker::Selection { value: &mut target_level, shown };

@@ -66,8 +66,8 @@ impl Editors {
 
     /// Returns the editors with unsaved text for the reviews of `workspace`.
     pub fn unsaved(&self, workspace: &Workspace) -> Vec<(ReviewId, Editor)> {
-        let open = self.open.iter().filter(|it| workspace.reviews.contains_key(it.0));
-        open.filter(|it| it.1.is_changed()).map(|(id, it)| (*id, it.clone())).collect()
+        let open = self.open.iter().filter(|&(id, _)| workspace.reviews.contains_key(id));
+        open.filter(|(_, editor)| editor.is_changed()).map(|(id, it)| (*id, it.clone())).collect()
     }
 
     /// Restores the output of [`Self::unsaved`], except for reviews that have an editor already.
@@ -237,7 +237,7 @@ fn draw_strengths(
     let hidden = shown.review.settings.judgement.iter().filter(|(key, it)| {
         matches!(key, JudgementKey::Strength(_)) && it.now.value == Some(JudgementValue::Removed)
     });
-    let texts: Vec<_> = hidden.map(|it| (it.0.clone(), String::new())).collect();
+    let texts: Vec<_> = hidden.map(|(key, _)| (key.clone(), String::new())).collect();
     if !texts.is_empty() && Button::link(tr!("results-show-hidden")).ui(ui).clicked() {
         cx.commit(&WriteJudgement { review, texts });
     }

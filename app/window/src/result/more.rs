@@ -107,8 +107,10 @@ fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(
     let correct = remedies::offers(cx)
         .into_iter()
         .filter(|it| it.remedy == Remedy::Correct && it.why_not.is_none());
-    let offered =
-        routes.into_iter().filter(|it| it.0).map(|(_, label, route)| (label.to_owned(), route));
+    let offered = routes
+        .into_iter()
+        .filter(|&(is_offered, ..)| is_offered)
+        .map(|(_, label, route)| (label.to_owned(), route));
     offered.chain(correct.map(|it| (it.label, Route::Remedy(it.remedy, it.review)))).collect()
 }
 

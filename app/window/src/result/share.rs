@@ -93,7 +93,7 @@ pub struct ShareDraft {
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.share.store_results();
     if let Some((case, mut chosen)) =
-        cx.drafts.share.choosing.take_if(|it| !it.1.poll().is_running())
+        cx.drafts.share.choosing.take_if(|(_, task)| !task.poll().is_running())
         && let Some(path) = chosen.take_value()
     {
         cx.drafts.share.running_export = cx.run_quietly(ShareReport { file: Some(path), ..case });
@@ -259,7 +259,8 @@ fn draw_decision(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportIn
         .get(&review.assessment)
         .and_then(|it| it.request(review.id))
         .filter(|it| it.is_current(local_time::local_day(cx.now)));
-    let typed = cx.drafts.share.decision.as_ref().filter(|it| it.0 == review.id).map(|it| &it.1);
+    let typed =
+        cx.drafts.share.decision.as_ref().filter(|&&(id, _)| id == review.id).map(|(_, text)| text);
     let mut text = typed.or(stored.map(|it| &it.text)).cloned().unwrap_or_default();
     let response = field::area(ui, tr!("brief-request"), "", 3, &mut text);
     if !DECISION_ROOM.holds(&text) {

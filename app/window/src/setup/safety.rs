@@ -89,7 +89,7 @@ pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>, subject: Subject) {
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     if let Some((mut adding, request)) =
-        cx.drafts.safety.adding.take_if(|it| !it.0.poll().is_running())
+        cx.drafts.safety.adding.take_if(|(task, _)| !task.poll().is_running())
     {
         cx.drafts.safety.securing = match adding.take() {
             Some(Ok(_)) => cx.call(request),
@@ -227,8 +227,8 @@ impl SafetyDialog {
     fn draw_key(&mut self, ui: &mut Ui, chosen: KeyProtection, safety: WorkspaceSafety<'_>) {
         text::strong(ui, tr!("safety-key-title"));
         let options = data::key_options(safety.location.kind);
-        let names: Vec<&str> = options.iter().map(|it| it.1).collect();
-        let index = options.iter().position(|it| it.0 == chosen);
+        let names: Vec<&str> = options.iter().map(|&(_, name, _)| name).collect();
+        let index = options.iter().position(|&(protection, ..)| protection == chosen);
         let pressed =
             ui.horizontal(|ui| picker::segmented(ui, tr!("safety-key-title"), &names, index));
         if let Some((protection, _, about)) = pressed.inner.or(index).and_then(|it| options.get(it))

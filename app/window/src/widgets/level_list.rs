@@ -112,7 +112,7 @@ impl<'a> LevelLayout<'a> {
     }
 
     fn height(&self) -> f32 {
-        let quotes: f32 = self.quotes.iter().map(|it| quote_height(&it.1)).sum();
+        let quotes: f32 = self.quotes.iter().map(|(_, galley)| quote_height(galley)).sum();
         self.padding.mul_add(2.0, self.head_height() + quotes)
     }
 }
@@ -211,7 +211,7 @@ fn draw_level(
         if it.y < middle + layout.head_height() / 2.0 {
             return it.x > rect.right() - theme::S - stack_width(layout.others.len());
         }
-        it.x < left + AVATAR || layout.quotes.iter().any(|it| it.1.elided)
+        it.x < left + AVATAR || layout.quotes.iter().any(|(_, galley)| galley.elided)
     });
     let response = response.on_hover_cursor(egui::CursorIcon::PointingHand);
     if is_asked_for && !tooltip.trim().is_empty() {

@@ -178,7 +178,7 @@ pub fn ui<'a>(
 fn naming_column(view: &MappingView) -> Option<usize> {
     let is_time = |cell: &MappedCell| {
         cell.text.starts_with(char::is_numeric)
-            && cell.text.split_once(':').is_some_and(|it| it.1.starts_with(char::is_numeric))
+            && cell.text.split_once(':').is_some_and(|(_, rest)| rest.starts_with(char::is_numeric))
     };
     let first = &view.rows.first()?.cells;
     view.columns.iter().enumerate().position(|(column, list)| {
@@ -294,7 +294,7 @@ impl<'a> Grid<'a> {
     fn visible_columns(&self) -> impl Iterator<Item = (usize, &Selector, ColumnPlace)> {
         let all = self.view.columns.iter().zip(&self.columns).enumerate();
         all.map(|(column, (list, place))| (column, list, *place))
-            .filter(|it| it.2.visible.span() > 0.0)
+            .filter(|(.., place)| place.visible.span() > 0.0)
     }
 
     fn draw_cells(&self, ui: &mut Ui, state: &mut TableState) {

@@ -212,7 +212,10 @@ pub fn row<T: PartialEq + Clone>(
 ) -> bool {
     let before: T = value.clone();
     let options: Vec<(T, String)> = options.into_iter().collect();
-    let shown = options.iter().find(|it| it.0 == before).map_or("", |it| it.1.as_str());
+    let shown = options
+        .iter()
+        .find(|(option, _)| *option == before)
+        .map_or("", |(_, label)| label.as_str());
     let width = ui.available_width();
     super::table::cells(ui, &[width * 0.4, width * 0.6], |ui, nth| match nth {
         0 => drop(text::body(ui, label)),

@@ -146,7 +146,8 @@ fn draw_options<'a>(
         && stops.iter().any(Response::lost_focus)
         && ui.input(|it| it.key_pressed(Key::Enter));
     let options = selector.options.iter().enumerate();
-    for (index, option) in options.filter(|it| it.1.label.to_lowercase().contains(&query)) {
+    for (index, option) in options.filter(|(_, offer)| offer.label.to_lowercase().contains(&query))
+    {
         let is_long = option.label.chars().count() > LONG_OPTION;
         ui.style_mut().wrap_mode =
             Some(if is_long { TextWrapMode::Wrap } else { TextWrapMode::Extend });

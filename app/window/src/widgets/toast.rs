@@ -121,7 +121,7 @@ fn draw_toast(ui: &mut Ui, toast: &Toast<'_>) -> Option<ToastAction> {
         .collect();
     buttons.push((Button::icon_only(icon::X, &close).hint(""), ToastAction::Close(toast.id)));
     let buttons_width: f32 =
-        buttons.iter().map(|it| it.0.width(ui) + ui.spacing().item_spacing.x).sum();
+        buttons.iter().map(|(button, _)| button.width(ui) + ui.spacing().item_spacing.x).sum();
     let mut pressed = None;
     let shown =
         Frame::new().fill(pair.fill).inner_margin(Margin::symmetric(24, 6)).show(ui, |ui| {

@@ -114,11 +114,11 @@ fn propose_status(text: &str) -> StatusWord {
     let found = STATUSES
         .into_iter()
         .zip(all_statuses())
-        .find(|it| is_one_of(&plain, it.0) && !text.contains('%'));
+        .find(|&(names, _)| is_one_of(&plain, names) && !text.contains('%'));
     StatusWord {
         text: text.to_owned(),
-        status: found.map(|it| it.1),
-        is_certain: found.is_some_and(|it| it.0.starts_with(&plain)),
+        status: found.map(|(_, status)| status),
+        is_certain: found.is_some_and(|(names, _)| names.starts_with(&plain)),
     }
 }
 
@@ -161,7 +161,7 @@ fn read_heading(heading: &str) -> Option<ActionColumn> {
             has("description") || is("notes details comment notizen bemerkung"),
         ),
     ];
-    candidates.into_iter().find(|it| it.1).map(|it| it.0)
+    candidates.into_iter().find(|&(_, fits)| fits).map(|(column, _)| column)
 }
 
 impl AnswerTable {
@@ -172,10 +172,11 @@ impl AnswerTable {
         let mut headings: Vec<(usize, &str)> =
             self.headings.iter().map(|it| action_column(it)).enumerate().collect();
         // The question of a form may mention tasks and owners.
-        headings
-            .retain(|it| words(it.1).nth(MAX_HEADING_WORDS).is_none() && !it.1.starts_with('['));
+        headings.retain(|&(_, heading)| {
+            words(heading).nth(MAX_HEADING_WORDS).is_none() && !heading.starts_with('[')
+        });
         // “Remediation owner” comes before “Owner”.
-        headings.sort_by_key(|it| !has_word(it.1, ACTION));
+        headings.sort_by_key(|&(_, heading)| !has_word(heading, ACTION));
         for &(column, heading) in &headings {
             let Some(part) = read_heading(heading)
                 .or((is_plan && is_one_of(heading, TITLE)).then_some(ActionColumn::Title))
@@ -222,7 +223,8 @@ impl AnswerTable {
     /// Returns whether the table lists actions, and rates nothing.
     pub fn is_plan(&self) -> bool {
         let columns = self.action_columns(TableKind::Actions);
-        let find = |part| columns.iter().find(|it| it.1 == part).map(|it| it.0);
+        let find =
+            |part| columns.iter().find(|&&(_, found)| found == part).map(|&(column, _)| column);
         let is_titled = find(ActionColumn::Title).is_some_and(|title| {
             has_word(self.heading(title), ACTION)
                 || !self.headings.iter().any(|it| it != "node" && has_word(it, SUBJECT))
@@ -240,10 +242,10 @@ impl AnswerTable {
 
     /// Returns whether `column` tells the progress of the actions in `title`, rather than that of the questions.
     fn is_status_of(&self, column: usize, title: usize) -> bool {
-        let filled = self.rows.iter().filter(|it| !it.1.cell(column).trim().is_empty());
+        let filled = self.rows.iter().filter(|(_, row)| !row.cell(column).trim().is_empty());
         column > title
             && self.is_progress(column)
-            && most(filled, |it| !it.1.cell(title).trim().is_empty())
+            && most(filled, |(_, row)| !row.cell(title).trim().is_empty())
     }
 }
 
@@ -256,7 +258,7 @@ impl TableFile {
         };
         self.best_tabs(0..self.tab_count(), TableKind::Actions, rank)
             .into_iter()
-            .map(|it| it.0)
+            .map(|(layout, _)| layout)
             .collect()
     }
 }

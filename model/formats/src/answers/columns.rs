@@ -112,7 +112,8 @@ impl AnswerTable {
     /// “Q2 Score”, the counterpart of “Q1 Target” is “Q2 Target”.
     pub fn find_counterpart(&self, column: usize, old: usize, new: usize) -> Option<usize> {
         let pairs = words(self.heading(old)).zip(words(self.heading(new)));
-        let differences: Vec<(String, String)> = pairs.filter(|it| it.0 != it.1).collect();
+        let differences: Vec<(String, String)> =
+            pairs.filter(|(one, other)| *one != *other).collect();
         let [(before, after)] = differences.as_slice() else { return None };
         let mut wanted: Vec<String> = words(self.heading(column)).collect();
         wanted.iter_mut().find(|it| **it == *before)?.clone_from(after);
@@ -176,7 +177,7 @@ impl<'a> ColumnProposer<'a> {
     ) -> Self {
         let main = MainScale::new(reader.framework);
         let index = reader.index(layout);
-        let all = table.rows.iter().map(|it| &it.1);
+        let all = table.rows.iter().map(|(_, row)| row);
         let is_own = layout.kind == TableKind::OwnQuestions;
         let mut rows: Vec<_> = all
             .clone()
@@ -249,7 +250,11 @@ impl<'a> ColumnProposer<'a> {
             self.meanings.entry(column).or_insert(ColumnMeaning::Action(it));
         }
         // A table for several dates has a group of columns for each, so those after the level come first.
-        let level = self.meanings.iter().find(|it| it.1.has_answers()).map(|it| *it.0);
+        let level = self
+            .meanings
+            .iter()
+            .find(|(_, meaning)| meaning.has_answers())
+            .map(|(column, _)| *column);
         let start = level.unwrap_or_default();
         self.assign(ColumnMeaning::Target, start, |this, heading, column| {
             is_about(heading, TARGET)
@@ -295,8 +300,9 @@ impl<'a> ColumnProposer<'a> {
     fn assign_levels(&mut self) {
         let people = self.find_people();
         if people.is_empty() {
-            self.meanings
-                .extend(self.find_level_column().map(|it| (it.0, ColumnMeaning::Level(None))));
+            self.meanings.extend(
+                self.find_level_column().map(|(column, _)| (column, ColumnMeaning::Level(None))),
+            );
         }
         self.meanings.extend(
             people.into_iter().map(|(column, it)| (column, ColumnMeaning::Level(Some(it)))),
@@ -312,11 +318,11 @@ impl<'a> ColumnProposer<'a> {
             let is_person = self.reader.knows(&name)
                 || people::looks_like_name(&name) && self.has_levels(column);
             let is_other = [TARGET, NOTE[0], NOTE[1]].iter().any(|it| has_word(heading, it));
-            if is_person && !is_other && named.iter().all(|it| it.1 != name) {
+            if is_person && !is_other && named.iter().all(|(_, person)| *person != name) {
                 named.push((column, name));
             }
         }
-        if named.iter().any(|it| self.reader.knows(&it.1)) { named } else { Vec::new() }
+        if named.iter().any(|(_, person)| self.reader.knows(person)) { named } else { Vec::new() }
     }
 
     /// Gives a column of notes to the person whom its heading names. If several name none, each is that of its left
@@ -327,7 +333,7 @@ impl<'a> ColumnProposer<'a> {
             .filter(|it| NOTE.iter().take(2).any(|list| is_about(self.table.heading(*it), list)));
         let notes: Vec<(usize, String)> =
             notes.map(|it| (it, self.table.person_in_heading(it))).collect();
-        let are_neighbours = notes.iter().filter(|it| it.1.is_empty()).count() > 1;
+        let are_neighbours = notes.iter().filter(|(_, person)| person.is_empty()).count() > 1;
         for (column, name) in notes {
             let owners = self.meanings.iter().filter_map(|(level, meaning)| {
                 let ColumnMeaning::Level(Some(person)) = meaning else { return None };
@@ -370,12 +376,12 @@ impl<'a> ColumnProposer<'a> {
     }
 
     fn cells(&self, column: usize) -> impl Iterator<Item = &'a str> {
-        self.rows.iter().map(move |it| it.0.cell(column).trim()).filter(|it| !it.is_empty())
+        self.rows.iter().map(move |(row, _)| row.cell(column).trim()).filter(|it| !it.is_empty())
     }
 
     fn has_levels(&self, column: usize) -> bool {
         let cells = self.rows.iter().map(|(row, scale)| (row.cell(column).trim(), *scale));
-        most(cells.filter(|it| !it.0.is_empty()), |(cell, scale)| {
+        most(cells.filter(|(cell, _)| !cell.is_empty()), |(cell, scale)| {
             levels::looks_like_level(scale, cell)
         })
     }
@@ -395,8 +401,8 @@ impl<'a> ColumnProposer<'a> {
     }
 
     fn find_marks(&self) -> Vec<usize> {
-        let rows: Vec<&TableRow> = self.rows.iter().map(|it| it.0).collect();
-        self.rows.first().map(|it| self.table.find_marks(&rows, it.1)).unwrap_or_default()
+        let rows: Vec<&TableRow> = self.rows.iter().map(|&(row, _)| row).collect();
+        self.rows.first().map(|&(_, scale)| self.table.find_marks(&rows, scale)).unwrap_or_default()
     }
 
     /// Returns the column that most likely has the answers, with a figure for its fit.
@@ -441,8 +447,10 @@ fn is_remark(heading: &str) -> bool {
 /// Returns a higher figure the more clearly a heading names the answer; `None` if it names something else.
 pub(super) fn heading_rank(heading: &str) -> Option<usize> {
     // A legend, such as “(3 = Risk informed)”, says nothing about the purpose.
-    let heading =
-        heading.split_once('(').filter(|it| it.1.contains(['=', '/'])).map_or(heading, |it| it.0);
+    let heading = heading
+        .split_once('(')
+        .filter(|(_, legend)| legend.contains(['=', '/']))
+        .map_or(heading, |(before, _)| before);
     if is_one_of(heading, "gapstatus gapassessment") {
         return Some(3);
     }

@@ -79,7 +79,7 @@ impl TableReading {
                 TableDoubt::Wording,
                 self.inexact
                     .iter()
-                    .any(|it| it.1.is_some() && !mapping.questions.contains_key(it.0)),
+                    .any(|(text, id)| id.is_some() && !mapping.questions.contains_key(text)),
             ),
             (TableDoubt::LikelyPeople, has_people(PersonMatch::Likely)),
             (TableDoubt::NewPeople, has_people(PersonMatch::New)),
@@ -93,7 +93,8 @@ impl TableReading {
                     && unanswered.saturating_mul(9) > self.answers(),
             ),
         ];
-        self.doubts.extend(found.into_iter().filter(|it| it.1).map(|it| it.0));
+        self.doubts
+            .extend(found.into_iter().filter(|&(_, applies)| applies).map(|(doubt, _)| doubt));
         let reasons = SkipReason::DOUBTFUL.into_iter().chain([
             SkipReason::UnknownId,
             SkipReason::Repeated,

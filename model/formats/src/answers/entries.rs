@@ -180,7 +180,7 @@ impl<'a> EntryReader<'a> {
             let ColumnMeaning::AnswerTo(id) = meaning else { return None };
             let found = form::find_question(self.table.heading(*column), &self.reader.questions);
             let chosen = (self.reader.framework.node(id)?, IdMatch::Wording);
-            Some((*column, found.filter(|it| it.0.id == *id).unwrap_or(chosen)))
+            Some((*column, found.filter(|(node, _)| node.id == *id).unwrap_or(chosen)))
         });
         let columns = columns.collect::<Vec<_>>();
         let mut entries = Vec::new();
@@ -246,7 +246,7 @@ impl<'a> EntryReader<'a> {
         let index = self.reader.index(&self.mapping.layout);
         let ids = self.ids_of_rows();
         let has_ids = !self.mapping.layout.rates_groups
-            && most(ids.iter().filter_map(|it| index.find(it)), |it| it.1 != IdMatch::Wording);
+            && most(ids.iter().filter_map(|it| index.find(it)), |(_, way)| way != IdMatch::Wording);
         let mut named: BTreeSet<_> =
             ids.iter().filter_map(|it| Some(&index.find(it)?.0.id)).collect();
         let mut entries = Vec::new();
@@ -361,12 +361,13 @@ impl<'a> EntryReader<'a> {
     fn has_answers(&self, row: &TableRow) -> bool {
         let is_heading =
             |column: usize| self.table.labels.get(column) == Some(&single_line(row.cell(column)));
-        self.answers_in(row).iter().any(|it| !it.1.is_empty() && !is_heading(it.0))
+        self.answers_in(row).iter().any(|(place, text, _)| !text.is_empty() && !is_heading(*place))
     }
 
     fn has_wording(&self, row: &TableRow) -> bool {
-        row.filled_cells()
-            .any(|it| levels::is_sentence(it.1) || self.reader.questions.find_exact(it.1).is_some())
+        row.filled_cells().any(|(_, cell)| {
+            levels::is_sentence(cell) || self.reader.questions.find_exact(cell).is_some()
+        })
     }
 
     fn reason_without_question(&self, row: &TableRow, id: &str) -> SkipReason {
@@ -377,7 +378,7 @@ impl<'a> EntryReader<'a> {
         } else if is_total(row)
             || names_group(id)
             || id.is_empty()
-                && row.filled_cells().any(|it| names_group(it.1))
+                && row.filled_cells().any(|(_, cell)| names_group(cell))
                 && !self.has_wording(row)
         {
             SkipReason::Total
@@ -460,5 +461,5 @@ impl<'a> EntryReader<'a> {
 pub(crate) fn is_total(row: &TableRow) -> bool {
     const TOTALS: &str = "total totals grandtotal subtotal sum average mean median overall overallscore overallaverage averagescore totalscore \
         summe gesamt gesamtsumme zwischensumme insgesamt mittelwert durchschnitt";
-    row.filled_cells().next().is_some_and(|it| is_one_of(it.1, TOTALS))
+    row.filled_cells().next().is_some_and(|(_, cell)| is_one_of(cell, TOTALS))
 }

@@ -75,13 +75,14 @@ pub(super) fn find_headings(
         }
     };
     let counted = rows.iter().take(MAX_TITLE_ROWS).map(|it| (count(it), it.line));
-    let (count, line) = counted.rev().max_by_key(|it| it.0)?;
+    let (count, line) = counted.rev().max_by_key(|&(count, _)| count)?;
     (count > in_column.max(1)).then_some(line)
 }
 
 pub(super) fn find_question<'a>(heading: &str, index: &IdIndex<'a>) -> Option<(&'a Node, IdMatch)> {
     let first = heading.split([' ', '[']).next().unwrap_or_default().trim_end_matches('.');
-    let after_code = heading.split_once(". ").filter(|it| it.0 == first).map(|it| it.1);
+    let after_code =
+        heading.split_once(". ").filter(|&(code, _)| code == first).map(|(_, rest)| rest);
     let (grid, row) = heading.strip_suffix(']').and_then(|it| it.split_once('[')).unzip();
     // A bare number is rather the position in the form than an id.
     let numbered = after_code.filter(|_| first.chars().all(char::is_numeric));
@@ -97,15 +98,15 @@ fn find_questions<'a>(headings: &[String], index: &IdIndex<'a>) -> Vec<Option<&'
     let worded: BTreeSet<&str> = headings
         .iter()
         .filter_map(|it| index.find_exact(it))
-        .filter(|it| it.1 == IdMatch::Wording)
-        .map(|it| it.0.id.as_str())
+        .filter(|&(_, way)| way == IdMatch::Wording)
+        .map(|(node, _)| node.id.as_str())
         .filter(|it| it.starts_with(GENERATED_ID_PREFIX))
         .collect();
     let mut questions = Vec::new();
     for heading in headings {
         let named = find_question(heading, index)
-            .filter(|it| it.1 == IdMatch::Wording || !worded.contains(it.0.id.as_str()));
-        questions.push(named.map(|it| it.0));
+            .filter(|&(node, way)| way == IdMatch::Wording || !worded.contains(node.id.as_str()));
+        questions.push(named.map(|(node, _)| node));
     }
     questions
 }
@@ -128,8 +129,11 @@ impl TableReader<'_> {
         let questions = find_questions(&table.headings, &self.questions);
         let found: Vec<_> = table.headings.iter().zip(questions).collect();
         // A single comment without an id is about the whole form.
-        let has_bare_comments =
-            found.iter().filter(|it| it.1.is_none() && is_comment(it.0)).count() > 1;
+        let has_bare_comments = found
+            .iter()
+            .filter(|(heading, question)| question.is_none() && is_comment(*heading))
+            .count()
+            > 1;
         let mut meanings = BTreeMap::new();
         let mut previous = None::<&Node>;
         for (column, (heading, question)) in found.into_iter().enumerate() {

@@ -115,7 +115,7 @@ impl<'a> IdIndex<'a> {
         // Small whole numbers are levels or count rows. They say nothing about groups that are numbered alike.
         let has_groups = self.questions.first().is_some_and(|it| !it.is_question());
         let cells = rows.iter().flat_map(TableRow::filled_cells);
-        for (column, text) in cells.filter(|it| !has_groups || it.1.parse::<u8>().is_err()) {
+        for (column, text) in cells.filter(|(_, cell)| !has_groups || cell.parse::<u8>().is_err()) {
             let ids = columns.entry(column).or_default();
             ids.is_reference |= ids.questions.is_empty()
                 && words(text).nth(5).is_none()
@@ -143,7 +143,7 @@ impl<'a> IdIndex<'a> {
             |it: &ColumnIds<'_>| it.questions.len().saturating_mul(if it.has_ids { 3 } else { 2 });
         fitting
             .rev()
-            .max_by_key(|it| weight(it.1))
+            .max_by_key(|&(_, ids)| weight(ids))
             .map(|(column, it)| (*column, it.questions.len()))
     }
 
@@ -161,7 +161,7 @@ impl<'a> IdIndex<'a> {
         };
         let parts = [first, bracketed, requirement].into_iter().flatten().filter(is_code);
         let mut by_part = parts.filter_map(|it| self.find_exact(it));
-        self.find_exact(cell).or_else(|| by_part.find(|it| it.1 != IdMatch::Wording))
+        self.find_exact(cell).or_else(|| by_part.find(|&(_, way)| way != IdMatch::Wording))
     }
 
     /// Returns the question with this code in a form. A code begins with a letter, so a number has `q` before it.
@@ -200,11 +200,11 @@ impl<'a> IdIndex<'a> {
         };
         let rated = wordings
             .iter()
-            .filter(|it| it.0.len() > 1)
+            .filter(|(wording, _)| wording.len() > 1)
             .map(|(own, position)| (percent(own), *position));
-        let close: Vec<_> = rated.filter(|it| it.0 >= Some(66)).collect();
-        let (best, position) = *close.iter().max_by_key(|it| it.0)?;
-        let is_alone = close.iter().all(|it| it.0 < best || it.1 == position);
+        let close: Vec<_> = rated.filter(|(share, _)| *share >= Some(66)).collect();
+        let (best, position) = *close.iter().max_by_key(|(share, _)| *share)?;
+        let is_alone = close.iter().all(|(share, place)| *share < best || *place == position);
         is_alone.then_some(*self.questions.get(position)?)
     }
 
@@ -263,7 +263,7 @@ impl<'a> IdIndex<'a> {
                 Some(range) => ids.extend(range.iter().map(|it| it.id.to_string())),
                 None if self
                     .find(part)
-                    .is_some_and(|it| it.1 != IdMatch::Wording && it.0.is_question()) =>
+                    .is_some_and(|(node, way)| way != IdMatch::Wording && node.is_question()) =>
                 {
                     ids.push(part.to_owned());
                 }
@@ -277,7 +277,8 @@ impl<'a> IdIndex<'a> {
 
     fn find_range(&self, text: &str) -> Option<&[&'a Node]> {
         let position = |name: &str| {
-            let (question, _) = self.find_exact(name).filter(|it| it.1 != IdMatch::Earlier)?;
+            let (question, _) =
+                self.find_exact(name).filter(|&(_, way)| way != IdMatch::Earlier)?;
             self.questions.iter().position(|it| it.id == question.id)
         };
         let dashes = ["-", "–", " to ", " bis "].into_iter();

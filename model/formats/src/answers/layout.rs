@@ -54,7 +54,9 @@ impl AnswerTable {
                 }
             }
         }
-        for (heading, _) in self.headings.iter_mut().zip(&sources).filter(|it| it.1.is_empty()) {
+        for (heading, _) in
+            self.headings.iter_mut().zip(&sources).filter(|(_, columns)| columns.is_empty())
+        {
             heading.clear();
         }
         self.id_column = *left;
@@ -80,7 +82,8 @@ impl AnswerTable {
         let cells = self.rows.iter().map(|(_, it)| it.cell(self.id_column));
         let single = cells.filter(|it| index.find_list(it).is_none());
         let single: BTreeSet<_> = single.filter_map(|it| Some(&index.find(it)?.0.id)).collect();
-        let has_row = |id: &String| index.find(id).is_some_and(|it| single.contains(&it.0.id));
+        let has_row =
+            |id: &String| index.find(id).is_some_and(|(node, _)| single.contains(&node.id));
         for (sheet, row) in std::mem::take(&mut self.rows) {
             let Some(ids) = index.find_list(row.cell(self.id_column)) else {
                 self.rows.push((sheet, row));
@@ -98,14 +101,17 @@ impl AnswerTable {
         let column = self.id_column;
         let ids = self.rows.iter().map(|(_, it)| it.cell(column).trim());
         let matches = ids.filter_map(|it| Some((it, index.find(it)?.1)));
-        let (earlier, current): (Vec<_>, Vec<_>) = matches.partition(|it| it.1 == IdMatch::Earlier);
+        let (earlier, current): (Vec<_>, Vec<_>) =
+            matches.partition(|&(_, way)| way == IdMatch::Earlier);
         // A few such ids among current ones are rather clauses of the standard.
         if earlier.len() <= current.len() {
             return;
         }
         let sections: BTreeSet<String> = earlier
             .iter()
-            .filter_map(|it| Some(it.0.split_whitespace().next()?.rsplit_once('.')?.0.to_owned()))
+            .filter_map(|(cell, _)| {
+                Some(cell.split_whitespace().next()?.rsplit_once('.')?.0.to_owned())
+            })
             .collect();
         for (_, row) in &mut self.rows {
             let cell = row.cell(column);

@@ -141,7 +141,7 @@ pub(super) fn named_level(scale: &Scale, text: &str) -> Option<usize> {
                 .any(|it| words(it).eq(words(label)))
     };
     let mut levels = scale.numbered_levels();
-    let (own, level) = levels.find(|it| it.1.label.values().any(is_named))?;
+    let (own, level) = levels.find(|(_, level)| level.label.values().any(is_named))?;
     let is_label = level.label.values().any(|it| it == text);
     (is_label || Exact::count(own) == number || level.value.as_ref() == Some(&number))
         .then_some(own)
@@ -201,7 +201,8 @@ fn split_number(text: &str) -> Option<(Exact, &str)> {
         is_one_of(word, "level tier stufe reifegrad ml mil")
             || word.len() == 2 && word.ends_with('.') && word.starts_with(char::is_alphabetic)
     };
-    let text = text.split_once(' ').filter(|it| is_prefix(it.0)).map_or(text, |it| it.1);
+    let text =
+        text.split_once(' ').filter(|&(first, _)| is_prefix(first)).map_or(text, |(_, rest)| rest);
     let (label, rest) = text.split_once([':', '(', '-', '–', '—', '=']).unwrap_or((text, ""));
     if let Some(number) = parse(label) {
         let is_range =

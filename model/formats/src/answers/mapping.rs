@@ -175,7 +175,7 @@ impl TableMapping {
         &'a self,
         meaning: &'a ColumnMeaning,
     ) -> impl Iterator<Item = usize> + Clone + use<'a> {
-        self.columns.iter().filter(move |it| it.1 == meaning).map(|it| *it.0)
+        self.columns.iter().filter(move |&(_, found)| found == meaning).map(|(column, _)| *column)
     }
 
     /// Returns the first column with this meaning.

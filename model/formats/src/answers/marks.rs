@@ -30,9 +30,9 @@ impl AnswerTable {
             })
             .filter(|(column, it)| levels::looks_like_level(scale, it) || has_crosses(*column))
             .collect();
-        let mut groups = labels.chunk_by(|one, next| one.0.saturating_add(1) == next.0);
+        let mut groups = labels.chunk_by(|(one, _), &(next, _)| one.saturating_add(1) == next);
         let group = groups.find(|it| names_levels(scale, it) && has_single_marks(rows, it));
-        group.unwrap_or_default().iter().map(|it| it.0).collect()
+        group.unwrap_or_default().iter().map(|&(column, _)| column).collect()
     }
 
     /// Returns the marked one of `columns` with its label. Several marks, or other text, give words that name no level.

@@ -54,7 +54,8 @@ pub enum PersonMatch {
 }
 
 pub(super) fn is_address(text: &str) -> bool {
-    !text.contains(char::is_whitespace) && text.split_once('@').is_some_and(|it| it.1.contains('.'))
+    !text.contains(char::is_whitespace)
+        && text.split_once('@').is_some_and(|(_, host)| host.contains('.'))
 }
 
 /// Returns whether a form has written `text` in place of a name or address.
@@ -115,7 +116,8 @@ impl TableReader<'_> {
             !it.address.is_empty() && it.address.eq_ignore_ascii_case(&contact.address)
         });
         let known = all.next().filter(|_| all.next().is_none())?;
-        let names_other = self.find_by_name(&contact.name).is_some_and(|it| it.0 != known);
+        let names_other =
+            self.find_by_name(&contact.name).is_some_and(|(person, _)| person != known);
         Some((known, if names_other { PersonMatch::Likely } else { PersonMatch::Certain }))
     }
 

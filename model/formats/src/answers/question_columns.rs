@@ -43,12 +43,14 @@ impl TableFile {
         for (mut layout, table) in
             self.best_tabs(self.visible_tabs(), TableKind::OwnQuestions, rank)
         {
-            let cells = table.wording_column().into_iter().flat_map(|it| table.cells(it.1));
+            let cells =
+                table.wording_column().into_iter().flat_map(|(_, column)| table.cells(column));
             let texts: BTreeSet<String> = cells.map(str::to_owned).collect();
             if table.is_survey() {
                 layout.questions_in = QuestionsIn::Headings;
-            } else if let Some(list) = lists.iter_mut().find(|it| {
-                it.1 == table.headings && it.2.intersection(&texts).count() * 2 < texts.len()
+            } else if let Some(list) = lists.iter_mut().find(|(_, headings, wordings)| {
+                *headings == table.headings
+                    && wordings.intersection(&texts).count() * 2 < texts.len()
             }) {
                 list.0.tabs.extend(layout.tabs);
                 list.2.extend(texts);
@@ -56,8 +58,8 @@ impl TableFile {
             }
             lists.push((layout, table.headings, texts));
         }
-        lists.sort_by_key(|it| Reverse(it.2.len()));
-        lists.into_iter().map(|it| it.0).collect()
+        lists.sort_by_key(|(.., wordings)| Reverse(wordings.len()));
+        lists.into_iter().map(|(layout, ..)| layout).collect()
     }
 }
 
@@ -162,9 +164,9 @@ impl AnswerTable {
         let rows = self
             .rows
             .iter()
-            .filter(|it| !["", self.heading(wording)].contains(&it.1.cell(wording).trim()));
+            .filter(|(_, row)| !["", self.heading(wording)].contains(&row.cell(wording).trim()));
         let ids: Vec<&str> =
-            rows.map(|it| it.1.cell(column).trim()).filter(|it| !it.is_empty()).collect();
+            rows.map(|(_, row)| row.cell(column).trim()).filter(|it| !it.is_empty()).collect();
         let is_unique = ids.iter().collect::<BTreeSet<_>>().len() == ids.len();
         let is_named = columns::names_ids(heading) || is_one_of(heading, "key identifier");
         // Below this heading, a repeated id is a mistake, and is reported.

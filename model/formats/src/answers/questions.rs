@@ -105,9 +105,10 @@ impl<'a> ListBuilder<'a> {
         let pack = &mut builder.pack;
         pack.title = build::english_text(&pack.id.as_str().replace(['-', '_'], " "));
         pack.id = build::pack_id(pack.id.as_str(), "list");
-        let mut cells = table.rows.iter().flat_map(|it| it.1.filled_cells());
-        pack.confidential = !cells
-            .all(|it| mapping.columns.get(&it.0).is_some_and(ColumnMeaning::defines_questions));
+        let mut cells = table.rows.iter().flat_map(|(_, row)| row.filled_cells());
+        pack.confidential = !cells.all(|(column, _)| {
+            mapping.columns.get(&column).is_some_and(ColumnMeaning::defines_questions)
+        });
         let columns = mapping.columns_of(&ColumnMeaning::LevelText);
         let mut described: BTreeMap<usize, usize> = columns
             .clone()
@@ -164,7 +165,12 @@ impl<'a> ListBuilder<'a> {
     }
 
     fn stated_scale(&self) -> Option<SourceScale> {
-        let rated = self.mapping.columns.iter().filter(|it| it.1.has_answers()).map(|it| *it.0);
+        let rated = self
+            .mapping
+            .columns
+            .iter()
+            .filter(|(_, meaning)| meaning.has_answers())
+            .map(|(column, _)| *column);
         if most(rated.clone().flat_map(|it| self.table.cells(it)), |it| {
             survey::find_step(it).is_some()
         }) {
@@ -211,20 +217,20 @@ impl<'a> ListBuilder<'a> {
             let text = self.cell(row, &ColumnMeaning::Wording);
             let is_repeated = row
                 .filled_cells()
-                .filter(|it| single_line(it.1) == self.table.heading(it.0))
+                .filter(|&(place, cell)| single_line(cell) == self.table.heading(place))
                 .count()
                 > 1;
             if !is_repeated {
                 continue_dimensions(&mut dimensions, row);
             }
-            let title = self.section_title(row, rows.get(position + 1).map(|it| &it.1));
+            let title = self.section_title(row, rows.get(position + 1).map(|(_, next)| next));
             section = title.filter(|it| words(it).nth(MAX_HEADING_WORDS).is_none()).or(section);
             if is_repeated || title.is_some() || text.is_empty() || is_total(row) {
                 questions.push(None);
                 continue;
             }
             let mut path: Vec<&str> =
-                dimensions.iter().map(|it| it.1).filter(|it| !it.is_empty()).collect();
+                dimensions.iter().map(|&(_, title)| title).filter(|it| !it.is_empty()).collect();
             if has_tabs {
                 path.insert(0, self.file.tab_name(*tab));
             } else if path.is_empty() {
@@ -244,7 +250,7 @@ impl<'a> ListBuilder<'a> {
             .table
             .rows
             .iter()
-            .map(|it| id_prefix(self.cell(&it.1, &ColumnMeaning::Question)))
+            .map(|(_, row)| id_prefix(self.cell(row, &ColumnMeaning::Question)))
             .collect();
         prefixes.is_some_and(|it| (2..=self.table.rows.len() / 2).contains(&it.len()))
     }
@@ -298,7 +304,7 @@ impl<'a> ListBuilder<'a> {
             self.mapping.columns_of(&ColumnMeaning::Guidance).map(|it| row.cell(it)).collect();
         self.builder.add_text(&mut node.guidance, "en", &guidance.join("\n\n"));
         for (number, column) in
-            self.described.iter().filter(|it| !row.cell(*it.1).trim().is_empty())
+            self.described.iter().filter(|&(_, column)| !row.cell(*column).trim().is_empty())
         {
             self.builder.add_text(
                 node.anchors.entry(level_id(*number)).or_default(),
@@ -391,7 +397,7 @@ fn numbered_scale(levels: &[(usize, String)]) -> Scale {
         option
     });
     let mut scale = build::new_scale(options.collect(), Permission::Allow);
-    build::keep_numbers(&mut scale, levels.iter().map(|it| Some(it.0)));
+    build::keep_numbers(&mut scale, levels.iter().map(|&(number, _)| Some(number)));
     scale
 }
 

@@ -138,8 +138,8 @@ impl TableReading {
 
     /// Returns the cells whose words give no answer.
     pub fn open_cells(&self) -> impl Iterator<Item = (&AnswerKey, &TableAnswer)> {
-        self.cells.iter().filter(|it| {
-            matches!(it.1.skipped, Some(SkipReason::UnmappedValue | SkipReason::Refused))
+        self.cells.iter().filter(|(_, answer)| {
+            matches!(answer.skipped, Some(SkipReason::UnmappedValue | SkipReason::Refused))
         })
     }
 

@@ -82,13 +82,13 @@ impl<'a> MainScale<'a> {
 }
 
 fn is_highest(scale: &Scale, number: usize) -> bool {
-    scale.numbered_levels().last().is_some_and(|it| it.0 == number)
+    scale.numbered_levels().last().is_some_and(|(last, _)| last == number)
 }
 
 /// Returns the number of the level of `to` that means the same as the level of `from` with this `number`.
 fn counterpart(from: &Scale, number: usize, to: &Scale) -> Option<usize> {
     let (position, (_, level)) = from.numbered_levels().enumerate().find(|it| it.1.0 == number)?;
-    let named = to.numbered_levels().find(|it| it.1.label == level.label);
+    let named = to.numbered_levels().find(|(_, other)| other.label == level.label);
     let found = named.or_else(|| {
         if is_highest(from, number) {
             return to.numbered_levels().last();
@@ -96,5 +96,5 @@ fn counterpart(from: &Scale, number: usize, to: &Scale) -> Option<usize> {
         let is_parallel = from.levels().map(|it| &it.value).eq(to.levels().map(|it| &it.value));
         to.numbered_levels().nth(position).filter(|_| position == 0 || is_parallel)
     });
-    found.map(|it| it.0)
+    found.map(|(own, _)| own)
 }

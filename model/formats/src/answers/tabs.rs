@@ -90,8 +90,8 @@ impl TableFile {
             Some((rank(&table)?, (layout, table)))
         });
         let ranked: Vec<_> = ranked.collect();
-        let best = ranked.iter().map(|it| it.0).max();
-        ranked.into_iter().filter(|it| Some(it.0) == best).map(|it| it.1).collect()
+        let best = ranked.iter().map(|(rank, _)| *rank).max();
+        ranked.into_iter().filter(|(rank, _)| Some(*rank) == best).map(|(_, found)| found).collect()
     }
 
     /// Returns the headings and rows of `layout` as the file has them.
@@ -116,32 +116,36 @@ impl TableReader<'_> {
     /// Returns the tables that name questions or groups, the most likely one first. Those without answers are returned only
     /// if no table has any.
     pub fn find_layouts(&self) -> Vec<TableLayout> {
-        let visible = self.file.sheets.iter().enumerate().filter(|it| !it.1.hidden);
+        let visible = self.file.sheets.iter().enumerate().filter(|(_, sheet)| !sheet.hidden);
         let mut layouts: Vec<TableLayout> = Vec::new();
-        for found in visible.filter_map(|it| self.find_layout(it.0)) {
+        for found in visible.filter_map(|(tab, _)| self.find_layout(tab)) {
             if !layouts.iter_mut().any(|it| self.join(it, &found)) {
                 layouts.push(found);
             }
         }
         let mut rated: Vec<_> = layouts.into_iter().map(|it| (self.likelihood(&it), it)).collect();
-        if rated.iter().any(|it| it.0 > 0) {
-            rated.retain(|it| it.0 > 0);
+        if rated.iter().any(|&(fit, _)| fit > 0) {
+            rated.retain(|&(fit, _)| fit > 0);
         }
         // The status in a plan is no rating of the question that an action is about.
-        if rated.len() > 1 && !rated.iter().all(|it| self.table(&it.1).is_plan()) {
-            rated.retain(|it| !self.table(&it.1).is_plan());
+        if rated.len() > 1 && !rated.iter().all(|(_, layout)| self.table(layout).is_plan()) {
+            rated.retain(|(_, layout)| !self.table(layout).is_plan());
         }
         // Groups beside questions are their summary, unless the questions have only the zeros of an empty form.
         rated.sort_by_key(|(fit, layout)| (*fit <= 1, layout.rates_groups, Reverse(*fit)));
-        rated.into_iter().map(|it| it.1).collect()
+        rated.into_iter().map(|(_, layout)| layout).collect()
     }
 
     /// Returns a figure that is higher for a table with more answers.
     fn likelihood(&self, layout: &TableLayout) -> usize {
         let table = self.table(layout);
         if layout.questions_in == QuestionsIn::Headings {
-            let answers = self.propose_form(&table).into_iter().filter(|it| it.1.has_answers());
-            return answers.map(|it| table.cells(it.0).count()).sum::<usize>().saturating_mul(12);
+            let answers =
+                self.propose_form(&table).into_iter().filter(|(_, meaning)| meaning.has_answers());
+            return answers
+                .map(|(column, _)| table.cells(column).count())
+                .sum::<usize>()
+                .saturating_mul(12);
         }
         columns::ColumnProposer::new(self, layout, &table).likelihood()
     }
@@ -227,7 +231,7 @@ impl TableReader<'_> {
     fn find_layout(&self, tab: usize) -> Option<TableLayout> {
         let rows = self.file.rows(tab);
         let by_questions = self.questions.find_column(rows);
-        let count = by_questions.map_or(0, |it| it.1);
+        let count = by_questions.map_or(0, |(_, count)| count);
         if let Some(heading) = form::find_headings(rows, &self.questions, count) {
             let tabs = vec![TabRange::below(tab, heading)];
             return Some(TableLayout {
@@ -309,7 +313,8 @@ fn find_range(
     });
     let lower = header.and_then(|upper| {
         let next = above.iter().find(|it| it.line == upper.line.saturating_add(1))?;
-        let fills_gap = next.filled_cells().any(|it| it.0 > column && upper.cell(it.0).is_empty());
+        let fills_gap =
+            next.filled_cells().any(|(place, _)| place > column && upper.cell(place).is_empty());
         (fills_gap && width(next) > 1 && ["", upper.cell(column)].contains(&next.cell(column)))
             .then_some(next)
     });
@@ -333,7 +338,7 @@ fn read_headings(
     let width = rows
         .iter()
         .filter_map(|it| it.filled_cells().last())
-        .map(|it| it.0.saturating_add(1))
+        .map(|(place, _)| place.saturating_add(1))
         .max();
     let cells = |line: u32| -> Vec<String> {
         let row = rows.iter().find(|it| it.line == line);

@@ -221,7 +221,8 @@ fn a_value_has_its_meaning_on_each_scale() {
         |two: &str, three: &str| format!("Ref,Status\nAC.L2-3.1.1,{two}\nIA.L2-3.5.3,{three}\n");
     let levels = |text: String, chosen: Option<(&str, usize)>| {
         let reading = read_with("cmmc-2-l2", text.as_bytes(), |it| {
-            it.levels.extend(chosen.map(|it| (it.0.to_owned(), LevelChoice::Level(it.1))));
+            it.levels
+                .extend(chosen.map(|(text, level)| (text.to_owned(), LevelChoice::Level(level))));
         });
         let all = describe(&reading);
         all.split(' ').filter_map(|it| it.rsplit('=').next()).collect::<Vec<_>>().join(" ")
@@ -594,6 +595,7 @@ fn the_numbers_of_a_form_are_not_taken_for_those_that_muster_made_up() {
     let file = TableFile::read(&SourceFile { path: "", bytes }).unwrap();
     let reader = TableReader::new(&file, &found.framework, &[], "Response");
     let columns = reader.propose(reader.layout_of(0)).columns;
-    let answered = columns.iter().filter(|it| it.1.has_answers()).map(|it| *it.0);
+    let answered =
+        columns.iter().filter(|(_, meaning)| meaning.has_answers()).map(|(column, _)| *column);
     assert_eq!(answered.collect::<Vec<_>>(), [2, 3]);
 }

@@ -29,20 +29,23 @@ impl<'a> EntryReader<'a> {
             self.entries
                 .iter()
                 .zip(&titles)
-                .filter(move |it| it.0.question.is_some_and(|it| it.1 == way))
+                .filter(move |(entry, _)| entry.question.is_some_and(|(_, found)| found == way))
         };
         // Titles are worded freely, so the majority decides whether bare numbers name questions.
-        let numbered: Vec<_> =
-            named(IdMatch::Number).filter_map(|it| Some((it.0.id, fits(it.0, *it.1)?))).collect();
-        let trusts_numbers = named(IdMatch::Id).next().is_none() && !most(&numbered, |it| !it.1);
-        let fitting: BTreeSet<&str> = numbered.iter().filter(|it| it.1).map(|it| it.0).collect();
+        let numbered: Vec<_> = named(IdMatch::Number)
+            .filter_map(|(entry, title)| Some((entry.id, fits(entry, *title)?)))
+            .collect();
+        let trusts_numbers =
+            named(IdMatch::Id).next().is_none() && !most(&numbered, |&(_, is_fitting)| !is_fitting);
+        let fitting: BTreeSet<&str> =
+            numbered.iter().filter(|&&(_, is_fitting)| is_fitting).map(|&(id, _)| id).collect();
         let index = self.reader.index(&self.mapping.layout);
         for (entry, title) in self.entries.iter_mut().zip(titles) {
             let is_namesake = || fitting.contains(entry.id) && fits(entry, title) == Some(false);
             let is_misnumbered = || {
                 title.zip(entry.node()).is_some_and(|(title, own)| index.names_another(title, own))
             };
-            let reason = match entry.question.map(|it| it.1) {
+            let reason = match entry.question.map(|(_, way)| way) {
                 Some(IdMatch::Earlier) => SkipReason::EarlierId,
                 Some(IdMatch::Id | IdMatch::Number) if has_colliding_ids || is_misnumbered() => {
                     SkipReason::OtherTitle

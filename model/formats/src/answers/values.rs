@@ -21,7 +21,7 @@ impl EntryReader<'_> {
         for entry in &self.entries {
             let Some((question, scale)) = entry.node().zip(entry.scale) else { continue };
             let texts = [entry.value(), (entry.target.to_owned(), entry.target)];
-            for (words, meaning) in texts.into_iter().filter(|it| !it.0.is_empty()) {
+            for (words, meaning) in texts.into_iter().filter(|(words, _)| !words.is_empty()) {
                 let (_, _, _, count) = distinct
                     .entry((entry.suffix.as_str(), words))
                     .or_insert((question, scale, meaning, 0_usize));
@@ -66,7 +66,7 @@ impl EntryReader<'_> {
             ));
         }
         // The order follows the proposals, so that a value keeps its place when the user changes its level.
-        values.sort_by(|one, other| one.0.cmp(&other.0));
+        values.sort_by(|(one, _), (other, _)| one.cmp(other));
         reading.values = values.into_iter().map(|(_, it)| it).collect();
         self.withhold_yes(&mut reading.values);
         self.raise_partial(&mut reading.values);
@@ -75,7 +75,7 @@ impl EntryReader<'_> {
         };
         if reading.own_scale.is_none()
             && reading.values.iter().any(is_open)
-            && most(&cells, |it| levels::leading_number(it.1).is_some())
+            && most(&cells, |&(_, text)| levels::leading_number(text).is_some())
         {
             reading.doubts.insert(TableDoubt::Numbers);
         }
@@ -140,14 +140,14 @@ impl EntryReader<'_> {
             .collect();
         // Among mostly “yes” and “no”, a number is an amount.
         let are_amounts = numbers.len().saturating_mul(2)
-            < cells.iter().filter_map(|it| levels::yes_or_no(it.1)).count();
+            < cells.iter().filter_map(|&(_, text)| levels::yes_or_no(text)).count();
         if self.mapping.scale.is_none() && (numbers.is_empty() || are_amounts) {
             return None;
         }
         let layout = &self.mapping.layout;
         // In a form that Muster wrote, “L3” is the code of a level.
         let are_codes = layout.questions_in == QuestionsIn::Headings
-            && numbers.iter().all(|it| it.1.starts_with('L'));
+            && numbers.iter().all(|(_, text, _)| text.starts_with('L'));
         if levels::has_states(main) && !layout.rates_groups && !are_codes {
             // The table's own questions get the scale of its numbers, once the user has named it.
             if layout.kind == TableKind::OwnQuestions && numbers.len() > cells.len() / 2 {
@@ -156,10 +156,12 @@ impl EntryReader<'_> {
             }
             return None;
         }
-        let fits = |rule: NumberRule| numbers.iter().all(|it| rule.level(it.0, &it.2).is_some());
+        let fits = |rule: NumberRule| {
+            numbers.iter().all(|(scale, _, number)| rule.level(*scale, number).is_some())
+        };
         let (scale, is_certain) = if self.mapping.scale.is_some() {
             (self.mapping.scale, true)
-        } else if numbers.iter().all(|it| it.1.ends_with('%')) {
+        } else if numbers.iter().all(|(_, text, _)| text.ends_with('%')) {
             (Some(SourceScale::PERCENT), true)
         } else if let Some(stated) = self.stated_scale(main) {
             // Numbers above crosses don't say which end is the best.
@@ -170,7 +172,9 @@ impl EntryReader<'_> {
         } else {
             (by_value.filter(|_| fits(NumberRule::Values)), false)
         };
-        if !is_certain && !numbers.iter().all(|it| self.mapping.levels.contains_key(it.1)) {
+        if !is_certain
+            && !numbers.iter().all(|&(_, text, _)| self.mapping.levels.contains_key(text))
+        {
             reading.doubts.insert(TableDoubt::Scale);
         }
         reading.scale = scale;
@@ -185,9 +189,13 @@ impl EntryReader<'_> {
     /// Returns the scale that the headings of all columns of levels state, or that those above the marks span.
     fn stated_scale(&self, main: &Scale) -> Option<SourceScale> {
         let marks = self.mapping.columns_of(&ColumnMeaning::Mark).map(|it| self.table.heading(it));
-        let columns =
-            self.mapping.columns.iter().filter(|it| matches!(it.1, ColumnMeaning::Level(_)));
-        let mut stated = columns.map(|it| SourceScale::in_heading(self.table.heading(*it.0), main));
+        let columns = self
+            .mapping
+            .columns
+            .iter()
+            .filter(|&(_, meaning)| matches!(meaning, ColumnMeaning::Level(_)));
+        let mut stated =
+            columns.map(|(column, _)| SourceScale::in_heading(self.table.heading(*column), main));
         match stated.next() {
             Some(first) => first.filter(|_| stated.all(|it| it == first)),
             None => SourceScale::in_heading(&marks.collect::<Vec<_>>().join(" "), main),

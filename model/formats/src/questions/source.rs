@@ -62,7 +62,7 @@ pub(crate) fn read_yaml(
     let split = text
         .trim_start_matches("---")
         .split_once("\n---")
-        .filter(|it| it.0.trim_start().starts_with("meta:"));
+        .filter(|(head, _)| head.trim_start().starts_with("meta:"));
     let read = match split {
         Some((meta, rest)) => {
             let what = "the first document, “meta”, is left out".to_owned();

@@ -71,7 +71,9 @@ pub(crate) fn parse_day(text: &str) -> Result<Date, String> {
 }
 
 fn without_time(text: &str) -> &str {
-    text.split_once(':').and_then(|it| it.0.rsplit_once(['T', ' '])).map_or(text, |it| it.0)
+    text.split_once(':')
+        .and_then(|(start, _)| start.rsplit_once(['T', ' ']))
+        .map_or(text, |(day, _)| day)
 }
 
 fn parse_day_first(text: &str) -> Option<Date> {

@@ -73,7 +73,7 @@ fn a_single_distant_cell_takes_little_memory() {
         parts.push((part.name().unwrap().into_owned(), text.replace("</sheetData>", far)));
     }
     let parts: Vec<(&str, &[u8])> =
-        parts.iter().map(|it| (it.0.as_str(), it.1.as_bytes())).collect();
+        parts.iter().map(|(name, xml)| (name.as_str(), xml.as_bytes())).collect();
     let bytes = zip_files(&parts);
     let found = import_framework(
         &SourceFile { path: "book.xlsx", bytes: &bytes },
@@ -173,7 +173,7 @@ fn altered_workbook(rows: Vec<Vec<String>>, changes: &[(&str, &str)]) -> Vec<u8>
         parts.push((part.name().unwrap().into_owned(), text));
     }
     let parts: Vec<(&str, &[u8])> =
-        parts.iter().map(|it| (it.0.as_str(), it.1.as_bytes())).collect();
+        parts.iter().map(|(name, xml)| (name.as_str(), xml.as_bytes())).collect();
     zip_files(&parts)
 }
 

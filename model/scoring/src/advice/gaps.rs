@@ -78,7 +78,7 @@ pub fn outcome_at_targets(
     let changes: Vec<AnswerChange> = targets.map(change).collect();
     let mut assumed = score::with_changes(framework, inputs, &changes);
     let exact = inputs.imported_targets.clone();
-    assumed.imported.questions.extend(exact.questions.into_iter().filter(|it| applies(&it.0)));
+    assumed.imported.questions.extend(exact.questions.into_iter().filter(|(id, _)| applies(id)));
     if exact.groups.is_empty() {
         assumed.imported.groups.clear();
     } else {

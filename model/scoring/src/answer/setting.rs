@@ -309,8 +309,9 @@ impl ReviewSettings {
             self.targets.iter().filter(|(it, setting)| old.targets.get(*it) != Some(*setting));
         let judgement =
             self.judgement.iter().filter(|(it, setting)| old.judgement.get(*it) != Some(*setting));
-        let judgement = judgement
-            .filter(|it| !matches!(it.0, JudgementKey::Carried(_) | JudgementKey::FindingNumbers));
+        let judgement = judgement.filter(|&(key, _)| {
+            !matches!(key, JudgementKey::Carried(_) | JudgementKey::FindingNumbers)
+        });
         let baselines = usize::from(self.baselines != old.baselines);
         facts.count() + targets.count() + judgement.count() + baselines
     }

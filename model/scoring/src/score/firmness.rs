@@ -80,10 +80,10 @@ fn narrow_margin(trial: &mut Trial<'_>, tier: &Tier) -> Option<NarrowMargin> {
         }
     }
     let mut dimensions: Vec<_> = by_dimension.into_values().collect();
-    dimensions.sort_by(|one, other| one.0.cmp(&other.0));
+    dimensions.sort_by(|(one, _), (other, _)| one.cmp(other));
     dimensions.truncate(MAX_DIMENSIONS);
     for (_, steps) in &mut dimensions {
-        steps.sort_by_cached_key(|it| Reverse(it.0.clone()));
+        steps.sort_by_cached_key(|(rank, _)| Reverse(rank.clone()));
     }
     let mut sets = (2..=MAX_MARGIN).flat_map(|size| multisets(dimensions.len(), size));
     sets.find_map(|set| {
@@ -91,7 +91,7 @@ fn narrow_margin(trial: &mut Trial<'_>, tier: &Tier) -> Option<NarrowMargin> {
         let steps = set
             .chunk_by(|one, next| one == next)
             .filter_map(|it| Some(dimensions.get(*it.first()?)?.1.iter().rev().take(it.len())));
-        try_changes(trial, tier, steps.flatten().map(|it| it.1.clone()).collect())
+        try_changes(trial, tier, steps.flatten().map(|(_, step)| step.clone()).collect())
     })
 }
 

@@ -57,11 +57,11 @@ fn height(scheme: &ScoringScheme<'_>, inherited: &Measure, node_index: usize) ->
         parts.extend(height(scheme, measure, child).map(|it| (it, weight)));
     }
     match measure.op {
-        Operator::Min => parts.into_iter().map(|it| it.0).min(),
-        Operator::Max => parts.into_iter().map(|it| it.0).max(),
+        Operator::Min => parts.into_iter().map(|(value, _)| value).min(),
+        Operator::Max => parts.into_iter().map(|(value, _)| value).max(),
         Operator::Mean | Operator::Share | Operator::Sum => {
             let sum: Exact = parts.iter().map(|(height, weight)| height * weight).sum();
-            sum.checked_div(&parts.iter().map(|it| &it.1).sum())
+            sum.checked_div(&parts.iter().map(|(_, weight)| weight).sum())
         }
         Operator::Median | Operator::Stack | Operator::Count | Operator::Deduct => None,
     }

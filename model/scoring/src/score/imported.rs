@@ -16,7 +16,7 @@ impl SourceNumbers {
         let mut scores = self.convert(framework, &self.scores, |node, scale, number| {
             let level = self.level_reached(scale, number).map(|it| &it.id);
             let answers = inputs.answers_to(&node.id).into_iter().flatten();
-            answers.map(|it| it.1.value.option()).eq([level])
+            answers.map(|(_, answer)| answer.value.option()).eq([level])
                 && !inputs.agreed.contains_key(&node.id)
                 && !inputs.checks.contains_key(&node.id)
         });

@@ -43,7 +43,8 @@ impl QuestionSummary {
     }
 
     fn scores_like(&self, other: &Self) -> bool {
-        self.item.as_ref().map(|it| &it.1.state) == other.item.as_ref().map(|it| &it.1.state)
+        self.item.as_ref().map(|(_, item)| &item.state)
+            == other.item.as_ref().map(|(_, item)| &item.state)
             && self.dates == other.dates
     }
 
@@ -104,9 +105,10 @@ fn changed_questions(
     for node_index in 0..flat.root() {
         let Some(node) = flat.node(node_index) else { continue };
         let Some(answers) = inputs.answers_to(&node.id) else { continue };
-        let with_level = answers.iter().filter(|it| is_level(framework, node, &it.1.value));
+        let with_level =
+            answers.iter().filter(|(_, answer)| is_level(framework, node, &answer.value));
         // Two are enough to tell for each person whether another one chose a level.
-        let raters: Vec<MemberId> = with_level.map(|it| *it.0).take(2).collect();
+        let raters: Vec<MemberId> = with_level.map(|(member, _)| *member).take(2).collect();
         let with_all = QuestionSummary::new(flat, inputs, node_index);
         for mut members in respondents::interchangeable_members(flat, inputs, node_index) {
             members.retain(|member| raters.iter().any(|it| it != member));

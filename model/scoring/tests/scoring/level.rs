@@ -28,7 +28,7 @@ fn the_first_level_has_number_1_whatever_its_value() {
     let levels = levels_of("cmmc-2-l1", &first_question("cmmc-2-l1"));
     assert_eq!(levels, [level("not-met", 1), level("met", 2)]);
     let levels = levels_of("owasp-samm-2", &first_question("owasp-samm-2"));
-    assert_eq!(levels.iter().map(|it| it.1).collect::<Vec<_>>(), [1, 2, 3, 4]);
+    assert_eq!(levels.iter().map(|&(_, number, _)| number).collect::<Vec<_>>(), [1, 2, 3, 4]);
 }
 
 #[test]

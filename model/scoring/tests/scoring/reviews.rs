@@ -373,7 +373,7 @@ fn a_result_explains_its_conditions_and_figures() {
             out,
             "{}: {:?}",
             data_text(&it.rule),
-            it.used.iter().map(|it| format!("{} {}", it.0, it.1)).collect::<Vec<_>>()
+            it.used.iter().map(|(name, value)| format!("{} {}", *name, *value)).collect::<Vec<_>>()
         )
         .unwrap();
     }

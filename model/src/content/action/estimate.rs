@@ -32,7 +32,7 @@ impl ActionPlan {
     /// Returns the follow-ups with which a copy of the plan, which has no history, keeps the estimates.
     pub fn estimate_entries(&self) -> impl Iterator<Item = FollowUpEntry> {
         let all = self.work().map(|it| (it.id, self.estimate(it)));
-        all.filter(|it| it.1 != Estimate::default())
+        all.filter(|(_, estimate)| *estimate != Estimate::default())
             .map(|(id, it)| (FollowUpKey::Estimate(id), Some(FollowUpValue::Estimate(it))))
     }
 }
@@ -46,9 +46,9 @@ fn first_value<T: Clone>(
     for step in &action.history {
         let Some(value) = read(&step.written.entry) else { continue };
         let day = step.written.at.date().days_since_epoch();
-        let entered = first.map_or(day, |it| it.0);
+        let entered = first.map_or(day, |(since, _)| since);
         if day - entered > CORRECTION_DAYS {
-            return first.map(|it| it.1.clone());
+            return first.map(|(_, value)| value.clone());
         }
         first = value.as_ref().map(|it| (entered, it));
     }

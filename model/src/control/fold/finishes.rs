@@ -166,12 +166,15 @@ impl FoldedReview {
     /// Lets everything count that `finish` lists, too, unless it belongs to no member.
     pub(super) fn add_listed(&mut self, finish: &FoldedFinish) {
         for (member, heads) in
-            finish.state.lanes.iter().filter(|it| finish.people.contains_key(it.0))
+            finish.state.lanes.iter().filter(|&(member, _)| finish.people.contains_key(member))
         {
             self.lane_mut(*member).add_pinned(heads.iter().copied());
         }
-        for (member, nodes) in
-            finish.state.assignments.iter().filter(|it| finish.people.contains_key(it.0))
+        for (member, nodes) in finish
+            .state
+            .assignments
+            .iter()
+            .filter(|&(member, _)| finish.people.contains_key(member))
         {
             self.assignments.entry(*member).or_default().extend(nodes.iter().cloned());
         }

@@ -141,8 +141,9 @@ impl ControlState {
         name: &str,
         now: Timestamp,
     ) -> bool {
-        let is_made_here =
-            |it: &Invite| self.invited_by.get(&it.id).is_some_and(|it| it.1 == device);
+        let is_made_here = |it: &Invite| {
+            self.invited_by.get(&it.id).is_some_and(|&(_, inviter)| inviter == device)
+        };
         let is_usable = |it: &&Invite| it.is_open() && now < it.expires;
         let Some(invite) = self.invites.get(&invite).filter(|it| is_made_here(it) && is_usable(it))
         else {

@@ -101,7 +101,7 @@ impl Part<'_> {
     }
 
     fn stored(&self, key: &DossierKey) -> &[AuthoredValue<String>] {
-        self.entries.iter().find(|it| it.0 == *key).map_or(&[], |it| &it.1)
+        self.entries.iter().find(|(known, _)| *known == *key).map_or(&[], |(_, values)| values)
     }
 
     /// Returns the text of an entry that holds `value` as a whole.

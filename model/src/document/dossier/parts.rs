@@ -102,7 +102,7 @@ impl Dossier<'_> {
             })
         });
         entries.retain(
-            |it| matches!(&it.0, DossierKey::Setting(of, key) if *of == review || key.is_inherited()),
+            |(entry, _)| matches!(entry, DossierKey::Setting(of, key) if *of == review || key.is_inherited()),
         );
         entries
     }

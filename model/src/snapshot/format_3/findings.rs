@@ -342,7 +342,7 @@ impl Review {
         let needed = position(it.goal().map(|it| &it.id)).max(Some(lowest + 1));
         let now = self.chosen_levels(id);
         let mut critics =
-            carried.answers.iter().filter(|it| position(it.1.as_ref()) == Some(lowest));
+            carried.answers.iter().filter(|&(_, level)| position(level.as_ref()) == Some(lowest));
         critics.all(|(member, _)| now.get(member).and_then(|it| position(it.as_ref())) >= needed)
     }
 

@@ -57,7 +57,7 @@ impl Review {
             let (_, lowest) = once(check)
                 .chain(self.settings.rival_checks(id))
                 .filter_map(|it| Some((scale.level_number(&it.level)?, it)))
-                .min_by_key(|it| it.0)?;
+                .min_by_key(|&(number, _)| number)?;
             Some((id.clone(), lowest.clone()))
         };
         let mut checks: BTreeMap<_, _> =

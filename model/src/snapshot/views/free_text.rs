@@ -148,8 +148,8 @@ impl ShownFreeText {
     /// Returns the latest version of each unclear line, unless it is empty.
     fn unclear_lines(&self, review: ReviewId) -> Vec<UnclearLine> {
         let streams = self.in_scope(FreeTextScope::Confidential(review));
-        let subjects =
-            streams.flat_map(|it| it.1.chunk_by(|a, b| a.content.subject == b.content.subject));
+        let subjects = streams
+            .flat_map(|(_, texts)| texts.chunk_by(|a, b| a.content.subject == b.content.subject));
         let to_line = |versions: &[Arc<Text>]| {
             let TextContent { stream, subject, text, at, .. } = &versions.last()?.content;
             let Subject::Unclear(topic) = subject else { return None };

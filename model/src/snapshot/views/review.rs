@@ -65,7 +65,8 @@ impl ReviewSource<'_> {
     fn is_only_reader(&self) -> bool {
         let control = self.control;
         let mut readers = control.members.values().filter(|it| !it.guest && it.removed.is_none());
-        let mut tickets = control.invites.iter().filter(|it| !control.guest_invites.contains(it.0));
+        let mut tickets =
+            control.invites.iter().filter(|&(id, _)| !control.guest_invites.contains(id));
         readers.all(|it| Some(it.id) == self.me)
             && tickets.all(|(_, it)| it.member.is_some() || !it.is_open())
     }

@@ -90,7 +90,7 @@ pub(super) fn setting_scopes(
         .map(|it| (it.ordinal, it.id))
         .collect();
     reviews.sort_unstable();
-    reviews.into_iter().rev().map(|it| Some(it.1)).chain([None]).collect()
+    reviews.into_iter().rev().map(|(_, id)| Some(id)).chain([None]).collect()
 }
 
 /// Returns the settings in `page` that apply to `review`, or to the next one if it is `None`. `scopes` are its scopes.
@@ -101,7 +101,7 @@ pub(super) fn effective_settings(
     review: Option<ReviewId>,
 ) -> ReviewSettings {
     let mut out = ReviewSettings::default();
-    let keys: BTreeSet<&SettingKey> = page.keys().map(|it| &it.1).collect();
+    let keys: BTreeSet<&SettingKey> = page.keys().map(|(_, key)| key).collect();
     for key in keys {
         let mut scopes =
             scopes.iter().filter(|it| key.is_inherited() || (review.is_some() && **it == review));

@@ -125,9 +125,9 @@ impl WorkspaceViews {
             return Some(CheckedSignature { cache_key, status, review: None, compared: None });
         }
         let mut known = known.filter(|it| it.cache_key.is_still_valid(it.status, &cache_key));
-        if let Some(unchanged) =
-            known.take_if(|it| it.compared.as_ref().is_some_and(|it| Arc::ptr_eq(&it.0, current)))
-        {
+        if let Some(unchanged) = known.take_if(|it| {
+            it.compared.as_ref().is_some_and(|(compared, _)| Arc::ptr_eq(compared, current))
+        }) {
             return Some(unchanged);
         }
         if folded.finish().is_some()
@@ -309,7 +309,7 @@ fn build_signatures(finish: &FoldedFinish, checked: &CheckedSignature) -> Vec<Si
         state: state.clone(),
         proof: it.proof.clone(),
         status: checked.status,
-        outdated: checked.compared.as_ref().is_some_and(|it| it.1),
+        outdated: checked.compared.as_ref().is_some_and(|&(_, is_same)| is_same),
         review: checked.review.clone(),
     };
     latest_signatures(&finish.signatures).map(build).collect()

@@ -118,8 +118,10 @@ impl ReferenceFold<'_> {
             let late = self
                 .accepted_work
                 .iter()
-                .filter(|it| self.affects(revocation, it.0) && self.assumed.part.contains(&it.1))
-                .map(|it| it.1);
+                .filter(|(member, operation)| {
+                    self.affects(revocation, *member) && self.assumed.part.contains(operation)
+                })
+                .map(|&(_, operation)| operation);
             let usable = late.filter(|it| {
                 !self.knew(revocation, *it) && !self.must_follow(&waits_for, *it, revocation)
             });

@@ -32,7 +32,7 @@ impl ReferenceFold<'_> {
                     .finishes
                     .iter()
                     .flat_map(|it| &it.signed)
-                    .all(|it| self.knew(index, it.0));
+                    .all(|&(signing, _)| self.knew(index, signing));
                 let review = self.review_unless_removed(index, review)?;
                 if review.removed_by.is_some() || !knows_signatures {
                     return None;

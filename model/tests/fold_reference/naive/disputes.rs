@@ -21,9 +21,10 @@ impl ReferenceFold<'_> {
     pub(crate) fn is_consistent(&self) -> bool {
         self.log.iter().all(|(index, had_effect)| match self.ouster(*index) {
             Some(ouster) if *had_effect => !self.is_undermined(&ouster),
-            Some(ouster) => {
-                self.log.iter().any(|it| self.is_ouster(it.0) && self.replaces(it.0, &ouster))
-            }
+            Some(ouster) => self
+                .log
+                .iter()
+                .any(|&(earlier, _)| self.is_ouster(earlier) && self.replaces(earlier, &ouster)),
             None => true,
         })
     }
@@ -44,9 +45,12 @@ impl ReferenceFold<'_> {
             return false;
         };
         let person = &self.people[person];
-        let known = person.later_roles.iter().rfind(|it| it.0 != index && self.knew(index, it.0));
+        let known = person
+            .later_roles
+            .iter()
+            .rfind(|&&(change, ..)| change != index && self.knew(index, change));
         self.log.contains(&(index, true))
-            && known.map_or(person.first_role, |it| it.1) == Role::Owner
+            && known.map_or(person.first_role, |&(_, role, _)| role) == Role::Owner
             && !matches!(self.entries[index].operation, Operation::SetRole(_, Role::Owner, _))
     }
 
@@ -89,8 +93,12 @@ impl ReferenceFold<'_> {
     /// Returns whether a target of `ouster` concurrently revoked their own rights, and so voided what it built on.
     fn is_undermined(&self, ouster: &Ouster) -> bool {
         let by = |index: OpIndex| self.entries[index].by;
-        let with_effect =
-            |wanted: bool| self.log.iter().filter(move |it| it.1 == wanted).map(|it| it.0);
+        let with_effect = |wanted: bool| {
+            self.log
+                .iter()
+                .filter(move |&&(_, has_effect)| has_effect == wanted)
+                .map(|&(index, _)| index)
+        };
         let mut own_revocations = with_effect(true).filter(|it| {
             self.revoked(*it)
                 .is_some_and(|target| self.person_of(target) == self.person_of(by(*it)))

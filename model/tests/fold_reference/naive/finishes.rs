@@ -23,8 +23,12 @@ impl ReferenceFold<'_> {
             .cloned()
             .collect();
         standing.sort_by_key(|finish| {
-            let signers: BTreeSet<Device> =
-                finish.signed.iter().filter(|it| self.sees(viewer, it.0)).map(|it| it.1).collect();
+            let signers: BTreeSet<Device> = finish
+                .signed
+                .iter()
+                .filter(|&&(signing, _)| self.sees(viewer, signing))
+                .map(|&(_, signer)| signer)
+                .collect();
             (Reverse(finish.version), Reverse(signers.len()), finish.author)
         });
         standing
@@ -62,7 +66,9 @@ impl ReferenceFold<'_> {
         author.require(Role::Facilitator)?;
         let signed = vec![(index, self.signer(index)?)];
         let mut excluded = self.review_unless_removed(index, review)?.excluded.clone();
-        excluded.retain(|it| self.knew(index, it.0) && !listed.contains_key(&it.1));
+        excluded.retain(|(exclusion, person)| {
+            self.knew(index, *exclusion) && !listed.contains_key(person)
+        });
         listed.retain(|it, _| self.person_index(*it).is_some());
         replaces.retain(|it| self.knew(index, *it));
         let previous =
@@ -149,7 +155,9 @@ impl ReferenceFold<'_> {
                 super::settle_recoveries(entries, self.causal_pasts, &self.causal_pasts[index]);
             let seen = seen.reviews.remove(review)?;
             finish.listed.extend(&seen.finishes.iter().find(|it| it.index == index)?.listed);
-            for (whose, lane) in seen.lanes.into_iter().filter(|it| listed.contains_key(&it.0)) {
+            for (whose, lane) in
+                seen.lanes.into_iter().filter(|(person, _)| listed.contains_key(person))
+            {
                 folded.lanes.entry(whose).or_default().published_keys.extend(lane.published_keys);
             }
             self.apply_finishes();

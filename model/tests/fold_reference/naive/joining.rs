@@ -167,7 +167,8 @@ matches!(self.entries[*it].operation, Operation::SetRole(who, role, _) if who ==
         self.admit_device(index, device);
         let used = self.tickets.get_mut(&ticket)?;
         let has_waited = self.waiting.remove(&device).is_some();
-        let mut earlier = used.admitted.iter().map(|it| it.1).chain(used.revoked_by);
+        let mut earlier =
+            used.admitted.iter().map(|&(_, admission)| admission).chain(used.revoked_by);
         used.exceeded |= earlier.any(|it| !has_waited || !self.causal_pasts[index].contains(&it));
         used.admitted.push((device, index));
         Some(())

@@ -188,7 +188,11 @@ impl ReferenceFold<'_> {
             submitter(it) == device
                 && !matches!(it.operation, Operation::DeliverReply { length: other, .. } if other < length)
         };
-        if !lane.submissions.iter().any(|it| known.contains(&it.0) && covers(&entries[it.0])) {
+        if !lane
+            .submissions
+            .iter()
+            .any(|(submission, _)| known.contains(submission) && covers(&entries[*submission]))
+        {
             lane.submissions.push((index, heads));
         }
         Some(())
@@ -227,7 +231,8 @@ impl ReferenceFold<'_> {
         for (whose, lane) in &mut review.lanes {
             let submitted =
                 submitted_at(self.entries, self.causal_pasts, lane, &self.causal_pasts[index]);
-            let named_heads = named.iter().find(|it| it.0 == *whose).map(|it| it.1);
+            let named_heads =
+                named.iter().find(|&&(person, _)| person == *whose).map(|&(_, heads)| heads);
             if (is_first || named_heads.is_some())
                 && let Some(heads) = counted_edits(submitted, named_heads)
             {
@@ -252,7 +257,7 @@ impl ReferenceFold<'_> {
             .get(&review)?
             .excluded
             .iter()
-            .any(|it| it.1 == whose && self.knew(index, it.0));
+            .any(|&(exclusion, person)| person == whose && self.knew(index, exclusion));
         if !self.knew(index, person.removed?.0) || !self.may_change(review, index) || is_repeated {
             return None;
         }
@@ -263,7 +268,7 @@ impl ReferenceFold<'_> {
     /// Gives a returning member the assignments and answers back that they had before their removal.
     pub(super) fn ask_again(&mut self, member: Device) {
         for review in self.reviews.values_mut().filter(|it| it.is_open()) {
-            review.excluded.retain(|it| it.1 != member);
+            review.excluded.retain(|&(_, person)| person != member);
             if review.assigned_before_removal.remove(&member) {
                 review.assigned.insert(member);
             }
@@ -279,7 +284,8 @@ pub(super) fn submitted_at(
     lane: &Lane,
     seen: &BTreeSet<OpIndex>,
 ) -> Option<HeadSet> {
-    let known: Vec<_> = lane.submissions.iter().filter(|it| seen.contains(&it.0)).collect();
+    let known: Vec<_> =
+        lane.submissions.iter().filter(|(submission, _)| seen.contains(submission)).collect();
     let replaces = |later: OpIndex, earlier: OpIndex| {
         let keeps_earlier = match entries[later].operation {
             Operation::Submit { keeps_earlier, .. } => keeps_earlier,
@@ -289,8 +295,10 @@ pub(super) fn submitted_at(
         let has_seen = later != earlier && causal_pasts[later].contains(&earlier);
         has_seen && (!keeps_earlier || submitter(&entries[later]) == submitter(&entries[earlier]))
     };
-    let latest = known.iter().filter(|it| !known.iter().any(|other| replaces(other.0, it.0)));
-    latest.map(|it| it.1).reduce(|all, heads| all | heads)
+    let latest = known
+        .iter()
+        .filter(|&&&(submission, _)| !known.iter().any(|&&(later, _)| replaces(later, submission)));
+    latest.map(|&&(_, heads)| heads).reduce(|all, heads| all | heads)
 }
 
 /// Returns the edits that count. They are those that an ending names, if these include all submitted ones;

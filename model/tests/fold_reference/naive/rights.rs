@@ -150,7 +150,8 @@ impl ReferenceFold<'_> {
     }
 
     fn revoke_tickets(&mut self, index: OpIndex, is_affected: impl Fn(&Ticket) -> bool) {
-        let affected = self.tickets.iter().filter(|(_, it)| is_affected(it)).map(|it| *it.0);
+        let affected =
+            self.tickets.iter().filter(|(_, it)| is_affected(it)).map(|(number, _)| *number);
         for ticket in affected.collect::<Vec<_>>() {
             self.revoke_ticket(index, ticket);
         }
@@ -159,6 +160,7 @@ impl ReferenceFold<'_> {
     /// Drops the requests of devices whose ticket is revoked.
     pub(super) fn drop_requests(&mut self) {
         let waiting = self.waiting.clone().into_iter();
-        self.waiting = waiting.filter(|it| self.takes_requests(&self.tickets[&it.1])).collect();
+        self.waiting =
+            waiting.filter(|(_, ticket)| self.takes_requests(&self.tickets[ticket])).collect();
     }
 }

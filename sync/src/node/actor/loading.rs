@@ -38,7 +38,7 @@ impl NodeActor {
         let path = self.data_dir();
         let mut dirs = WorkspaceDir::list_all(path)
             .map_err(|source| CommandError::DataDir { path: path.to_owned(), source })?;
-        dirs.retain(|dir| self.other_formats.iter().all(|it| it.0 != dir.folder()));
+        dirs.retain(|dir| self.other_formats.iter().all(|(folder, _)| *folder != dir.folder()));
         Ok(dirs)
     }
 

@@ -119,7 +119,10 @@ impl OpenWorkspace {
     }
 
     pub(super) fn member_device(&self, endpoint: &[u8; 32]) -> Option<DeviceId> {
-        self.other_devices().filter(|it| it.0 == *endpoint).last().map(|it| it.1)
+        self.other_devices()
+            .filter(|(known, _)| *known == *endpoint)
+            .last()
+            .map(|(_, device)| device)
     }
 
     pub(super) fn is_member_endpoint(&self, endpoint: &[u8; 32]) -> bool {

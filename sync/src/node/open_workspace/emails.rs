@@ -59,7 +59,9 @@ impl OpenWorkspace {
         self.write_due_operations()?;
         if self.replica.is_joining() {
             let (files, left_out) = self.pack_own_files(review, MAX_EMAIL);
-            let submissions = Vec::from_iter(self.replica.provisional_submission().map(|it| it.1));
+            let submissions = Vec::from_iter(
+                self.replica.provisional_submission().map(|(_, submission)| submission),
+            );
             return Ok(EmailFile {
                 bytes: self.replica.pack_reply(&files, clock::now())?,
                 left_out,

@@ -131,7 +131,7 @@ impl OpenWorkspace {
         let request = blake3::hash(&self.replica.pending_sitting()?.request.to_bytes()).into();
         Some(RequestStamp {
             request,
-            submission: self.replica.provisional_submission().map(|it| it.1),
+            submission: self.replica.provisional_submission().map(|(_, submission)| submission),
         })
     }
 
@@ -155,12 +155,15 @@ impl OpenWorkspace {
             is_in_folder: self
                 .used_folders(folders)
                 .any(|it| self.posted(&it.path, stamp).is_some()),
-            keeper: kept.clone().filter(|it| it.0 == stamp).map(|it| it.1),
+            keeper: kept.clone().filter(|(request, _)| *request == stamp).map(|(_, name)| name),
             has_files: self
                 .replica
                 .provisional_submission()
                 .is_some_and(|(review, _)| !self.own_files(review).is_empty()),
-            refusal: refused.clone().filter(|it| it.0 == stamp.request).map(|it| it.1),
+            refusal: refused
+                .clone()
+                .filter(|(request, _)| *request == stamp.request)
+                .map(|(_, reason)| reason),
         })
     }
 
@@ -322,8 +325,11 @@ impl OpenWorkspace {
     /// Returns the stamps of the files that a folder should have.
     fn wanted_stamps(&self) -> Vec<RequestStamp> {
         let Some(stamp) = self.request_stamp() else { return Vec::new() };
-        let is_refused =
-            self.join_progress.refused.as_ref().is_some_and(|it| it.0 == stamp.request);
+        let is_refused = self
+            .join_progress
+            .refused
+            .as_ref()
+            .is_some_and(|(request, _)| *request == stamp.request);
         if stamp.submission.is_none() || is_refused {
             vec![stamp.without_reply()]
         } else {

@@ -172,7 +172,7 @@ impl OpenWorkspace {
         let endpoints = self.member_endpoints().into_iter();
         let mut reached: Vec<(Timestamp, [u8; 32])> =
             endpoints.filter_map(|(endpoint, device)| Some((at(&device)?, endpoint))).collect();
-        reached.sort_unstable_by_key(|it| std::cmp::Reverse(it.0));
+        reached.sort_unstable_by_key(|&(at, _)| std::cmp::Reverse(at));
         reached.into_iter().map(|(_, endpoint)| endpoint).collect()
     }
 

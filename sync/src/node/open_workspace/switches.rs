@@ -45,11 +45,11 @@ pub(super) struct LocalSettings {
 
 impl LocalSettings {
     fn consent(&self, operator: &RelayOperator) -> Option<Consent> {
-        self.consents.iter().find(|it| it.0 == *operator).map(|it| it.1)
+        self.consents.iter().find(|(known, _)| *known == *operator).map(|(_, given)| *given)
     }
 
     fn set_consent(&mut self, operator: RelayOperator, consent: Consent) {
-        self.consents.retain(|it| it.0 != operator);
+        self.consents.retain(|(known, _)| *known != operator);
         self.consents.push((operator, consent));
         if consent == Consent::Declined {
             self.followed = Some(DirectSync::LocalNetwork);

@@ -109,7 +109,9 @@ impl Replica {
         // An entry must belong to an existing action, or to a new one that gets its title in this edit.
         let mut titled_actions: BTreeSet<ActionId> =
             dossier.map(Dossier::actions).unwrap_or_default();
-        titled_actions.extend(entries.iter().filter(|(_, entry)| entry.is_title()).map(|it| it.0));
+        titled_actions.extend(
+            entries.iter().filter(|(_, entry)| entry.is_title()).map(|&(action, _)| action),
+        );
         for (action, entry) in entries {
             if !titled_actions.contains(action) {
                 return refuse_edit(PlanError::NoTitle);

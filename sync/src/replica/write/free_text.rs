@@ -360,8 +360,11 @@ impl Replica {
             }
         }
         // An answer that is confirmed in the next review takes its free text along.
-        let wordings: BTreeSet<String> =
-            texts.iter().filter(|it| it.0 == review).map(|it| it.2.to_owned()).collect();
+        let wordings: BTreeSet<String> = texts
+            .iter()
+            .filter(|&&(of_review, ..)| of_review == review)
+            .map(|&(.., text)| text.to_owned())
+            .collect();
         let mut withdrawn: BTreeMap<ReviewId, Vec<_>> = BTreeMap::new();
         for (of_review, envelope, text) in texts {
             if of_review == review || !text.is_empty() && wordings.contains(text) {

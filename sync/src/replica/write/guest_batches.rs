@@ -103,8 +103,11 @@ impl Replica {
         ids.extend(self.prepare_lanes(&lanes, now)?);
         answers.sort_by_key(|it| matches!(it, GuestEdit::Submit { .. }));
         ids.extend(self.write_in_batch(answers, write)?);
-        for review in lanes.iter().map(|it| it.1).collect::<BTreeSet<_>>() {
-            let guests = lanes.iter().filter(|it| it.1 == review).map(|it| it.0);
+        for review in lanes.iter().map(|&(_, of_review)| of_review).collect::<BTreeSet<_>>() {
+            let guests = lanes
+                .iter()
+                .filter(|&&(_, of_review)| of_review == review)
+                .map(|&(guest, _)| guest);
             ids.extend(self.count_late_changes(review, guests.collect(), now)?);
         }
         Ok(ids)
@@ -134,7 +137,7 @@ impl Replica {
         lanes: &BTreeSet<(MemberId, ReviewId)>,
         now: Timestamp,
     ) -> WriteResult {
-        let guests: BTreeSet<MemberId> = lanes.iter().map(|it| it.0).collect();
+        let guests: BTreeSet<MemberId> = lanes.iter().map(|&(guest, _)| guest).collect();
         let mut ids = self.write_in_batch(guests, |it, guest| {
             it.write_for_guest(guest, now, |_| Ok(Vec::new()))
         })?;

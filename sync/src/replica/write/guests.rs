@@ -93,7 +93,7 @@ impl Replica {
             }
             GuestEdit::AnswerByName { name, review, answers, route, date } => {
                 let guest = self.member_called(&name).ok_or(Refusal::AssignedStranger)?;
-                let has_answers = answers.iter().any(|it| it.1.is_some());
+                let has_answers = answers.iter().any(|(_, answer)| answer.is_some());
                 let answer = GuestEdit::Answer { guest, review, answers, route, date };
                 let mut ids = self.write_edit(Edit::Guest(answer), now)?;
                 if has_answers {

@@ -39,8 +39,8 @@ impl Replica {
         let settings = content.settings();
         let mut edits = vec![Edit::Set { assessment, review: Some(review), settings }];
         if !content.actions.is_empty() {
-            let new = content.actions.iter().filter(|it| it.1.is_title());
-            let origins = new.map(|it| (it.0, ActionEntry::Review(Some(review))));
+            let new = content.actions.iter().filter(|(_, entry)| entry.is_title());
+            let origins = new.map(|&(action, _)| (action, ActionEntry::Review(Some(review))));
             edits.push(Edit::Plan {
                 assessment,
                 entries: content.actions.iter().cloned().chain(origins).collect(),
@@ -122,7 +122,7 @@ impl Replica {
         let answers = workspace.answers_to_confirm(opened, guest, &framework.questions()).answers;
         let asked = opened.questions_of(&framework, guest);
         let is_complete = !answers.is_empty()
-            && asked.iter().all(|question| answers.iter().any(|it| it.0 == question.id));
+            && asked.iter().all(|question| answers.iter().any(|(id, _)| *id == question.id));
         let mut by_source = BTreeMap::<_, Vec<_>>::new();
         for (question, answer) in answers {
             let recording = workspace

@@ -230,7 +230,8 @@ impl PeerTable {
                 }
             }
             PeerInput::Tick => {
-                self.displacements.retain(|_, it| now.saturating_sub(it.1) < DISPLACEMENT_MEMORY);
+                self.displacements
+                    .retain(|_, (_, since)| now.saturating_sub(*since) < DISPLACEMENT_MEMORY);
             }
         }
         self.dial_due(now, &mut out);

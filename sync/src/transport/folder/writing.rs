@@ -368,7 +368,7 @@ impl FolderSync {
         };
         let anywhere = Coverage::of(present().map(|(_, file)| file));
         let own_files =
-            Coverage::of(present().filter(|(path, _)| writer.owns(path)).map(|it| it.1));
+            Coverage::of(present().filter(|(path, _)| writer.owns(path)).map(|(_, file)| file));
         let retired = Coverage::of(self.files.values().filter(|it| it.retired.is_some()));
         let colleagues = self.colleagues(replica, writer);
         let own: BTreeSet<_> = replica.own_authors().iter().map(DevicePrefix::of_device).collect();

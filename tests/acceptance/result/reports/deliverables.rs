@@ -533,8 +533,8 @@ fn every_test_in_the_list_of_sentences_exists() {
     let files = ["app", "model", "tests"]
         .into_iter()
         .flat_map(|it| crate::support::devices::read_files(&root.join(it)));
-    let sources = files.filter(|it| it.0.extension().is_some_and(|it| it == "rs"));
-    let code: String = sources.map(|it| String::from_utf8(it.1).unwrap()).collect();
+    let sources = files.filter(|(path, _)| path.extension().is_some_and(|it| it == "rs"));
+    let code: String = sources.map(|(_, bytes)| String::from_utf8(bytes).unwrap()).collect();
     let list = fs::read_to_string(root.join("app/report/SENTENCES.md")).unwrap();
     let cells = list.lines().filter_map(|it| it.strip_suffix('|')?.rsplit('|').next());
     let mut names: Vec<&str> = cells.flat_map(|it| it.split('`').skip(1).step_by(2)).collect();

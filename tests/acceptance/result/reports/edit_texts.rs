@@ -31,7 +31,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
             entries.iter().flat_map(|(_, it)| action_entry_texts(it)).collect()
         }
         Edit::FollowUp { assessment: _, entries } => {
-            entries.iter().filter_map(|it| follow_up_text(it.1.as_ref()?)).collect()
+            entries.iter().filter_map(|(_, value)| follow_up_text(value.as_ref()?)).collect()
         }
         Edit::Comment { review: _, question, text } => vec![question.to_string(), text.clone()],
         Edit::CommentAction { assessment: _, action, text } => {
@@ -46,7 +46,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::OpenFirstReview { create: _, baselines: _, title, secrecy: _, due, assignments } => {
             let mut out = vec![title.clone()];
             out.extend(due.iter().map(ToString::to_string));
-            out.extend(assignments.iter().map(|it| it.1.to_string()));
+            out.extend(assignments.iter().map(|(_, node)| node.to_string()));
             out
         }
         Edit::OpenPastReview { open: _, day, imported: _ } => vec![day.to_string()],
@@ -119,8 +119,8 @@ fn agreement_texts((question, agreed): &(NodeId, Option<Agreement>)) -> Vec<Stri
         out.extend(value.iter().map(value_text));
         out.push(decision_name(*decision).to_owned());
         out.push(reason.clone());
-        out.extend(dissent.iter().map(|it| it.1.clone()));
-        out.extend(based_on.iter().map(|it| it.1.to_string()));
+        out.extend(dissent.iter().map(|(_, words)| words.clone()));
+        out.extend(based_on.iter().map(|(_, edit)| edit.to_string()));
     }
     out
 }

@@ -54,7 +54,7 @@ fn every_relationship_of_a_presentation_leads_to_a_part_with_a_content_type() {
         presentation(&mut full_review(), &ReportOptions { logo, ..ReportOptions::default() });
     assert!(files["ppt/slides/slide1.xml"].contains("r:embed=\"logo\""));
     let types = &files["[Content_Types].xml"];
-    for (name, text) in files.iter().filter(|it| it.0.contains("_rels/")) {
+    for (name, text) in files.iter().filter(|(name, _)| name.contains("_rels/")) {
         for target in text.split("Target=\"").skip(1).map(|it| it.split('"').next().unwrap()) {
             // Some targets are relative to the folder of their part.
             let part = target.trim_start_matches("../").trim_start_matches('/');

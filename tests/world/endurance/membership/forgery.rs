@@ -23,7 +23,9 @@ impl Team {
     pub(super) fn forge_keys(&mut self) -> Result<(), String> {
         let shown = self.devices.values_mut().map(Replica::snapshot);
         let shown = shown.max_by_key(|it| it.events.len()).unwrap();
-        let role = |name| shown.device_of_member(identity(name).device_id()).map(|it| it.0.role);
+        let role = |name| {
+            shown.device_of_member(identity(name).device_id()).map(|(member, _)| member.role)
+        };
         let mut losers = self
             .writings
             .iter()

@@ -59,8 +59,8 @@ impl View {
     pub(super) fn of(replica: &mut Replica, codes: &[(EnvelopeId, String)]) -> Self {
         let shown = Arc::new(replica.snapshot());
         let mut effective = shown.events.iter().rev().filter(|it| it.reject_reason.is_none());
-        let last = effective.find_map(|line| codes.iter().find(|it| it.0 == line.op));
-        let code = last.map(|it| code_identity(&it.1).device_id());
+        let last = effective.find_map(|line| codes.iter().find(|&&(op, _)| op == line.op));
+        let code = last.map(|(_, code)| code_identity(code).device_id());
         Self { code: code.filter(|it| !replica.is_code_replaced(it.as_bytes())), shown }
     }
 
@@ -69,7 +69,7 @@ impl View {
     }
 
     pub(super) fn role_of(&self, device: Name) -> Option<Role> {
-        self.shown.device_of_member(identity(device).device_id()).map(|it| it.0.role)
+        self.shown.device_of_member(identity(device).device_id()).map(|(member, _)| member.role)
     }
 
     fn may_read(&self, device: DeviceId, readers: Readers) -> bool {
@@ -109,19 +109,20 @@ impl Team {
     pub(super) fn check_promises(&mut self) -> Result<(), String> {
         let views = self.devices.iter_mut().map(|(name, it)| (*name, View::of(it, &self.codes)));
         let views: Vec<_> = views.collect();
-        let members: Vec<_> = views.iter().filter(|it| it.1.shown.me.is_some()).collect();
-        let agreed = if members.iter().any(|it| it.1.shown.dispute().is_some()) {
+        let members: Vec<_> = views.iter().filter(|(_, view)| view.shown.me.is_some()).collect();
+        let agreed = if members.iter().any(|(_, view)| view.shown.dispute().is_some()) {
             self.check_dispute(&members)?;
             None
         } else {
             // A device that was left out of the new keys may not know that it is no member.
-            let (_, fullest) = views.iter().max_by_key(|it| it.1.shown.events.len()).unwrap();
+            let (_, fullest) =
+                views.iter().max_by_key(|(_, view)| view.shown.events.len()).unwrap();
             self.check_revocations(fullest)?;
             check_agreement(fullest, &views)?;
             Some(fullest)
         };
         let devices = self.devices.iter().map(|(name, it)| (*name, it.identity().clone()));
-        let codes = self.codes.iter().map(|it| ("a recovery code", code_identity(&it.1)));
+        let codes = self.codes.iter().map(|(_, code)| ("a recovery code", code_identity(code)));
         devices.chain(codes).try_for_each(|(name, keys)| self.check_keys(name, keys, agreed))
     }
 
@@ -172,10 +173,18 @@ impl Team {
     /// Returns the history that `device` would have with each subset of the steps.
     fn possible_views(&self, device: Name) -> impl Iterator<Item = View> {
         (0..1_u32 << self.steps.len()).map(move |subset| {
-            let steps = self.steps.iter().enumerate().filter(|it| subset & (1 << it.0) != 0);
+            let steps = self
+                .steps
+                .iter()
+                .enumerate()
+                .filter(|&(position, _)| subset & (1 << position) != 0);
             let keys = self.envelopes.values().filter(|it| it.header().kind == EnvelopeKind::Keys);
-            let log: Vec<_> =
-                steps.flat_map(|it| &it.1.log).chain(&self.backup).chain(keys).cloned().collect();
+            let log: Vec<_> = steps
+                .flat_map(|(_, step)| &step.log)
+                .chain(&self.backup)
+                .chain(keys)
+                .cloned()
+                .collect();
             View::of(&mut self.open(device, &log), &self.codes)
         })
     }
@@ -206,19 +215,24 @@ impl Team {
 
     /// Checks that two owners' devices acted against owners, and that every member is told.
     fn check_dispute(&self, members: &[&(Name, View)]) -> Result<(), String> {
-        let ousters = self.revocations().filter(|it| self.owner_using(it.1).is_some());
+        let ousters = self.revocations().filter(|&(_, device)| self.owner_using(device).is_some());
         // A new code suspends a concurrent recovery.
         let new_codes =
             self.steps.iter().map(|it| it.step).filter(|it| matches!(it.makes, Move::ReplaceCode));
         let parties: BTreeSet<_> =
-            ousters.map(|it| it.0).chain(new_codes).map(|it| it.device).collect();
+            ousters.map(|(step, _)| step).chain(new_codes).map(|it| it.device).collect();
         if parties.len() < 2 {
             return Err("there is a dispute, but no owners removed each other".to_owned());
         }
         let is_member = |name| {
-            members.iter().any(|it| it.1.shown.dispute().is_some() && it.1.role_of(name).is_some())
+            members
+                .iter()
+                .any(|(_, view)| view.shown.dispute().is_some() && view.role_of(name).is_some())
         };
-        match members.iter().find(|it| it.1.shown.dispute().is_none() && is_member(it.0)) {
+        match members
+            .iter()
+            .find(|(device, view)| view.shown.dispute().is_none() && is_member(*device))
+        {
             Some((name, _)) => Err(format!("{name} isn't told of the dispute")),
             None => Ok(()),
         }
@@ -240,8 +254,10 @@ impl Team {
 
 /// Checks that all members' devices show the same history and comments, and the same levels and notes where both may.
 fn check_agreement(end: &View, views: &[(Name, View)]) -> Result<(), String> {
-    let members: Vec<_> = views.iter().filter(|it| end.role_of(it.0).is_some()).collect();
-    let Some((first, reference)) = members.iter().max_by_key(|it| end.role_of(it.0)) else {
+    let members: Vec<_> =
+        views.iter().filter(|&&(device, _)| end.role_of(device).is_some()).collect();
+    let Some((first, reference)) = members.iter().max_by_key(|&&&(device, _)| end.role_of(device))
+    else {
         return Ok(());
     };
     for (name, View { shown, .. }) in &members {
@@ -261,7 +277,8 @@ fn check_agreement(end: &View, views: &[(Name, View)]) -> Result<(), String> {
             {
                 return differs("results");
             }
-            let mut lanes = expected.lanes.iter().filter(|it| both_read(Readers::Notes(*it.0)));
+            let mut lanes =
+                expected.lanes.iter().filter(|&(member, _)| both_read(Readers::Notes(*member)));
             if lanes.any(|(member, lane)| {
                 review.lanes.get(member).map(|it| &it.answers) != Some(&lane.answers)
             }) {

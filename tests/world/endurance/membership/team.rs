@@ -175,7 +175,7 @@ impl Team {
 
     /// Adds the envelopes that `device` has written since the last call to `envelopes`, and returns their ids.
     fn collect_written(&mut self, device: Name) -> Vec<EnvelopeId> {
-        let all = self.devices[device].index().all_ids().map(|it| it.0);
+        let all = self.devices[device].index().all_ids().map(|(id, _)| id);
         let new: Vec<_> = all.filter(|it| !self.envelopes.contains_key(it)).collect();
         let (records, _) = self.replica(device).read_records(&new, usize::MAX).unwrap();
         let verified = verify_all(&self.crypto, self.workspace, records);
@@ -185,7 +185,7 @@ impl Team {
 
     pub(super) fn log_of(&mut self, device: Name) -> Vec<VerifiedEnvelope> {
         self.collect_written(device);
-        self.devices[device].index().all_ids().map(|it| self.envelopes[&it.0].clone()).collect()
+        self.devices[device].index().all_ids().map(|(id, _)| self.envelopes[&id].clone()).collect()
     }
 
     /// Delivers envelopes, and lets the device write its due operations. Returns whether any was new.

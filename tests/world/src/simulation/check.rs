@@ -291,7 +291,7 @@ impl Simulation {
             let snapshot = self.world.snapshot(&name);
             let review = snapshot.reviews.get(&self.review);
             let reads_comment =
-                review.is_some_and(|it| it.dossier.comments.iter().any(|it| it.3 == TEXT));
+                review.is_some_and(|it| it.dossier.comments.iter().any(|(.., text)| *text == TEXT));
             let is_reader = snapshot.reads_notes();
             if reads_comment == removed.contains(&name) {
                 return Err(format!(
@@ -420,8 +420,8 @@ fn check_lanes(name: &str, snapshot: &Workspace, review: &Review) -> Result<(), 
     }
     let dossier = &review.dossier;
     let forged = |it: &Agreement| it.reason.contains(FORGED);
-    if dossier.agreed.values().flatten().any(|it| forged(&it.0))
-        || dossier.comments.iter().any(|it| it.3.contains(FORGED))
+    if dossier.agreed.values().flatten().any(|(agreement, ..)| forged(agreement))
+        || dossier.comments.iter().any(|(.., text)| text.contains(FORGED))
     {
         return Err(format!("{name} is shown a forged dossier"));
     }

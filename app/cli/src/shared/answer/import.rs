@@ -73,8 +73,8 @@ pub(crate) async fn import_answers(
         return record_table(session, import, &options, out).await;
     }
     let is_exported =
-        read.as_ref().is_ok_and(|it| it.entries.iter().any(|it| it.1.exported.is_some()));
-    let valid = sheet::read_valid_rows(&bytes, &context.framework).ok().map(|it| it.0);
+        read.as_ref().is_ok_and(|it| it.entries.iter().any(|(_, entry)| entry.exported.is_some()));
+    let valid = sheet::read_valid_rows(&bytes, &context.framework).ok().map(|(sheet, _)| sheet);
     let can_show_rows = source.respondent.is_none() && source.file.is_file();
     let has_rows = !options.rows.is_empty() || (context.guest.is_some() && !is_exported);
     if has_rows && can_show_rows {

@@ -111,8 +111,8 @@ fn find_choices(view: &MappingView, name: &str, wanted: &str) -> Result<Vec<Tabl
     );
     let others = lists
         .iter()
-        .filter(|it| is_same_name(&it.0, name))
-        .map(|it| Ok(vec![find_offer(it.1, wanted)?]));
+        .filter(|(label, _)| is_same_name(label, name))
+        .map(|&(_, offers)| Ok(vec![find_offer(offers, wanted)?]));
     let found = (!named.is_empty())
         .then_some(of_words)
         .into_iter()
@@ -122,7 +122,7 @@ fn find_choices(view: &MappingView, name: &str, wanted: &str) -> Result<Vec<Tabl
         Err(unknown(
             "setting, column or word",
             name,
-            lists.iter().map(|it| &it.0).chain(words.map(|it| &it.label)).cloned(),
+            lists.iter().map(|(label, _)| label).chain(words.map(|it| &it.label)).cloned(),
         ))
     })
 }

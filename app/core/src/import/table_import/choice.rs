@@ -205,7 +205,9 @@ impl TableImport {
             let chosen = (self.mapping.layout.questions_in == QuestionsIn::Unknown)
                 .then(|| self.mapping.columns.clone());
             self.set_questions(QuestionsIn::Column(column));
-            for (other, meaning) in chosen.into_iter().flatten().filter(|it| it.0 != column) {
+            for (other, meaning) in
+                chosen.into_iter().flatten().filter(|&(other, _)| other != column)
+            {
                 self.mapping.set_column(other, Some(meaning));
             }
             return;

@@ -190,7 +190,7 @@ impl TableImport {
             let levels: Vec<_> = self.scale(question)?.numbered_levels().collect();
             let lowest = levels.first()?;
             let best = levels.last()?;
-            let partly = levels.iter().rfind(|it| it.1.met == Some(false))?;
+            let partly = levels.iter().rfind(|(_, level)| level.met == Some(false))?;
             let level = |(position, value): (usize, &&MappedValue)| {
                 let is_lowest = position == 0 && value.number <= Some(Exact::one());
                 let level = if position >= start {
@@ -203,16 +203,17 @@ impl TableImport {
                 (value.text.clone(), LevelChoice::Level(level.0))
             };
             let chosen: Vec<_> = values.iter().enumerate().map(level).collect();
-            let parts = chosen.chunk_by(|one, next| one.1 == next.1).rev().filter_map(|run| {
-                let first = run.first()?;
-                let last = run.last()?;
-                let name = self.short_choice_name(question, first.1);
-                Some(if run.len() == 1 {
-                    format!("{}: {name}", first.0)
-                } else {
-                    format!("{}–{}: {name}", first.0, last.0)
-                })
-            });
+            let parts =
+                chosen.chunk_by(|&(_, one), &(_, next)| one == next).rev().filter_map(|run| {
+                    let first = run.first()?;
+                    let last = run.last()?;
+                    let name = self.short_choice_name(question, first.1);
+                    Some(if run.len() == 1 {
+                        format!("{}: {name}", first.0)
+                    } else {
+                        format!("{}–{}: {name}", first.0, last.0)
+                    })
+                });
             let label = parts.collect::<Vec<_>>().join(", ");
             Some(Offer::new(label, TableChoice::Levels(chosen)))
         };
@@ -463,7 +464,7 @@ impl TableImport {
             .nth(cell.cell.0)
             .filter(|_| self.mapping.layout.tabs.len() == 1);
         MappingDoubt {
-            cell: row.map(|it| (it.0, cell.cell.1)),
+            cell: row.map(|(line, _)| (line, cell.cell.1)),
             ..doubt(DoubtKind::Loss, text, offers)
         }
     }

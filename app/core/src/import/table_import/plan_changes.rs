@@ -57,7 +57,7 @@ impl PlanChanges {
     /// Returns the entries for a table that was written on `day`: a new action that it calls done was done by then.
     pub(super) fn entries_as_of(&self, day: Date) -> Vec<(ActionId, ActionEntry)> {
         let mut entries = self.entries.clone();
-        for (_, entry) in entries.iter_mut().filter(|it| self.undated.contains(&it.0)) {
+        for (_, entry) in entries.iter_mut().filter(|(action, _)| self.undated.contains(action)) {
             if let ActionEntry::Status(ActionState::Done(closed) | ActionState::Dropped(closed)) =
                 entry
             {

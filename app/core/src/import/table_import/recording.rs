@@ -101,7 +101,7 @@ impl TableImport {
         if self.is_form() {
             AnswerRoute::WebPage
         } else {
-            self.given.map_or(AnswerRoute::Sheet, |it| it.0)
+            self.given.map_or(AnswerRoute::Sheet, |(route, _)| route)
         }
     }
 
@@ -137,7 +137,7 @@ impl TableImport {
             },
             member: member.map(|it| it.id),
             sent: rows.clone().filter_map(|it| local_time::moment_on(it.day?, it.time?)).max(),
-            day: rows.filter_map(|it| it.day).max().or(self.given.map(|it| it.1)),
+            day: rows.filter_map(|it| it.day).max().or(self.given.map(|(_, day)| day)),
             ..PersonChanges::default()
         }
     }

@@ -33,7 +33,7 @@ impl TableImport {
         let content = &self.reading.content;
         let mut inputs = content.clone().scoring_inputs(framework, local_time::today());
         let listed: BTreeSet<&NodeId> =
-            self.reading.cells.keys().map(|it| &it.1).chain(inputs.answers.keys()).collect();
+            self.reading.cells.keys().map(|(_, id)| id).chain(inputs.answers.keys()).collect();
         let all = framework.questions().into_iter().map(|it| &it.id);
         let absent: BTreeSet<NodeId> = all.filter(|it| !listed.contains(it)).cloned().collect();
         if absent.is_empty() || preview_headline(framework, &inputs).is_some() {

@@ -117,7 +117,7 @@ impl TableImport {
             (TableUse::Actions, tr!("tables-as-actions").to_owned()),
             (TableUse::Questions, tr!("tables-as-questions").to_owned()),
         ];
-        let allowed = purposes.into_iter().filter(|it| self.context.allows(it.0));
+        let allowed = purposes.into_iter().filter(|&(purpose, _)| self.context.allows(purpose));
         let options =
             allowed.map(|(it, label)| Offer::new(label, TableChoice::Purpose(it))).collect();
         let mut all = vec![Selector::new(
@@ -204,9 +204,13 @@ impl TableImport {
     pub(super) fn scale_offers(&self) -> Vec<Offer> {
         let numbers =
             || self.reading.values.iter().filter_map(|it| Some((it.number.as_ref()?, it.count)));
-        let count: usize = numbers().map(|it| it.1).sum();
+        let count: usize = numbers().map(|(_, cells)| cells).sum();
         let holds = |scale: &SourceScale| {
-            numbers().filter(|it| scale.share(it.0).is_some()).map(|it| it.1).sum::<usize>() * 2
+            numbers()
+                .filter(|&(number, _)| scale.share(number).is_some())
+                .map(|(_, cells)| cells)
+                .sum::<usize>()
+                * 2
                 >= count
         };
         let usual =
@@ -423,7 +427,7 @@ impl TableImport {
     /// Returns the question, day or status that a cell of an action is read as.
     fn action_reading(&self, action: &ActionRow, meaning: &ColumnMeaning) -> Option<String> {
         let is = |part| *meaning == ColumnMeaning::Action(part);
-        let is_unread = |field| action.unread.iter().any(|it| it.0 == field);
+        let is_unread = |field| action.unread.iter().any(|&(unknown, _)| unknown == field);
         if is(ActionColumn::Due) && is_unread(ActionField::Due)
             || is(ActionColumn::Cost) && is_unread(ActionField::Cost)
         {
@@ -478,7 +482,7 @@ impl TableImport {
             .iter()
             .filter(|it| !(is_crowd && is_plain(it)) && labels.insert(&it.label));
         let mut wordings: Vec<_> = reading.inexact.iter().collect();
-        wordings.sort_by_key(|it| it.1.is_none());
+        wordings.sort_by_key(|(_, id)| id.is_none());
         let wordings = wordings
             .into_iter()
             .take(MAX_WORDINGS)
@@ -492,8 +496,8 @@ impl TableImport {
             (tr!("tables-people"), people.map(|it| self.person_selector(it)).collect()),
             (tr!("tables-wordings"), wordings.collect()),
         ];
-        let filled = groups.into_iter().filter(|it| {
-            !it.1.is_empty() && !self.lacks_questions() && self.purpose != TableUse::Questions
+        let filled = groups.into_iter().filter(|(_, words)| {
+            !words.is_empty() && !self.lacks_questions() && self.purpose != TableUse::Questions
         });
         filled.map(|(title, words)| WordGroup { title: title.to_owned(), words }).collect()
     }

@@ -27,7 +27,7 @@ impl TableImport {
         if self.kind() != TableKind::Ratings {
             return format!("{file} · {}", tr!("mapping-rows", n = table.rows().len()));
         }
-        let mut ids: BTreeSet<_> = self.reading.cells.keys().map(|it| &it.1).collect();
+        let mut ids: BTreeSet<_> = self.reading.cells.keys().map(|(_, id)| id).collect();
         // A form has a column for a question in each part that asks it.
         for meaning in self.mapping.columns.values() {
             if let ColumnMeaning::AnswerTo(id) = meaning {

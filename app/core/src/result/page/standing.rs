@@ -87,7 +87,7 @@ pub(super) fn state_headline(brief: &Brief) -> String {
         .rank
         .and_then(|it| overall.tiers.get(it))
         .filter(|_| !overall.is_in_headline)
-        .map(|it| &it.0);
+        .map(|(name, _)| name);
     let (before, trend) = match brief.change.first() {
         Some(Statement::TierChange { before, trend, .. }) => (before.as_str(), *trend),
         Some(_) | None => ("", Trend::Same),

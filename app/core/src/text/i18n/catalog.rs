@@ -127,7 +127,7 @@ impl AreaMessages {
             | Entry::Junk { .. } => None,
         });
         let mut plain: Vec<_> = keys.collect();
-        plain.sort_unstable_by(|one, other| one.0.cmp(&other.0));
+        plain.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
         bundle.add_resource_overriding(resource);
         Self { plain, bundle }
     }
@@ -167,7 +167,8 @@ impl MessageCatalog {
     /// Returns a message that has no arguments.
     pub(super) fn plain(&'static self, key: &str) -> Option<&'static str> {
         let plain = &self.area(area_of(key)?)?.plain;
-        let (_, message) = plain.get(plain.binary_search_by(|it| it.0.as_str().cmp(key)).ok()?)?;
+        let (_, message) =
+            plain.get(plain.binary_search_by(|(known, _)| known.as_str().cmp(key)).ok()?)?;
         message.get_or_init(|| self.format(key, None)).as_deref()
     }
 
@@ -224,8 +225,9 @@ fn accented(text: &str) -> Cow<'_, str> {
         [('c', 'ç'), ('n', 'ñ'), ('s', 'š'), ('y', 'ý'), ('z', 'ž')];
     let mut out = String::with_capacity(text.len() * 2);
     for character in text.chars() {
-        let found =
-            |table: &[(char, char)]| table.iter().find(|it| it.0 == character).map(|it| it.1);
+        let found = |table: &[(char, char)]| {
+            table.iter().find(|&&(from, _)| from == character).map(|&(_, to)| to)
+        };
         match (character, found(&VOWELS), found(&CONSONANTS)) {
             ('\n', _, _) => out.push(' '),
             (_, Some(it), _) => {
@@ -248,7 +250,7 @@ mod tests {
         for area in AREAS {
             for source in [area.english, area.german] {
                 let read = FluentResource::try_new(source.to_owned());
-                assert!(read.is_ok(), "{:?}", read.map_err(|it| it.1));
+                assert!(read.is_ok(), "{:?}", read.map_err(|(_, errors)| errors));
             }
         }
     }
@@ -256,7 +258,12 @@ mod tests {
     /// Returns each key of `catalog` with the position of the area whose file has it.
     fn keys(catalog: &MessageCatalog) -> impl Iterator<Item = (usize, &str)> {
         (0..AREAS.len()).flat_map(|position| {
-            catalog.area(position).unwrap().plain.iter().map(move |it| (position, it.0.as_str()))
+            catalog
+                .area(position)
+                .unwrap()
+                .plain
+                .iter()
+                .map(move |(key, _)| (position, key.as_str()))
         })
     }
 

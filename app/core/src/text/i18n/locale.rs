@@ -102,7 +102,12 @@ mod tests {
     use super::*;
 
     fn system_locale(variables: &[(&str, &str)]) -> SystemLocale {
-        let value = |name: &str| variables.iter().find(|it| it.0 == name).map(|it| it.1.to_owned());
+        let value = |name: &str| {
+            variables
+                .iter()
+                .find(|&&(variable, _)| variable == name)
+                .map(|&(_, text)| text.to_owned())
+        };
         SystemLocale::new(value)
     }
 

@@ -10,7 +10,8 @@ fn describe(text: &str) -> String {
     let span = |it: &TextSpan| {
         let SpanStyle { strong, italic, code } = it.style;
         let marks = [(strong, "b"), (italic, "i"), (code, "c"), (it.link.is_some(), "l")];
-        let marks: String = marks.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+        let marks: String =
+            marks.into_iter().filter(|&(is_set, _)| is_set).map(|(_, mark)| mark).collect();
         let link = it.link.as_ref().map_or_else(String::new, |it| format!(" -> {it}"));
         if marks.is_empty() { it.text.clone() } else { format!("[{marks}:{}{link}]", it.text) }
     };

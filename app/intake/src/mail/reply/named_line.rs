@@ -121,11 +121,12 @@ impl AskedQuestions {
         let first = text.normalized().chars().next()?.to_ascii_lowercase();
         let has_same_first_letter =
             |it: &str| it.chars().next().map(|it| it.to_ascii_lowercase()) == Some(first);
-        let candidates = self.names.iter().enumerate().filter(|it| has_same_first_letter(it.1));
+        let candidates =
+            self.names.iter().enumerate().filter(|&(_, name)| has_same_first_letter(name));
         let named =
             candidates.filter_map(|(question, name)| Some((question, strip_name(text, name)?)));
         // The longest name is meant: `Part 1 a` also begins with `Part 1`.
-        let (question, rest) = named.min_by_key(|it| it.1.normalized().len())?;
+        let (question, rest) = named.min_by_key(|(_, rest)| rest.normalized().len())?;
         let mut next = rest.normalized().chars();
         let has_connector = next.next().is_some_and(|it| matches!(it, '.' | '-' | '/' | '_' | ','));
         let joined = next.next().filter(|it| has_connector && it.is_alphanumeric());

@@ -36,12 +36,12 @@ impl AskedQuestions {
         };
         let items: Vec<(usize, ReplyAnswer)> = lines.iter().filter_map(|it| read(it)).collect();
         // A list that begins again counts something else, such as the questions of each dimension.
-        let is_one_list = items.is_sorted_by(|a, b| a.0 < b.0);
-        if !is_one_list || items.iter().all(|it| it.1.statement.is_none()) {
+        let is_one_list = items.is_sorted_by(|&(one, _), &(next, _)| one < next);
+        if !is_one_list || items.iter().all(|(_, item)| item.statement.is_none()) {
             return None;
         }
         lines.retain(|it| read(it).is_none());
-        Some(items.into_iter().map(|it| it.1).collect())
+        Some(items.into_iter().map(|(_, item)| item).collect())
     }
 
     fn read_levels(&self, lines: &[String], order: &[usize]) -> Option<Vec<ReplyAnswer>> {

@@ -61,7 +61,7 @@ pub(super) fn split_lines(text: &str) -> Vec<ReplyLine> {
         while let Some((_, marks)) = headings.next_if(|(end, _)| *end <= at) {
             *above.entry(marks).or_default() += 1;
         }
-        line.depth = line.marks + above.range(..=line.marks).map(|it| it.1).sum::<usize>();
+        line.depth = line.marks + above.range(..=line.marks).map(|(_, depth)| depth).sum::<usize>();
     }
     mark_introductions(&mut lines);
     lines
@@ -171,7 +171,7 @@ fn mark_introductions(lines: &mut [ReplyLine]) {
         }
         let above = lines.iter().enumerate().take(at + 1).rev().take(MAX_INTRODUCTION_LINES);
         let mut text = String::new();
-        for (first, part) in above.take_while(|it| it.1.marks == line.marks) {
+        for (first, part) in above.take_while(|(_, other)| other.marks == line.marks) {
             if part.line.text().is_empty() {
                 break;
             }

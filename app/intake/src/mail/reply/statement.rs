@@ -277,7 +277,7 @@ fn strip_label<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Option<(usize, 
         let labels = level.labels.iter().filter(|it| !it.is_empty());
         labels.filter_map(move |label| Some((index, text.strip_word(label)?)))
     });
-    stripped.min_by_key(|it| it.1.normalized().len())
+    stripped.min_by_key(|(_, rest)| rest.normalized().len())
 }
 
 /// Removes label and description of the level from the comment: some guests copy the line that they choose.
@@ -311,7 +311,7 @@ fn split_number(text: LineText<'_>) -> Option<(&str, LineText<'_>)> {
 /// Like [`split_number`] for a number in words. It has to stand alone: “one of our sites” names no level.
 fn split_numeral(text: LineText<'_>) -> Option<(usize, LineText<'_>)> {
     let found = (1..).zip(NUMERALS).find_map(|(n, words)| Some((n, text.strip_any(&words)?)));
-    found.filter(|it| it.1.without_leading(SEPARATORS).is_empty())
+    found.filter(|(_, rest)| rest.without_leading(SEPARATORS).is_empty())
 }
 
 fn read_number(text: LineText<'_>) -> Reading<'_> {

@@ -126,8 +126,11 @@ impl QuotedRequest {
     /// Returns the text with each of `answers` behind its prompt, such as “S1 Budget:”.
     fn fill(&self, answers: &[(&str, &str)]) -> String {
         let fill = |line: &str| {
-            let answer = answers.iter().find(|it| is_prompt(line, it.0));
-            answer.map_or_else(|| line.to_owned(), |it| format!("{} {}", line.trim_end(), it.1))
+            let answer = answers.iter().find(|&&(prompt, _)| is_prompt(line, prompt));
+            answer.map_or_else(
+                || line.to_owned(),
+                |&(_, reply)| format!("{} {}", line.trim_end(), reply),
+            )
         };
         self.0.lines().map(fill).collect::<Vec<String>>().join("\n")
     }
@@ -138,7 +141,7 @@ impl QuotedRequest {
         for line in wrap_lines(&self.0, mark, 76).lines() {
             out.push_str(line);
             out.push('\n');
-            if let Some(it) = answers.iter().find(|it| is_prompt(line, it.0)) {
+            if let Some(it) = answers.iter().find(|&&(prompt, _)| is_prompt(line, prompt)) {
                 out.push_str(it.1);
                 out.push('\n');
             }

@@ -143,7 +143,12 @@ pub(super) fn recipients(rows: &[AskRow], index: usize) -> Vec<usize> {
     };
     match rows.get(index).and_then(shared) {
         None => vec![index],
-        mail => rows.iter().enumerate().filter(|it| shared(it.1) == mail).map(|it| it.0).collect(),
+        mail => rows
+            .iter()
+            .enumerate()
+            .filter(|&(_, row)| shared(row) == mail)
+            .map(|(position, _)| position)
+            .collect(),
     }
 }
 
@@ -157,6 +162,6 @@ pub(super) fn name_recipients(rows: &[AskRow], index: usize) -> String {
 
 /// Counts the mails that the user has got.
 pub(super) fn count_opened(rows: &[AskRow]) -> usize {
-    let opened = rows.iter().enumerate().filter(|it| it.1.is_opened);
-    opened.filter(|it| recipients(rows, it.0).first() == Some(&it.0)).count()
+    let opened = rows.iter().enumerate().filter(|(_, row)| row.is_opened);
+    opened.filter(|(position, _)| recipients(rows, *position).first() == Some(position)).count()
 }

@@ -163,7 +163,8 @@ impl AskDialog {
         match (part, cx.state.settings.mail_way) {
             (MailPart::Address, _) => cx.push_effect(copy(draft.address)),
             (MailPart::Subject, _) => cx.push_effect(copy(draft.text.subject)),
-            (MailPart::Whole, MailWay::Draft) if self.launches.iter().any(|it| it.0 == index) => {}
+            (MailPart::Whole, MailWay::Draft)
+                if self.launches.iter().any(|&(launched, ..)| launched == index) => {}
             (MailPart::Whole, MailWay::Draft) => {
                 self.launches.push((index, ctx.input(|it| it.time), files::launch_file(ctx, path)));
             }
@@ -225,10 +226,11 @@ impl AskDialog {
             let sent = request::last_written(&self.book)
                 .iter()
                 .zip(&self.rows)
-                .filter(|it| it.1.is_opened);
+                .filter(|(_, row)| row.is_opened);
             let today = local_time::local_day(cx.now);
-            let intents: Vec<_> =
-                sent.filter_map(|it| request::mark_as_sent(workspace, it.0, today)).collect();
+            let intents: Vec<_> = sent
+                .filter_map(|(request, _)| request::mark_as_sent(workspace, request, today))
+                .collect();
             cx.commit(&intents);
         }
     }

@@ -464,7 +464,7 @@ fn member_step(
         return None;
     }
     if row.stage == RowStage::Unassigned && row.can_assign {
-        let dimensions = dimensions.iter().map(|it| it.0.clone()).collect();
+        let dimensions = dimensions.iter().map(|(id, _)| id.clone()).collect();
         let action = CollectAction::Assign { member, dimensions, is_assigned: true };
         let label = if row.is_me { tr!("collect-answer-too") } else { tr!("collect-assign-all") };
         return Some(Offer::new(label, action));

@@ -105,7 +105,7 @@ impl AgreeCard {
                 None => comparison.dimension.clone(),
             },
             text: framework.localized(&node.text).to_owned(),
-            agreed_level: match agreed.and_then(|it| it.0.value.as_ref()) {
+            agreed_level: match agreed.and_then(|(agreement, ..)| agreement.value.as_ref()) {
                 Some(AnswerValue::Option(level)) => Some(level.clone()),
                 Some(_) | None => None,
             },

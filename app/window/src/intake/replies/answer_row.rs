@@ -103,7 +103,8 @@ impl AnswerRow<'_> {
                     .scale_of(self.question)
                     .into_iter()
                     .flat_map(Scale::numbered_levels);
-                let number = levels.find(|it| it.1.id == *id).map(|it| it.0.to_string());
+                let number =
+                    levels.find(|(_, level)| level.id == *id).map(|(number, _)| number.to_string());
                 return (
                     number.unwrap_or_default(),
                     labels::option_label(self.framework, self.question, id).to_owned(),
@@ -151,7 +152,8 @@ impl AnswerRow<'_> {
     fn draw_menu(self, ui: &mut Ui, answer: &mut ReceivedAnswer) {
         let scale = self.framework.scale_of(self.question);
         let levels = scale.into_iter().flat_map(Scale::numbered_levels);
-        let mut values: Vec<_> = levels.map(|it| AnswerValue::Option(it.1.id.clone())).collect();
+        let mut values: Vec<_> =
+            levels.map(|(_, level)| AnswerValue::Option(level.id.clone())).collect();
         values.push(AnswerValue::DontKnow);
         if scale.is_none_or(|it| it.na == Permission::Allow) {
             values.push(AnswerValue::NotApplicable { reason: String::new() });

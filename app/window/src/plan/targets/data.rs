@@ -103,7 +103,7 @@ fn target_chart(framework: &Framework, brief: Option<&Brief>) -> ScoreChart {
     let chart = scores.chart();
     let row = |node: &Node| {
         let title = framework.short_title(node).to_owned();
-        match scores.rows.iter().zip(&chart.rows).find(|it| it.0.id == node.id) {
+        match scores.rows.iter().zip(&chart.rows).find(|(row, _)| row.id == node.id) {
             Some((_, it)) => ScoreChartRow { before: None, ..it.clone() },
             None => ScoreChartRow { description: title.clone(), title, ..ScoreChartRow::default() },
         }
@@ -173,9 +173,10 @@ fn describe_conflicts(
         let Some(node) = framework.node(id) else { continue };
         let title = tr!("targets-the-target-of", place = labels::node_name(framework, node));
         let level_name = |level: &TargetLevel| {
-            let known = target_levels(framework, node).into_iter().find(|it| it.0 == *level);
+            let known =
+                target_levels(framework, node).into_iter().find(|(target, _)| *target == *level);
             let (TargetLevel::Option(id) | TargetLevel::Rung(id)) = level;
-            known.map_or_else(|| id.to_string(), |it| it.1)
+            known.map_or_else(|| id.to_string(), |(_, label)| label)
         };
         sentences.extend(describe_conflict(workspace, &title, it, &level_name));
     }
@@ -257,8 +258,9 @@ pub fn question_targets(
                 review.settings.targets.get(&node.id).and_then(|it| it.now.value.clone());
             let levels = target_levels(framework, node);
             let inherited = inherited_targets.get(&node.id).filter(|_| target_level.is_none());
-            let inherited = inherited
-                .and_then(|it| levels.iter().find(|at| at.0 == TargetLevel::Option(it.clone())));
+            let inherited = inherited.and_then(|it| {
+                levels.iter().find(|(target, _)| *target == TargetLevel::Option(it.clone()))
+            });
             TargetRow {
                 id: node.id.clone(),
                 title: labels::question_subject(framework, node),

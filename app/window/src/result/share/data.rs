@@ -69,8 +69,8 @@ impl ReportForm {
         let has_sites = self.kind == ReportKind::Report && self.compares_sites;
         ReportOptions {
             kind: if has_sites { ReportKind::ReportWithSites } else { self.kind },
-            logo: self.logo.as_ref().map(|it| it.1.clone()),
-            template: self.slide_template.as_ref().map(|it| Arc::clone(&it.1)),
+            logo: self.logo.as_ref().map(|(_, logo)| logo.clone()),
+            template: self.slide_template.as_ref().map(|(_, template)| Arc::clone(template)),
             language: self.report_language(),
             version: self.version,
             today,

@@ -97,7 +97,7 @@ fn draw_file_choice<T>(
 ) -> bool {
     let draw = |ui: &mut Ui| {
         let is_pressed = Button::secondary(choose).icon(icon::FOLDER_OPEN).ui(ui).clicked();
-        text::muted(ui, chosen.as_ref().map_or(about, |it| &it.0));
+        text::muted(ui, chosen.as_ref().map_or(about, |(name, _)| name));
         chosen.take_if(|_| Button::ghost(tr!("report-logo-out")).ui(ui).clicked());
         is_pressed
     };

@@ -119,7 +119,7 @@ fn draw_subjects(
         && let Some(assessment) = workspace.assessments.get(&migrate.from)
     {
         let key = migration_key(workspace, assessment, &migrate.to);
-        if draft.migration.as_ref().is_none_or(|it| it.0 != key) {
+        if draft.migration.as_ref().is_none_or(|(known, _)| *known != key) {
             draft.migration =
                 MigrationPreview::new(workspace, assessment, &migrate.to).map(|it| (key, it));
         }

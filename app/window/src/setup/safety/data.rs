@@ -72,6 +72,8 @@ pub(super) fn key_options(
         (KeyProtection::Passphrase, tr!("home-passphrase"), tr!("safety-key-passphrase-about")),
         (KeyProtection::Plain, tr!("safety-key-plain"), tr!("safety-key-plain-about")),
     ];
-    options.retain(|it| kind != DataFolderKind::Portable || it.0 != KeyProtection::Keychain);
+    options.retain(|&(protection, ..)| {
+        kind != DataFolderKind::Portable || protection != KeyProtection::Keychain
+    });
     options
 }

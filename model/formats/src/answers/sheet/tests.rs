@@ -536,7 +536,7 @@ fn the_one_column_of_a_questionnaire_takes_every_kind_of_answer() {
     let framework = shipped_framework("five-dimensions").unwrap();
     let text = "ID,Your answer,Note (optional)\nS1,Not applicable,no staff\nleadership.night,Floods,\nS2,Not applicable,\n";
     let (sheet, problems) = read_valid_rows(text.as_bytes(), &framework).unwrap();
-    let values: Vec<_> = sheet.entries.into_iter().filter_map(|it| it.1.value).collect();
+    let values: Vec<_> = sheet.entries.into_iter().filter_map(|(_, entry)| entry.value).collect();
     let reason = "no staff".to_owned();
     assert_eq!(
         values,

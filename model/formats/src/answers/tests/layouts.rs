@@ -107,14 +107,15 @@ impl Sample {
             column(
                 "Topic",
                 ColumnMeaning::Question,
-                pairs().take(count).map(|it| questions[it.1].1.clone()).collect(),
+                pairs().take(count).map(|(_, question)| questions[question].1.clone()).collect(),
             )
         };
-        let names = column("Name", ColumnMeaning::Name, pairs().map(|it| name(&it.0)).collect());
+        let names =
+            column("Name", ColumnMeaning::Name, pairs().map(|(person, _)| name(&person)).collect());
         let level = column(
             "Maturity",
             ColumnMeaning::Level(None),
-            pairs().map(|it| word(it.0, it.1)).collect(),
+            pairs().map(|(person, question)| word(person, question)).collect(),
         );
         match self.people_in {
             PeopleIn::Columns => {
@@ -176,8 +177,11 @@ impl Sample {
                 let old = self
                     .columns(questions, people, 1)
                     .into_iter()
-                    .filter(|it| it.1.as_ref().unwrap().has_answers());
-                columns.splice(1..1, old.map(|it| (format!("{} 2025", it.0), None, it.2)));
+                    .filter(|(_, meaning, _)| meaning.as_ref().unwrap().has_answers());
+                columns.splice(
+                    1..1,
+                    old.map(|(heading, _, cells)| (format!("{} 2025", heading), None, cells)),
+                );
             }
             if let Some(heading) = self.extra {
                 columns.insert(

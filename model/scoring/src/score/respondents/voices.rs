@@ -211,7 +211,7 @@ pub(super) fn combine_figures(method: CombineMethod, sorted: &[&(Exact, Exact)])
                     return Some(voice.0.clone());
                 }
                 if twice == total {
-                    return rest.peek().map(|next| voice.0.midpoint(&next.0));
+                    return rest.peek().map(|(following, _)| voice.0.midpoint(following));
                 }
             }
             None

@@ -455,7 +455,10 @@ fn naive_tier_without_one(framework: &Framework, inputs: &ScoringInputs) -> Opti
     let decisive = inputs.roles.keys().filter_map(|person| {
         let mut others = inputs.clone();
         for answers in others.answers.values_mut() {
-            if answers.iter().any(|it| it.0 != person && it.1.value.option().is_some()) {
+            if answers
+                .iter()
+                .any(|(member, answer)| member != person && answer.value.option().is_some())
+            {
                 Arc::make_mut(answers).remove(person);
             }
         }

@@ -197,8 +197,11 @@ impl PendingOperation<'_> {
         if let Some(invite) = self.control.invites.get_mut(&id) {
             // The admission counts although the invitation was revoked or used. Facilitators are warned, unless one
             // accepted a request knowing that.
-            let mut earlier =
-                invite.joined.iter().map(|it| &it.1.op).chain(self.control.revoked_by.get(&id));
+            let mut earlier = invite
+                .joined
+                .iter()
+                .map(|(_, admission)| &admission.op)
+                .chain(self.control.revoked_by.get(&id));
             invite.exceeded |=
                 earlier.any(|it| !was_decided || !self.context.past.includes(self.id, *it));
             invite.joined.push((card.device, admission));
