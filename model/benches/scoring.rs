@@ -123,7 +123,7 @@ fn update_after_one_changed_answer_of_500_people(bencher: Bencher<'_, '_>) {
     let mut scored =
         Some(ScoredReview::update_or_score(&framework, &Arc::new(inputs.clone()), None));
     let question: NodeId = "d7q7".parse().unwrap();
-    let person: _ = member(7);
+    let person = member(7);
     let mut level = 0;
     bencher.bench_local(|| {
         level = level % 3 + 1;

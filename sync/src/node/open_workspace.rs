@@ -250,7 +250,7 @@ impl OpenWorkspace {
     }
 
     pub(super) fn warn(&self, sentence: impl Into<String>) {
-        let workspace: _ = self.id();
+        let workspace = self.id();
         let sentence: String = sentence.into();
         tracing::warn!(err = sentence, "a workspace reported a problem");
         self.context.send_event(NodeEvent::Warning { workspace, sentence });

@@ -103,7 +103,7 @@ impl Device {
         let all = quotable_answers(workspace, workspace.framework_of(&review).unwrap(), &review);
         let mut texts = all
             .into_iter()
-            .flat_map(|(node, texts)| texts.into_iter().map(|(text, _)| (node.id.clone(), text)));
+            .flat_map(|(node, texts)| texts.into_keys().map(|text| (node.id.clone(), text)));
         let (question, text) = texts.find(|(_, text)| text.contains(words)).unwrap();
         self.commit(&PickQuotation { review: review.id, question, text, is_quoted: true });
     }

@@ -82,7 +82,7 @@ pub(crate) fn format_of<T: Copy>(path: &Path, formats: &[(&str, T)]) -> Result<T
         let headline =
             format!("“.{}” is not a supported output format", extension.unwrap_or_default());
         let known: Vec<String> =
-            formats.iter().map(|&(extension, _)| format!(".{}", extension)).collect();
+            formats.iter().map(|(extension, _)| format!(".{extension}")).collect();
         Failure::usage(headline, format!("Name a file that ends in {}", known.join(", ")))
     })
 }

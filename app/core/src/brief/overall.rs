@@ -64,7 +64,7 @@ impl OverallScore {
         let bands = limits
             .into_iter()
             .zip(&self.tiers)
-            .map(|(limit, tier)| Some((share(limit)?, tier.0.clone())));
+            .map(|(limit, (name, _))| Some((share(limit)?, name.clone())));
         bands.collect::<Option<_>>().zip(share(value))
     }
 }

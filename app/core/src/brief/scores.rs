@@ -285,7 +285,8 @@ impl ScoreReader<'_> {
                 *now = tr!("results-of", n = now.as_str(), of = labels::format_figure(max));
             }
         }
-        let bands = rows.first().zip(range.as_ref()).map(|(row, it)| self.bands(&row.id, &it.0));
+        let bands =
+            rows.first().zip(range.as_ref()).map(|(row, (lowest, _))| self.bands(&row.id, lowest));
         let bands =
             bands.unwrap_or_default().into_iter().map(|(_, min, name)| (min, name)).collect();
         let previous_title = self.source.previous_title();

@@ -183,7 +183,8 @@ fn legend_marks(chart: &ScoreChart, mut at: ChartPoint) -> (Vec<ChartMark>, f32)
         (has_target, |it| vec![target_mark(it)]),
     ];
     let mut marks = Vec::new();
-    for ((_, draw), name) in kinds.iter().zip(&chart.legend).filter(|it| it.0.0) {
+    for ((_, draw), name) in kinds.iter().zip(&chart.legend).filter(|((is_drawn, _), _)| *is_drawn)
+    {
         marks.extend(draw(at));
         let start = point(at.x + 2.0 * RADIUS, at.y);
         marks.push(text_mark(start, name, TextAnchor::Start, SMALL_SIZE, ChartInk::Muted));

@@ -53,8 +53,8 @@ pub(super) fn write(form: &FormContent) -> String {
     let questions = form.parts.iter().flat_map(|(_, questions)| questions);
     for question in questions.filter(|it| written.insert(&it.reference)) {
         let shown: Vec<String> = parts()
-            .filter(|it| it.0.1.contains(question))
-            .map(|(_, number)| format!("part == 'P{}'", number))
+            .filter(|((_, questions), _)| questions.contains(question))
+            .map(|(_, number)| format!("part == 'P{number}'"))
             .collect();
         let condition =
             if shown.len() == form.parts.len() { "1".to_owned() } else { shown.join(" or ") };

@@ -383,7 +383,7 @@ proptest! {
                 // The answer may be on the next line with text, also behind a line of signs.
                 let is_empty = |line: &str| !line.contains(char::is_alphanumeric);
                 let lines: Vec<&str> = text.lines().filter(|it| !is_empty(it)).collect();
-                let pairs = lines.iter().zip(lines.iter().skip(1)).map(|(line, next)| format!("{} {}", line, next));
+                let pairs = lines.iter().zip(lines.iter().skip(1)).map(|(line, next)| format!("{line} {next}"));
                 let mut places = lines.iter().map(|it| (*it).to_owned()).chain(pairs);
                 prop_assert!(places.any(|it| states_level(&it, name, level + 1, labels[level])), "{text:?}: {answer:?}");
             }

@@ -32,7 +32,7 @@ pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedRe
             continue;
         }
         let mut answer = ReceivedAnswer::blank(question.clone());
-        answer.words = line.text.clone();
+        answer.words.clone_from(&line.text);
         answer.doubt = Some(AnswerDoubt::Unclear);
         answer.entry.note = Some(line.text.clone());
         let reply = empty_reply(line, *route);

@@ -131,7 +131,7 @@ impl TableReader<'_> {
         // A single comment without an id is about the whole form.
         let has_bare_comments = found
             .iter()
-            .filter(|(heading, question)| question.is_none() && is_comment(*heading))
+            .filter(|(heading, question)| question.is_none() && is_comment(heading))
             .count()
             > 1;
         let mut meanings = BTreeMap::new();

@@ -143,7 +143,7 @@ impl TableReader<'_> {
             if !address.is_empty()
                 && *taken.entry(name.to_lowercase()).or_insert(&contact.address) != address
             {
-                name = with_address.clone();
+                name.clone_from(&with_address);
                 found = PersonMatch::New;
             }
             if people.iter().any(|it| it.label == label && it.name != name) {

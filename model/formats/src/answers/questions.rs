@@ -148,7 +148,7 @@ impl<'a> ListBuilder<'a> {
         let mut ends = levels
             .first()
             .zip(levels.last())
-            .map(|(low, high)| SourceScale { worst: low.0, best: high.0 });
+            .map(|(&(worst, _), &(best, _))| SourceScale { worst, best });
         if ends.is_none() {
             ends = self.mapping.scale.or_else(|| self.stated_scale());
             let numbers = ends

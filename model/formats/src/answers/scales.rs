@@ -87,7 +87,8 @@ fn is_highest(scale: &Scale, number: usize) -> bool {
 
 /// Returns the number of the level of `to` that means the same as the level of `from` with this `number`.
 fn counterpart(from: &Scale, number: usize, to: &Scale) -> Option<usize> {
-    let (position, (_, level)) = from.numbered_levels().enumerate().find(|it| it.1.0 == number)?;
+    let (position, (_, level)) =
+        from.numbered_levels().enumerate().find(|(_, (own, _))| *own == number)?;
     let named = to.numbered_levels().find(|(_, other)| other.label == level.label);
     let found = named.or_else(|| {
         if is_highest(from, number) {

@@ -157,7 +157,7 @@ impl EntryReader<'_> {
             return None;
         }
         let fits = |rule: NumberRule| {
-            numbers.iter().all(|(scale, _, number)| rule.level(*scale, number).is_some())
+            numbers.iter().all(|(scale, _, number)| rule.level(scale, number).is_some())
         };
         let (scale, is_certain) = if self.mapping.scale.is_some() {
             (self.mapping.scale, true)

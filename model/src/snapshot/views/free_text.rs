@@ -303,8 +303,10 @@ impl WorkspaceViews {
                     .push((*envelope, &it.text));
             }
         }
-        let own =
-            notes.iter().filter(|(key, _)| key.0 == member).flat_map(|(_, versions)| versions);
+        let own = notes
+            .iter()
+            .filter(|((author, ..), _)| *author == member)
+            .flat_map(|(_, versions)| versions);
         let own: BTreeSet<&str> = own.map(|(_, it)| it.content.text.as_str()).collect();
         let contains = |whole: &str, part: &str| part.len() >= MIN_MISFILED && whole.contains(part);
         let is_misfiled =

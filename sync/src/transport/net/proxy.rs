@@ -145,7 +145,7 @@ mod tests {
     fn chosen(relay: &str, setting: Option<&str>, environment: &str) -> String {
         let variable = |name: &str| {
             let mut pairs = environment.split(' ').filter_map(|it| it.split_once('='));
-            pairs.find(|it| it.0 == name).map(|it| it.1.to_owned())
+            pairs.find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
         };
         let setting: Option<ProxyUrl> = setting.map(|it| it.parse().unwrap());
         match Proxy::choose(&relay.parse().unwrap(), setting.as_ref(), variable) {

@@ -18,7 +18,6 @@ use muster_scoring::answer::{
     clippy::unneeded_field_pattern,
     reason = "a new field must be handled here, or be ignored on purpose"
 )]
-#[expect(clippy::too_many_lines, reason = "one arm for each edit")]
 pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
     match edit {
         Edit::Answer { review: _, answers } => answers.iter().flat_map(answer_texts).collect(),

@@ -34,7 +34,7 @@ pub(super) fn add_state(context: &CollectContext<'_>, row: &mut CollectRow) {
     row.menu.splice(..0, offers(context, member, &row.contact));
     if context.is_asking() && waiting::has_line_of(context.workspace, review, member) {
         row.stage = RowStage::Blocked;
-        row.state = tr!("ask-state-to-check").to_owned();
+        tr!("ask-state-to-check").clone_into(&mut row.state);
         row.step = None;
         return;
     }

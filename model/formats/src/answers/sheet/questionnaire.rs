@@ -130,13 +130,13 @@ fn row_height(text: &str, width: u16) -> f64 {
         lines += 1.0;
         for word in paragraph.split(' ').map(|it| it.chars().count()) {
             if used > 0 && used + word > width {
-                lines = lines + 1.0;
+                lines += 1.0;
                 used = 0;
             }
             used += word + 1;
             while used > width + 1 {
-                lines = lines + 1.0;
-                used = used - width;
+                lines += 1.0;
+                used -= width;
             }
         }
     }

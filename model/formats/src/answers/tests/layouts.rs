@@ -161,7 +161,7 @@ impl Sample {
         let mut book = rust_xlsxwriter::Workbook::new();
         let mut mapping = TableMapping::default();
         let people: Vec<usize> = (0..self.levels.len()).collect();
-        let top: _ = u32::try_from(self.titles).unwrap();
+        let top = u32::try_from(self.titles).unwrap();
         mapping.layout.tabs_are_people = self.people_in == PeopleIn::Tabs;
         let mut tabs = vec![("Answers", &people[..], 0)];
         if mapping.layout.tabs_are_people {
@@ -180,7 +180,7 @@ impl Sample {
                     .filter(|(_, meaning, _)| meaning.as_ref().unwrap().has_answers());
                 columns.splice(
                     1..1,
-                    old.map(|(heading, _, cells)| (format!("{} 2025", heading), None, cells)),
+                    old.map(|(heading, _, cells)| (format!("{heading} 2025"), None, cells)),
                 );
             }
             if let Some(heading) = self.extra {

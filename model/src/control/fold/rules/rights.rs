@@ -199,7 +199,8 @@ impl PendingOperation<'_> {
         let former =
             FormerDevice { member, card: card.clone(), cutoffs: vec![heads], removal_op: self.id };
         self.control.former.insert(device, former);
-        let made_there = self.control.invited_by.iter().filter(|(_, it)| it.1 == device);
+        let made_there =
+            self.control.invited_by.iter().filter(|(_, (_, inviter))| *inviter == device);
         let made_there: BTreeSet<InviteId> = made_there.map(|(id, _)| *id).collect();
         self.revoke_invites(|it| made_there.contains(&it.id));
     }
