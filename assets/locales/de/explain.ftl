@@ -298,6 +298,7 @@ explain-refusal-sealed-to-sign = gewertete Antworten sind auf diesem Gerät nich
 explain-refusal-no-usable-key = das anfragende Gerät hat keinen brauchbaren Schlüssel, um Schlüssel zu empfangen
 explain-refusal-join-incomplete = Sie wurden aufgenommen, aber die Verbindung brach ab, bevor alles angekommen war; der Rest kommt mit dem nächsten Abgleich
 explain-refusal-member-already = Sie gehören auf diesem Gerät schon zu dieser Organisation
+explain-refusal-joined-as-other = dieses Gerät hat als { $name } um Aufnahme gebeten: Falls Sie das sind, verwenden Sie diesen Namen. Sonst entfernen Sie zuerst die Organisation von diesem Gerät; das löscht die Antworten darauf
 explain-refusal-device-was-removed = dieses Gerät gehört nicht mehr zu der Organisation: Entfernen Sie zuerst deren Daten von diesem Gerät und treten Sie dann als neues Gerät bei
 explain-refusal-own-name = „{ $name }“ steht in Befehlen für Sie selbst: Geben Sie einen Namen an
 explain-refusal-bad-name = { $what } braucht einen Namen aus 1 bis { $most } druckbaren Zeichen

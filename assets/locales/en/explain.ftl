@@ -298,6 +298,7 @@ explain-refusal-no-usable-key = the requesting device has no usable key for rece
 explain-refusal-join-incomplete =
     you were accepted, but the other device disconnected before everything arrived; the rest follows with the next sync
 explain-refusal-member-already = you are already a member of this organisation on this device
+explain-refusal-joined-as-other = this device has asked to join as { $name }: if that is you, use that name. If not, remove the organisation from this device first, which deletes its answers
 explain-refusal-device-was-removed =
     this device is no longer in that organisation: remove the organisation's data from it first, then join as a new device
 explain-refusal-own-name = “{ $name }” refers to you in commands: use a name

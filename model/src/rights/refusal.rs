@@ -118,6 +118,10 @@ pub enum Refusal {
     /// The device was admitted, but the connection ended before it had received everything.
     JoinIncomplete,
     MemberAlready,
+    /// The device has asked to join under this other name.
+    JoinedAsOther {
+        name: String,
+    },
     /// This device was revoked, or its member was removed.
     DeviceWasRemoved,
     BadName {

@@ -53,6 +53,33 @@ impl OfflineDevices {
 }
 
 #[test]
+fn a_device_that_asked_to_join_as_one_person_cannot_answer_as_another() {
+    let devices = OfflineDevices::new();
+    let ben = &devices.ben;
+    devices.request(ben, &devices.ticket(&["Di", "--dimensions", "all"]), "Di");
+    let own = devices.ticket(&["Ben", "--dimensions", "all"]);
+    let refused = ben.run(&["--offline", "join", &own, "--me", "Ben"]);
+    assert!(refused.err.contains("has asked to join as Di"), "{refused:?}");
+    assert_eq!(ben.snapshot().workspace.own_member().unwrap().name, "Di");
+
+    ben.ok(&["org", "delete", "Harbour", "--yes"]);
+    let request = devices.request(ben, &own, "Ben");
+    assert!(devices.ana.ok(&["member", "accept", &request]).contains("Ben is in"));
+}
+
+#[test]
+fn a_waiting_person_corrects_their_name_only_until_they_have_sent_answers() {
+    let devices = OfflineDevices::new();
+    let ben = &devices.ben;
+    let ticket = devices.ticket(&["Ben Meyer", "--dimensions", "all"]);
+    let join = |name| ben.run(&["--offline", "join", &ticket, "--me", name]).code;
+    assert_eq!([join("Ben"), join("Ben Meyer")], [0, 0]);
+    ben.ok(&["--offline", "answer", "S2", "2"]);
+    ben.ok(&["--offline", "send", "--yes"]);
+    assert_eq!([join("Cara"), join("Ben Meyer")], [1, 0]);
+}
+
+#[test]
 fn two_people_who_are_never_online_together_join_and_converge_by_file() {
     let devices = OfflineDevices::new();
     let OfflineDevices { ana, ben, .. } = &devices;

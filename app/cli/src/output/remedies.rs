@@ -34,6 +34,7 @@ pub(crate) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::EstimateToContinue => {
             "`muster review edit --questions all` continues with all questions"
         }
+        Refusal::JoinedAsOther { .. } => "Use --me NAME, or `muster org delete`",
         Refusal::RetestNoBetter => "Use --state open to record the retest",
         Refusal::NeedsRetest => "Add --retest LEVEL --seen TEXT, or report its action as done",
         Refusal::AcceptedWithoutResponse => "Add --reason TEXT",

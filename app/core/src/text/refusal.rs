@@ -93,6 +93,9 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::NoUsableKey => tr!("explain-refusal-no-usable-key"),
         Refusal::JoinIncomplete => tr!("explain-refusal-join-incomplete"),
         Refusal::MemberAlready => tr!("explain-refusal-member-already"),
+        Refusal::JoinedAsOther { name } => {
+            return tr!("explain-refusal-joined-as-other", name = name);
+        }
         Refusal::DeviceWasRemoved => tr!("explain-refusal-device-was-removed"),
         Refusal::BadName { what, most } => return describe_invalid_name(*what, *most),
         Refusal::TooLong { what, most } => return describe_long_text(*what, *most),

@@ -39,7 +39,7 @@ impl NodeActor {
         name: &str,
         device: &str,
     ) -> Result<(), CommandError> {
-        self.check_ticket(ticket)?;
+        self.check_ticket(ticket, name)?;
         let identity = match self.open_workspaces.get(&ticket.workspace) {
             Some(open) => open.replica.identity().clone(),
             None => Identity::from_seed(randomness::random_bytes()?),
@@ -54,10 +54,15 @@ impl NodeActor {
     }
 
     /// Refuses a ticket to a workspace that this device is or was in, and an expired one that it didn't open in time.
-    fn check_ticket(&self, ticket: &Ticket) -> Result<(), CommandError> {
+    /// Also refuses one for another person than the device has asked to join as.
+    fn check_ticket(&self, ticket: &Ticket, name: &str) -> Result<(), CommandError> {
         if let Some(open) = self.open_workspaces.get(&ticket.workspace) {
             match open.replica.pending_sitting() {
                 _ if open.is_removed() => return Err(Refusal::DeviceWasRemoved.into()),
+                Some(sitting) if sitting.is_for_other_person(ticket, name) => {
+                    let name = sitting.request.name.clone();
+                    return Err(Refusal::JoinedAsOther { name }.into());
+                }
                 Some(sitting) if sitting.request.invite == ticket.invite_id() => return Ok(()),
                 None if open.workspace.me.is_some() => return Err(Refusal::MemberAlready.into()),
                 Some(_) | None => {}

@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use muster_base::{
     ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId, StreamId},
+    names::is_same_name,
     time::Timestamp,
 };
 use muster_model::{
@@ -70,6 +71,14 @@ impl Sitting {
         let questionnaire = ticket.answerable_questionnaire().and_then(Questionnaire::with_pack);
         let ticket = Ticket { questionnaire: None, ..ticket.clone() };
         Self { ticket, questionnaire, request, began: now, submissions: Vec::new() }
+    }
+
+    /// Returns whether opening `ticket` as `name` would turn this device into another person's. It may have been accepted
+    /// as the first one already, whose name all its answers would then have.
+    pub(crate) fn is_for_other_person(&self, ticket: &Ticket, name: &str) -> bool {
+        let is_same_invitee = is_same_name(&self.ticket.heading.invitee, &ticket.heading.invitee);
+        let corrects_name = is_same_invitee && self.submissions.is_empty();
+        !corrects_name && !is_same_name(&self.request.name, name)
     }
 
     /// Takes over the answers of an `earlier` sitting. They go to other readers only when the user submits them again.

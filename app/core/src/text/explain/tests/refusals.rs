@@ -201,6 +201,7 @@ fn refusals_exist_in_both_languages() {
         Refusal::NoUsableKey,
         Refusal::JoinIncomplete,
         Refusal::MemberAlready,
+        Refusal::JoinedAsOther { name: "Di".to_owned() },
         Refusal::DeviceWasRemoved,
         Refusal::Void(RejectReason::NotTheirDevice),
         Refusal::Void(RejectReason::ForeignRecorder),
