@@ -184,13 +184,26 @@ fn a_damaged_or_huge_table_is_one_error_for_every_use_and_changes_nothing() {
 }
 
 #[test]
-fn a_done_action_without_a_date_gets_that_of_the_earlier_review() {
+fn no_day_is_made_up_for_an_action_that_was_done_without_a_date() {
     let (_folder, ana) = start_review(FRAMEWORK);
-    let text = "ID,Level,Action,Action status,Closed\nS1,Defined,Oil the gate,Done,\nS2,Defined,Buy a lamp,Done,2020-05-04\n";
+    let text = "ID,Level,Action,Action status,Closed\nS1,Ad hoc,Oil the gate,Done,\nS2,Defined,Buy a lamp,Done,2020-05-04\n";
     let table = write(&ana, "old.csv", text);
+    let output = ana.run(&as_review(&table, &["--accept"]));
+    let printed = output.out + &output.err;
+    assert!(printed.contains("needs its closing date: Oil the gate"), "{printed}");
+    assert_eq!(ana.action("lamp").status.closed_on().unwrap().to_string(), "2020-05-04");
+    assert!(!ana.ok(&["action", "list", "--all"]).contains("Oil"));
+}
+
+#[test]
+fn work_that_was_due_before_the_last_review_is_not_imported_as_just_done() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let table = write(&ana, "old.csv", "ID,Level\nS1,Defined\nS2,Defined\n");
     ana.ok(&as_review(&table, &["--accept"]));
-    let days = ["Oil", "lamp"].map(|it| ana.action(it).status.closed_on().unwrap().to_string());
-    assert_eq!(days, ["2020-03-31", "2020-05-04"]);
+    let text = "Action,Due,Status\nOil the gate,2019-03-01,Done\nBuy a lamp,2020-05-04,Done\n";
+    ana.ok(&["import", &write(&ana, "plan.csv", text), "--accept"]);
+    let listed = ana.ok(&["action", "list", "--all"]);
+    assert!(listed.contains("lamp") && !listed.contains("Oil"), "{listed}");
 }
 
 #[test]

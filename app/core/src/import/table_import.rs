@@ -446,8 +446,7 @@ impl TableImport {
             "" => defaults::review(workspace, assessment.clone(), day).title,
             title => title.to_owned(),
         };
-        let actions =
-            self.plan_changes.as_ref().map(|it| it.entries_as_of(day)).unwrap_or_default();
+        let actions = self.plan_changes.as_ref().map(|it| it.entries.clone()).unwrap_or_default();
         let content = ImportedContent {
             file: self.file_name.clone(),
             actions,

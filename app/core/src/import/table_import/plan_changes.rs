@@ -1,18 +1,13 @@
 //! The changes that the actions of a table make to a plan.
 
-use std::collections::BTreeSet;
-
-use muster_base::{
-    ids::{ActionId, AssessmentId, NodeId},
-    time::Date,
-};
+use muster_base::ids::{ActionId, AssessmentId, NodeId};
 use muster_formats::answers::ActionRow;
 use muster_model::{
     content::action::{
         Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
         AddressedFinding,
     },
-    snapshot::{Workspace, findings::FindingList},
+    snapshot::{Review, Workspace, findings::FindingList},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::format::randomness::new_action_id;
@@ -43,29 +38,14 @@ pub struct PlanChanges {
     pub lines: Vec<String>,
     /// A line for each removed action and each earlier value that isn't restored.
     pub older: Vec<String>,
+    /// A line for each finished action that is left out, because its day isn't known.
+    pub undated: Vec<String>,
     /// Number of new actions.
     pub new: usize,
     /// Number of existing actions that change.
     pub changed: usize,
     /// Number of existing actions that don't change.
     pub same: usize,
-    /// The new actions whose rows have no closing day.
-    undated: BTreeSet<ActionId>,
-}
-
-impl PlanChanges {
-    /// Returns the entries for a table that was written on `day`: a new action that it calls done was done by then.
-    pub(super) fn entries_as_of(&self, day: Date) -> Vec<(ActionId, ActionEntry)> {
-        let mut entries = self.entries.clone();
-        for (_, entry) in entries.iter_mut().filter(|(action, _)| self.undated.contains(action)) {
-            if let ActionEntry::Status(ActionState::Done(closed) | ActionState::Dropped(closed)) =
-                entry
-            {
-                *closed = day;
-            }
-        }
-        entries
-    }
 }
 
 impl TargetPlan<'_> {
@@ -107,6 +87,9 @@ impl TargetPlan<'_> {
             } else if is_from_here && row.id.is_some() && older == OlderValues::List {
                 changes.older.push(tr!("plan-import-removed", title = title));
                 continue;
+            } else if self.is_undated_history(&completed, latest) {
+                changes.undated.push(tr!("plan-import-undated", title = title));
+                continue;
             } else {
                 changes.lines.push(tr!("plan-import-new", title = &title));
                 changes.new += 1;
@@ -125,12 +108,21 @@ impl TargetPlan<'_> {
                 .or(row.id)
                 .map_or_else(new_id, Ok)
                 .map_err(|err| err.to_string())?;
-            if action.is_none() && row.closed.is_none() {
-                changes.undated.insert(id);
-            }
             changes.entries.extend(entries.into_iter().map(|it| (id, it)));
         }
         Ok(changes)
+    }
+
+    /// Returns whether `row` is about old work that ended on an unknown day, which the board would read as recent. Work is
+    /// old if it comes with ratings, or was due before the review that the board compares with. Other rows count like a tick.
+    fn is_undated_history(&self, row: &ActionRow, latest: Option<&Review>) -> bool {
+        let since = latest.and_then(|it| self.workspace.previous_result(it)).map(|it| it.as_of);
+        let was_due_before =
+            |it: &ActionEntry| matches!(it, ActionEntry::Due(Some(due)) if Some(*due) < since);
+        let has_finding = row.entries.iter().any(|it| matches!(it, ActionEntry::Finding(Some(_))));
+        let is_old = self.gets_ratings || (!has_finding && row.entries.iter().any(was_due_before));
+        let has_ended = row.status.is_some_and(|it| it.closed_on().is_some());
+        has_ended && row.closed.is_none() && is_old
     }
 
     /// Returns `row` with its owner among the members, and with its status as an entry.
