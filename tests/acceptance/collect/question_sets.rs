@@ -99,6 +99,8 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
         assert_has(&signed, part);
     }
     assert!(!signed.contains("has risen") && !signed.contains("resolved"), "{signed}");
+    let overview = ana.ok(&["org", "list"]);
+    assert!(overview.contains("Same tier") && !overview.contains("+0."), "{overview}");
 
     ana.ok(&["review", "open", "Third"]);
     assert_has(&ana.ok(&["status"]), "0 of 44");

@@ -23,7 +23,7 @@ pub struct ShortRating {
     pub recalculated: String,
     /// The change of tier since the previous review.
     pub change: String,
-    /// The change of the score, with its sign.
+    /// The change of the score, with its sign; empty unless it compares like with like.
     pub difference: String,
 }
 
@@ -50,8 +50,11 @@ impl ShortRating {
         if rating.is_tier && before.tier == now.tier {
             tr!("home-same-tier").clone_into(&mut rating.change);
         }
-        if let (Some(old), Some(new), Some(format)) =
-            (&before.value, &now.value, headline::overall_format(framework, outcome))
+        let has_no_direction =
+            |it: &Statement| matches!(it, Statement::ScoreChange { trend: Trend::Neutral(_), .. });
+        if !brief.change.iter().any(has_no_direction)
+            && let (Some(old), Some(new), Some(format)) =
+                (&before.value, &now.value, headline::overall_format(framework, outcome))
         {
             rating.difference = format.change(old, new);
         }
