@@ -50,6 +50,7 @@ welcome-restored-missing =
 welcome-restored-missing-sync = Gleichen Sie mit den anderen ab oder stellen Sie eine weitere Sicherung wieder her
 welcome-restored-missing-alone = Falls Sie eine weitere Sicherung haben, stellen Sie auch diese wieder her
 welcome-restored-code = Derselbe Wiederherstellungscode gilt weiter
+welcome-restored-passphrase = Falls Sie eine Passphrase hatten, legen Sie sie erneut fest
 welcome-restored-damaged = Einige Dateien dieser Kopie sind nicht lesbar, daher können die letzten Änderungen fehlen
 welcome-restored-incomplete = Einige Änderungen fehlen, weil Dateien dieser Kopie beschädigt oder noch nicht angekommen sind
 welcome-restored-incomplete-next = Entfernen Sie Ihr früheres Gerät erst, wenn die Änderungen angekommen sind. Sonst zählen sie nicht

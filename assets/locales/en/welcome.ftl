@@ -50,6 +50,7 @@ welcome-restored-missing =
 welcome-restored-missing-sync = Sync with a colleague, or restore another backup too
 welcome-restored-missing-alone = If you have another backup, restore it too
 welcome-restored-code = The same recovery code keeps working
+welcome-restored-passphrase = If you had a passphrase, set it again
 welcome-restored-damaged = Some files in this copy can't be read, so the latest changes may be missing
 welcome-restored-incomplete = Some changes are missing, because files in this copy are damaged or haven't arrived yet
 welcome-restored-incomplete-next = Don't remove your earlier device before they are here, or they won't count

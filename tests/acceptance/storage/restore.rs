@@ -124,6 +124,7 @@ fn a_restore_describes_the_copy_and_sends_nobody_to_colleagues_who_do_not_exist(
     let (laptop, output) = restore("new", &[]);
     let holds = "It holds 2 people, 1 review, 1 answer and 0 attached files";
     assert!(output.out.contains(holds) && output.out.contains("code keeps working"), "{output:?}");
+    assert!(output.out.contains("If you had a passphrase"), "{output:?}");
     assert!(output.err.contains("is lost, remove it"), "{output:?}");
     assert!(!laptop.ok(&["doctor"]).contains("on this device only"));
 }

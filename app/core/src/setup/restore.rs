@@ -170,6 +170,7 @@ impl RestoreSummary {
         if !self.has_locked_files {
             sentences.push(tr!("welcome-restored-code").to_owned());
         }
+        sentences.push(tr!("welcome-restored-passphrase").to_owned());
         sentences
     }
 
