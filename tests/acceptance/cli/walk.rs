@@ -65,11 +65,6 @@ fn the_walk_ends_in_one_tier_on_both_computers_and_a_pdf() {
                         run(device, folder, &["answer", &question, "3"]);
                     }
                 }
-                ["import", file] => {
-                    let rows = scored_questions(device).join(",3\n");
-                    fs::write(folder.join(file), format!("question,level\n{rows},3\n")).unwrap();
-                    run(device, folder, &args);
-                }
                 _ => drop(run(device, folder, &args)),
             }
         }
