@@ -107,7 +107,9 @@ pub fn main(args: impl Iterator<Item = OsString>, window: &dyn Window) -> ExitCo
                 && err.kind() != ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand =>
         {
             let failure = help::explain(&CliArgs::command(), &args, &err);
-            drop(CliOutput::standard(OutputFormat::Text).print_failure(&failure));
+            let wants_json = args.iter().any(|it| it == "--json");
+            let format = if wants_json { OutputFormat::Json } else { OutputFormat::Text };
+            drop(CliOutput::standard(format).print_failure(&failure));
             return ExitCode::from(failure.exit_code());
         }
         Err(err) => {

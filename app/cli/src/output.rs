@@ -21,7 +21,7 @@ use std::{
 
 use muster_core::use_case::Outcome;
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 use unicode_width::UnicodeWidthStr as _;
 
 use self::failure::Failure;
@@ -45,6 +45,8 @@ pub(crate) struct CliOutput {
     notes: Box<dyn Write>,
     /// Whether standard output is a terminal. Control characters are then masked in raw data as well.
     to_terminal: bool,
+    /// Whether the one JSON object of this run has been printed.
+    has_json: bool,
 }
 
 impl std::fmt::Debug for CliOutput {
@@ -69,7 +71,7 @@ impl CliOutput {
         results: Box<dyn Write>,
         notes: Box<dyn Write>,
     ) -> Self {
-        Self { format, results, notes, to_terminal: false }
+        Self { format, results, notes, to_terminal: false, has_json: false }
     }
 
     /// Returns whether the output is JSON.
@@ -142,6 +144,7 @@ impl CliOutput {
         if !self.is_json() {
             return Ok(());
         }
+        self.has_json = true;
         self.results.write_all(json_text(value)?.as_bytes())?;
         Ok(self.results.flush()?)
     }
@@ -154,12 +157,17 @@ impl CliOutput {
         Ok(())
     }
 
-    /// Prints the headline and the remedy of a failure, if it has any, to standard error.
+    /// Prints the headline and the remedy of a failure, if it has any, to standard error. They are also the JSON object,
+    /// unless the command has printed its own.
     pub(crate) fn print_failure(&mut self, failure: &Failure) -> Result<(), Failure> {
         if let Some(advice) = failure.advice() {
             self.note(format!("muster: {}", end_sentence(&advice.headline)))?;
             if !advice.remedy.is_empty() {
                 self.note(end_sentence(&advice.remedy))?;
+            }
+            if !self.has_json {
+                let error = json!({ "headline": advice.headline, "remedy": advice.remedy });
+                self.json(json!({ "error": error }))?;
             }
         }
         Ok(())

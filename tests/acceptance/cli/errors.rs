@@ -280,3 +280,13 @@ fn a_terminated_server_closes_its_connections_and_loses_no_data() {
     assert!(online.wait_until_end().success(), "it ends with exit code 0");
     assert_eq!(ana.json(&["verify"])["ok"], serde_json::json!(true));
 }
+
+#[test]
+fn a_failure_is_json_too() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    for args in [["result", "--json"], ["no-such-command", "--json"]] {
+        let output = device(&temp_dir).run(&args);
+        let printed: serde_json::Value = serde_json::from_str(&output.out).unwrap();
+        assert!(output.err.contains(printed["error"]["headline"].as_str().unwrap()), "{output:?}");
+    }
+}
