@@ -166,18 +166,15 @@ impl Workspace {
         };
         match permission {
             // Assessments and reviews.
-            Permission::CreateAssessment | Permission::OpenReview | Permission::AskToSign(_) => {
-                at_least(Role::Facilitator)
-            }
+            Permission::CreateAssessment | Permission::OpenReview => at_least(Role::Facilitator),
+            Permission::AskToSign(id) => at_least(Role::Facilitator).and(self.check_signable(id)),
             Permission::EraseNotes(id) => {
                 at_least(Role::Owner).and(self.check_closed_or_removed(id))
             }
             Permission::CloseReview(id) => {
                 at_least(Role::Facilitator)?;
                 let review = self.unclosed_review(id)?;
-                if self.is_first_estimate(review) {
-                    return Err(Refusal::EstimateToSign);
-                }
+                self.check_signable(id)?;
                 self.check_fully_known(review)
             }
             Permission::Assign(id) | Permission::SetDue(id) => {
@@ -278,6 +275,10 @@ impl Workspace {
                 self.may_report_status(assessment, action)
             }
         }
+    }
+
+    fn check_signable(&self, id: ReviewId) -> Result<(), Refusal> {
+        if self.is_first_estimate(self.review(id)?) { Err(Refusal::EstimateToSign) } else { Ok(()) }
     }
 
     /// Checks that the user is a member who has been accepted.

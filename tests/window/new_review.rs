@@ -451,6 +451,16 @@ fn no_review_starts_beside_an_estimate_with_answers() {
 }
 
 #[test]
+fn an_estimate_says_why_it_is_not_signed() {
+    let estimate = TestReview::begin(Secrecy::Open, ReviewState::Open).short_form().answer_all(1);
+    let (mut window, _) = open(estimate.node_state());
+    open_workspace_on(&mut window, Screen::Result);
+    assert!(shows_text(&window, "Signing needs all questions"));
+    super::show_detail(&mut window, "Signatures");
+    assert!(!shows(&window, "Ask someone to sign"));
+}
+
+#[test]
 fn a_date_with_two_meanings_is_settled_with_one_click() {
     let (mut window, fake_node) = open_page(empty_workspace());
     press(&mut window, "More");

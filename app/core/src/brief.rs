@@ -257,13 +257,19 @@ impl Brief {
         sentences.join(" ").trim().to_owned()
     }
 
-    /// Returns the one remark that stands beside the tier: on the new rule for essentials, or on missing answers.
+    /// Returns the one remark that stands beside the tier: on the essentials, or else on missing answers.
     pub fn caveat(&self) -> Option<String> {
         if !self.new_rule.is_empty() {
             return Some(self.new_rule.clone());
         }
         if !self.has_result() {
             return None;
+        }
+        let unrated = self.essentials.iter().filter(|it| it.is_met.is_none());
+        let unrated: Vec<&str> = unrated.map(|it| it.title.as_str()).collect();
+        if !unrated.is_empty() {
+            let names = explanation::name_some(&unrated);
+            return Some(tr!("brief-essentials-unrated", names = names, n = unrated.len()));
         }
         let is_incomplete =
             |it: &&Statement| matches!(it, Statement::Coverage(it) if it.unanswered > 0);

@@ -108,6 +108,8 @@ fn draft_notice(facts: &ReportFacts) -> Option<String> {
         tr!("reports-draft", why = lower_first(&sign_off.headline))
     } else if let Some(name) = &facts.review.copied_from {
         tr!("continue-mark", name = name)
+    } else if facts.review.is_first_estimate {
+        tr!("reports-first-estimate").to_owned()
     } else if facts.review.state == ReviewState::Closed {
         tr!("reports-draft-unsigned").to_owned()
     } else {

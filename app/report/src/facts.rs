@@ -111,6 +111,9 @@ pub(super) struct ReviewFacts {
     /// Whether only whole groups were rated, so that no question has an answer.
     #[serde(skip)]
     pub(super) rates_groups: bool,
+    /// Whether it is a first estimate, which is never finished.
+    #[serde(skip)]
+    pub(super) is_first_estimate: bool,
     /// Name of the workspace from which the review was copied.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) copied_from: Option<String>,
@@ -202,6 +205,7 @@ pub(super) fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFact
         sealed: review.sealed,
         imported: review.is_imported(),
         rates_groups: review.rates_groups(),
+        is_first_estimate: workspace.is_first_estimate(review),
         copied_from: review.origin().map(|it| it.workspace.clone()),
         origin: remarks::describe_origin(workspace, review),
         replaced_fingerprint: replaced_fingerprint(workspace, review).unwrap_or_default(),

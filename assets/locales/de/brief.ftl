@@ -195,6 +195,10 @@ brief-firm-carried-changed = { $n } von { $of } Bewertungen { $n ->
 brief-not-reached = { $tier } ist nicht erreicht. { $held_back }.
 brief-essentials-will-count = Ab dem nächsten Durchgang zählen auch die Kernthemen. Diese Bewertungen ergäben dann { $tier }.
 brief-essentials-count-now = In { $last } zählten die Kernthemen noch nicht für die Stufe.
+brief-essentials-unrated = { $n ->
+    [one] Ein Kernthema ist
+   *[other] Kernthemen sind
+} nicht bewertet: { $names }.
 
 # Findings over time.
 brief-state-resolved = behoben

@@ -33,6 +33,7 @@ reports-dimensions = Dimensionen
 reports-dissent-head = Gegenstimmen
 reports-draft = Entwurf: { $why }
 reports-draft-open = Entwurf: Der Durchgang ist nicht abgeschlossen und kann sich noch ändern
+reports-first-estimate = Eine erste Schätzung, nicht freigegeben
 reports-draft-unsigned = Entwurf: Dieser Durchgang ist nicht freigegeben
 reports-due = Fällig
 reports-evidence-head = Nachweise

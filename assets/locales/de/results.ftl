@@ -28,6 +28,7 @@ results-finish-unclear = { $n ->
 }
 results-finish-running = Der Durchgang wird gerade abgeschlossen
 results-finish-done = Abgeschlossen
+results-estimate-unsigned = Die Freigabe braucht alle Fragen
 results-share-title = Teilen
 results-share-dialog = Ergebnis teilen
 results-share-back = Zurück zur Vorschau
@@ -135,7 +136,7 @@ results-as-superset = umfasst { $place }
 results-as-intersects = überschneidet sich mit { $place }
 results-as-within = { $relation }, zusammen mit dem Rest von { $group }
 results-as-documented = { $n ->
-    [0] nichts belegt oder geprüft
+    [0] ohne Nachweis
    *[other] { $n } von { $of } Antworten belegt oder geprüft
 }
 results-as-evidence = Nachweise: { $names }

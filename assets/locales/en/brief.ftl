@@ -198,6 +198,10 @@ brief-firm-carried-changed = { $n } of { $of } ratings { $n ->
 brief-not-reached = { $tier } isn't reached. { $held_back }.
 brief-essentials-will-count = From the next review on, the essentials count too. These ratings would then give { $tier }.
 brief-essentials-count-now = In { $last }, the essentials didn't count for the tier yet.
+brief-essentials-unrated = { $n ->
+    [one] An essential has
+   *[other] Essentials have
+} no rating: { $names }.
 
 # Findings over time.
 brief-state-resolved = fixed

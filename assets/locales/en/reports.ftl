@@ -33,6 +33,7 @@ reports-dimensions = Dimensions
 reports-dissent-head = Who disagrees
 reports-draft = Draft: { $why }
 reports-draft-open = Draft: the review isn't finished, and can still change
+reports-first-estimate = A first estimate, not signed
 reports-draft-unsigned = Draft: nobody has signed this review
 reports-due = Due
 reports-evidence-head = Evidence

@@ -28,6 +28,7 @@ results-finish-unclear = { $n ->
 }
 results-finish-running = Finishing the review
 results-finish-done = Finished
+results-estimate-unsigned = Signing needs all questions
 results-share-title = Share
 results-share-dialog = Share the result
 results-share-back = Back to the preview
@@ -132,7 +133,7 @@ results-as-superset = contains { $place }
 results-as-intersects = overlaps { $place }
 results-as-within = { $relation }, together with the rest of { $group }
 results-as-documented = { $n ->
-    [0] nothing documented or tested
+    [0] no evidence
    *[other] { $n } of { $of } answers documented or tested
 }
 results-as-evidence = evidence: { $names }

@@ -333,6 +333,13 @@ fn an_unrated_essential_is_named_and_holds_up_the_signature() {
 }
 
 #[test]
+fn an_unrated_essential_is_the_first_step_although_the_tier_is_known() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 2)]);
+    ana.ok(&["answer", "T5", "--dont-know", "--for", "Ben"]);
+    assert_eq!(brief(&ana)["explanation"]["steps"][0]["title"], "Backup and restore");
+}
+
+#[test]
 fn a_change_of_people_is_not_called_progress() {
     let (_temp_dir, ana) = review_with(&[("Ben", 2), ("Cleo", 2)]);
     ana.ok(&["review", "finish", "--yes"]);

@@ -224,10 +224,15 @@ impl Explainer<'_> {
     }
 
     /// Describes the `changes` that reach `tier`. Without any, it gives advice.
-    fn with_steps(&self, tier: &str, changes: Vec<AnswerChange>) -> Explanation {
+    fn with_steps(&self, tier: &str, mut changes: Vec<AnswerChange>) -> Explanation {
         if changes.is_empty() {
             return self.with_advice();
         }
+        // An essential that no one knows about may be the largest risk.
+        changes.sort_by_key(|change| {
+            let question = self.now.framework.node(&change.question);
+            !question.is_some_and(|it| it.essential && self.is_unrated(it))
+        });
         Explanation {
             next_tier: Some(tier.to_owned()),
             steps_heading: tr!("why-steps", n = changes.len()),

@@ -80,7 +80,8 @@ fn step_table(brief: &Brief) -> Block {
         let finding = brief.open_findings().find(|it| it.questions.contains(&step.question));
         let work = match finding {
             Some(it) => join_filled(&[&step.fix, &tr!("slides-finding", n = it.number)], " · "),
-            None => step.advice.clone(),
+            None if step.advice.starts_with(&step.fix) => step.advice.clone(),
+            None => join_filled(&[&step.fix, &step.advice], "\n"),
         };
         cells([step.title.clone(), step.describe_levels(), work])
     };
@@ -100,7 +101,7 @@ fn explain_blanks(brief: &Brief) -> Option<String> {
 
 /// Returns the table of the dimensions, without the columns that would be empty.
 fn score_table(facts: &ReportFacts, brief: &Brief) -> Block {
-    let scores = &brief.scores;
+    let scores = brief.scores.clone().best_first();
     let mut header = columns(&[
         (tr!("reports-dimension"), 36, CellAlign::Start),
         (tr!("reports-tier"), 22, CellAlign::Start),

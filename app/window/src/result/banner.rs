@@ -1,8 +1,8 @@
 //! The top of Result: tier and score, the tiers as steps, the summary, and the reasons that fold out below it.
 
 use egui::{
-    Align, Align2, Color32, CornerRadius, FontId, Frame, Label, Margin, Painter, Rect, Response,
-    RichText, Role, Stroke, Ui, WidgetInfo, pos2, text::LayoutJob, vec2,
+    Align, Align2, Color32, CornerRadius, CursorIcon, FontId, Frame, Label, Margin, Painter, Rect,
+    Response, RichText, Role, Stroke, Ui, WidgetInfo, pos2, text::LayoutJob, vec2,
 };
 use muster_core::{
     brief::Statement,
@@ -54,11 +54,13 @@ pub(super) fn ui(
             });
         if has_steps {
             let end = banner.response.rect.max - vec2(MARGIN.rightf(), 0.0);
-            draw_steps(
-                ui.painter(),
-                Rect::from_min_max(end - vec2(steps - theme::L, 108.0), end),
-                &page.view,
-            );
+            let area = Rect::from_min_max(end - vec2(steps - theme::L, 108.0), end);
+            draw_steps(ui.painter(), area, &page.view);
+            // A shortcut for the pointer. The keyboard has the link below.
+            if ui.rect_contains_pointer(area) {
+                ui.ctx().set_cursor_icon(CursorIcon::PointingHand);
+                cx.drafts.page.shows_reasons ^= ui.input(|it| it.pointer.primary_clicked());
+            }
         }
         let bottom = CornerRadius { sw: corner, se: corner, ..CornerRadius::ZERO };
         let colors = theme::colors(ui);

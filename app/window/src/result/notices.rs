@@ -20,7 +20,7 @@ use crate::{
     widgets::{Button, status, text},
 };
 
-/// Says when the review was signed, or which signatures are missing; empty while it is under way.
+/// Says when the review was signed, or why it isn't; empty while it is under way.
 pub(super) fn describe_state(shown: ShownReview<'_>) -> String {
     let signatures = shown.workspace.sign_off(shown.review.id);
     let progress = signatures.map_or(SignOffProgress::None, SignOff::progress);
@@ -30,6 +30,9 @@ pub(super) fn describe_state(shown: ShownReview<'_>) -> String {
         }
         _ if progress != SignOffProgress::None => sign_off::describe_progress(signatures),
         _ if shown.review.state == ReviewState::Closed => tr!("results-finish-done").to_owned(),
+        _ if shown.workspace.is_first_estimate(shown.review) => {
+            tr!("results-estimate-unsigned").to_owned()
+        }
         _ => String::new(),
     }
 }
