@@ -62,6 +62,20 @@ fn a_facilitator_is_not_asked_to_finish_answering_in_a_finished_review() {
 }
 
 #[test]
+fn next_skips_what_is_answered_after_the_last_open_question() {
+    let review = TestReview::begin(Secrecy::Open, ReviewState::Open)
+        .answer_all(3)
+        .clear_answer("leadership.ownership");
+    let (mut window, _) = open(review.node_state());
+    open_workspace_on(&mut window, Screen::Answer);
+    assert_eq!(window.state().state().question, Some(node_id("leadership.ownership")));
+    press_key(&mut window, Key::Num2);
+    press_key(&mut window, Key::Enter);
+    let next = window.state().state().question.clone();
+    assert!(next.is_none_or(|it| framework().node(&it).unwrap().scale.is_none()));
+}
+
+#[test]
 fn nine_questions_are_answered_without_touching_the_mouse() {
     let (mut window, fake_node) = open_blind_review();
     for level in [Key::Num3, Key::Num1, Key::Num5, Key::Num2, Key::Num4] {

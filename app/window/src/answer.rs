@@ -158,6 +158,12 @@ fn update_draft(
     let can_edit = question.is_some_and(|it| it.read_only.is_none()) || ctx.text_edit_focused();
     draft.forget_saved_input(place.filter(|_| can_edit));
     draft.unsaveable = draft.find_unsaveable(context, today);
+    if let Some(card) = question.map(|it| it.card) {
+        if card.answer.is_none() {
+            draft.opened_unanswered = Some(card.id.clone());
+        }
+        draft.opened_unanswered.take_if(|it| *it != card.id);
+    }
     draft.forget_day_request(question.map(|it| it.card));
 }
 

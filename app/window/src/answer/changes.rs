@@ -61,6 +61,7 @@ pub(super) fn ui(
                     if index > 0 {
                         layout::rule(ui);
                     }
+                    draw_heading(ui, &row.heading);
                     layout::keyed(ui, &row.id, |ui| {
                         match question.filter(|it| it.card.id == row.id) {
                             Some(question) => draw_unfolded(ui, cx, row, question),
@@ -73,6 +74,15 @@ pub(super) fn ui(
     };
     layout::with_footer(ui, cx, draw_rows, |ui, cx| draw_footer(ui, cx, changes, &month));
     cx.drafts.unfolded = question.map(|it| it.card.id.clone());
+}
+
+fn draw_heading(ui: &mut Ui, heading: &str) {
+    if !heading.is_empty() {
+        ui.horizontal(|ui| {
+            ui.add_space(theme::S);
+            text::caption(ui, heading);
+        });
+    }
 }
 
 fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, row: &ChangeRow) {

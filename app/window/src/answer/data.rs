@@ -356,10 +356,14 @@ impl AnswerPage {
     }
 
     /// Returns the first unanswered question after `from`, else the one that follows it; `None` at the end.
-    /// Nothing is skipped once only optional questions are open.
-    pub fn next(&self, from: &NodeId) -> Option<&NodeId> {
+    ///
+    /// Once only optional questions are open, nothing is skipped, unless `from` is the question that was `just_answered`.
+    pub fn next(&self, from: &NodeId, just_answered: Option<&NodeId>) -> Option<&NodeId> {
         let after = || self.rows().skip_while(|it| it.id != *from).skip(1);
         let unanswered = after().find(|it| it.status == AnswerStatus::Unanswered);
+        if self.progress.unanswered() == 0 && just_answered == Some(from) {
+            return unanswered.map(|it| &it.id);
+        }
         unanswered
             .filter(|_| self.progress.unanswered() > 0)
             .or_else(|| after().next())

@@ -60,6 +60,8 @@ pub struct AnswerDraft {
     pub(super) flagged: BTreeSet<AnswerPlace>,
     /// Whether the ending is shown while no question is chosen.
     pub(super) is_at_end: bool,
+    /// The current question, if it had no answer when it was shown.
+    pub(super) opened_unanswered: Option<NodeId>,
     /// Whether answering ends as soon as the page is shown and no file is being attached.
     pub(super) is_send_requested: bool,
     /// The field that gets the focus as soon as it is drawn.

@@ -699,7 +699,8 @@ fn draw_other_answers(
 }
 
 fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
-    let is_last = question.page.next(&question.card.id).is_none() && question.read_only.is_none();
+    let next = question.page.next(&question.card.id, cx.drafts.opened_unanswered.as_ref());
+    let is_last = next.is_none() && question.read_only.is_none();
     let label = if is_last { ending::last_step_label(cx) } else { tr!("answer-next") };
     let is_text = matches!(question.card.kind, QuestionKind::Text);
     let key = if is_text || question.place.guest.is_some() {

@@ -225,7 +225,7 @@ pub(super) fn next_unanswered(
         cx.drafts.is_at_end = false;
         return cx.push_effect(Effect::ShowQuestion(next.map(|it| it.id.clone())));
     }
-    match question.page.next(&question.card.id) {
+    match question.page.next(&question.card.id, cx.drafts.opened_unanswered.as_ref()) {
         Some(next) => go_to_question(cx, Some(next.clone())),
         None => ending::finish(cx, question.now),
     }

@@ -7,6 +7,9 @@ use muster_scoring::{answer::Answer, framework::Node};
 
 use super::AnswerContext;
 
+/// Longest list that isn't divided into its dimensions.
+const MAX_ROWS_WITHOUT_HEADINGS: usize = 15;
+
 /// The questions of a respondent who answered most of them last time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Changes {
@@ -21,6 +24,8 @@ pub struct Changes {
 pub struct ChangeRow {
     pub id: NodeId,
     pub title: String,
+    /// Title of its dimension, if it is the first row of that in a long list; else empty.
+    pub heading: String,
     pub is_required: bool,
     /// Number of the level, if the answer is one.
     pub number: Option<usize>,
@@ -54,6 +59,17 @@ impl Changes {
             .collect();
         if 2 * rows.iter().filter(|it| it.is_unchanged || it.was.is_some()).count() <= rows.len() {
             return None;
+        }
+        if rows.len() > MAX_ROWS_WITHOUT_HEADINGS {
+            let mut previous = None;
+            for row in &mut rows {
+                let Some((index, dimension)) = labels::dimension_of(framework, &row.id) else {
+                    continue;
+                };
+                if previous.replace(index) != Some(index) {
+                    framework.short_title(dimension).clone_into(&mut row.heading);
+                }
+            }
         }
         let optional =
             asked.iter().filter(|question| required.iter().all(|it| it.id != question.id));
@@ -101,6 +117,7 @@ impl ChangeRow {
                 framework.localized(&question.text)
             }
             .to_owned(),
+            heading: String::new(),
             is_required: false,
             number,
             sentence: anchor
