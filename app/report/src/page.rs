@@ -396,7 +396,7 @@ fn print_work(item: &OpenItem, count: usize, characters: usize) -> Vec<String> {
         .iter()
         .take(count)
         .map(|it| line(&it.title, &it.owner, &join_filled(&[&it.due, &it.delay], ", ")));
-    let first = line(&item.action, &item.owner, "");
+    let first = line(&item.action, &item.owner, &item.finished);
     let more = count_more(item.other_actions.len().saturating_sub(count));
     [first].into_iter().chain(others).chain([more]).filter(|it| !it.is_empty()).collect()
 }

@@ -88,6 +88,10 @@ board-was-other-questions = zuvor { $value } bei anderen Fragen
 board-was-in = zuvor { $value } ({ $last })
 board-contradicted = Schlechter als selbst eingeschätzt.
 board-also-done = Außerdem erledigt
+board-n-finished = { $n ->
+    [one] mit 1 erledigten Maßnahme
+   *[other] mit { $n } erledigten Maßnahmen
+}
 board-open-and-accepted = Offen oder akzeptiert
 board-critical-accepted = { $n ->
     [one] Ein kritisches Risiko ist

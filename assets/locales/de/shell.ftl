@@ -55,7 +55,7 @@ shell-keys-more = Jeder Befehl steht auch in der Palette. „muster util man“ 
 shell-close = Schließen
 
 shell-bell = Meldungen
-shell-bell-about = Aus dieser Sitzung, neueste zuerst.
+shell-bell-about = Neueste zuerst.
 shell-bell-empty = Keine Meldungen in dieser Sitzung.
 
 shell-default-looks = Muster verwendet die Standardeinstellungen

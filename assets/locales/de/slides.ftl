@@ -7,6 +7,7 @@ slides-planned = { $n ->
 slides-planned-by = { $planned }, fällig bis { $day }
 slides-action-and-owner = Maßnahme und Zuständigkeit
 slides-finding = Feststellung { $n }
+slides-as-of = Stand: { $day }
 slides-conclusion = Zum Schluss
 slides-change = Was sich geändert hat
 slides-scores = Wo wir stehen

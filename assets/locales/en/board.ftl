@@ -88,6 +88,10 @@ board-was-other-questions = was { $value } on different questions
 board-was-in = was { $value } in { $last }
 board-contradicted = Worse than self-reported.
 board-also-done = Also done
+board-n-finished = { $n ->
+    [one] with 1 finished action
+   *[other] with { $n } finished actions
+}
 board-open-and-accepted = Open or accepted
 board-critical-accepted = { $n ->
     [one] One critical risk is

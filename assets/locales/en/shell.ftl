@@ -55,7 +55,7 @@ shell-keys-more = Every command is also in the palette. The command “muster ut
 shell-close = Close
 
 shell-bell = Messages
-shell-bell-about = From this session, newest first.
+shell-bell-about = Newest first.
 shell-bell-empty = No messages in this session.
 
 shell-default-looks = Muster is using its default settings

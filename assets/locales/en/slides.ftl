@@ -7,6 +7,7 @@ slides-planned = { $n ->
 slides-planned-by = { $planned }, due by { $day }
 slides-action-and-owner = Action and owner
 slides-finding = finding { $n }
+slides-as-of = As of { $day }
 slides-conclusion = In conclusion
 slides-change = What changed
 slides-scores = Where we stand

@@ -403,9 +403,11 @@ pub(super) fn name_some(names: &[impl AsRef<str>]) -> String {
     let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
     // “Backup and restore and Staffing” would read as three subjects.
     let conjunction = labels::join_names(&["", ""]);
+    let is_ambiguous = names.iter().any(|it| it.contains(&conjunction) || it.contains(", "));
+    let separator = if is_ambiguous { "; " } else { ", " };
     match names.split_at_checked(MAX_NAMED - 1).filter(|_| names.len() > MAX_NAMED) {
-        Some((first, rest)) => tr!("why-and-more", names = first.join(", "), n = rest.len()),
-        None if names.iter().any(|it| it.contains(&conjunction)) => names.join("; "),
+        Some((first, rest)) => tr!("why-and-more", names = first.join(separator), n = rest.len()),
+        None if is_ambiguous => names.join(separator),
         None => labels::join_names(&names),
     }
 }

@@ -39,7 +39,10 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
     let draft = draft_notice(facts).unwrap_or_default();
     let byline = [
         describe_signatures(facts),
-        join_filled(&[&labels::format_day(facts.plan.day), &review.marking], " · "),
+        join_filled(
+            &[&tr!("slides-as-of", day = labels::format_day(facts.plan.day)), &review.marking],
+            " · ",
+        ),
         join_filled(&[&draft, facts.brief.as_ref().map_or("", |it| &it.recalculation)], " · "),
     ];
     let code = (!review.fingerprint.is_empty())

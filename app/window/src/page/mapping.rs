@@ -189,9 +189,7 @@ impl MappingPage {
         });
         let table_end = ui.cursor().top();
         ui.add_space(theme::XS);
-        if responses.is_none() {
-            layout::keyed(ui, PagePart::Words, |ui| chosen.extend(draw_words(ui, view).cloned()));
-        }
+        layout::keyed(ui, PagePart::Words, |ui| chosen.extend(draw_words(ui, view).cloned()));
         layout::keyed(ui, PagePart::Doubts, |ui| {
             // A doubt about a cell is also marked in the table, so it may be folded away.
             let last = view.doubts.iter().take(FIRST_WORDS).rposition(|it| it.cell.is_none());

@@ -33,7 +33,7 @@ use crate::{
 };
 
 /// Width of the days in a history.
-const DAY_WIDTH: f32 = 132.0;
+const DAY_WIDTH: f32 = 160.0;
 
 impl Rows<'_, '_> {
     pub(super) fn draw_fold_button(&mut self, ui: &mut Ui, row: &RowId, title: &str) {

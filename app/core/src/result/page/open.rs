@@ -39,6 +39,8 @@ pub struct OpenItem {
     pub has_stock_action: bool,
     /// The finding's other open actions, in the order of the plan.
     pub other_actions: Vec<Self>,
+    /// Counts its finished actions that are part of `cost` and aren't named; may be empty.
+    pub finished: String,
     pub owner: String,
     pub due: String,
     /// Says that the action is overdue, or when it was first due.
@@ -77,9 +79,15 @@ impl OpenItem {
         let Some(lead) = actions.iter().min_by_key(urgency) else { return Self::default() };
         let others = actions.iter().filter(|it| it.is_open() && it.id != lead.id);
         let total = PlanTotal::new(actions.iter().copied());
+        let finished =
+            actions.iter().filter(|it| !it.is_open() && it.cost.is_some() && it.id != lead.id);
         Self {
             action: lead.describe_fix(),
             other_actions: others.map(|it| Self::of_action(it, today)).collect(),
+            finished: match finished.count() {
+                0 => String::new(),
+                n => tr!("board-n-finished", n = n),
+            },
             owner: lead.owner_name.clone(),
             due: if lead.is_open() {
                 lead.due.map(|it| format_near_day(it, today)).unwrap_or_default()
