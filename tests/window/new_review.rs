@@ -455,7 +455,7 @@ fn an_estimate_says_why_it_is_not_signed() {
     let estimate = TestReview::begin(Secrecy::Open, ReviewState::Open).short_form().answer_all(1);
     let (mut window, _) = open(estimate.node_state());
     open_workspace_on(&mut window, Screen::Result);
-    assert!(shows_text(&window, "Signing needs all questions"));
+    assert!(shows_text(&window, "Signing needs all 46 questions"));
     super::show_detail(&mut window, "Signatures");
     assert!(!shows(&window, "Ask someone to sign"));
 }

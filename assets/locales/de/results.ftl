@@ -28,7 +28,7 @@ results-finish-unclear = { $n ->
 }
 results-finish-running = Der Durchgang wird gerade abgeschlossen
 results-finish-done = Abgeschlossen
-results-estimate-unsigned = Die Freigabe braucht alle Fragen
+results-estimate-unsigned = Die Freigabe braucht alle { $n } Fragen
 results-share-title = Teilen
 results-share-dialog = Ergebnis teilen
 results-share-back = Zurück zur Vorschau

@@ -28,7 +28,7 @@ results-finish-unclear = { $n ->
 }
 results-finish-running = Finishing the review
 results-finish-done = Finished
-results-estimate-unsigned = Signing needs all questions
+results-estimate-unsigned = Signing needs all { $n } questions
 results-share-title = Share
 results-share-dialog = Share the result
 results-share-back = Back to the preview

@@ -31,7 +31,8 @@ pub(super) fn describe_state(shown: ShownReview<'_>) -> String {
         _ if progress != SignOffProgress::None => sign_off::describe_progress(signatures),
         _ if shown.review.state == ReviewState::Closed => tr!("results-finish-done").to_owned(),
         _ if shown.workspace.is_first_estimate(shown.review) => {
-            tr!("results-estimate-unsigned").to_owned()
+            let n = shown.framework.questions().iter().filter(|it| it.scale.is_some()).count();
+            tr!("results-estimate-unsigned", n = n)
         }
         _ => String::new(),
     }

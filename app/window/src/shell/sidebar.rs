@@ -139,11 +139,10 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
         let last = workspace.review_before(review).and_then(|it| it.lanes.get(&workspace.me?));
         // Last time's answers stand in until they are sent, so a count would mislead.
         if review.state == ReviewState::Open
-            && !workspace.is_alone()
             && own.answered < own.total
             && last.is_some_and(|it| it.submitted.is_some())
         {
-            return Some(tr!("answer-badge-unsent").to_owned());
+            return (!workspace.is_alone()).then(|| tr!("answer-badge-unsent").to_owned());
         }
         count(own)
     } else if screen == Screen::Collect && review.state == ReviewState::Open {
