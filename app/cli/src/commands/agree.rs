@@ -59,7 +59,7 @@ pub(crate) struct Args {
     /// The group's reason why the question doesn't apply
     #[arg(long, value_name = "REASON", conflicts_with = "clear")]
     na: Option<String>,
-    /// How it was agreed [default: it follows from who disagrees]
+    /// Kind of agreement [default: it follows from who disagrees]
     #[arg(long, value_enum)]
     kind: Option<DecisionKind>,
     /// Reason for the agreement

@@ -129,7 +129,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 /// Offers to withdraw a guest's answers instead of removing the guest. Returns whether the user chose that.
 fn offer_withdrawal(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, action: MemberAction) -> bool {
-    let (MemberAction::Remove(guest), Some(shown)) = (action, cx.shown()) else { return false };
+    let MemberAction::Remove(guest) = action else { return false };
+    let Some(shown) = cx.shown() else { return false };
     let clear = ClearAnswers { review: shown.review.id, guest: Some(guest) };
     let is_pressed = shown.workspace.is_guest(guest)
         && clear.questions(shown.workspace).is_ok_and(|it| !it.is_empty())
