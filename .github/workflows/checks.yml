@@ -32,7 +32,7 @@ jobs:
       options: --privileged --init --volume /dev:/dev
     defaults:
       run: { shell: bash }
-    timeout-minutes: ${{ inputs.nightly && 300 || 90 }}
+    timeout-minutes: ${{ inputs.nightly && 120 || 90 }}
     env:
       # These parts compile libraries or tools in their own way. The others read the cache that `tests` saves.
       CACHE: ${{ contains(fromJSON('["lints", "docs", "dependencies", "fuzz", "wine", "macos"]'), matrix.part) && matrix.part || 'tests' }}
@@ -45,7 +45,7 @@ jobs:
         if: inputs.nightly
         run: |
           rustup target add x86_64-pc-windows-gnu aarch64-apple-darwin
-          printf '%s\n' MUSTER_ADVISORIES=1 "MUSTER_SEED=${GITHUB_RUN_NUMBER}00000" "PROPTEST_RNG_SEED=$GITHUB_RUN_NUMBER" | tee -a "$GITHUB_ENV"
+          echo MUSTER_ADVISORIES=1 >> "$GITHUB_ENV"
       - uses: Swatinem/rust-cache@v2
         with:
           shared-key: ${{ env.CACHE }}

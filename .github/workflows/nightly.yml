@@ -1,5 +1,5 @@
-# The long checks in full, with other random cases each night, and the current advisories. With the values of MUSTER_SEED and
-# PROPTEST_RNG_SEED from a job's log, `.ci/run nightly PART` plays the same cases again.
+# The random checks with new seeds, the current advisories, and the long checks whose turn it is. With the value of
+# MUSTER_NIGHT from a job's log, `.ci/run nightly PART` plays the same cases again.
 name: nightly
 on:
   schedule:

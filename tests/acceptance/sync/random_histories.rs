@@ -2,7 +2,7 @@
 //!
 //! After they have synchronised, all show the same members, reviews, results and fingerprints.
 //!
-//! `MUSTER_HISTORIES` sets the number of histories, `MUSTER_HISTORY` selects one by its seed.
+//! `MUSTER_HISTORIES` sets the number of histories, and `MUSTER_SEED` the first seed.
 
 use std::{fmt::Write as _, path::Path};
 
@@ -258,16 +258,14 @@ async fn play_history(team: &Path, seed: u64) -> Result<(), String> {
         return Ok(());
     }
     let closed = if state == ReviewState::Closed { "closed" } else { "not closed" };
-    Err(format!("MUSTER_HISTORY={seed} ({closed})\n{problems}after\n{log}"))
+    Err(format!("MUSTER_SEED={seed} ({closed})\n{problems}after\n{log}"))
 }
 
 #[test]
 fn five_devices_show_the_same_after_random_offline_changes() {
     let read = |name: &str| std::env::var(name).ok().and_then(|it| it.parse::<u64>().ok());
-    let seeds = match read("MUSTER_HISTORY") {
-        Some(only) => only..only + 1,
-        None => 0..read("MUSTER_HISTORIES").unwrap_or(HISTORIES),
-    };
+    let first = read("MUSTER_SEED").unwrap_or(0);
+    let seeds = first..first + read("MUSTER_HISTORIES").unwrap_or(HISTORIES);
     let team = create_team();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().unwrap();
     let failures: Vec<String> = runtime.block_on(async {

@@ -1,6 +1,6 @@
 //! Tests with hostile edits: none breaks the document, and honest edits are still applied.
 //!
-//! Set `MUSTER_HOSTILE=N` to try `N` edits instead of 8,000.
+//! Set `MUSTER_HOSTILE=N` to try `N` edits instead of 8,000, and `MUSTER_SEED` to try other ones.
 
 use super::*;
 use crate::{
@@ -18,6 +18,11 @@ const EDITS_PER_LANE: usize = 200;
 struct RandomNumbers(u64);
 
 impl RandomNumbers {
+    fn seeded() -> Self {
+        let seed = std::env::var("MUSTER_SEED").ok().and_then(|it| it.parse::<u64>().ok());
+        Self(0x9e37_79b9_7f4a_7c15 ^ seed.unwrap_or(0))
+    }
+
     fn roll(&mut self, below: usize) -> usize {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;
@@ -84,7 +89,7 @@ fn hostile_edit(random: &mut RandomNumbers, lane: &SharedDocument, known: &[Edit
 #[test]
 fn hostile_edits_break_nothing() {
     let edit_count = std::env::var("MUSTER_HOSTILE").ok().and_then(|it| it.parse().ok());
-    let mut random = RandomNumbers(0x9e37_79b9_7f4a_7c15);
+    let mut random = RandomNumbers::seeded();
     let mut applied = 0;
     let mut refused = 0;
     for _ in 0..edit_count.unwrap_or(8_000_usize).div_ceil(EDITS_PER_LANE) {
@@ -202,7 +207,7 @@ fn hostile_splice(
 #[test]
 fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() {
     let edit_count = std::env::var("MUSTER_HOSTILE").ok().and_then(|it| it.parse().ok());
-    let mut random = RandomNumbers(0x9e37_79b9_7f4a_7c15);
+    let mut random = RandomNumbers::seeded();
     let changes = |it: &SharedDocument| automerge::Automerge::load(&it.save()).unwrap().get_heads();
     for _ in 0..edit_count.unwrap_or(8_000_usize).div_ceil(2_000) {
         let mut dossier = new_dossier();
