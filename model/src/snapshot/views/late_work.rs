@@ -67,7 +67,7 @@ impl WorkspaceViews {
             .filter_map(|it| self.entries.get(it))
             .filter(|it| {
                 it.body.op.worked_review().is_none_or(|it| !final_reviews.contains(&it))
-                    && !self.is_ticket(it)
+                    && !self.is_unused_invitation(it)
             })
             .map(|it| LateEnvelope { id: it.id, author: it.author, stream: StreamId::CONTROL });
         let changes = self.documents.expired_changes().filter(|it| it.sealing_key.is_some());
@@ -107,11 +107,19 @@ impl WorkspaceViews {
         card.and_then(|it| it.recorder).unwrap_or(device)
     }
 
-    /// Returns whether `entry` is an invitation by which no guest was added.
-    fn is_ticket(&self, entry: &ControlEntry) -> bool {
-        let ControlOp::Invite { invite: id, .. } = entry.body.op else { return false };
-        let mut late = self.control().late_operations.iter().filter_map(|it| self.entries.get(it));
-        !late.any(|it| matches!(it.body.op, ControlOp::Admit { invite, .. } if invite == id))
+    /// Returns whether `entry` is an invitation by which nobody was added.
+    fn is_unused_invitation(&self, entry: &ControlEntry) -> bool {
+        matches!(entry.body.op, ControlOp::Invite { .. }) && self.admissions_by(entry).is_empty()
+    }
+
+    /// Returns the admissions with the invitation that `entry` makes, even if they are void.
+    fn admissions_by(&self, entry: &ControlEntry) -> Vec<EnvelopeId> {
+        let ControlOp::Invite { invite: id, .. } = entry.body.op else { return Vec::new() };
+        self.entries
+            .values()
+            .filter(|it| matches!(it.body.op, ControlOp::Admit { invite, .. } if invite == id))
+            .map(|it| it.id)
+            .collect()
     }
 
     /// Returns the streams that take late work.
@@ -141,7 +149,10 @@ impl WorkspaceViews {
         let mut warnings = Vec::new();
         let mut covered = BTreeSet::new();
         for (member, envelopes) in self.late_work(&self.final_reviews(), &[]) {
-            let ids: BTreeSet<EnvelopeId> = envelopes.iter().map(|it| it.id).collect();
+            let mut ids: BTreeSet<EnvelopeId> = envelopes.iter().map(|it| it.id).collect();
+            // The admission of a person with Muster stays void. Once their invitation counts, they wait to be accepted again.
+            let operations = envelopes.iter().filter_map(|it| self.entries.get(&it.id));
+            ids.extend(operations.flat_map(|it| self.admissions_by(it)));
             let events = control.log.iter().filter(|it| ids.contains(&it.op)).map(|it| &it.what);
             let is_technical = |it: &EventKind| {
                 matches!(
@@ -164,12 +175,13 @@ impl WorkspaceViews {
             }));
             covered.extend(ids);
         }
-        // The operations of a guest whose admission is late have no known author.
-        let guests: BTreeSet<DeviceId> = covered
+        // The operations of a person whose admission is late have no known author.
+        let admitted: BTreeSet<DeviceId> = covered
             .iter()
             .filter_map(|it| Some(self.entries.get(it)?.body.op.admitted_card()?.device))
             .collect();
-        covered.extend(control.log.iter().filter(|it| guests.contains(&it.device)).map(|it| it.op));
+        covered
+            .extend(control.log.iter().filter(|it| admitted.contains(&it.device)).map(|it| it.op));
         (warnings, covered)
     }
 }

@@ -63,6 +63,33 @@ fn a_person_whose_admission_is_void_reads_nothing_new() {
 }
 
 #[test]
+fn answers_count_once_an_owner_accepts_a_person_whom_a_former_facilitator_let_in() {
+    let demotion = ["member", "edit", "Fred", "--role", "respondent", "--yes"];
+    for loss in [demotion.as_slice(), &["member", "remove", "Fred", "--yes"]] {
+        let (shared, fred, cem) = with_fred_and_cem();
+        let ana = &shared.ana;
+        let xia = shared.device("Xia");
+        hide_command(&shared, loss);
+        let ticket = fred.ok(&["invite", "Xia", "--out=-", "--dimensions", "all"]);
+        xia.ok(&["join", ticket.trim(), "--me", "Xia", "--folder", &shared.folder]);
+        sync(&[&fred, &xia]);
+        xia.ok(&["answer", "S2", "1", "--note", "From Xia"]);
+        xia.ok(&["send"]);
+        sync(&[&xia, &cem, ana, &xia]);
+        let waiting = ana.run(&["resolve"]).out;
+        assert!(waiting.contains("Xia"), "{waiting}");
+        ana.ok(&["resolve", "Fred", "--yes"]);
+        ana.ok(&["resolve", "Xia", "--yes"]);
+        sync(&[ana, &xia, ana]);
+        let workspace = &ana.snapshot().workspace;
+        let member = workspace.members.values().find(|it| it.name == "Xia").unwrap();
+        let lane = &workspace.reviews.values().next().unwrap().lanes[&member.id];
+        assert!(lane.submitted.is_some());
+        assert_eq!((lane.answers.len(), lane.notes.len()), (1, 1));
+    }
+}
+
+#[test]
 fn a_removed_facilitator_does_not_return_by_signing_a_review() {
     let (shared, fred, cem) = with_fred_and_cem();
     let ana = &shared.ana;
