@@ -67,7 +67,7 @@ pub(crate) struct Task {
 
 impl Task {
     pub(crate) fn is_open(&self) -> bool {
-        self.state.closed_on().is_none()
+        !self.state.is_closed()
     }
 
     pub(crate) fn is_dropped(&self) -> bool {

@@ -559,8 +559,8 @@ impl Series {
         }
         for task in self.ledger.tasks.iter_mut().filter(|it| it.is_open()) {
             task.state = match self.rng.below(7) {
-                0 | 1 => ActionState::Done(day),
-                2 => ActionState::Dropped(day),
+                0 | 1 => ActionState::Done(Some(day)),
+                2 => ActionState::Dropped(Some(day)),
                 _ => continue,
             };
             entries.push((task.id, ActionEntry::Status(task.state)));

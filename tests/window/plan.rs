@@ -109,7 +109,7 @@ pub(super) fn test_review() -> TestReview {
         ActionEntry::Status(ActionState::InProgress),
     ];
     add_action(&mut test_review, 2, &of_third_party);
-    let done = ActionEntry::Status(ActionState::Done("2026-01-31".parse().unwrap()));
+    let done = ActionEntry::Status(ActionState::Done(Some("2026-01-31".parse().unwrap())));
     add_action(&mut test_review, 3, &[title("Buy a second lock"), done]);
     test_review
 }
@@ -203,7 +203,7 @@ fn a_blind_review_shows_no_findings_while_answers_are_collected() {
 #[test]
 fn the_page_says_what_is_open_and_what_the_total_leaves_out() {
     let mut test_review = test_review();
-    let dropped = ActionState::Dropped("2099-01-01".parse().unwrap());
+    let dropped = ActionState::Dropped(Some("2099-01-01".parse().unwrap()));
     for (n, cost, status) in [
         (4, "1234567.5 EUR", ActionState::Open),
         (5, "500 CHF", ActionState::Open),

@@ -190,8 +190,9 @@ impl PlanView {
         others.retain(|action| list.finding_of(action).is_none_or(|it| !it.has_in_row(action)));
         let others =
             others.into_iter().map(|it| PlanAction::new(workspace, list.newest, it, today));
+        // Work without a closing day counts as earlier, because nobody said that it is recent.
         let (earlier_actions, other_actions) = others.partition(|it| {
-            it.status.closed_on().zip(before).is_some_and(|(day, before)| day < before.as_of)
+            it.status.is_closed() && it.status.closed_on() < before.map(|it| it.as_of)
         });
         Self {
             day: today,
@@ -306,7 +307,7 @@ impl PlanView {
     pub fn report_done(&self, finding: &PlanFinding) -> Vec<ChangeActions> {
         let open = finding.work().filter(|it| it.is_open());
         open.map(|it| {
-            self.change_action(it.id, vec![ActionEntry::Status(ActionState::Done(self.day))])
+            self.change_action(it.id, vec![ActionEntry::Status(ActionState::Done(Some(self.day)))])
         })
         .collect()
     }

@@ -180,7 +180,7 @@ pub(super) async fn record_progress(
         let entry = match progress {
             Progress::Open => continue,
             Progress::Done { days_ago } => {
-                ActionEntry::Status(ActionState::Done(day_in(-days_ago)))
+                ActionEntry::Status(ActionState::Done(Some(day_in(-days_ago))))
             }
             Progress::Postponed { due_in_days } => ActionEntry::Due(Some(day_in(due_in_days))),
         };

@@ -140,7 +140,6 @@ plan-import-untitled = kein Titel
 plan-import-encoding = Die Datei ist nicht in UTF-8 gespeichert. Falls Zeichen falsch erscheinen, speichern Sie sie als „CSV UTF-8“.
 plan-import-new = Neu: { $title }
 plan-import-removed = { $title }: nicht mehr im Plan
-plan-import-undated = Ausgelassen, weil Erledigtes ein Abschlussdatum braucht: { $title }
 plan-import-stays = { $title }: { $field } bleibt { $before }, nicht { $after } wie in der Tabelle
 plan-import-line = Zeile { $line }: { $why }
 plan-import-summary = { $new } neu, { $changed } geändert, { $same } schon im Plan

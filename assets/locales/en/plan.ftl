@@ -140,7 +140,6 @@ plan-import-untitled = no title
 plan-import-encoding = The file isn’t in UTF-8. If characters look wrong, save it as “CSV UTF-8”.
 plan-import-new = New: { $title }
 plan-import-removed = { $title }: not in the plan any more
-plan-import-undated = Left out, because finished work needs its closing date: { $title }
 plan-import-stays = { $title }: { $field } stays { $before }, not { $after } as in the table
 plan-import-line = Line { $line }: { $why }
 plan-import-summary = { $new } new, { $changed } changed, { $same } already in the plan

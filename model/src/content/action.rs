@@ -92,10 +92,10 @@ pub enum ActionState {
     Open,
     /// Being worked on.
     InProgress,
-    /// Done on that day.
-    Done(Date),
-    /// Cancelled on that day.
-    Dropped(Date),
+    /// Done on that day. The day is unknown for work that a table lists as done without one.
+    Done(Option<Date>),
+    /// Cancelled on that day, if it is known.
+    Dropped(Option<Date>),
 }
 
 impl ActionState {
@@ -109,11 +109,16 @@ impl ActionState {
         }
     }
 
-    /// Returns the day on which it was done or dropped; `None` if it is open.
+    /// Returns whether it is done or dropped.
+    pub fn is_closed(self) -> bool {
+        matches!(self, Self::Done(_) | Self::Dropped(_))
+    }
+
+    /// Returns the day on which it was done or dropped; `None` if it is open, or the day is unknown.
     pub fn closed_on(self) -> Option<Date> {
         match self {
             Self::Open | Self::InProgress => None,
-            Self::Done(day) | Self::Dropped(day) => Some(day),
+            Self::Done(day) | Self::Dropped(day) => day,
         }
     }
 }
@@ -547,7 +552,7 @@ impl Action {
 
     /// Returns whether it is done or dropped.
     pub fn is_closed(&self) -> bool {
-        self.status.closed_on().is_some()
+        self.status.is_closed()
     }
 
     /// Returns the time at which it was added, as claimed.

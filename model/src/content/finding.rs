@@ -36,8 +36,8 @@ impl FindingState {
     pub fn of_actions(self, day: Date) -> ActionState {
         match self {
             Self::Open => ActionState::Open,
-            Self::Accepted => ActionState::Dropped(day),
-            Self::Fixed => ActionState::Done(day),
+            Self::Accepted => ActionState::Dropped(Some(day)),
+            Self::Fixed => ActionState::Done(Some(day)),
         }
     }
 }

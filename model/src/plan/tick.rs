@@ -176,7 +176,7 @@ impl Intent for SetActionState {
             return Ok(report);
         };
         let set = |state| SetFindingState::new(self.review, finding.id.clone(), state);
-        if self.state.closed_on().is_none() && !finding.state().is_open() {
+        if !self.state.is_closed() && !finding.state().is_open() {
             workspace.may(Permission::ChangePlan)?;
             return Ok(report.then(set(FindingState::Open).prepare_change(
                 context,

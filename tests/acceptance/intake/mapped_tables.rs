@@ -2,7 +2,10 @@
 
 use std::{fmt::Write as _, fs};
 
+use muster_core::plan::{PlanAction, PlanView};
+use muster_model::content::action::ActionState;
 use muster_scoring::framework::shipped_framework;
+use muster_system::local_time;
 
 use crate::support::devices::{Device, FRAMEWORK, start_review};
 
@@ -188,22 +191,31 @@ fn no_day_is_made_up_for_an_action_that_was_done_without_a_date() {
     let (_folder, ana) = start_review(FRAMEWORK);
     let text = "ID,Level,Action,Action status,Closed\nS1,Ad hoc,Oil the gate,Done,\nS2,Defined,Buy a lamp,Done,2020-05-04\n";
     let table = write(&ana, "old.csv", text);
-    let output = ana.run(&as_review(&table, &["--accept"]));
-    let printed = output.out + &output.err;
-    assert!(printed.contains("needs its closing date: Oil the gate"), "{printed}");
+    ana.ok(&as_review(&table, &["--accept"]));
     assert_eq!(ana.action("lamp").status.closed_on().unwrap().to_string(), "2020-05-04");
-    assert!(!ana.ok(&["action", "list", "--all"]).contains("Oil"));
+    assert_eq!(ana.action("Oil").status, ActionState::Done(None));
 }
 
 #[test]
-fn work_that_was_due_before_the_last_review_is_not_imported_as_just_done() {
+fn work_without_a_closing_date_is_recent_only_if_it_was_open_here() {
     let (_folder, ana) = start_review(FRAMEWORK);
     let table = write(&ana, "old.csv", "ID,Level\nS1,Defined\nS2,Defined\n");
     ana.ok(&as_review(&table, &["--accept"]));
-    let text = "Action,Due,Status\nOil the gate,2019-03-01,Done\nBuy a lamp,2020-05-04,Done\n";
-    ana.ok(&["import", &write(&ana, "plan.csv", text), "--accept"]);
-    let listed = ana.ok(&["action", "list", "--all"]);
-    assert!(listed.contains("lamp") && !listed.contains("Oil"), "{listed}");
+    ana.ok(&["answer", "S1", "3"]);
+    ana.ok(&["action", "add", "Buy a lamp"]);
+    let text = "Action,Status\nOil the gate,Done\nPaint the gate,Dropped\nBuy a lamp,Done\n";
+    let plan = write(&ana, "plan.csv", text);
+    for _ in 0..2 {
+        ana.ok(&["import", &plan, "--accept"]);
+        let workspace = &ana.snapshot().workspace;
+        let review = workspace.reviews.values().find(|it| !it.is_imported()).unwrap();
+        let view = PlanView::new(workspace, review, local_time::today());
+        let titles = |actions: &[PlanAction]| -> Vec<String> {
+            actions.iter().map(|it| it.title.clone()).collect()
+        };
+        assert_eq!(titles(&view.other_actions), ["Buy a lamp"]);
+        assert_eq!(titles(&view.earlier_actions), ["Oil the gate", "Paint the gate"]);
+    }
 }
 
 #[test]

@@ -147,8 +147,8 @@ fn a_fix_completes_only_the_open_actions_of_its_finding() {
     let others = || ["Outsource", "Budget"].map(|it| ana.action(it).status);
     let before = others();
     ana.ok(&["finding", "edit", "L1", "--state", "accepted", "--reason", "Until May"]);
-    assert_eq!(ana.action("Appoint").status, ActionState::Dropped(today()));
+    assert_eq!(ana.action("Appoint").status, ActionState::Dropped(Some(today())));
     ana.ok(&["finding", "edit", "L1", "--state", "fixed"]);
-    assert_eq!(ana.action("Appoint").status, ActionState::Done(today()));
+    assert_eq!(ana.action("Appoint").status, ActionState::Done(Some(today())));
     assert_eq!(others(), before);
 }

@@ -271,7 +271,7 @@ fn plan_edit(assessment: AssessmentId, review: ReviewId) -> Edit {
     let second = vec![
         ActionEntry::Title("Rehearse the radio silence".to_owned()),
         ActionEntry::Origin(Some(ActionOrigin::Finding(finding))),
-        ActionEntry::Status(ActionState::Done(day("2026-11-17"))),
+        ActionEntry::Status(ActionState::Done(Some(day("2026-11-17")))),
     ];
     let all = [(1, first), (2, second)].into_iter();
     let entries = all.flat_map(|(id, entries)| {
@@ -389,8 +389,9 @@ fn actions_of_an_exported_workbook_can_be_imported_in_any_language() {
         let reader = TableReader::new(&file, &framework, &[], "");
         let mut rows = reader.read(&reader.propose(file.find_plans().remove(0)), &[]).actions;
         for row in &mut rows {
-            row.entries
-                .extend(row.closed.map(ActionState::Done).or(row.status).map(ActionEntry::Status));
+            row.entries.extend(
+                row.closed.map(Some).map(ActionState::Done).or(row.status).map(ActionEntry::Status),
+            );
         }
         assert_eq!(rows.len(), 2);
         let Edit::Plan { entries, .. } =

@@ -331,7 +331,7 @@ impl Consultant {
     /// Reports actions as done, as their owners would.
     pub(super) fn mark_done(&mut self, actions: &[&str]) {
         for it in actions {
-            self.change(it, ActionEntry::Status(ActionState::Done(self.now.date())));
+            self.change(it, ActionEntry::Status(ActionState::Done(Some(self.now.date()))));
         }
     }
 

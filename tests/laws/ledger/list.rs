@@ -71,8 +71,8 @@ impl Ledger {
             task.follows_finding = !state.is_open();
             task.state = match state {
                 FindingState::Open => ActionState::Open,
-                FindingState::Accepted => ActionState::Dropped(day),
-                FindingState::Fixed => ActionState::Done(day),
+                FindingState::Accepted => ActionState::Dropped(Some(day)),
+                FindingState::Fixed => ActionState::Done(Some(day)),
             };
         }
         if state == FindingState::Fixed {

@@ -192,7 +192,7 @@ impl Series {
             self.plan_actions(review, vec![id.clone()]);
         }
         let needs_retest = self.needs_retest(review, id);
-        let state = ActionState::Done(self.ledger.day);
+        let state = ActionState::Done(Some(self.ledger.day));
         let mut open = self.ledger.tasks_of(id);
         open.retain(|it| it.is_open());
         let action = open[0].id;

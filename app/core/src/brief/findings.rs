@@ -264,7 +264,7 @@ pub fn describe_done_actions(
     (!titles.is_empty()).then(|| tr!("brief-done-since", names = titles.join("; ")))
 }
 
-/// Returns whether `action` was done on `day` or later; for `None`, at any time.
+/// Returns whether `action` is known to have been done on `day` or later; for `None`, at any time.
 fn is_done_since(action: &Action, day: Option<Date>) -> bool {
-    matches!(action.status, ActionState::Done(done) if Some(done) >= day)
+    matches!(action.status, ActionState::Done(done) if done >= day)
 }

@@ -181,7 +181,10 @@ impl ExportSource<'_> {
             ("due", action.due.map_or(Null, Day)),
             ("cost", action.cost.as_ref().map_or(Null, |it| Text(it.to_string()))),
             ("status", keyword(&action.status)),
-            ("done", if let ActionState::Done(day) = action.status { Day(day) } else { Null }),
+            (
+                "done",
+                if let ActionState::Done(Some(day)) = action.status { Day(day) } else { Null },
+            ),
         ]))
     }
 }

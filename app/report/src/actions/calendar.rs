@@ -93,7 +93,7 @@ fn write_task(out: &mut CalendarLines, action: &PlanAction) {
     let (status, completed_on) = match action.status {
         ActionState::Open => ("NEEDS-ACTION", None),
         ActionState::InProgress => ("IN-PROCESS", None),
-        ActionState::Done(on) => ("COMPLETED", Some(on)),
+        ActionState::Done(on) => ("COMPLETED", on),
         ActionState::Dropped(_) => ("CANCELLED", None),
     };
     out.write_line("STATUS", status);

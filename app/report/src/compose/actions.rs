@@ -66,7 +66,7 @@ fn action_row(plan: &PlanView, action: &PlanAction) -> Vec<DocumentCell> {
 
 /// Counts `actions` by their state, and those that are overdue on `day`.
 fn count_actions(actions: &[PlanAction], day: Date) -> String {
-    let closed = actions.iter().filter(|it| it.status.closed_on().is_some()).count();
+    let closed = actions.iter().filter(|it| it.status.is_closed()).count();
     let overdue = actions.iter().filter(|it| it.is_overdue()).count();
     let done = actions.iter().filter(|it| matches!(it.status, ActionState::Done(_))).count();
     let n = actions.len();

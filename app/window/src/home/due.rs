@@ -175,7 +175,7 @@ fn mark_done(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem, action: Acti
     if let Some(reason) = cx.state.read_only.as_ref().or(synced.sync.read_only.as_ref()) {
         return cx.show_warning(tr!("shell-no-change"), reason);
     }
-    let state = ActionState::Done(local_time::local_day(cx.now));
+    let state = ActionState::Done(Some(local_time::local_day(cx.now)));
     let change = SetActionState { review: item.review, action, state };
     match cx.prepare_in(&synced.workspace, &change) {
         Ok(changeset) => {

@@ -195,7 +195,7 @@ impl Rows<'_, '_> {
             } else if Button::link(tr!("plan-stop-routine")).ui(ui).clicked() {
                 self.set(
                     action,
-                    ActionEntry::Status(ActionState::Dropped(self.view.day)),
+                    ActionEntry::Status(ActionState::Dropped(Some(self.view.day))),
                     tr!("plan-routine-stopped"),
                 );
             }
@@ -204,7 +204,7 @@ impl Rows<'_, '_> {
 
     fn draw_action_entries(&mut self, ui: &mut Ui, action: &PlanAction) {
         let (label, state) = if action.is_open() {
-            (tr!("plan-drop"), ActionState::Dropped(self.view.day))
+            (tr!("plan-drop"), ActionState::Dropped(Some(self.view.day)))
         } else {
             (tr!("plan-reopen-action"), ActionState::Open)
         };

@@ -335,7 +335,7 @@ impl Rows<'_, '_> {
         } else {
             self.set_action_state(
                 action,
-                if is_done { ActionState::Open } else { ActionState::Done(self.view.day) },
+                if is_done { ActionState::Open } else { ActionState::Done(Some(self.view.day)) },
             );
         }
     }

@@ -101,10 +101,14 @@ pub struct StatusWord {
     pub is_certain: bool,
 }
 
-/// Returns the statuses that a word can mean. Their days are placeholders.
+/// Returns the statuses that a word can mean.
 pub fn all_statuses() -> [ActionState; 4] {
-    let day = Date::of_days(0);
-    [ActionState::Open, ActionState::InProgress, ActionState::Done(day), ActionState::Dropped(day)]
+    [
+        ActionState::Open,
+        ActionState::InProgress,
+        ActionState::Done(None),
+        ActionState::Dropped(None),
+    ]
 }
 
 /// Proposes a status. A share, such as “50% done”, gets none.

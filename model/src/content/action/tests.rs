@@ -24,7 +24,8 @@ fn an_open_action_is_overdue_after_its_due_date() {
     let open = action("open", [due()]);
     assert!(!open.is_overdue(day("2026-11-20")));
     assert!(open.is_overdue(day("2026-11-21")));
-    let done = action("done", [due(), ActionEntry::Status(ActionState::Done(day("2026-11-25")))]);
+    let done =
+        action("done", [due(), ActionEntry::Status(ActionState::Done(Some(day("2026-11-25"))))]);
     assert!(!done.is_overdue(day("2026-12-01")));
     assert!(!action("whenever", []).is_overdue(day("2999-12-31")));
 }
@@ -56,7 +57,7 @@ fn current_entry_returns_the_value_of_each_field() {
         ActionEntry::Node(Some("backups".parse().unwrap())),
         ActionEntry::Owner(Some(ActionAssignee::Named("the port".to_owned()))),
         ActionEntry::Due(Some(day("2026-12-01"))),
-        ActionEntry::Status(ActionState::Dropped(day("2026-12-02"))),
+        ActionEntry::Status(ActionState::Dropped(Some(day("2026-12-02")))),
         ActionEntry::Title("x".to_owned()),
     ];
     let action = action("x", entries.clone());

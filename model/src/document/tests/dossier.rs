@@ -183,8 +183,8 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
         ActionEntry::Due(None),
         ActionEntry::Status(ActionState::Open),
         ActionEntry::Status(ActionState::InProgress),
-        ActionEntry::Status(ActionState::Done(day)),
-        ActionEntry::Status(ActionState::Dropped(day)),
+        ActionEntry::Status(ActionState::Done(Some(day))),
+        ActionEntry::Status(ActionState::Dropped(Some(day))),
     ];
     let mut dossier = new_dossier();
     for (entry, n) in entries.iter().zip(1..) {

@@ -64,7 +64,8 @@ impl Series {
         let review = Some(self.review());
         let assessment = *workspace.assessments.keys().next().expect("a review has an assessment");
         let earlier = workspace.plans.values().flat_map(|it| it.actions.keys());
-        let done = earlier.map(|it| (*it, ActionEntry::Status(ActionState::Done(NOW.date()))));
+        let done =
+            earlier.map(|it| (*it, ActionEntry::Status(ActionState::Done(Some(NOW.date())))));
         self.carry_out(&ChangeActions { assessment, review, entries: done.collect() });
         for (question, owner) in questions.iter().zip(workspace.members.keys()).take(ACTIONS) {
             let id = ActionId::from_bytes(u128::from(rng.next_number()).to_le_bytes());

@@ -47,8 +47,8 @@ pub(super) async fn run(
     let status = args.status.map(|it| match it {
         Status::Open => ActionState::Open,
         Status::InProgress => ActionState::InProgress,
-        Status::Done => ActionState::Done(local_time::today()),
-        Status::Dropped => ActionState::Dropped(local_time::today()),
+        Status::Done => ActionState::Done(Some(local_time::today())),
+        Status::Dropped => ActionState::Dropped(Some(local_time::today())),
     });
     let mut changes = args.fields.to_entries(&context, out)?;
     changes.extend(args.title.map(ActionEntry::Title));

@@ -7,7 +7,7 @@ use muster_model::{
         Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
         AddressedFinding,
     },
-    snapshot::{Review, Workspace, findings::FindingList},
+    snapshot::{Workspace, findings::FindingList},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::format::randomness::new_action_id;
@@ -38,8 +38,6 @@ pub struct PlanChanges {
     pub lines: Vec<String>,
     /// A line for each removed action and each earlier value that isn't restored.
     pub older: Vec<String>,
-    /// A line for each finished action that is left out, because its day isn't known.
-    pub undated: Vec<String>,
     /// Number of new actions.
     pub new: usize,
     /// Number of existing actions that change.
@@ -83,12 +81,10 @@ impl TargetPlan<'_> {
             let mut entries = changed_entries(&completed, action);
             if let Some(action) = action {
                 entries.retain(|it| self.add_change(action, it, older, &mut changes));
+                date_ticks(&mut entries, action);
                 *(if entries.is_empty() { &mut changes.same } else { &mut changes.changed }) += 1;
             } else if is_from_here && row.id.is_some() && older == OlderValues::List {
                 changes.older.push(tr!("plan-import-removed", title = title));
-                continue;
-            } else if self.is_undated_history(&completed, latest) {
-                changes.undated.push(tr!("plan-import-undated", title = title));
                 continue;
             } else {
                 changes.lines.push(tr!("plan-import-new", title = &title));
@@ -113,18 +109,6 @@ impl TargetPlan<'_> {
         Ok(changes)
     }
 
-    /// Returns whether `row` is about old work that ended on an unknown day, which the board would read as recent. Work is
-    /// old if it comes with ratings, or was due before the review that the board compares with. Other rows count like a tick.
-    fn is_undated_history(&self, row: &ActionRow, latest: Option<&Review>) -> bool {
-        let since = latest.and_then(|it| self.workspace.previous_result(it)).map(|it| it.as_of);
-        let was_due_before =
-            |it: &ActionEntry| matches!(it, ActionEntry::Due(Some(due)) if Some(*due) < since);
-        let has_finding = row.entries.iter().any(|it| matches!(it, ActionEntry::Finding(Some(_))));
-        let is_old = self.gets_ratings || (!has_finding && row.entries.iter().any(was_due_before));
-        let has_ended = row.status.is_some_and(|it| it.closed_on().is_some());
-        has_ended && row.closed.is_none() && is_old
-    }
-
     /// Returns `row` with its owner among the members, and with its status as an entry.
     fn complete(&self, mut row: ActionRow) -> ActionRow {
         if row.id.is_none() {
@@ -137,7 +121,7 @@ impl TargetPlan<'_> {
             }
         }
         let today = local_time::today();
-        let day = row.closed.map_or(today, |it| it.min(today));
+        let day = row.closed.map(|it| it.min(today));
         row.entries.extend(row.status.map(|status| {
             ActionEntry::Status(match status {
                 ActionState::Done(_) => ActionState::Done(day),
@@ -278,6 +262,17 @@ fn changed_entries(row: &ActionRow, action: Option<&Action>) -> Vec<ActionEntry>
         entries.retain(|it| it.field() != ActionField::Node);
     }
     Action::changed_entries(action, entries)
+}
+
+/// Gives today's date to an undated status that closes `action`. It was open here until now, so the row counts as a tick.
+fn date_ticks(entries: &mut [ActionEntry], action: &Action) {
+    for entry in entries {
+        if let ActionEntry::Status(ActionState::Done(day) | ActionState::Dropped(day)) = entry
+            && !action.is_closed()
+        {
+            day.get_or_insert_with(local_time::today);
+        }
+    }
 }
 
 /// Returns whether `action` belongs to a finding, or the user took it out of one.

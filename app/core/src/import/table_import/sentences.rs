@@ -194,7 +194,6 @@ impl TableImport {
                 lines.push(tr!("mapping-comment", cell = cell, text = one_line(text, 400)));
             }
         }
-        lines.extend(self.plan_changes.iter().flat_map(|it| it.undated.clone()));
         lines.extend(self.reading.is_export.then(|| tr!("tables-only-answers").to_owned()));
         lines
     }

@@ -82,7 +82,7 @@ fn busy_world() -> World {
     let owner = ActionEntry::Owner(Some(ActionAssignee::Member(member("cleo"))));
     world.plans("fay", 1, ActionEntry::Title("Test".to_owned())).plans("fay", 1, owner);
     world.reports("cleo", 1, ActionState::InProgress);
-    world.reports("otto", 1, ActionState::Done(Timestamp(0).date()));
+    world.reports("otto", 1, ActionState::Done(Some(Timestamp(0).date())));
     world
 }
 

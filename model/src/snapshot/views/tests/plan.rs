@@ -120,7 +120,7 @@ fn an_action_keeps_its_history() {
     let mut world = World::from_story(TEAM);
     world.plans("fay", 1, title("Test the backups")).plans("fay", 1, due("2026-12-01"));
     world.plans("ana", 1, due("2027-01-15"));
-    let done = ActionState::Done("2026-12-20".parse().unwrap());
+    let done = ActionState::Done(Some("2026-12-20".parse().unwrap()));
     world.plans("fay", 1, ActionEntry::Status(done));
     expect![[r#"
         Test the backups: Due(Some(Date(2027-01-15))) Status(Done(Date(2026-12-20)))
@@ -176,7 +176,7 @@ fn respondents_can_not_plan() {
 fn the_owner_of_an_action_sets_its_status_and_nothing_else() {
     let mut world = World::from_story(TEAM);
     let assign = |who: &str| ActionEntry::Owner(Some(ActionAssignee::Member(member(who))));
-    let done = ActionState::Done("2026-12-20".parse().unwrap());
+    let done = ActionState::Done(Some("2026-12-20".parse().unwrap()));
     world.plans("fay", 1, title("Test the backups")).plans("fay", 1, assign("ben"));
     world.reports("ben", 1, ActionState::InProgress);
     // The action isn't assigned to Cleo, so her report is ignored and Ben's stays.
@@ -192,7 +192,7 @@ fn the_owner_of_an_action_sets_its_status_and_nothing_else() {
     world.plans("fay", 1, assign("cleo"));
     assert_eq!(status(&world), (done, 0));
     world.reports("cleo", 1, ActionState::Open);
-    world.reports("cleo", 1, ActionState::Dropped("2026-12-21".parse().unwrap()));
+    world.reports("cleo", 1, ActionState::Dropped(Some("2026-12-21".parse().unwrap())));
     assert_eq!(status(&world), (ActionState::Open, 1));
 }
 
