@@ -197,17 +197,17 @@ fn a_comment_is_saved_when_another_page_is_opened() {
 }
 
 #[test]
-fn a_conflict_between_own_devices_is_shown_and_resolved() {
+fn a_conflict_between_own_devices_leads_to_its_card() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Open)
         .answer(MARA, "leadership.ownership", level(4))
         .conflicting_answer("leadership.ownership", level(2));
     let (mut window, fake_node) = open_answer_page(test_review.node_state());
     window.state_mut().state_mut().question = Some(node_id("leadership.ownership"));
     window.run();
-    assert!(shows(&window, "2 values: two of your devices answered at the same time"));
-    press(&mut window, "Keep that: level 2, Partial");
-    assert!(fake_node.requested()[0].contains("level2"));
-    assert!(!shows(&window, "2 values: two of your devices answered at the same time"));
+    press(&mut window, "Compare them");
+    assert_eq!(window.state().state().screen, Screen::Conflicts);
+    assert!(shows_text(&window, "Keep that: level 2"));
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
 #[test]

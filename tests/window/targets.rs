@@ -119,11 +119,12 @@ fn the_chart_shows_score_and_target() {
 }
 
 #[test]
-fn concurrently_set_targets_are_shown_with_both_authors() {
-    let (window, _) = open_page(test_review().target("staffing", 4, &[(JONAS, 3)]).node_state());
-    assert!(shows(&window, "Conflicting changes"));
-    let both = "4 Managed by Mara Okafor, 3 Defined by Jonas Weber";
-    assert!(shows_text(&window, both));
+fn concurrently_set_targets_get_the_card_of_a_conflict() {
+    let (mut window, _) =
+        open_page(test_review().target("staffing", 4, &[(JONAS, 3)]).node_state());
+    press(&mut window, "Conflicts");
+    assert!(shows_text(&window, "Keep that"));
+    assert!(shows_text(&window, "Jonas Weber"));
 }
 
 #[test]

@@ -84,10 +84,8 @@ answer-unready-future = Noch nicht gespeichert: Das Datum liegt in der Zukunft
 answer-number-kept = Gespeichert ist weiterhin { $number }
 answer-number-kept-remedy = Korrigieren Sie die Zahl, um sie zu ersetzen. Lassen Sie Tausendertrennzeichen weg.
 
-answer-values = { $n } Werte: Sie haben auf zwei Geräten gleichzeitig geantwortet
-answer-values-about = Der erste zählt, bis Sie einen auswählen. Die anderen bleiben im Verlauf.
-answer-keep-this = Diesen behalten
-answer-keep-that = Anderen behalten
+answer-conflict = Auf zwei Geräten wurde gleichzeitig verschieden geantwortet
+answer-conflict-compare = Antworten vergleichen
 answer-own = Ihre Antwort
 answer-own-hint = In eigenen Worten
 answer-own-keys = Enter beginnt eine neue Zeile. { $keys } führt zur nächsten Frage.

@@ -5,6 +5,8 @@ conflicts-subtitle =
     Diese Werte wurden auf zwei Geräten gleichzeitig geändert. Der erste zählt, bis einer ausgewählt wird. Die anderen
     bleiben im Verlauf.
 conflicts-overview = Zu „Sammeln“
+conflicts-keep-this = Diesen behalten
+conflicts-keep-that = Anderen behalten
 conflicts-anew = Neu eingeben
 conflicts-anew-what = Neu eingeben: { $question }
 conflicts-anew-hint = Ein neuer Wert ersetzt alle diese

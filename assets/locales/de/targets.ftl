@@ -1,7 +1,6 @@
 # Ziele und Lücken: was angestrebt wird, was dazu fehlt, was eingrenzt und zählt.
 
 targets-title = Ziele je Frage
-targets-torn = Widersprüchliche Änderungen
 targets-targets = Ziele
 targets-per-question = Ziel je Frage
 targets-as-above = Wie darüber: { $level }
@@ -28,7 +27,4 @@ targets-some-asked =
         [one] { $asked } von { $n } Frage wird gestellt. Antworten auf die anderen bleiben und zählen nicht.
        *[other] { $asked } von { $n } Fragen werden gestellt. Antworten auf die anderen bleiben und zählen nicht.
     }
-targets-the-target-of = Ziel von { $place }
-targets-said-by = { $value } ({ $by })
-targets-set-at-once = { $what } wurde gleichzeitig gesetzt: { $values }. Der erste Wert zählt, bis neu gesetzt wird.
 targets-tier = Stufe: { $name }

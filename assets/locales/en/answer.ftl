@@ -84,10 +84,8 @@ answer-unready-future = Not saved yet: this date is in the future
 answer-number-kept = The saved answer is still { $number }
 answer-number-kept-remedy = Correct the number to replace it. Leave out thousands separators.
 
-answer-values = { $n } values: two of your devices answered at the same time
-answer-values-about = The first counts until you choose. The others stay in the history.
-answer-keep-this = Keep this
-answer-keep-that = Keep that
+answer-conflict = Two devices gave different answers at the same time
+answer-conflict-compare = Compare them
 answer-own = Your answer
 answer-own-hint = In your own words
 answer-own-keys = Enter starts a new line. { $keys } goes to the next question.

@@ -5,6 +5,8 @@ conflicts-subtitle =
     These values were edited on two devices at the same time. The first value counts until one is chosen; the others
     stay in the history.
 conflicts-overview = Go to Collect
+conflicts-keep-this = Keep this
+conflicts-keep-that = Keep that
 conflicts-anew = Rewrite
 conflicts-anew-what = Rewrite: { $question }
 conflicts-anew-hint = A new value replaces all of these

@@ -1,7 +1,6 @@
 # Targets and gaps: what is aimed at, what is short of it, what narrows and counts.
 
 targets-title = Targets by question
-targets-torn = Conflicting changes
 targets-targets = Targets
 targets-per-question = Target per question
 targets-as-above = As above: { $level }
@@ -28,7 +27,4 @@ targets-some-asked =
         [one] { $asked } of { $n } question is asked. Answers to the others are kept and do not count.
        *[other] { $asked } of { $n } questions are asked. Answers to the others are kept and do not count.
     }
-targets-the-target-of = The target of { $place }
-targets-said-by = { $value } by { $by }
-targets-set-at-once = { $what } has conflicting values: { $values }. The first counts until it is set again.
 targets-tier = Tier: { $name }

@@ -37,18 +37,6 @@ impl Workspace {
         out
     }
 
-    /// Returns the conflict in the answer of `member` to `question`, if it is one of [`Self::conflicts`].
-    pub fn answer_conflict(
-        &self,
-        review: ReviewId,
-        member: MemberId,
-        question: &NodeId,
-    ) -> Option<Conflict> {
-        let subjects = [ConflictSubject::Answer(member), ConflictSubject::GuestAnswer(member)];
-        let mut conflicts = self.conflicts_in(self.reviews.get(&review)?).into_iter();
-        conflicts.find(|it| it.question == *question && subjects.contains(&it.subject))
-    }
-
     /// Returns the other members whose own devices wrote conflicting answers in a blind review, each with the
     /// review.
     ///

@@ -95,8 +95,7 @@ fn change_answer(
     cx: &mut PageContext<'_, AnswerDraft>,
     answer: Answer,
 ) {
-    let has_conflict = !question.card.conflicting_answers.is_empty();
-    if !has_conflict && question.card.answer.as_ref() == Some(&answer) {
+    if !question.card.has_conflict && question.card.answer.as_ref() == Some(&answer) {
         cx.drafts.typed.remove(question.place);
     } else {
         save_answer(cx, question.place, Some(answer), question.now);
@@ -163,21 +162,4 @@ pub(super) fn repeat_previous_answer(
         note.trim().clone_into(&mut answer.note);
     }
     change_answer(question, cx, answer);
-}
-
-/// Settles the conflict of the question with the answer at `index`.
-pub(super) fn keep_conflicting_answer(
-    question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
-    index: usize,
-) {
-    let place = question.place;
-    let conflict = cx
-        .workspace()
-        .and_then(|it| it.answer_conflict(place.review, place.guest.or(it.me)?, &place.question));
-    let keep = conflict.and_then(|it| it.keep_value(index));
-    if let (Some(keep), Some(kept)) = (keep, question.card.conflicting_answers.get(index)) {
-        cx.drafts.replace_input(place, kept.answer.clone(), question.now);
-        cx.commit(&keep);
-    }
 }

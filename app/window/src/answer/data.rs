@@ -26,7 +26,7 @@ use muster_scoring::{
 };
 use serde::{Deserialize, Serialize};
 
-pub use card::{AnswerCard, AnswerLevel, ConflictingAnswer, QuestionKind};
+pub use card::{AnswerCard, AnswerLevel, QuestionKind};
 pub use changes::{ChangeRow, Changes};
 pub(super) use fields::is_attached;
 pub use fields::{AnswerFields, FieldProblem, SaveTrigger};

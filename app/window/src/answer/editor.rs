@@ -2,6 +2,7 @@
 
 use egui::{Event, Key, Response, Ui};
 use muster_core::{
+    navigation::screen::Screen,
     plan::RoutineTest,
     text::{i18n::tr, labels},
 };
@@ -348,42 +349,22 @@ fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, card: &Answ
     text::muted(ui, &card.guidance);
 }
 
-/// Draws the conflicting answers of the user's devices, with a button that keeps one of them.
+/// Says that the question has conflicting answers, and leads to them.
 fn draw_conflict(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
 ) {
-    if question.card.conflicting_answers.is_empty() {
+    if !question.card.has_conflict {
         return;
     }
-    let mut chosen = None;
     layout::callout(ui, theme::colors(ui).warn, icon::SPLIT, |ui| {
-        let n = question.card.conflicting_answers.len();
-        text::strong(ui, &tr!("answer-values", n = n));
-        text::small(ui, tr!("answer-values-about"));
-        for (index, value) in question.card.conflicting_answers.iter().enumerate() {
-            ui.add_space(theme::XS);
-            ui.horizontal(|ui| {
-                let label =
-                    if index == 0 { tr!("answer-keep-this") } else { tr!("answer-keep-that") };
-                let name = format!("{label}: {}", value.text);
-                if Button::secondary(label).name(&name).ui(ui).clicked() {
-                    chosen = Some(index);
-                }
-                layout::stack(ui, 0.0, |ui| {
-                    text::body(ui, &value.text);
-                    let parts = [value.details.as_str(), value.source.as_str()];
-                    let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
-                    text::small(ui, &parts.join(" · "));
-                });
-            });
+        text::strong(ui, tr!("answer-conflict"));
+        if Button::link(tr!("answer-conflict-compare")).ui(ui).clicked() {
+            cx.push_effect(Effect::Go(Screen::Conflicts));
         }
     });
     ui.add_space(theme::S);
-    if let Some(index) = chosen {
-        choose::keep_conflicting_answer(question, cx, index);
-    }
 }
 
 /// Draws the levels, or the field of an open question. Returns whether a field lost the focus.

@@ -97,7 +97,7 @@ fn draw_value(ui: &mut Ui, case: &ConflictCase, index: usize, why_not: Option<&s
     let Some(it) = case.values.get(index) else { return false };
     // The first value counts until one is chosen.
     let is_current = index == 0;
-    let label = if is_current { tr!("answer-keep-this") } else { tr!("answer-keep-that") };
+    let label = if is_current { tr!("conflicts-keep-this") } else { tr!("conflicts-keep-that") };
     let name = format!("{label}: {} ({}), {}", it.text, it.source, case.question);
     let mut pressed = false;
     let keep = |ui: &mut Ui| {

@@ -42,9 +42,6 @@ const TARGET_WIDTH: f32 = 150.0;
 
 /// Draws the chart of scores and targets, with the choice of the target at the end of each row.
 fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
-    for conflict in &page.conflicting_values {
-        feedback::warning_card(ui, tr!("targets-torn"), conflict);
-    }
     let why_not = cx.why_not(Permission::SetTargets(cx.review().map(|it| it.id)));
     let width = ui.available_width().min(theme::PAGE) - TARGET_WIDTH - theme::S;
     let (scene, middles) = draw_tall_scores(&page.chart, width, theme::ROW + 6.0);

@@ -10,7 +10,7 @@ use muster_core::{
 };
 use muster_model::{editions::QuestionChange, snapshot::succession::PreviousAnswer};
 use muster_scoring::{
-    answer::{Answer, AnswerState, AnswerValue},
+    answer::{Answer, AnswerValue},
     framework::{Node, OpenAnswerKind, Permission},
 };
 
@@ -50,8 +50,8 @@ pub struct AnswerCard {
     pub is_recurring: bool,
     /// The completed routine that is offered as its test.
     pub routine_test: Option<RoutineTest>,
-    /// Conflicting answers from the respondent's devices, or empty. The first one counts until one is chosen.
-    pub conflicting_answers: Vec<ConflictingAnswer>,
+    /// Whether two devices gave different answers at the same time. The first one counts until one is chosen.
+    pub has_conflict: bool,
     /// Whether the answer is being saved.
     pub is_saving: bool,
 }
@@ -118,19 +118,6 @@ pub struct AnswerLevel {
     pub note: &'static str,
 }
 
-/// One of several conflicting answers.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ConflictingAnswer {
-    /// Value as text.
-    pub text: String,
-    /// Basis, note and evidence, in words; may be empty.
-    pub details: String,
-    /// Device, and the time according to its clock.
-    pub source: String,
-    /// The answer; `None` if it was cleared.
-    pub answer: Option<Answer>,
-}
-
 impl AnswerCard {
     /// Computes the card of `question`.
     pub fn new(context: &AnswerContext<'_>, question: &NodeId) -> Option<Self> {
@@ -186,7 +173,7 @@ impl AnswerCard {
                 (describe_previous_answer(context, node, &it), Answer { recording, ..it.answer })
             }),
             evidence: describe_expected_evidence(node),
-            conflicting_answers: conflicting_answers(context, node),
+            has_conflict: context.is_conflict(&node.id),
             is_saving: context.pending.contains_key(&context.place(question)),
         })
     }
@@ -286,26 +273,4 @@ fn describe_expected_evidence(node: &Node) -> String {
         Some(days) => tr!("answer-asked-for-recent", kind = kind, days = days),
         None => tr!("answer-asked-for", kind = kind),
     }
-}
-
-fn conflicting_answers(context: &AnswerContext<'_>, node: &Node) -> Vec<ConflictingAnswer> {
-    let stated = context.lane().and_then(|it| it.answers.get(&node.id));
-    let Some(AnswerState { now, conflicting_values }) =
-        stated.filter(|_| context.is_conflict(&node.id))
-    else {
-        return Vec::new();
-    };
-    std::iter::once(now)
-        .chain(conflicting_values)
-        .map(|it| ConflictingAnswer {
-            text: labels::describe_answer(context.framework, node, it.answer.as_deref()),
-            details: it.answer.as_deref().map(labels::answer_details).unwrap_or_default(),
-            source: format!(
-                "{}, {}",
-                labels::device_name(context.workspace, it.device),
-                labels::format_moment(it.at)
-            ),
-            answer: it.answer.as_deref().cloned(),
-        })
-        .collect()
 }

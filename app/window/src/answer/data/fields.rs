@@ -335,7 +335,7 @@ mod tests {
             na_why_not: None,
             previous: None,
             evidence: String::new(),
-            conflicting_answers: Vec::new(),
+            has_conflict: false,
             is_saving: false,
         };
         let framework = muster_scoring::framework::shipped_framework("five-dimensions").unwrap();

@@ -12,7 +12,7 @@ use muster_core::{
 };
 use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::{
-    answer::setting::{EffectiveSetting, TargetLevel, supported::AvailableTarget},
+    answer::setting::{TargetLevel, supported::AvailableTarget},
     framework::{Framework, Node},
 };
 
@@ -25,8 +25,6 @@ pub struct TargetsPage {
     pub baselines: Vec<BaselineChoice>,
     /// Sentence about the number of questions that are asked.
     pub asked_questions: String,
-    /// Settings with conflicting values, a sentence each.
-    pub conflicting_values: Vec<String>,
     /// Numbers that the score needs besides the answers.
     pub facts: Vec<CountedFact>,
     /// A row for each dimension, in the order of the framework.
@@ -86,7 +84,6 @@ impl TargetsPage {
             chart: target_chart(framework, brief.as_ref()),
             baselines: baseline_choices(review, framework),
             asked_questions: describe_asked(framework, review, &review.settings.baselines()),
-            conflicting_values: describe_conflicts(workspace, review, framework),
             facts: framework.fact_names().into_iter().map(fact).collect(),
             dimensions: framework
                 .dimensions()
@@ -141,69 +138,6 @@ pub fn describe_asked(
     } else {
         tr!("targets-some-asked", asked = asked, n = all)
     }
-}
-
-/// Returns a sentence for each setting with conflicting values.
-fn describe_conflicts(
-    workspace: &Workspace,
-    review: &Review,
-    framework: &Framework,
-) -> Vec<String> {
-    let settings = &review.settings;
-    let mut sentences = Vec::new();
-    let baselines = |it: &BTreeSet<Name>| {
-        let names: Vec<&str> = it.iter().map(Name::as_str).collect();
-        if names.is_empty() {
-            tr!("reports-whole-framework").to_owned()
-        } else {
-            labels::join_names(&names)
-        }
-    };
-    sentences.extend(
-        settings
-            .baselines
-            .iter()
-            .filter_map(|it| describe_conflict(workspace, tr!("targets-asked"), it, &baselines)),
-    );
-    for (id, it) in &settings.facts {
-        let title = labels::capitalize(&id.as_str().replace(['_', '-'], " "));
-        sentences.extend(describe_conflict(workspace, &title, it, &ToString::to_string));
-    }
-    for (id, it) in &settings.targets {
-        let Some(node) = framework.node(id) else { continue };
-        let title = tr!("targets-the-target-of", place = labels::node_name(framework, node));
-        let level_name = |level: &TargetLevel| {
-            let known =
-                target_levels(framework, node).into_iter().find(|(target, _)| *target == *level);
-            let (TargetLevel::Option(id) | TargetLevel::Rung(id)) = level;
-            known.map_or_else(|| id.to_string(), |(_, label)| label)
-        };
-        sentences.extend(describe_conflict(workspace, &title, it, &level_name));
-    }
-    sentences
-}
-
-/// Returns a sentence with the conflicting values of the setting `name`; `None` if there is no conflict.
-fn describe_conflict<T>(
-    workspace: &Workspace,
-    name: &str,
-    setting: &EffectiveSetting<T>,
-    describe: &dyn Fn(&T) -> String,
-) -> Option<String> {
-    if setting.conflicting_values.is_empty() {
-        return None;
-    }
-    let all = std::iter::once(&setting.now).chain(&setting.conflicting_values);
-    let values = all.map(|it| {
-        let value = it.value.as_ref().map_or_else(|| tr!("labels-nothing").to_owned(), describe);
-        let by = it.by.map_or_else(
-            || tr!("labels-somebody").to_owned(),
-            |by| labels::member_label(workspace, by).name,
-        );
-        tr!("targets-said-by", value = value, by = by)
-    });
-    let values: Vec<String> = values.collect();
-    Some(tr!("targets-set-at-once", what = name, values = values.join(", ")))
 }
 
 /// Returns the possible targets of `node` with their names.
