@@ -46,8 +46,8 @@ pub use self::{
     change::{MovedSubject, TrendPoint, cause_label},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
     dimension::{
-        DimensionRatings, PublishedFigures, QuestionRating, Spread, finding_about, notes_on,
-        own_dimension,
+        DimensionRatings, PublishedFigures, QuestionRating, Spread, finding_about,
+        is_source_of_findings, notes_on, own_dimension,
     },
     examination::{
         BriefCheck, Essential, describe_check_reason, describe_standing_judgement, listed_checks,

@@ -81,8 +81,6 @@ impl ResultDraft {
 struct ResultPage {
     view: BoardSummary,
     brief: Brief,
-    /// Whether the list of findings follows this review's ratings, and not those of a later one.
-    is_source_of_findings: bool,
     sealed_notice: Option<SealNotice>,
     /// Sentences about corrections of this review and of earlier ones.
     corrections: Vec<String>,
@@ -93,7 +91,6 @@ impl ResultPage {
     fn new(shown: ShownReview<'_>, today: Date) -> Option<Self> {
         let ShownReview { workspace, review, .. } = shown;
         let brief = Brief::current(workspace, review)?;
-        let rated = workspace.rated_review(workspace.newest_review(review));
         // A new review begins with the decisions of the previous one. By themselves they are no result.
         let is_new = review.state == ReviewState::Open && workspace.review_before(review).is_some();
         let has_answers = review.is_imported()
@@ -102,7 +99,6 @@ impl ResultPage {
         has_answers.then_some(Self {
             view: BoardSummary::new(workspace, review, &brief, today),
             brief,
-            is_source_of_findings: rated.is_some_and(|it| it.id == review.id),
             corrections: remarks::describe_corrections(workspace, review),
             sealed_notice: SealNotice::new(workspace, review),
         })

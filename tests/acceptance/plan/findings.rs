@@ -315,6 +315,13 @@ fn blind_answers_lead_to_no_proposal() {
 }
 
 #[test]
+fn a_finding_about_a_question_that_does_not_fall_short_gets_a_title() {
+    let Team { ana, .. } = &Team::new(&["--blind"]);
+    let added = ana.json(&["finding", "add", "--about", "T5"]);
+    assert!(added["title"].as_str().unwrap().to_lowercase().contains("backup"), "{added}");
+}
+
+#[test]
 fn a_retest_that_finds_no_more_fixes_nothing() {
     let (_folder, ana) = review_answered(&[]);
     ana.ok(&["check", "T5", "1", "--tested", "The tapes were blank."]);

@@ -322,6 +322,11 @@ impl Brief {
     }
 }
 
+/// Returns whether the list of findings follows the ratings of `review`, and not those of a later one.
+pub fn is_source_of_findings(workspace: &Workspace, review: &Review) -> bool {
+    workspace.rated_review(workspace.newest_review(review)).is_some_and(|it| it.id == review.id)
+}
+
 /// Returns the intent that adds the finding `id` about `question`, in the framework's words.
 pub fn finding_about(
     workspace: &Workspace,

@@ -150,7 +150,9 @@ pub(super) fn draw_finding_link(
         text::muted(ui, if is_open { tr!("why-in-plan") } else { labels::finding_state(state) });
         return;
     }
-    if !page.is_source_of_findings || cx.why_not(Permission::Judge).is_some() {
+    if !brief::is_source_of_findings(shown.workspace, shown.review)
+        || cx.why_not(Permission::Judge).is_some()
+    {
         return;
     }
     let title = shown.framework.node(question).map_or("", |it| shown.framework.short_title(it));

@@ -1,6 +1,7 @@
 //! `muster finding add`.
 
 use muster_base::ids::Name;
+use muster_core::brief;
 use muster_model::{
     content::finding::{FindingEntry, FindingState},
     findings::ChangeFinding,
@@ -46,7 +47,15 @@ pub(super) async fn run(
         Some(row) => row.finding.id.clone(),
         None => Name::nearest(&new_action_id()?.to_string()),
     };
-    let intent = ChangeFinding { review: context.review.id, id, entries };
+    let question = entries.iter().find_map(|it| match it {
+        FindingEntry::Questions(all) if !is_titled && same.is_none() => all.first(),
+        _ => None,
+    });
+    let suggested = question
+        .and_then(|it| brief::finding_about(context.workspace(), &context.review, it, id.clone()));
+    let mut all = suggested.map(|it| it.entries).unwrap_or_default();
+    all.extend(entries);
+    let intent = ChangeFinding { review: context.review.id, id, entries: all };
     session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
     plan::print_saved_finding(session, &intent.id, out)
 }
