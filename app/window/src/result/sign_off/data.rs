@@ -2,6 +2,7 @@
 
 use muster_base::ids::MemberId;
 use muster_core::{
+    brief,
     result::sign_off::{self, SignOffRow, SignOffRowState},
     text::{i18n::tr, labels},
 };
@@ -73,8 +74,7 @@ impl SignOffPanel {
         };
         let mut not_asked: Vec<_> = workspace.members.values().filter(can_be_asked).collect();
         not_asked.sort_by_key(|it| (it.seniority, it.id));
-        let tier = review.result.as_ref().and_then(|it| it.tier.as_ref());
-        let tier = tier.map_or(tr!("results-no-tier"), |it| it.name.as_str());
+        let tier = brief::settled_tier(workspace, review).unwrap_or(tr!("results-no-tier"));
         let coverage = review.result.as_ref().map(|it| it.coverage).unwrap_or_default();
         let basis = if review.rates_groups() {
             tr!("brief-from-groups").to_owned()
