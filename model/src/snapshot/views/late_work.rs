@@ -8,7 +8,8 @@ use super::WorkspaceViews;
 use crate::{
     control::{
         FreeTextScope,
-        history_event::EventKind,
+        fold::RejectReason,
+        history_event::{EventKind, HistoryLine},
         op::{ControlEntry, ControlOp},
     },
     snapshot::warning::{LateWork, Warning},
@@ -120,6 +121,25 @@ impl WorkspaceViews {
             .filter(|it| matches!(it.body.op, ControlOp::Admit { invite, .. } if invite == id))
             .map(|it| it.id)
             .collect()
+    }
+
+    /// Returns whether `line` belongs to a void admission, whose device was admitted again since.
+    pub(super) fn is_before_admission(&self, line: &HistoryLine) -> bool {
+        let admitted = || Some(self.entries.get(&line.op)?.body.op.admitted_card()?.device);
+        let device = if line.by.is_none() { Some(line.device) } else { admitted() };
+        // A forged admission is still worth a warning.
+        line.reject_reason.is_some_and(|it| it != RejectReason::NoProof)
+            && device.is_some_and(|it| self.control().member_id_of(&it).is_some())
+    }
+
+    /// Returns whether this device sent the answers of `member` in `review` under an admission that became void.
+    pub fn has_submitted_before_admission(&self, review: ReviewId, member: MemberId) -> bool {
+        let control = self.control();
+        let void = control.log.iter().filter(|it| it.device == self.device && it.by.is_none());
+        control.member_id_of(&self.device) == Some(member)
+            && void.filter_map(|it| self.entries.get(&it.op)).any(
+                |it| matches!(it.body.op, ControlOp::Submit { review: id, .. } if id == review),
+            )
     }
 
     /// Returns the streams that take late work.

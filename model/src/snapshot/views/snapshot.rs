@@ -116,6 +116,7 @@ impl WorkspaceViews {
         for line in control.log.iter().filter(|it| !late_operations.contains(&it.op)) {
             if let Some(why) =
                 line.reject_reason.filter(|it| !it.is_harmless() && *it != RejectReason::Newer)
+                && !self.is_before_admission(line)
             {
                 out.push(Warning::NoEffect { what: line.what.clone(), why });
             }

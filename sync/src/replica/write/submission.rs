@@ -74,7 +74,7 @@ impl Replica {
     }
 
     /// Returns the submissions that this device has to renew automatically. One is due in an open review if two devices of `me`
-    /// wrote concurrently, so that no submission covers all edits.
+    /// wrote concurrently, so that no submission covers all edits. It is also due if the one before a new admission is void.
     pub(in crate::replica) fn due_submissions(&self, me: MemberId) -> Vec<Op> {
         let control = self.control();
         if control.members.get(&me).is_none_or(|it| it.role < Role::Respondent) {
@@ -87,8 +87,11 @@ impl Replica {
     fn is_submission_due(&self, review: &FoldedReview, me: MemberId) -> bool {
         let Some(lane) = review.lanes.get(&me) else { return false };
         let is_open = review.state == ReviewState::Open && review.removed.is_none();
-        if !is_open || !review.has_lane(me) || lane.last_submission().is_none() {
+        if !is_open || !review.has_lane(me) {
             return false;
+        }
+        if lane.last_submission().is_none() {
+            return self.state.views.has_submitted_before_admission(review.id, me);
         }
         // While submitted edits are missing here, they may well contain a head of an earlier submission.
         let lacks_submitted = || self.keeps_earlier(review.id, me);

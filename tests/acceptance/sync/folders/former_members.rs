@@ -81,6 +81,8 @@ fn answers_count_once_an_owner_accepts_a_person_whom_a_former_facilitator_let_in
         ana.ok(&["resolve", "Fred", "--yes"]);
         ana.ok(&["resolve", "Xia", "--yes"]);
         sync(&[ana, &xia, ana]);
+        let status = ana.ok(&["status"]);
+        assert!(!status.contains("no effect"), "{status}");
         let workspace = &ana.snapshot().workspace;
         let member = workspace.members.values().find(|it| it.name == "Xia").unwrap();
         let lane = &workspace.reviews.values().next().unwrap().lanes[&member.id];
