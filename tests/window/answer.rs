@@ -206,7 +206,7 @@ fn a_conflict_between_own_devices_leads_to_its_card() {
     window.run();
     press(&mut window, "Compare them");
     assert_eq!(window.state().state().screen, Screen::Conflicts);
-    assert!(shows_text(&window, "Keep that: level 2"));
+    assert!(shows_text(&window, "Keep that: Level 2"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
