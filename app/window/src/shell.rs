@@ -161,6 +161,13 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         && synced.is_some_and(|it| it.sync.can_be_served() && !it.needs_sync_choice())
     {
         panel.show(ui, |ui| switches::draw_background_banner(ui, &mut cx.for_setup()));
+    } else if let Some(synced) = synced.filter(|it| it.workspace.lacks_recovery_code()) {
+        let workspace = synced.workspace.id;
+        let sentence = tr!("safety-code-lacking");
+        let create = Some(tr!("people-replace-code-button"));
+        if panel.show(ui, |ui| feedback::notice(ui, sentence, create)).inner {
+            cx.route(Route::ReplaceRecoveryCode(workspace));
+        }
     } else if let Some(synced) = synced.filter(|_| cx.state.demo.is_some()) {
         panel.show(ui, |ui| demo::draw_banner(ui, cx, synced));
     } else if let Some(workspace) = cx.workspace()

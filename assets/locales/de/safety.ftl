@@ -86,6 +86,7 @@ safety-code-elsewhere = Auf einem anderen Gerät erstellt
 safety-code-replace = Ersetzen
 safety-show-dispute = Konflikt der Leitung anzeigen
 safety-add-backup = Weitere Sicherung hinzufügen
+safety-code-lacking = Sie brauchen einen eigenen Wiederherstellungscode. Der letzte gehörte einem früheren Mitglied der Leitung.
 safety-code-once-more = Wiederherstellungscode nötig
 safety-code-save-title = Auf einem USB-Stick oder in der Cloud speichern
 safety-code-overdue = Ihr Wiederherstellungscode liegt bisher nur auf diesem Computer.

@@ -88,6 +88,7 @@ safety-code-elsewhere = Made on another device
 safety-code-replace = Replace
 safety-show-dispute = Show the owners' conflict
 safety-add-backup = Add another backup
+safety-code-lacking = You need a recovery code of your own. The last one belonged to a former owner.
 safety-code-once-more = Recovery code needed
 safety-code-save-title = Save on a USB stick or in a cloud drive
 safety-code-overdue = Your recovery code is still only on this computer.

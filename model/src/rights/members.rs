@@ -33,6 +33,11 @@ impl Workspace {
         self.warnings.contains(&Warning::NeedsRecoveryCode)
     }
 
+    /// Returns whether the user has to create a recovery code, because the maker of the last one is no longer an owner.
+    pub fn lacks_recovery_code(&self) -> bool {
+        self.warnings.contains(&Warning::NoRecoveryCode)
+    }
+
     /// Returns whether the user is a member who can't replace the control key. After they revoke a device, it can read
     /// new changes until the revocation reaches a facilitator or owner.
     pub fn leaves_new_key_to_others(&self) -> bool {

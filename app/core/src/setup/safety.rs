@@ -3,11 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_model::{
-    control::ReviewState,
-    rights::Permission,
-    snapshot::{Workspace, warning::Warning},
-};
+use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
 use muster_sync::{
     node::state::{FolderStatus, SafetyStep, SyncedWorkspace},
     replica::CodeAccess,
@@ -243,16 +239,12 @@ impl WorkspaceSafety<'_> {
     }
 
     /// Returns whether setting up a backup is the next step: there is work to lose, and an owner lacks the written code or
-    /// a folder to restore from.
+    /// a folder to restore from. An owner who has no code at all creates one first.
     pub fn suggests_backup(&self) -> bool {
         let sync = &self.synced.sync;
         self.is_at_stake()
+            && !self.synced.workspace.lacks_recovery_code()
             && (sync.safety.keeps_recovery_code || self.needs_backup() && sync.folders.is_empty())
-    }
-
-    /// Returns whether the user has to create a recovery code, because the maker of the last one is no longer an owner.
-    pub fn lacks_code(&self) -> bool {
-        self.synced.workspace.warnings.contains(&Warning::NoRecoveryCode)
     }
 
     /// Returns whether the user could restore from a backup, as an owner with the recovery code, and has no folder

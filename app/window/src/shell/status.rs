@@ -10,7 +10,6 @@ use super::{devices, drafts::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
     page::rights::shown_safety,
-    route::Route,
     setup::{exchange, safety},
     state::sync_status::{StatusEntry, Urgency},
     theme::icon,
@@ -45,11 +44,9 @@ fn draw_entry(ui: &mut Ui, cx: &mut ShellContext<'_>, entry: &StatusEntry, width
     }
 }
 
-/// Offers the backup as a next step, in a line of its own. It begins with a new recovery code if no owner has one.
+/// Offers the backup as a next step, in a line of its own.
 pub(super) fn draw_backup_step(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
-    let Some(shown) = shown_safety(cx).filter(|it| it.lacks_code() || it.suggests_backup()) else {
-        return;
-    };
+    let Some(shown) = shown_safety(cx).filter(|it| it.suggests_backup()) else { return };
     let item = StatusItem {
         icon: icon::HARD_DRIVE,
         label: tr!("safety-title"),
@@ -57,10 +54,6 @@ pub(super) fn draw_backup_step(ui: &mut Ui, cx: &mut ShellContext<'_>, width: Si
         narrow: width == SidebarWidth::Narrow,
     };
     if sidebar_item::status(ui, &item).clicked() {
-        if shown.lacks_code() {
-            cx.route(Route::ReplaceRecoveryCode(shown.synced.workspace.id));
-        } else {
-            safety::open(ui.ctx(), &mut cx.for_setup(), safety::Subject::Backup);
-        }
+        safety::open(ui.ctx(), &mut cx.for_setup(), safety::Subject::Backup);
     }
 }

@@ -172,10 +172,12 @@ fn device_warnings(control: &ControlState, device: DeviceId) -> Vec<Warning> {
 
 /// Returns the control history for display. Of several submissions in a row by the same member, only the last is kept.
 ///
-/// A device submits again automatically whenever a submitted answer changes, which would flood the list.
+/// A device submits again automatically whenever a submitted answer changes, which would flood the list. The second admission
+/// of a device is left out too: it would read as if the first had failed.
 fn history_lines(control: &ControlState) -> Vec<HistoryLine> {
     let mut out: Vec<HistoryLine> = Vec::with_capacity(control.log.len());
-    for event in &control.log {
+    let is_repeated = |it: &HistoryLine| it.reject_reason == Some(RejectReason::AlreadyAdmitted);
+    for event in control.log.iter().filter(|it| !is_repeated(it)) {
         let is_resubmission = |last: &HistoryLine| {
             matches!(event.what.kind, EventKind::Submitted(_) | EventKind::AcceptedLate(..))
                 && (last.by, &last.what, last.reject_reason)

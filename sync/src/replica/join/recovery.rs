@@ -257,7 +257,7 @@ impl Replica {
     }
 
     /// Returns whether this device was restored, and holds envelopes that it can open only with the recovery code. The
-    /// lost device changed the keys after the copy was made.
+    /// lost device changed the keys after the copy was made. A device that has left isn't meant to open them.
     pub(in crate::replica) fn needs_recovery_code(&self) -> bool {
         let control = self.control();
         let mark = control.marks.get(&self.identity.device_id());
@@ -268,7 +268,9 @@ impl Replica {
         };
         let keys = &self.state.keys;
         let me = self.identity.device_id();
-        self.state.sealed.keys().any(|it| keys.reaches(*it, code.device) && !keys.reaches(*it, me))
+        let needs_code = |key| keys.reaches(key, code.device) && !keys.reaches(key, me);
+        control.current_member_of(&me).is_some()
+            && self.state.sealed.keys().copied().any(needs_code)
     }
 
     /// Makes a new recovery code and returns it, to be shown once. The previous one stops working.
