@@ -153,8 +153,8 @@ fn review_again(mut mara: User, file: &Path) {
     mara.drop_file(file);
     mara.sees("sent before this review");
     mara.sees("Record 24 answers");
-    mara.click("Keep the rest as last time");
-    mara.follow_blue(&[&format!("Record {} answers", expected.values().sum::<usize>())]);
+    let record = format!("Record {} answers", expected.values().sum::<usize>());
+    mara.follow_blue(&["Keep the rest as last time", &record]);
     mara.follow_blue(&["Start answering", "Finish"]);
     mara.click_each(&["End collecting", "End now", "Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");

@@ -106,6 +106,29 @@ fn the_old_rows_of_a_form_count_only_on_request() {
 }
 
 #[test]
+fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
+    let today = local_time::today();
+    for (cells, expected) in
+        [(",", ["3", "2"]), ("No change,", ["", "2"]), ("Managed,", ["4", "2"])]
+    {
+        let (_folder, ana, _) = second_review();
+        let rows = format!(
+            "Timestamp,Name,S1,S2\n{today},Jana Novak,{cells}\n{today},Ben Adler,Partial,\n{today},A stranger,,\n"
+        );
+        ana.ok(&["import", &write(&ana, "form.csv", rows), "--keep-rest", "--accept"]);
+        assert_eq!(answers(&ana, "Jana")[..2], expected, "{cells}");
+        assert!(!ana.ok(&["member", "list"]).contains("stranger"));
+    }
+}
+
+#[test]
+fn an_empty_row_of_a_table_that_is_no_form_keeps_nothing() {
+    let (_folder, ana, _) = second_review();
+    let table = write(&ana, "table.csv", "Name,S1,S2\nJana Novak,,\nBen Adler,Partial,Partial\n");
+    assert_eq!(ana.json(&["import", &table, "--keep-rest"])["changed"], 2);
+}
+
+#[test]
 fn a_level_from_last_time_never_replaces_a_change_in_either_order() {
     for uses_sheet in [true, false] {
         for change_comes_first in [true, false] {

@@ -8,8 +8,8 @@ use muster_scoring::framework::{Node, Scale};
 
 use super::{
     CellPosition, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, RowPlace, SkipReason,
-    TableKind, TableReading, columns, expected::ExpectedAnswer, form, has_word, ids::IdMatch,
-    is_one_of, levels, most, people, rows::EntryReader, single_line,
+    TableKind, TablePerson, TableReading, columns, expected::ExpectedAnswer, form, has_word,
+    ids::IdMatch, is_one_of, levels, most, people, rows::EntryReader, single_line,
 };
 use crate::table::{TableRow, cell_values::shorten_cell, day::possible_days};
 
@@ -454,6 +454,21 @@ impl<'a> EntryReader<'a> {
                 PersonMatch::Certain | PersonMatch::Likely | PersonMatch::New => None,
             };
         }
+        reading.blank_responses = self.list_blank_responses();
+    }
+
+    fn list_blank_responses(&self) -> Vec<TablePerson> {
+        if self.mapping.layout.questions_in != QuestionsIn::Headings {
+            return Vec::new();
+        }
+        let is_blank = |it: &&Entry<'_>| it.skipped == Some(SkipReason::Unanswered);
+        let identify = |entry: &Entry<'_>| {
+            let contact = std::slice::from_ref(&entry.contact);
+            let person = self.reader.match_people(contact, self.mapping).pop()?;
+            let is_known = person.found == PersonMatch::Certain && !person.name.is_empty();
+            is_known.then_some(TablePerson { day: entry.day, time: entry.time, ..person })
+        };
+        self.entries.iter().filter(is_blank).filter_map(identify).collect()
     }
 }
 

@@ -102,6 +102,8 @@ pub struct TableReading {
     pub cells: BTreeMap<AnswerKey, TableAnswer>,
     /// The people whom the table names, in its order.
     pub people: Vec<TablePerson>,
+    /// The known people whose row has no answer. In a form, they have responded and reported nothing.
+    pub blank_responses: Vec<TablePerson>,
     /// Names of those who submitted a form again with other answers.
     pub resubmitted: BTreeSet<String>,
     /// Distinct values, from the lowest level to the highest. Free text isn't among them.

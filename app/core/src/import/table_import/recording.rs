@@ -1,7 +1,7 @@
 //! The changes that a table makes to a running review. An answer that is recorded already is none, so a longer export of
 //! the same form adds only the new rows.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::{
     ids::{MemberId, NodeId},
@@ -9,7 +9,7 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_formats::answers::{
-    ColumnMeaning, TableAnswer,
+    ColumnMeaning, PersonMatch, TableAnswer, TablePerson,
     sheet::{AnswerEntry, BasisEntry},
 };
 use muster_model::{
@@ -94,7 +94,8 @@ impl TableImport {
             name: person.contact.name.clone(),
             answers: person.answers.len(),
         };
-        Some(self.changes.iter().map(describe).collect())
+        let news = self.changes.iter().filter(|it| !it.answers.is_empty());
+        Some(news.map(describe).collect())
     }
 
     fn route(&self) -> AnswerRoute {
@@ -114,8 +115,22 @@ impl TableImport {
         {
             let names = self.reading.content.answers.keys();
             changes.extend(names.map(|it| self.compare_person(workspace, review, it.as_deref())));
+            let others = self.respondents_without_answers().into_iter();
+            let others = others.map(|it| self.compare_person(workspace, review, Some(it)));
+            changes.extend(others.filter(|it| !it.answers.is_empty() || !it.rest.is_empty()));
         }
         self.changes = Arc::new(changes);
+    }
+
+    /// Returns the names of those who submitted the form without an answer. They can keep last time's, as others can.
+    fn respondents_without_answers(&self) -> BTreeSet<&str> {
+        let reading = &self.reading;
+        let people = reading.people.iter().chain(&reading.blank_responses);
+        people
+            .filter(|it| self.is_form() && it.found == PersonMatch::Certain)
+            .filter(|it| !reading.content.answers.contains_key(&Some(it.name.clone())))
+            .map(|it| it.name.as_str())
+            .collect()
     }
 
     /// Returns the person called `name`, still without changes.
@@ -128,7 +143,10 @@ impl TableImport {
             None if self.needs_respondent() => None,
             None => self.context.me(),
         };
-        let rows = self.reading.people.iter().filter(|it| Some(it.name.as_str()) == name);
+        let has_name = |it: &&TablePerson| Some(it.name.as_str()) == name;
+        let has_answers = self.reading.people.iter().any(|it| has_name(&it));
+        let people = if has_answers { &self.reading.people } else { &self.reading.blank_responses };
+        let rows = people.iter().filter(has_name);
         let address = rows.clone().map(|it| it.address.clone()).max().unwrap_or_default();
         PersonChanges {
             contact: Contact {
