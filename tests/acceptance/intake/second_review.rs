@@ -122,6 +122,15 @@ fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
 }
 
 #[test]
+fn a_name_without_its_umlauts_makes_no_second_guest() {
+    let (_folder, ana, _) = second_review();
+    ana.ok(&["member", "add", "Jörg Weiß"]);
+    let rows = format!("Timestamp,Name,S1\n{},joerg weiss,Managed\n", local_time::today());
+    ana.ok(&["import", &write(&ana, "form.csv", rows)]);
+    assert_eq!(answers(&ana, "Jörg"), ["4"]);
+}
+
+#[test]
 fn an_empty_row_of_a_table_that_is_no_form_keeps_nothing() {
     let (_folder, ana, _) = second_review();
     let table = write(&ana, "table.csv", "Name,S1,S2\nJana Novak,,\nBen Adler,Partial,Partial\n");

@@ -275,6 +275,7 @@ mod tests {
         for (line, share) in [
             ("Ida Berg, CFO", Share::Area(Area::Finance)),
             ("Ida Berg\tHead of IT\tida@x.org", Share::Area(Area::It)),
+            ("Ida Berg, System Administrator", Share::Area(Area::It)),
             ("Ida Berg, Head of Legal", Share::InTurn),
             ("Ida Berg, Logistics", Share::InTurn),
             ("Ida Berg, Communications", Share::InTurn),

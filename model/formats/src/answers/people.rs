@@ -86,6 +86,13 @@ pub(super) fn looks_like_name(text: &str) -> bool {
         && !columns::has_heading_word(text)
 }
 
+/// Returns the words of a name, with umlauts as they are typed on a keyboard that has none.
+fn words_of_name(name: &str) -> BTreeSet<String> {
+    let spell_out =
+        |it: String| it.replace('ä', "ae").replace('ö', "oe").replace('ü', "ue").replace('ß', "ss");
+    words(name).map(spell_out).collect()
+}
+
 impl TableReader<'_> {
     pub(super) fn knows(&self, name: &str) -> bool {
         self.find_by_name(name).is_some()
@@ -96,9 +103,9 @@ impl TableReader<'_> {
         if let Some(known) = self.known.iter().find(|it| is_same_name(&it.name, name)) {
             return Some((known, PersonMatch::Certain));
         }
-        let given: BTreeSet<String> = words(name.split('@').next()?).collect();
+        let given = words_of_name(name.split('@').next()?);
         let mut similar = self.known.iter().filter_map(|known| {
-            let own: BTreeSet<String> = words(&known.name).collect();
+            let own = words_of_name(&known.name);
             let is_longer =
                 own.len() > 1 && own.is_subset(&given) && !name.contains(char::is_numeric);
             let found = if own == given && !is_address(name) {
