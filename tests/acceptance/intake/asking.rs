@@ -198,7 +198,7 @@ fn a_form_has_a_part_for_each_set_of_questions_and_one_mail_for_all() {
         "{mail}"
     );
     let reminder = ana.ok(&["ask", "--remind", "--text"]);
-    for part in ["Reminder: ", LINK, "): Jana Novak\n", "stored in LimeSurvey"] {
+    for part in ["Reminder: ", LINK, "- Jana Novak (about ", "stored in LimeSurvey"] {
         assert_eq!(reminder.matches(part).count(), 1, "{part}: {reminder}");
     }
     assert!(ask_by_email(&ana, "Jana", None).contains("\nS1 "));

@@ -12,7 +12,7 @@ use muster_core::{
 };
 use muster_model::snapshot::visible::Visible;
 use muster_scoring::framework::Node;
-use muster_sync::format::request_book::{FormOutline, Letter};
+use muster_sync::format::request_book::{FormOutline, FormPart, Letter};
 
 use super::request::{RequestContext, RequestText, spoken_name};
 use crate::form;
@@ -38,32 +38,37 @@ impl RequestContext<'_> {
         RequestText { subject, body: paragraphs.join("\n\n") }
     }
 
-    /// Lists the parts with their time and all their people, so that a reminder doesn't tell who is late.
+    /// Lists all people with their time and their parts, so that a reminder doesn't tell who is late. Those with the
+    /// same parts share a line.
     fn describe_parts(&self, form: &FormOutline) -> String {
-        let guests =
-            self.workspace.members.values().filter(|it| form::uses_form(self.requests, it));
-        let people: Vec<_> = guests
-            .map(|it| (it, form::find_parts(form, self.review, self.framework, it.id)))
-            .collect();
-        let mut lines = vec![tr!("ask-form-parts").to_owned()];
-        for part in &form.parts {
-            let questions: Vec<&Node> =
-                part.questions.iter().filter_map(|it| self.framework.node(it)).collect();
-            let time = duration::describe(self.framework, &questions);
-            if form.parts.len() == 1 {
-                return tr!("ask-time", time = time);
-            }
-            let mut names: Vec<String> = people
-                .iter()
-                .filter(|(_, parts)| parts.contains(&part))
-                .map(|(member, _)| spoken_name(&member.name))
-                .collect();
-            names.sort();
-            if !names.is_empty() {
-                lines.push(format!("- {} ({time}): {}", part.title, names.join(", ")));
+        if let [part] = &form.parts[..] {
+            return tr!("ask-time", time = self.describe_time(&[part]));
+        }
+        let mut groups: Vec<(Vec<&FormPart>, Vec<String>)> = Vec::new();
+        for guest in self.workspace.members.values().filter(|it| form::uses_form(self.requests, it))
+        {
+            let parts = form::find_parts(form, self.review, self.framework, guest.id);
+            let name = spoken_name(&guest.name);
+            match groups.iter_mut().find(|(known, _)| *known == parts) {
+                Some((_, names)) => names.push(name),
+                None if parts.is_empty() => {}
+                None => groups.push((parts, vec![name])),
             }
         }
-        lines.join("\n")
+        let describe = |(parts, mut names): (Vec<&FormPart>, Vec<String>)| {
+            names.sort();
+            let time = self.describe_time(&parts);
+            format!("- {} ({time}): {}", names.join(", "), name_parts(form, &parts))
+        };
+        let mut lines: Vec<String> = groups.into_iter().map(describe).collect();
+        lines.sort();
+        format!("{}\n{}", tr!("ask-form-parts"), lines.join("\n"))
+    }
+
+    fn describe_time(&self, parts: &[&FormPart]) -> String {
+        let ids = parts.iter().flat_map(|it| &it.questions);
+        let questions: Vec<&Node> = ids.filter_map(|it| self.framework.node(it)).collect();
+        duration::describe(self.framework, &questions)
     }
 
     /// Writes the thanks: the result as reports give it, and the actions that are open today.
@@ -97,6 +102,16 @@ impl RequestContext<'_> {
         let subject = tr!("ask-result-subject", title = self.title(), review = &review.title);
         Some(RequestText { subject, body: paragraphs.join("\n\n") })
     }
+}
+
+/// Names one part of `form` by its title, and several by their numbers.
+fn name_parts(form: &FormOutline, parts: &[&FormPart]) -> String {
+    if let [part] = parts {
+        return part.title.clone();
+    }
+    let numbered = (1_usize..).zip(&form.parts).filter(|(_, part)| parts.contains(part));
+    let numbers: Vec<String> = numbered.map(|(number, _)| number.to_string()).collect();
+    tr!("ask-form-part-numbers", numbers = numbers.join(", "))
 }
 
 /// Returns the headline, the score among the tiers, and the first open findings.
