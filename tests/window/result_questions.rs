@@ -150,6 +150,20 @@ fn an_unrated_essential_makes_rating_it_the_next_step() {
 }
 
 #[test]
+fn without_a_result_the_next_step_after_collecting_is_a_rating() {
+    let framework = muster_core::setup::defaults::framework().unwrap();
+    let mut review = review_with(ReviewState::Revealed, |_| 3);
+    for question in framework.questions().into_iter().filter(|it| !it.essential) {
+        review = review.clear_answer(question.id.as_str());
+    }
+    let mut window = open_page(review.node_state());
+    assert!(shows_text(&window, "No result"));
+    window.get_by_label("Rate it").click();
+    window.run();
+    assert_eq!(window.state().state().screen, Screen::Discuss);
+}
+
+#[test]
 fn a_dimension_unfolds_into_its_questions_with_last_time_and_the_weakest_in_detail() {
     let mut window = open_page(second_review());
     press_anywhere(&mut window, "Show Leadership");

@@ -221,11 +221,15 @@ fn draw_actions(
     // A report has no result while other people's answers are hidden, so the next step is to end collecting.
     let is_early = workspace.reading(review) == Ok(Reading::Early);
     let may_finish = workspace.may(Permission::CloseReview(review.id)).is_ok();
-    let deciding = brief.explanation.unrated.iter().find(|it| it.decides_tier);
-    let to_rate = navigation::rating_page(workspace, review).zip(deciding);
+    // After collecting, only ratings can still lead to a result.
+    let is_collecting = review.state == ReviewState::Open;
+    let unrated = &brief.explanation.unrated;
+    let deciding = unrated.iter().find(|it| it.decides_tier);
+    let next = deciding.or(unrated.first().filter(|_| !is_collecting));
+    let to_rate = navigation::rating_page(workspace, review).zip(next);
     let needs_answers = to_rate.is_some()
         || (!brief.has_result()
-            && review.state == ReviewState::Open
+            && is_collecting
             && workspace.may(Permission::Answer(review.id, None)).is_ok());
     let needs_review = review.is_imported() && more::may_start_next(cx, shown);
     let style = if may_finish || needs_answers || needs_review {
@@ -247,10 +251,10 @@ fn draw_actions(
         if needs_answers { Button::secondary } else { Button::primary },
         why_not,
     );
-    if let Some((screen, essential)) = to_rate {
+    if let Some((screen, unrated)) = to_rate {
         let name = tr!("why-rate");
-        if Button::primary(name).hint(&essential.title).ignores_enter().ui(ui).clicked() {
-            why::go_to(cx, screen, &essential.question);
+        if Button::primary(name).hint(&unrated.title).ignores_enter().ui(ui).clicked() {
+            why::go_to(cx, screen, &unrated.question);
         }
     } else if needs_answers
         && Button::primary(tr!("results-answer-questions")).ignores_enter().ui(ui).clicked()
