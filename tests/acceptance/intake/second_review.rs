@@ -122,6 +122,26 @@ fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
 }
 
 #[test]
+fn the_user_takes_over_the_single_questions_of_a_person_who_has_left() {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = Device::new(folder.path().join("ana"));
+    let count_unasked = || {
+        let workspace = &ana.snapshot().workspace;
+        let review = workspace.current_review().unwrap();
+        let framework = workspace.framework_of(review).unwrap();
+        framework.questions().len() - review.questions_of(framework, workspace.me.unwrap()).len()
+    };
+    ana.ok(&["init", "Harbour", "--me", "Ana Sommer", "--review", "First"]);
+    ana.ok(&["member", "add", "Ben Adler, CFO"]);
+    ana.ok(&["answer", "T1", "3"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    assert!(count_unasked() > 0);
+    ana.ok(&["member", "remove", "Ben", "--yes"]);
+    ana.ok(&["review", "open", "Second"]);
+    assert_eq!(count_unasked(), 0);
+}
+
+#[test]
 fn a_name_without_its_umlauts_makes_no_second_guest() {
     let (_folder, ana, _) = second_review();
     ana.ok(&["member", "add", "Jörg Weiß"]);

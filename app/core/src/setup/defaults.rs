@@ -147,7 +147,7 @@ fn due_date(today: Date) -> Date {
 /// Returns the next review of `assessment` with all defaults.
 ///
 /// Its title names the period, or the quarter if that is taken. Secrecy and people are those of the last review of the
-/// series. The first review is blind, and the user answers all dimensions. Later they get those whose people have left.
+/// series. The first review is blind, and the user answers all dimensions. Later they get the questions that no one has.
 pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date) -> OpenReview {
     let mut open = OpenReview::suggested(workspace, assessment);
     open.due = Some(due_date(today));
@@ -161,22 +161,38 @@ pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date
     };
     let period = Some(period).filter(|it| !is_taken(it));
     open.title = unused_title(&period.unwrap_or_else(|| quarter(today)), is_taken);
-    if let (Some(me), Some(framework)) = (workspace.me, framework_of(workspace, &open.assessment)) {
-        let is_vacant = |dimension: &&NodeId| {
-            last.is_none_or(|last| {
-                let mut holders = last
-                    .assignments
-                    .iter()
-                    .filter(|(_, nodes)| nodes.contains(*dimension))
-                    .peekable();
-                holders.peek().is_some()
-                    && holders.all(|(member, _)| workspace.may_be_assigned(*member).is_err())
-            })
-        };
-        let dimensions = framework.dimensions().iter().map(|it| &it.id);
-        open.assignments.extend(dimensions.filter(is_vacant).map(|it| (me, it.clone())));
+    if let Some(me) = workspace.me
+        && let Some(framework) = framework_of(workspace, &open.assessment)
+    {
+        // A user who only interviews stays without questions, unless someone has left.
+        let takes_over = |member: &_| *member == me || workspace.may_be_assigned(*member).is_err();
+        if last.is_none_or(|it| it.assignments.keys().any(takes_over)) {
+            let assigned = open.assignments.iter().map(|(_, node)| node.clone()).collect();
+            let vacant = vacant_nodes(framework, &assigned);
+            open.assignments.extend(vacant.into_iter().map(|it| (me, it)));
+        }
     }
     open
+}
+
+/// Returns the questions that are in none of the `assigned` nodes. A dimension stands for all of its own.
+fn vacant_nodes(framework: &Framework, assigned: &BTreeSet<NodeId>) -> Vec<NodeId> {
+    let taken: BTreeSet<&NodeId> =
+        framework.assigned_questions(assigned).into_iter().map(|it| &it.id).collect();
+    let mut vacant = Vec::new();
+    for dimension in framework.dimensions() {
+        let questions = framework.assigned_questions(&BTreeSet::from([dimension.id.clone()]));
+        // Everyone is asked the closing question.
+        let shared_out = questions.into_iter().map(|it| &it.id);
+        let shared_out = shared_out.filter(|it| !framework.is_closing_question(it));
+        let (held, free): (Vec<_>, Vec<_>) = shared_out.partition(|it| taken.contains(it));
+        if held.is_empty() && !assigned.contains(&dimension.id) {
+            vacant.push(dimension.id.clone());
+        } else {
+            vacant.extend(free.into_iter().cloned());
+        }
+    }
+    vacant
 }
 
 /// Returns the review that goes on from the `finished` one; `None` if that can't be extended.
