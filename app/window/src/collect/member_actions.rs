@@ -150,7 +150,13 @@ fn send_request(cx: &mut PageContext<'_, Drafts>, request: MemberRequest) {
         }
         MemberRequest::MakeOwner(case, _) => drop(cx.run(case)),
         MemberRequest::Ticket(terms) => {
-            invite::begin(cx, vec![WantedInvitation::for_device(terms)]);
+            let mut wanted = WantedInvitation::for_device(terms);
+            if let Some((review, book)) = cx.review().zip(cx.drafts.page.requests.book.as_ref())
+                && let Some(member) = wanted.terms.member
+            {
+                book.address(review.id, member).clone_into(&mut wanted.recipient.address);
+            }
+            invite::begin(cx, vec![wanted]);
         }
     }
 }
