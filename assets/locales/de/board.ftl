@@ -42,9 +42,9 @@ board-not-checked = Nicht geprüft.
 board-rated-by = { $people ->
     [one] Eine Person hat
    *[other] { $people } Personen haben
-} im { $month } { $n ->
-    [one] eine Frage
-   *[other] { $n } Fragen
+} im { $month } geantwortet; { $n ->
+    [one] eine Frage ist
+   *[other] { $n } Fragen sind
 } bewertet
 board-rated = Im { $month } { $n ->
     [one] wurde eine Frage

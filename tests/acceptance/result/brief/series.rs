@@ -300,7 +300,7 @@ fn questions_that_do_not_apply_stand_beside_the_count() {
     let headline = "41 of 41 NIS2 measures are in place; one question was declared not applicable";
     assert_says(
         &report(&ana, &[]),
-        &[headline, "rated 41 questions", "; 1 not applicable.", ": not rated"],
+        &[headline, "41 questions are rated", "; 1 not applicable.", ": not rated"],
     );
 }
 
