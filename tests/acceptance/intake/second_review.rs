@@ -116,7 +116,7 @@ fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
             "Timestamp,Name,S1,S2\n{today},Jana Novak,{cells}\n{today},Ben Adler,Partial,\n{today},A stranger,,\n"
         );
         ana.ok(&["import", &write(&ana, "form.csv", rows), "--keep-rest", "--accept"]);
-        assert_eq!(answers(&ana, "Jana")[..2], expected, "{cells}");
+        assert_eq!(answers(&ana, "Jana"), expected, "{cells}");
         assert!(!ana.ok(&["member", "list"]).contains("stranger"));
     }
 }

@@ -3,6 +3,7 @@
 use egui::Ui;
 use muster_core::{
     people::devices::DeviceAgreement,
+    setup::safety::WorkspaceSafety,
     text::{i18n::tr, labels},
 };
 
@@ -46,7 +47,7 @@ fn draw_entry(ui: &mut Ui, cx: &mut ShellContext<'_>, entry: &StatusEntry, width
 
 /// Offers the backup as a next step, in a line of its own.
 pub(super) fn draw_backup_step(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
-    let Some(shown) = shown_safety(cx).filter(|it| it.suggests_backup()) else { return };
+    let Some(shown) = shown_safety(cx).filter(WorkspaceSafety::suggests_backup) else { return };
     let item = StatusItem {
         icon: icon::HARD_DRIVE,
         label: tr!("safety-title"),

@@ -47,9 +47,9 @@ pub(super) async fn run(
         Some(row) => row.finding.id.clone(),
         None => Name::nearest(&new_action_id()?.to_string()),
     };
-    let question = entries.iter().find_map(|it| match it {
-        FindingEntry::Questions(all) if !is_titled && same.is_none() => all.first(),
-        _ => None,
+    let question = entries.iter().find_map(|entry| {
+        let FindingEntry::Questions(all) = entry else { return None };
+        all.first().filter(|_| !is_titled && same.is_none())
     });
     let suggested = question
         .and_then(|it| brief::finding_about(context.workspace(), &context.review, it, id.clone()));
