@@ -266,14 +266,11 @@ fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_o
                     assert!(text.contains(note), "{text}");
                 }
             }
-            let is_theirs =
-                |title| request.lines().any(|it| it.contains(title) && it.contains(name));
-            let parts = book
-                .form(review.id)
-                .unwrap()
-                .parts
-                .iter()
-                .filter(|it| is_theirs(it.title.as_str()));
+            let line = request.lines().find(|it| it.starts_with("- ") && it.contains(name));
+            let (_, named) = line.unwrap().split_once("): Part").unwrap();
+            let numbers = named.trim_start_matches('s').split(':').next().unwrap().split(',');
+            let form = book.form(review.id).unwrap();
+            let parts = numbers.map(|it| &form.parts[it.trim().parse::<usize>().unwrap() - 1]);
             let in_form: BTreeSet<_> = parts.flat_map(|it| &it.questions).collect();
             assert_eq!(in_form, share.iter().map(|it| &it.id).collect(), "{request}");
             for (reference, form) in expected.iter().flat_map(|it| [(it, word), (it, &script)]) {

@@ -115,7 +115,8 @@ fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
         let rows = format!(
             "Timestamp,Name,S1,S2\n{today},Jana Novak,{cells}\n{today},Ben Adler,Partial,\n{today},A stranger,,\n"
         );
-        ana.ok(&["import", &write(&ana, "form.csv", rows), "--keep-rest", "--accept"]);
+        let shown = ana.ok(&["import", &write(&ana, "form.csv", rows), "--keep-rest", "--accept"]);
+        assert!(!shown.contains("Left out, no answer"), "{shown}");
         assert_eq!(answers(&ana, "Jana"), expected, "{cells}");
         assert!(!ana.ok(&["member", "list"]).contains("stranger"));
     }
@@ -136,7 +137,7 @@ fn the_user_takes_over_the_single_questions_of_a_person_who_has_left() {
     ana.ok(&["answer", "T1", "3"]);
     ana.ok(&["review", "finish", "--yes"]);
     assert!(count_unasked() > 0);
-    ana.ok(&["member", "remove", "Ben", "--yes"]);
+    ana.ok(&["member", "remove", "Ben Adler", "--yes"]);
     ana.ok(&["review", "open", "Second"]);
     assert_eq!(count_unasked(), 0);
 }
@@ -154,7 +155,7 @@ fn a_name_without_its_umlauts_makes_no_second_guest() {
 fn an_empty_row_of_a_table_that_is_no_form_keeps_nothing() {
     let (_folder, ana, _) = second_review();
     let table = write(&ana, "table.csv", "Name,S1,S2\nJana Novak,,\nBen Adler,Partial,Partial\n");
-    assert_eq!(ana.json(&["import", &table, "--keep-rest"])["changed"], 2);
+    assert_eq!(ana.json(&["import", &table, "--keep-rest", "--accept"])["changed"], 2);
 }
 
 #[test]

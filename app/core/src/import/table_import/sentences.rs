@@ -181,9 +181,11 @@ impl TableImport {
             matches!(reason, SkipReason::Text | SkipReason::Total | SkipReason::UnknownId)
                 || self.purpose != TableUse::Questions && !self.are_numbers_open()
         };
-        lines.extend(
-            self.reading.skipped.keys().filter(is_named).map(|it| self.describe_skipped(*it)),
-        );
+        let is_kept = |reason: &SkipReason| {
+            *reason == SkipReason::Unanswered && self.keeps_rest && self.is_form()
+        };
+        let reasons = self.reading.skipped.keys().filter(is_named).filter(|it| !is_kept(it));
+        lines.extend(reasons.map(|it| self.describe_skipped(*it)));
         for range in read {
             for (cell, text) in self.file.comments(range.tab) {
                 let cell = if read.len() > 1 {

@@ -8,9 +8,9 @@ use crate::answers::{is_one_of, survey, words};
 /// Most words of a status, such as “not yet fully implemented”.
 const MAX_WORDS: usize = 4;
 
-/// Words that show a text to be about the assessment itself, or to have a reservation.
+/// Words that show a text to be about the assessment itself or about a change, or to have a reservation.
 const NO_STATUS: &str = "answer response data rated asked tested verified required scope assessed evaluated reviewed answered \
-    applicable but aber bewertet";
+    applicable but aber bewertet comment change changes changed difference update news geändert verändert";
 
 /// The words for each status. The first line with a word of the text decides, so “not implemented” isn't met.
 const STATUS_WORDS: [(Status, &str); 6] = [
