@@ -96,6 +96,7 @@ fn a_review_is_opened_like_the_last_one_and_keeps_the_targets() {
     ana.answer_and_finish();
     let assignments = || ana.review().assignments.clone();
     ana.ok(&["review", "open", "Spring", "--blind", "--assign", "me=staffing"]);
+    ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);
     let in_spring = assignments();
     ana.answer_and_finish();
     let opened = ana.json(&["review", "open", "Autumn"]);

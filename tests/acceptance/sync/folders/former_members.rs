@@ -85,9 +85,10 @@ fn answers_count_once_an_owner_accepts_a_person_whom_a_former_facilitator_let_in
         assert!(!status.contains("no effect"), "{status}");
         let workspace = &ana.snapshot().workspace;
         let member = workspace.members.values().find(|it| it.name == "Xia").unwrap();
-        let lane = &workspace.reviews.values().next().unwrap().lanes[&member.id];
-        assert!(lane.submitted.is_some());
-        assert_eq!((lane.answers.len(), lane.notes.len()), (1, 1));
+        let review = workspace.reviews.values().next().unwrap();
+        assert!(review.lanes[&member.id].submitted.is_some());
+        let answer = review.answer_of(member.id, &"staffing.capacity".parse().unwrap());
+        assert_eq!(answer.unwrap().note, "From Xia");
     }
 }
 
