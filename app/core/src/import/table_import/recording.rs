@@ -94,8 +94,10 @@ impl TableImport {
             name: person.contact.name.clone(),
             answers: person.answers.len(),
         };
-        let news = self.changes.iter().filter(|it| !it.answers.is_empty());
-        Some(news.map(describe).collect())
+        // Beside new answers, “0 answers” would read as if the recorded ones were lost.
+        let has_news = self.count_changes() > 0;
+        let listed = self.changes.iter().filter(|it| !has_news || !it.answers.is_empty());
+        Some(listed.map(describe).collect())
     }
 
     fn route(&self) -> AnswerRoute {

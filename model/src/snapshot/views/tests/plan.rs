@@ -123,11 +123,11 @@ fn an_action_keeps_its_history() {
     let done = ActionState::Done(Some("2026-12-20".parse().unwrap()));
     world.plans("fay", 1, ActionEntry::Status(done));
     expect![[r#"
-        Test the backups: Due(Some(Date(2027-01-15))) Status(Done(Date(2026-12-20)))
+        Test the backups: Due(Some(Date(2027-01-15))) Status(Done(Some(Date(2026-12-20))))
           fay: Title("Test the backups") was [] stands
           fay: Due(Some(Date(2026-12-01))) was [] replaced
           ana: Due(Some(Date(2027-01-15))) was [Due(Some(Date(2026-12-01)))] stands
-          fay: Status(Done(Date(2026-12-20))) was [] stands
+          fay: Status(Done(Some(Date(2026-12-20)))) was [] stands
     "#]]
     .assert_eq(&plan_text(&world.views("ben").snapshot(&has_every_key)));
 }
