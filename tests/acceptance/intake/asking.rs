@@ -267,8 +267,8 @@ fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_o
                 }
             }
             let line = request.lines().find(|it| it.starts_with("- ") && it.contains(name));
-            let (_, named) = line.unwrap().split_once("): Part").unwrap();
-            let numbers = named.trim_start_matches('s').split(':').next().unwrap().split(',');
+            let (_, listed) = line.unwrap().split_once("): Part").unwrap();
+            let numbers = listed.trim_start_matches('s').split(':').next().unwrap().split(',');
             let form = book.form(review.id).unwrap();
             let parts = numbers.map(|it| &form.parts[it.trim().parse::<usize>().unwrap() - 1]);
             let in_form: BTreeSet<_> = parts.flat_map(|it| &it.questions).collect();
