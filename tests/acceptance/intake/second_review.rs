@@ -115,7 +115,8 @@ fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
         let rows = format!(
             "Timestamp,Name,S1,S2\n{today},Jana Novak,{cells}\n{today},Ben Adler,Partial,\n{today},A stranger,,\n"
         );
-        let shown = ana.ok(&["import", &write(&ana, "form.csv", rows), "--keep-rest", "--accept"]);
+        let form = write(&ana, "form.csv", rows);
+        let shown = ana.ok(&["import", &form, "--keep-rest", "--accept", "--skip-open"]);
         assert!(!shown.contains("Left out, no answer"), "{shown}");
         assert_eq!(answers(&ana, "Jana"), expected, "{cells}");
         assert!(!ana.ok(&["member", "list"]).contains("stranger"));
