@@ -154,17 +154,16 @@ impl Device {
         millis_since(start)
     }
 
-    /// Returns changesets that each write one answer.
-    fn answer_changesets(&self) -> impl Iterator<Item = Changeset> {
+    /// Returns edits that each write one answer.
+    fn answer_edits(&self) -> impl Iterator<Item = Edit> {
         let all = answers(&self.framework, 0, 0).into_iter().take(ANSWERS);
-        all.map(|it| {
-            Changeset::unchecked(vec![Edit::Answer { review: self.review, answers: vec![it] }])
-        })
+        all.map(|it| Edit::Answer { review: self.review, answers: vec![it] })
     }
 
     async fn answer(&self, start: Instant) -> Figures {
         let mut ends = Vec::new();
-        for changeset in self.answer_changesets() {
+        for edit in self.answer_edits() {
+            let changeset = Changeset::unchecked(vec![edit]);
             self.node.commit(self.workspace, changeset).await.unwrap();
             ends.push(millis_since(start));
         }
@@ -200,12 +199,14 @@ impl Device {
         (Self { node, ..self.clone() }, start)
     }
 
-    /// Answers one question after the other, and waits each time until the snapshot of `peer` has the answer.
+    /// Answers and sends one question after the other, and waits each time until the snapshot of `peer` has the answer.
     async fn send_to(&self, peer: &Self) -> Figures {
         let me = self.snapshot().me.unwrap();
         let mut sent = Vec::new();
         let mut seen = Vec::new();
-        for changeset in self.answer_changesets() {
+        for edit in self.answer_edits() {
+            // In a blind review, an answer stays on its device until it is sent.
+            let changeset = Changeset::unchecked(vec![edit, Edit::Submit(self.review)]);
             let start = Instant::now();
             self.node.commit(self.workspace, changeset).await.unwrap();
             sent.push(millis_since(start));
