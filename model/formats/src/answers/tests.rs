@@ -371,6 +371,25 @@ fn partial_is_above_the_lowest_level_among_statuses() {
 }
 
 #[test]
+fn no_before_a_noun_is_no_status() {
+    let level_of = |status: &str| {
+        let text = format!("Ref,Status\nA.5.1,\"{status}\"\nA.5.2,Implemented\nA.5.3,Planned\n");
+        let described = describe(&read("iso-27001-2022", &text));
+        described.split(' ').find_map(|it| Some(it.strip_prefix("A.5.1=")?.to_owned()))
+    };
+    for noun in ["change", "incidents", "findings", "worries"] {
+        for start in ["No", "no", "Done, no", "Done (no"] {
+            assert_eq!(level_of(&format!("{start} {noun}")), None, "{start} {noun}");
+        }
+    }
+    let lowest = level_of("No");
+    assert!(lowest.is_some());
+    for status in ["No, next year", "No - missing", "Not started"] {
+        assert_eq!(level_of(status), lowest, "{status}");
+    }
+}
+
+#[test]
 fn a_control_that_the_statement_of_applicability_excludes_does_not_apply() {
     let text =
         "Control,Applicable?,Status\nA.5.1,No,Not implemented\nA.5.2,No,\nA.5.3,Yes,Implemented\n";

@@ -10,7 +10,7 @@ const MAX_WORDS: usize = 4;
 
 /// Words that show a text to be about the assessment itself or about a change, or to have a reservation.
 const NO_STATUS: &str = "answer response data rated asked tested verified required scope assessed evaluated reviewed answered \
-    applicable but aber bewertet comment change changes changed difference update news geändert verändert";
+    applicable but aber bewertet changed geändert verändert";
 
 /// The words for each status. The first line with a word of the text decides, so “not implemented” isn't met.
 const STATUS_WORDS: [(Status, &str); 6] = [
@@ -51,6 +51,9 @@ impl Status {
         if is_one_of(text, "nogap nogaps inplace") {
             return Some(Self::Met);
         }
+        if denies_a_noun(text) {
+            return None;
+        }
         if has("not") && has("fully") {
             return Some(Self::Partly);
         }
@@ -72,6 +75,17 @@ impl Status {
             Self::Met => top,
         }
     }
+}
+
+/// Returns whether “no” belongs to the word after it. The meaning then depends on that word: “no backups” is bad, and
+/// “no incidents” is good.
+fn denies_a_noun(text: &str) -> bool {
+    let parts = text.split_whitespace();
+    parts.clone().zip(parts.skip(1)).any(|(part, next)| {
+        let last_word = part.rsplit(|it: char| !it.is_alphabetic()).next();
+        last_word.is_some_and(|it| it.eq_ignore_ascii_case("no"))
+            && next.starts_with(char::is_alphabetic)
+    })
 }
 
 /// Returns the number of the level that `text` stands for. It tries the steps of a survey, a plain yes or no, the initials
