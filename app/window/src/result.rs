@@ -221,15 +221,11 @@ fn draw_actions(
     // A report has no result while other people's answers are hidden, so the next step is to end collecting.
     let is_early = workspace.reading(review) == Ok(Reading::Early);
     let may_finish = workspace.may(Permission::CloseReview(review.id)).is_ok();
-    // After collecting, only ratings can still lead to a result.
-    let is_collecting = review.state == ReviewState::Open;
-    let unrated = &brief.explanation.unrated;
-    let deciding = unrated.iter().find(|it| it.decides_tier);
-    let next = deciding.or(unrated.first().filter(|_| !is_collecting));
+    let next = brief.explanation.next_to_rate(review.state);
     let to_rate = navigation::rating_page(workspace, review).zip(next);
     let needs_answers = to_rate.is_some()
         || (!brief.has_result()
-            && is_collecting
+            && review.state == ReviewState::Open
             && workspace.may(Permission::Answer(review.id, None)).is_ok());
     let needs_review = review.is_imported() && more::may_start_next(cx, shown);
     let style = if may_finish || needs_answers || needs_review {

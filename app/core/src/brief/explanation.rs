@@ -7,7 +7,7 @@ mod conditions;
 use std::cmp::Reverse;
 
 use muster_base::{exact::Exact, ids::NodeId};
-use muster_model::snapshot::basis::deciding_essentials;
+use muster_model::{control::ReviewState, snapshot::basis::deciding_essentials};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing, gaps, steps::steps_to_rung},
     framework::{Framework, HeadlineField, Node},
@@ -100,6 +100,13 @@ impl Explanation {
             Some(_) | None => explainer.without_tier(),
         };
         Self { figures: dimension::list_figures(now, None), ..explanation }
+    }
+
+    /// Returns the question whose rating is the next step in a review in this state. While answers can still arrive, only
+    /// an essential that alone keeps the tier open is one.
+    pub fn next_to_rate(&self, state: ReviewState) -> Option<&UnratedQuestion> {
+        let deciding = self.unrated.iter().find(|it| it.decides_tier);
+        deciding.or(self.unrated.first().filter(|_| state != ReviewState::Open))
     }
 }
 
