@@ -231,7 +231,7 @@ fn ask_across_top(
         text::body(ui, question);
         ui.horizontal_wrapped(|ui| {
             for (button, consent) in [
-                (Button::primary(accept), Consent::Given),
+                (Button::primary(accept).ignores_enter(), Consent::Given),
                 (Button::secondary(decline), Consent::Declined),
             ] {
                 if button.why_not(why_not).ui(ui).clicked() {
