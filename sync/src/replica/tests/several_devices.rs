@@ -414,3 +414,24 @@ fn a_restored_laptop_reads_what_was_written_for_the_lost_one() {
     assert_eq!(free_text::shown(&mut new), "meanwhile");
     assert_eq!(new.snapshot().warnings, []);
 }
+
+#[test]
+fn a_restored_laptop_that_has_left_does_not_ask_for_the_code() {
+    let mut ana = new_workspace();
+    let code = ana.replace_recovery_code(NOW).unwrap();
+    let mut new = recover_on_new_device(&mut ana, &code);
+    new.enter_recovery_code(&RecoverySecret::parse(&code).unwrap()).unwrap();
+    let mut ben = join(&mut new, "Ben", 2, JoinAs::NewMember);
+    let successor = Edit::SetRole { member: member_id(&mut ben), role: Role::Owner };
+    new.commit_edit(successor, NOW).unwrap();
+    let leave = Edit::Remove(member_id(&mut new));
+    new.commit_edit(leave, NOW).unwrap();
+    send_records(&mut new, &mut ben);
+    ben.write_due_operations(NOW).unwrap();
+    open_review(&mut ben, Secrecy::Blind, &[]);
+    send_records(&mut ben, &mut new);
+    let card = new.control().recovery_card().unwrap().device;
+    let opens_with_code = |key: &KeyId| new.state.keys.reaches(*key, card);
+    assert!(new.state.sealed.keys().any(opens_with_code), "the code would open something");
+    assert!(!new.snapshot().needs_recovery_code());
+}

@@ -313,3 +313,13 @@ fn a_removal_rebuilds_only_documents_of_the_removed_member() {
     let rebuilt = |who| views.documents.generation(StreamId::lane(review_id("r"), member(who)));
     assert_eq!((rebuilt("ben"), rebuilt("cleo")), (0, 1));
 }
+
+#[test]
+fn a_second_admission_of_a_device_adds_nothing_to_the_history() {
+    let mut world = World::from_story(TEAM);
+    world.does("own ben invites own respondent for ben").does("a1 ben admits ben2 own");
+    let count = |world: &World| world.views("ana").snapshot(&has_every_key).events.len();
+    let before = count(&world);
+    world.does("a2 ben admits ben2 own");
+    assert_eq!(count(&world), before);
+}
