@@ -11,7 +11,6 @@ mod finish;
 mod import;
 mod import_answers;
 mod invited;
-mod keep_ratings;
 mod keep_value;
 mod leave_out;
 mod notes;
@@ -33,7 +32,6 @@ pub use self::{
     finish::FinishReview,
     import::ImportReview,
     import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
-    keep_ratings::KeepLastRatings,
     keep_value::KeepValue,
     leave_out::LeaveOut,
     notes::{WithdrawFreeText, WriteNote},

@@ -130,39 +130,6 @@ fn someone_else_is_asked_what_nobody_answered() {
 }
 
 #[test]
-fn what_nobody_answers_in_the_second_review_keeps_its_rating_with_one_click() {
-    let home = tempfile::tempdir().unwrap();
-    let mut mara = User::start(home.path());
-    add_people(&mut mara, "Interview");
-    mara.click("Interview: Tom Hale");
-    mara.answer_all(2);
-    mara.click_each(&["Finish the interview", "Interview: Ida Berg"]);
-    mara.answer_all(4);
-    mara.click_each(&["Finish the interview", "End collecting", "End now"]);
-    assert!(!mara.read().contains("from last time"));
-    mara.decide_all(3);
-    mara.follow_blue(&["Finish review", "Sign and finish"]);
-    mara.sees("Start the next review");
-    let score = |user: &User| {
-        let result = user.workspace().current_review().unwrap().result.as_ref();
-        result.unwrap().overall().unwrap().value.clone()
-    };
-    let first = score(&mara);
-
-    let mut mara = mara.return_after(182);
-    mara.click_each(&["Start the review: Next security review", "Interview: Tom Hale"]);
-    mara.answer_all(2);
-    mara.click_each(&["Finish the interview", "End collecting", "End now"]);
-    mara.sees("To decide: 8");
-    mara.click_each(&["Keep 8 ratings from last time", "Undo"]);
-    mara.sees("To decide: 8");
-    mara.click("Keep 8 ratings from last time");
-    mara.sees("To decide: 0");
-    mara.follow_blue(&["See the result", "Finish review"]);
-    assert_eq!(score(&mara), first);
-}
-
-#[test]
 fn a_guest_is_invited_to_muster_at_the_address_from_the_list() {
     let team = super::team::Team::online();
     let mut mara = team.start("Mara");

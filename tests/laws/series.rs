@@ -21,7 +21,7 @@ use muster_model::{
     },
     control::op::Secrecy,
     intent::{Changeset, Intent, IntentContext},
-    review::{Agree, KeepLastRatings, LeaveOut},
+    review::{Agree, LeaveOut},
     rights::refusal::Refusal,
     snapshot::Workspace,
 };
@@ -32,7 +32,6 @@ use muster_scoring::{
         setting::{Setting, TargetLevel},
     },
     framework::Framework,
-    score::QuestionValue,
 };
 use muster_world::{NOW, World, rng::SeededRng};
 
@@ -58,7 +57,7 @@ pub(crate) const FACILITATOR: &str = "Ruth";
 pub(crate) const RESPONDENT: &str = "Zed";
 pub(crate) const FILE: &str = "last-year.xlsx";
 /// Number of kinds of steps that a series notes.
-pub(crate) const STEPS: usize = 18;
+pub(crate) const STEPS: usize = 17;
 const DAY_MILLIS: u64 = 86_400_000;
 
 pub(crate) struct Series {
@@ -355,7 +354,6 @@ impl Series {
         self.ledger.request = None;
         if decisions {
             self.decide(review);
-            self.keep_ratings(review);
         }
         if checks {
             self.check_questions(review, 6);
@@ -542,33 +540,6 @@ impl Series {
             let reason = format!("{RESPONDENT} is right");
             self.commit(&Agree { review, question, value, decision, reason, dissent: Vec::new() });
         }
-    }
-
-    /// Keeps last time's ratings. That may change only questions without a rating, and only to what they were.
-    fn keep_ratings(&mut self, review: ReviewId) {
-        let before = self.snapshot();
-        let kept = before.ratings_to_keep(&before.reviews[&review]);
-        if kept.is_empty() {
-            return;
-        }
-        self.commit(&KeepLastRatings(review));
-        let after = self.snapshot();
-        let last = after.previous_result(&after.reviews[&review]).unwrap();
-        let outcomes = [last, &before.reviews[&review], &after.reviews[&review]];
-        let [last, before, after] = outcomes.map(|it| &it.result.as_ref().unwrap().questions);
-        for (id, outcome) in after {
-            if kept.contains_key(id) {
-                assert_eq!(before[id].value, QuestionValue::Blank, "{id} had a rating");
-                assert_eq!(outcome.option, last[id].option, "{id} isn't rated as last time");
-            } else {
-                assert_eq!(outcome.option, before[id].option, "{id} has moved");
-            }
-        }
-        for (question, level) in kept {
-            let value = self.ledger.position(&question, &level);
-            self.ledger.decisions.insert(question, Judged { value, round: self.ledger.round });
-        }
-        self.note_event("ratings are kept");
     }
 
     /// Lets one of these numbers of days pass.

@@ -17,7 +17,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use egui::{Frame, Key, Margin, Ui};
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
-use muster_model::{review::KeepLastRatings, rights::Permission, snapshot::Review};
+use muster_model::{rights::Permission, snapshot::Review};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 
@@ -224,7 +224,6 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
         ui.horizontal_wrapped(|ui| {
             ui.horizontal(|ui| text::title(ui, Screen::Discuss.title()));
             draw_tabs(ui, cx, page);
-            draw_keep_button(ui, cx, page.keepable);
             if ui.available_size_before_wrap().x < view_buttons_width(ui) {
                 return draw_view_buttons(ui, cx);
             }
@@ -256,20 +255,6 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
     if picker::one_of(ui, tr!("agree-which"), current, tabs) {
         cx.shared.filter.clear();
         // A question that was only looked at in the grid doesn't join the agenda.
-        cx.push_effect(Effect::ShowQuestion(None));
-    }
-}
-
-/// Offers to give `count` unrated questions their ratings of last time. It is never the primary button, because nobody has
-/// confirmed them.
-fn draw_keep_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, count: usize) {
-    let Some(review) = cx.review() else { return };
-    if count > 0
-        && cx.drafts.page.tab == DiscussTab::ToDecide
-        && cx.why_not(Permission::Agree(review.id)).is_none()
-        && Button::secondary(&tr!("agree-keep", n = count)).ui(ui).clicked()
-    {
-        cx.commit_undoable(&KeepLastRatings(review.id), &tr!("agree-kept", n = count));
         cx.push_effect(Effect::ShowQuestion(None));
     }
 }

@@ -108,16 +108,6 @@ agree-stake-check = weicht von der letzten Prüfung ab
 agree-stake-agreement = weicht von der letzten Einigung ab
 agree-stake-gap = Antworten weit auseinander
 agree-rate = Bewerten
-agree-keep =
-    { $n ->
-        [one] { $n } bisherige Bewertung übernehmen
-       *[other] { $n } bisherige Bewertungen übernehmen
-    }
-agree-kept =
-    { $n ->
-        [one] { $n } bisherige Bewertung ist übernommen
-       *[other] { $n } bisherige Bewertungen sind übernommen
-    }
 agree-leave-unrated = Unbewertet lassen
 agree-ask-other = Jemand anderen fragen
 agree-concerns = Sorgen: { $n }

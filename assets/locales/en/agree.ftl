@@ -108,16 +108,6 @@ agree-stake-check = differs from the last check
 agree-stake-agreement = differs from the last agreement
 agree-stake-gap = answers far apart
 agree-rate = Rate it
-agree-keep =
-    { $n ->
-        [one] Keep { $n } rating from last time
-       *[other] Keep { $n } ratings from last time
-    }
-agree-kept =
-    { $n ->
-        [one] { $n } rating is kept from last time
-       *[other] { $n } ratings are kept from last time
-    }
 agree-leave-unrated = Leave unrated
 agree-ask-other = Ask someone else
 agree-concerns = Concerns: { $n }

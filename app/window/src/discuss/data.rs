@@ -36,8 +36,6 @@ pub struct DiscussPage {
     pub remark: String,
     /// Number of questions that are left to decide.
     pub undecided: usize,
-    /// Number of those that can keep their rating of last time.
-    pub keepable: usize,
     /// Whether any question has a check.
     pub has_checks: bool,
     /// Number of answers to the closing question that the user is shown.
@@ -68,7 +66,6 @@ impl DiscussPage {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
             undecided: undecided_count(review),
-            keepable: workspace.ratings_to_keep(review).len(),
             concerns: discussion::concerns(workspace, review).len(),
             has_checks: review
                 .questions(framework)
