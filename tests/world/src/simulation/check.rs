@@ -2,13 +2,15 @@
 //!
 //! The note of every answer begins with `needle-AUTHOR-`, so that checks can search a snapshot for leaked answers.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::ids::{DeviceId, MemberId};
 use muster_model::{
     content::{agreement::Agreement, edit::Edit},
     control::{
         ReviewState,
+        fold::RejectReason,
+        history_event::EventKind,
         op::{Role, Secrecy},
     },
     snapshot::{LaneAccess, Review, Workspace},
@@ -54,7 +56,27 @@ fn without_warnings(snapshot: &Workspace) -> Workspace {
 
 /// Returns the part of the snapshot that all devices agree on. Each device reports only its own member's sealed answers.
 fn shared_part(snapshot: &Workspace) -> Workspace {
-    Workspace { own_sealed_answers: BTreeSet::new(), ..without_warnings(snapshot) }
+    let mut shared =
+        Workspace { own_sealed_answers: BTreeSet::new(), ..without_warnings(snapshot) };
+    remove_unannounced_answers(&mut shared);
+    shared
+}
+
+/// Removes the late answers that only their author may be able to read. A demotion voids the announcement of a lane's key,
+/// and a finished review takes no new one. The answers that count stay, and are compared.
+fn remove_unannounced_answers(snapshot: &mut Workspace) {
+    let void = snapshot.events.iter().filter(|it| {
+        matches!(it.what.kind, EventKind::AnnouncedKey(_))
+            && it.reject_reason == Some(RejectReason::Observer)
+    });
+    let members: BTreeSet<MemberId> = void.filter_map(|it| it.by).collect();
+    for review in snapshot.reviews.values_mut().filter(|it| it.state == ReviewState::Closed) {
+        let lanes = Arc::make_mut(review).lanes.values_mut();
+        for lane in lanes.filter(|it| members.contains(&it.member)) {
+            lane.answers = Arc::default();
+            lane.late.clear();
+        }
+    }
 }
 
 impl Simulation {
