@@ -148,7 +148,7 @@ fn after_the_founder_has_left_the_successor_is_led_to_a_code_that_restores() {
     });
     drop(mara);
     let mut ben = team.start("Ben");
-    ben.click("Create a new code");
+    ben.follow_blue(&["Create a new code"]);
     let code = note_code(&mut ben);
     drop(ben);
     team.shut_down_for(1);

@@ -164,8 +164,8 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     } else if let Some(synced) = synced.filter(|it| it.workspace.lacks_recovery_code()) {
         let workspace = synced.workspace.id;
         let sentence = tr!("safety-code-lacking");
-        let create = Some(tr!("people-replace-code-button"));
-        if panel.show(ui, |ui| feedback::notice(ui, sentence, create)).inner {
+        let create = tr!("people-replace-code-button");
+        if panel.show(ui, |ui| feedback::next_step(ui, sentence, create)).inner {
             cx.route(Route::ReplaceRecoveryCode(workspace));
         }
     } else if let Some(synced) = synced.filter(|_| cx.state.demo.is_some()) {

@@ -33,7 +33,7 @@ folder-how-to-add =
     In Muster, click the organisation's name, then “{ $page }” and “{ $button }”, and choose that folder. You do this only once.
 folder-used-by = used by { $names }
 folder-withdraw-access = In your cloud service, also withdraw access to the folder “{ $name }” from { $removed }. Otherwise what the other devices write stays readable there until they get the new key.
-folder-key-unconfirmed = Not known to have the latest removal: { $devices }. Until it arrives there, the removed person or device may still receive what they send.
+folder-key-unconfirmed = { $devices } may not know of the latest removal yet. Until then, the removed person or device may still receive what they send.
 folder-erasure-limits = Muster also deletes the content from its folders. It can't reach copies, or your provider's bin and version history: clear those yourself.
 
 folder-file-skipped = Skipped { $file }: { $why }

@@ -75,17 +75,29 @@ fn draw_message(ui: &mut Ui, headline: &str, remedy: &str, role: Role) {
 
 /// A warning across the top of the window. `next` labels an optional button; returns whether it was pressed.
 pub fn banner(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
-    draw_banner(ui, theme::colors(ui).warn, icon::LOCK, message, next)
+    draw_banner(ui, theme::colors(ui).warn, icon::LOCK, message, next.map(Button::secondary))
 }
 
 /// A problem across the top of the window. `next` labels an optional button; returns whether it was pressed.
 pub fn alert(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
-    draw_banner(ui, theme::colors(ui).warn, icon::TRIANGLE_ALERT, message, next)
+    draw_banner(
+        ui,
+        theme::colors(ui).warn,
+        icon::TRIANGLE_ALERT,
+        message,
+        next.map(Button::secondary),
+    )
 }
 
 /// Information across the top of the window. `next` labels an optional button; returns whether it was pressed.
 pub fn notice(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
-    draw_banner(ui, theme::colors(ui).info, icon::INFO, message, next)
+    draw_banner(ui, theme::colors(ui).info, icon::INFO, message, next.map(Button::secondary))
+}
+
+/// A step across the top of the window that comes before those of the page. Returns whether its button was pressed.
+pub fn next_step(ui: &mut Ui, message: &str, label: &str) -> bool {
+    let button = Button::primary(label).ignores_enter();
+    draw_banner(ui, theme::colors(ui).info, icon::INFO, message, Some(button))
 }
 
 fn draw_banner(
@@ -93,15 +105,13 @@ fn draw_banner(
     pair: theme::ColorPair,
     icon: icon::Icon,
     message: &str,
-    next: Option<&str>,
+    next: Option<Button<'_>>,
 ) -> bool {
     let frame = egui::Frame::new().fill(pair.fill).inner_margin(egui::Margin::symmetric(16, 6));
     let draw_text = |ui: &mut Ui| {
         text::icon_in(ui, icon, 15.0, pair.ink);
         ui.add(egui::Label::new(egui::RichText::new(message).color(pair.ink)).wrap());
     };
-    let width =
-        |ui: &Ui, message: &str, style| paint::line(ui, message, style, f32::INFINITY).size().x;
     frame
         .show(ui, |ui| {
             ui.set_width(ui.available_width());
@@ -109,18 +119,17 @@ fn draw_banner(
                 ui.horizontal(draw_text);
                 return false;
             };
-            let content_width = width(ui, message, egui::TextStyle::Body)
-                + width(ui, next, egui::TextStyle::Button);
-            if content_width + 4.0 * theme::XL <= ui.available_width() {
+            let line = paint::line(ui, message, egui::TextStyle::Body, f32::INFINITY);
+            if line.size().x + next.width(ui) + 3.0 * theme::XL <= ui.available_width() {
                 ui.horizontal(|ui| {
                     draw_text(ui);
-                    Button::secondary(next).ui(ui).clicked()
+                    next.ui(ui).clicked()
                 })
                 .inner
             } else {
                 // A text of several lines leaves no room for the button beside it.
                 ui.horizontal(draw_text);
-                Button::secondary(next).ui(ui).clicked()
+                next.ui(ui).clicked()
             }
         })
         .inner
