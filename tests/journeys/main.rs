@@ -22,6 +22,7 @@ mod leader;
 mod lost_laptop;
 mod many_guests;
 mod mistakes;
+mod more_questions;
 mod new_workspace;
 mod several_clients;
 mod team;

@@ -146,7 +146,8 @@ pub fn describe_delivery(
             None,
         ),
         DeliveryStage::Delivered => {
-            status(tr!("delivery-delivered", name = name), describe_remainder(review, name), None)
+            let remainder = describe_remainder(&synced.workspace, review, name);
+            status(tr!("delivery-delivered", name = name), remainder, None)
         }
     }
 }
@@ -293,12 +294,21 @@ fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) ->
     }
 }
 
-/// Says what is left to do after `facilitator` has received the answers.
-fn describe_remainder(review: &Review, facilitator: &str) -> String {
-    if review.state == ReviewState::Open {
-        tr!("delivery-delivered-means", title = &review.title)
-    } else {
-        tr!("delivery-delivered-late", name = facilitator)
+/// Counts the user's required questions without an answer. Returns 0 if their answers can't be read on this device.
+pub fn count_unanswered(workspace: &Workspace, review: &Review) -> usize {
+    let me = workspace.me.filter(|_| !workspace.has_sealed_answers(review.id));
+    let Some((framework, me)) = workspace.framework_of(review).zip(me) else { return 0 };
+    review.progress_of(framework, me).unanswered()
+}
+
+/// Says what is left to do after `facilitator` has received the answers. Questions may have been added since Send.
+fn describe_remainder(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
+    if review.state != ReviewState::Open {
+        return tr!("delivery-delivered-late", name = facilitator);
+    }
+    match count_unanswered(workspace, review) {
+        0 => tr!("delivery-delivered-means", title = &review.title),
+        n => format!("{}.", tr!("answer-missing", n = n)),
     }
 }
 

@@ -285,8 +285,7 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
         super::changes::draw_keep_rest(ui, cx, page, Button::primary);
         let style = if page.has_answers_to_keep() { Button::secondary } else { Button::primary };
         if style(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
-            cx.drafts.filter = None;
-            return_to(cx, page.first_missing());
+            show_missing(cx, page);
         }
         let label = tr!("answer-missing-skip", step = last_step_label(cx));
         let why_not = submission(cx, page).and_then(|it| cx.prepare(&it).err());
@@ -294,6 +293,11 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
             go_on(cx, page);
         }
     });
+}
+
+fn show_missing(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+    cx.drafts.filter = None;
+    return_to(cx, page.first_missing());
 }
 
 /// Draws where the user's answers are, with the button that emails them if that helps.
@@ -338,11 +342,14 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         } else if !is_open && Button::primary(tr!("agree-to-result")).ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Result));
         }
-        let label = if is_open && page.why_not.is_none() {
-            tr!("answer-change")
-        } else {
-            tr!("answer-read")
-        };
+        let can_answer = is_open && page.why_not.is_none();
+        let n = delivery::count_unanswered(&synced.workspace, review);
+        let needs_email = email == Some(EmailOffer::Needed);
+        let style = if needs_email { Button::secondary } else { Button::primary };
+        if can_answer && n > 0 && style(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
+            show_missing(cx, page);
+        }
+        let label = if can_answer { tr!("answer-change") } else { tr!("answer-read") };
         if Button::link(label).ui(ui).clicked() {
             show_answers(cx, page);
         }

@@ -258,7 +258,7 @@ fn member_row(
     add_invitation(context, &mut row);
     offer_invitation(context, member.id, &mut row);
     row.menu.retain(|offer| row.routes.iter().all(|it| it.action != offer.action));
-    row.menu.splice(..0, remaining_questions(context, &row));
+    row.step = row.step.take().or_else(|| remaining_questions(context, &row));
     row
 }
 
@@ -423,6 +423,8 @@ fn member_state(
                 && lane.is_some_and(|it| it.answers.values().any(|it| it.now.answer.is_some())));
         let word = if has_answers { tr!("collect-answers-kept") } else { tr!("people-has-gone") };
         (if is_done { RowStage::Done } else { RowStage::Absent }, word.to_owned())
+    } else if is_done && is_known && progress.answered > 0 && progress.unanswered() > 0 {
+        (RowStage::Done, tr!("collect-partly-done").to_owned())
     } else if is_done {
         (RowStage::Done, tr!("collect-done").to_owned())
     } else if workspace.may_be_assigned(member.id).is_err() {
