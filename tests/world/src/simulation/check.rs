@@ -75,6 +75,7 @@ fn remove_unannounced_answers(snapshot: &mut Workspace) {
         for lane in lanes.filter(|it| members.contains(&it.member)) {
             lane.answers = Arc::default();
             lane.late.clear();
+            lane.notes.clear();
         }
     }
 }
