@@ -139,3 +139,19 @@ fn a_guest_is_invited_to_muster_at_the_address_from_the_list() {
     let email = std::fs::read_to_string(mara.send_email("Write email: Tom Hale")).unwrap();
     assert!(email.contains("<tom@example.com>"), "{email}");
 }
+
+#[test]
+fn undo_gives_back_exactly_the_questions_that_were_taken_away() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    add_people(&mut mara, "Email");
+    let before = shares(&mut mara);
+    for dimension in ["Leadership", "Processes", "Measurement"] {
+        mara.click(&format!("People for {dimension}"));
+        mara.click(&format!("Ida Berg: {dimension}"));
+        assert_ne!(shares(&mut mara), before);
+        mara.window.key_press(Key::Escape);
+        mara.window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
+        assert_eq!(shares(&mut mara), before, "{dimension}");
+    }
+}

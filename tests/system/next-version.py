@@ -67,7 +67,7 @@ replace("model/src/control/fold/rules.rs", "author.and(Err(RejectReason::Newer))
 insert_before(
     "sync/src/replica/write.rs",
     "envelopes.extend(it.write_with_similar(",
-    "if matches!(edit, Edit::Submit(_)) && !it.is_joining() { it.write_op(Op::Newer, now)?; }",
+    "if matches!(first, Edit::Submit(_)) && !it.is_joining() { it.write_op(Op::Newer, now)?; }",
 )
 
 # A reworded framework.

@@ -38,6 +38,11 @@ answer-missing-show =
         [one] Frage beantworten
        *[other] Fragen beantworten
     }
+answer-missing-rest =
+    { $n ->
+        [one] Die restliche Frage beantworten
+       *[other] Die restlichen { $n } Fragen beantworten
+    }
 answer-missing-skip = Trotzdem: { $step }
 answer-collecting = Die Antworten werden gesammelt
 answer-collected = Das Sammeln ist beendet

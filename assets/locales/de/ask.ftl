@@ -148,6 +148,7 @@ ask-remind-subject = Erinnerung: { $subject }
 ask-remind-none = von Ihnen habe ich noch keine Antworten erfasst, und Ihre Einschätzung ist mir weiterhin wichtig. Falls Sie schon geantwortet haben, ist diese E-Mail hinfällig.
 ask-remind-rest = vielen Dank für Ihre bisherigen Antworten. Diese E-Mail enthält nur die Fragen, die noch offen sind.
 ask-remind-member = mir fehlen noch Antworten von Ihnen. Falls Sie sie schon gesendet haben, sind sie nicht angekommen: Bitte öffnen Sie die angehängte Datei mit Muster, und senden Sie die Antworten von dort per E-Mail.
+ask-remind-member-rest = vielen Dank für Ihre bisherigen Antworten. Ich habe noch weitere Fragen an Sie: Bitte öffnen Sie die angehängte Datei mit Muster.
 ask-remind-form = mir liegen noch nicht alle Ihre Antworten vor, und Ihre Einschätzung ist mir weiterhin wichtig. Falls Sie das Formular inzwischen ausgefüllt haben: vielen Dank, dann ist diese E-Mail hinfällig.
 ask-result-subject = { $title }, { $review }: Dank und Ergebnis
 ask-result-intro = vielen Dank für Ihre Antworten zu unserer Bewertung „{ $title }“, { $review }. Das ist das Ergebnis:

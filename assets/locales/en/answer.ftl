@@ -38,6 +38,11 @@ answer-missing-show =
         [one] Answer it
        *[other] Answer them
     }
+answer-missing-rest =
+    { $n ->
+        [one] Answer the remaining question
+       *[other] Answer the remaining { $n } questions
+    }
 answer-missing-skip = { $step } anyway
 answer-collecting = Answers are being collected
 answer-collected = Collecting has ended

@@ -142,6 +142,7 @@ ask-remind-subject = Reminder: { $subject }
 ask-remind-none = I haven’t recorded any answers from you yet, and would still like your view. If you have replied already, please ignore this email.
 ask-remind-rest = Thank you for your answers so far. This email has only the questions that are still open.
 ask-remind-member = I don’t have all your answers yet. If you have sent them already, they haven’t reached me: please open the attached file with Muster, and email them from there.
+ask-remind-member-rest = Thank you for your answers so far. I have some more questions for you: please open the attached file with Muster.
 ask-remind-form = I don’t have all your answers yet, and would still like your view. If you have completed the form in the meantime, thank you, and please ignore this email.
 ask-result-subject = { $title }, { $review }: thank you, and the result
 ask-result-intro = Thank you for your answers in our review “{ $title }”, { $review }. This is the result:

@@ -49,7 +49,6 @@ correct-full = Continue with all questions
 correct-full-synonyms = short form, full form, more questions
 correct-ask-others = Continue with colleagues
 correct-ask-more = Ask more people
-correct-ask-rest = Ask the rest
 correct-restore-remedy = Rename that review first, under “Edit review”.
 correct-superseded = Version { $n }, signed on { $day }, is no longer the latest. Actions are shown as of today
 correct-choose-version = Version

@@ -94,7 +94,7 @@ fn answers_by_file_are_saved_then_sent_then_delivered() {
     assert_eq!(lines_after(&ana.ok(&["import", &answers]), 1), "");
     let confirmed = ben.run(&["import", &export_for(&ana, "Ben")]);
     assert!(
-        confirmed.err.contains("Ana has your answers. Thank you. Your part is done"),
+        confirmed.err.contains("Ana has your answers. 45 questions have no answer."),
         "{confirmed:?}"
     );
     assert_eq!(state(&ben), "delivered");

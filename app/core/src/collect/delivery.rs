@@ -21,6 +21,7 @@ use muster_sync::{
 use muster_system::background::BackgroundState;
 
 use crate::{
+    navigation::count_remaining,
     setup::{folder, silence::Silence, updates},
     text::{day::format_day_of, i18n::tr, labels},
 };
@@ -294,19 +295,12 @@ fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) ->
     }
 }
 
-/// Counts the user's required questions without an answer. Returns 0 if their answers can't be read on this device.
-pub fn count_unanswered(workspace: &Workspace, review: &Review) -> usize {
-    let me = workspace.me.filter(|_| !workspace.has_sealed_answers(review.id));
-    let Some((framework, me)) = workspace.framework_of(review).zip(me) else { return 0 };
-    review.progress_of(framework, me).unanswered()
-}
-
 /// Says what is left to do after `facilitator` has received the answers. Questions may have been added since Send.
 fn describe_remainder(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
     if review.state != ReviewState::Open {
         return tr!("delivery-delivered-late", name = facilitator);
     }
-    match count_unanswered(workspace, review) {
+    match count_remaining(workspace, review) {
         0 => tr!("delivery-delivered-means", title = &review.title),
         n => format!("{}.", tr!("answer-missing", n = n)),
     }

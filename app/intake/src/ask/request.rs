@@ -171,6 +171,7 @@ impl RequestContext<'_> {
                 (subject, self.opening())
             } else {
                 let arrived = match (member.guest, respondent.has_begun) {
+                    (false, _) if respondent.has_submitted => tr!("ask-remind-member-rest"),
                     (false, _) => tr!("ask-remind-member"),
                     (true, false) => tr!("ask-remind-none"),
                     (true, true) => tr!("ask-remind-rest"),

@@ -8,7 +8,7 @@ use muster_base::{ids::NodeId, time::Timestamp};
 use muster_core::{
     brief::{describe_recalculation, settled_tier},
     collect::delivery::{self, EmailOffer},
-    navigation::{UserPart, screen::Screen},
+    navigation::{self, UserPart, screen::Screen},
     people::devices::DeviceAgreement,
     setup::silence::Silence,
     text::{i18n::tr, labels},
@@ -314,6 +314,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         }
         None => describe_result(synced, review, cx.now),
     };
+    let unanswered = navigation::count_remaining(&synced.workspace, review);
     let colors = theme::colors(ui);
     let email = note.and_then(|it| it.email);
     let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
@@ -339,17 +340,22 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
             if button.why_not(cx.read_only()).ui(ui).clicked() {
                 cx.route(Route::EmailAnswers);
             }
-        } else if !is_open && Button::primary(tr!("agree-to-result")).ui(ui).clicked() {
-            cx.push_effect(Effect::Go(Screen::Result));
         }
-        let can_answer = is_open && page.why_not.is_none();
-        let n = delivery::count_unanswered(&synced.workspace, review);
+        let rest = tr!("answer-missing-rest", n = unanswered);
         let needs_email = email == Some(EmailOffer::Needed);
         let style = if needs_email { Button::secondary } else { Button::primary };
-        if can_answer && n > 0 && style(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
+        if unanswered > 0 && style(&rest).ui(ui).clicked() {
             show_missing(cx, page);
         }
-        let label = if can_answer { tr!("answer-change") } else { tr!("answer-read") };
+        let style = if unanswered > 0 { Button::secondary } else { Button::primary };
+        if email.is_none() && !is_open && style(tr!("agree-to-result")).ui(ui).clicked() {
+            cx.push_effect(Effect::Go(Screen::Result));
+        }
+        let label = if is_open && page.why_not.is_none() {
+            tr!("answer-change")
+        } else {
+            tr!("answer-read")
+        };
         if Button::link(label).ui(ui).clicked() {
             show_answers(cx, page);
         }

@@ -113,7 +113,9 @@ fn draw_menu(
             *chosen = Some(CollectAction::InviteFor(invitation, dimensions));
             ui.close();
         } else if let Some(member) = row.member {
-            let mut dimensions = vec![node.id.clone()];
+            // Undo gives back all that is named here, so a person with only some of its questions doesn't lose the dimension.
+            let is_whole = is_assigned || pending.is_some() || row.assigned.contains(&node.id);
+            let mut dimensions = Vec::from_iter(is_whole.then(|| node.id.clone()));
             dimensions.extend(
                 row.assigned.iter().filter(|it| !is_assigned && is_below(node, it)).cloned(),
             );

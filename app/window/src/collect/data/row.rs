@@ -258,7 +258,6 @@ fn member_row(
     add_invitation(context, &mut row);
     offer_invitation(context, member.id, &mut row);
     row.menu.retain(|offer| row.routes.iter().all(|it| it.action != offer.action));
-    row.step = row.step.take().or_else(|| remaining_questions(context, &row));
     row
 }
 
@@ -411,6 +410,12 @@ fn member_state(
     let is_done = is_submitted || (progress.is_complete() && !is_awaited && !has_unsent);
     let is_remote =
         matches!(route, Some(AnswerRoute::Mail | AnswerRoute::Sheet | AnswerRoute::WebPage));
+    // Questions may have been added since they sent their answers.
+    let can_be_asked_more = is_known
+        && progress.unanswered() > 0
+        && context.is_asking()
+        && (is_remote || !member.guest && !is_me)
+        && workspace.may_be_assigned(member.id).is_ok();
     let unassigned =
         || review.unassigned_respondents().into_iter().find(|it| it.member == member.id)?.answers;
     if workspace.late_remedy(review, member.id) == Some(LateRemedy::Accept) {
@@ -423,8 +428,8 @@ fn member_state(
                 && lane.is_some_and(|it| it.answers.values().any(|it| it.now.answer.is_some())));
         let word = if has_answers { tr!("collect-answers-kept") } else { tr!("people-has-gone") };
         (if is_done { RowStage::Done } else { RowStage::Absent }, word.to_owned())
-    } else if is_done && is_known && progress.answered > 0 && progress.unanswered() > 0 {
-        (RowStage::Done, tr!("collect-partly-done").to_owned())
+    } else if is_done && can_be_asked_more {
+        (RowStage::Waiting, tr!("collect-partly-done").to_owned())
     } else if is_done {
         (RowStage::Done, tr!("collect-done").to_owned())
     } else if workspace.may_be_assigned(member.id).is_err() {
@@ -488,22 +493,6 @@ fn member_step(
         }
         Some(_) | None => ask(tr!("collect-remind"), RequestMedium::Mails),
     })
-}
-
-/// Returns the offer to ask a person who is done but has unanswered questions, such as those beyond the short form.
-fn remaining_questions(context: &CollectContext<'_>, row: &CollectRow) -> Option<Offer> {
-    let CollectContext { workspace, review, framework, .. } = *context;
-    let member = row.member?;
-    if row.stage != RowStage::Done || !row.gets_mail() || !context.may(Permission::Ask(review.id)) {
-        return None;
-    }
-    workspace.may_be_assigned(member).ok()?;
-    let questions = questions_for(review, framework, member);
-    let progress =
-        Progress::count(framework, &questions, |it| review.answer_of(member, it).is_some());
-    let action = CollectAction::Ask(RequestMedium::Mails, vec![member]);
-    (progress.answered > 0 && progress.unanswered() > 0)
-        .then(|| Offer::new(tr!("correct-ask-rest"), action))
 }
 
 fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
