@@ -89,6 +89,17 @@ def answer_all(level):
         click("Next")
 
 
+def change_all(level):
+    """Goes down the rows of a later review, and chooses `level` until no answer is as last time."""
+    sees("What has changed since")
+    def change_next():
+        xdotool("key", "Down")
+        time.sleep(1)
+        click(*[it for it in widgets() if it.startswith(f"{level} · ")][:1])
+        return any(" changed, 0 as in " in it for it in widgets())
+    eventually("every answer has changed", change_next)
+
+
 class Laptop:
     def __init__(self, name):
         self.namespace = f"{sys.argv[3]}-{name}"
@@ -145,14 +156,14 @@ def night(days=1, then=()):
         laptop.log_in()
 
 
-def finish_review(level, tier):
+def finish_review(answer, tier):
     night(then=team)
     for laptop in ben, cleo:
         eventually("the answers arrive", lambda: "Ana has your answers" in laptop.read("status"))
     night(then=[ana])
     with ana.window():
         click("Start answering")
-        answer_all(level)
+        answer()
         click("Finish", "End collecting")
         sees("Done: 3 of 3.")
         click("End now", "Finish review", "Sign and finish")
@@ -196,7 +207,7 @@ def first_review():
             click("Send my answers")
             sees("You can close this window")
             picture("sent")
-    finish_review(2, "Early-Stage")
+    finish_review(lambda: answer_all(2), "Early-Stage")
 
 
 def second_review():
@@ -206,12 +217,12 @@ def second_review():
     for laptop in ben, cleo:
         night(then=[ana])
         with laptop.window():
-            sees("Same as last time")
+            sees("What has changed since")
             ana.cut_power()
-            answer_all(3)
+            change_all(3)
             click("Send my answers")
             sees("You can close this window")
-    finish_review(3, "Strategic")
+    finish_review(lambda: change_all(3), "Strategic")
 
 
 def open_and_close(times):
