@@ -84,10 +84,7 @@ fn a_dimension_is_taken_away_with_its_single_questions() {
     );
     press(&mut window, "People for Technology");
     press(&mut window, "Jonas Weber: Technology");
-    assert!(
-        fake_node.requested()[0]
-            .contains(r#"remove: [Name("technology"), Name("technology.backup")]"#)
-    );
+    assert!(fake_node.requested()[0].contains(r#"remove: [Name("technology.backup")]"#));
 }
 
 #[test]

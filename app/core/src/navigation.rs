@@ -12,7 +12,10 @@ use muster_model::{
 };
 
 use self::screen::Screen;
-use crate::plan::dates::{DatedSubject, own_dates};
+use crate::{
+    collect::delivery::count_remaining,
+    plan::dates::{DatedSubject, own_dates},
+};
 
 /// The user's part in a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -102,15 +105,6 @@ pub fn own_progress(workspace: &Workspace, review: &Review) -> Progress {
     Progress::count(framework, &review.questions_of(framework, me), |question| {
         answers.and_then(|it| it.get(question)).is_some_and(|it| it.now.answer.is_some())
     })
-}
-
-/// Counts the questions that the user can still answer after sending their answers: those left out, and those added since.
-pub fn count_remaining(workspace: &Workspace, review: &Review) -> usize {
-    let lane = workspace.me.and_then(|me| review.lanes.get(&me));
-    let can_go_on = lane.is_some_and(|it| it.submitted.is_some())
-        && !workspace.has_sealed_answers(review.id)
-        && workspace.may(Permission::Answer(review.id, None)).is_ok();
-    if can_go_on { own_progress(workspace, review).unanswered() } else { 0 }
 }
 
 /// Returns whether the window opens on Home although `workspace` is the only one. It does if something is due that the

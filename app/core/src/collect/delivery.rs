@@ -7,6 +7,7 @@ use muster_base::{
 };
 use muster_model::{
     control::{Member, ReviewState},
+    rights::Permission,
     snapshot::{Review, Workspace},
 };
 use muster_sync::{
@@ -21,7 +22,6 @@ use muster_sync::{
 use muster_system::background::BackgroundState;
 
 use crate::{
-    navigation::count_remaining,
     setup::{folder, silence::Silence, updates},
     text::{day::format_day_of, i18n::tr, labels},
 };
@@ -293,6 +293,15 @@ fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) ->
     } else {
         tr!("delivery-in-folder-means", name = facilitator)
     }
+}
+
+/// Counts the questions that the user can still answer after sending their answers: those left out, and those added since.
+pub fn count_remaining(workspace: &Workspace, review: &Review) -> usize {
+    let Some((framework, me)) = workspace.framework_of(review).zip(workspace.me) else { return 0 };
+    let can_go_on = review.lanes.get(&me).is_some_and(|it| it.submitted.is_some())
+        && !workspace.has_sealed_answers(review.id)
+        && workspace.may(Permission::Answer(review.id, None)).is_ok();
+    if can_go_on { review.progress_of(framework, me).unanswered() } else { 0 }
 }
 
 /// Says what is left to do after `facilitator` has received the answers. Questions may have been added since Send.

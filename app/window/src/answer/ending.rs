@@ -8,7 +8,7 @@ use muster_base::{ids::NodeId, time::Timestamp};
 use muster_core::{
     brief::{describe_recalculation, settled_tier},
     collect::delivery::{self, EmailOffer},
-    navigation::{self, UserPart, screen::Screen},
+    navigation::{UserPart, screen::Screen},
     people::devices::DeviceAgreement,
     setup::silence::Silence,
     text::{i18n::tr, labels},
@@ -314,7 +314,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         }
         None => describe_result(synced, review, cx.now),
     };
-    let unanswered = navigation::count_remaining(&synced.workspace, review);
+    let unanswered = delivery::count_remaining(&synced.workspace, review);
     let colors = theme::colors(ui);
     let email = note.and_then(|it| it.email);
     let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
