@@ -42,10 +42,10 @@ board-not-checked = Not checked.
 board-rated-by = { $people ->
     [one] One person
    *[other] { $people } people
-} answered in { $month }; { $n ->
+} answered; { $n ->
     [one] one question is
    *[other] { $n } questions are
-} rated
+} rated as of { $month }
 board-rated = { $n ->
     [one] One question was
    *[other] { $n } questions were
