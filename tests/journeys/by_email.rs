@@ -91,7 +91,10 @@ fn the_second_request_works_like_the_first() {
     drop(mara);
 
     let request = write_to_ben(start_next(&team), "Ask 1 person");
+    open_email(&team, "Ben", &request).sees("What has changed since");
+    // He answers when he opens the email for the second time.
     let mut ben = open_email(&team, "Ben", &request);
+    ben.sees("The file was imported");
     ben.sees("What has changed since");
     let answers = reply(ben, 3);
     let mut mara = open_email(&team, "Mara", &answers);

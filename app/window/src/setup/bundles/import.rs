@@ -10,6 +10,7 @@ use muster_core::{
     collect::delivery,
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
 };
+use muster_model::control::ReviewState;
 use muster_sync::{
     format::bundle::{LockKind, Passphrase},
     node::command::{BundleImportMode, ImportedBundle},
@@ -172,7 +173,11 @@ fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> 
     let ImportedBundle { workspace, summary } = imported;
     let Some(synced) = cx.node_state.workspaces.get(&workspace) else { return BundleStage::Closed };
     let is_leading = synced.workspace.is_facilitating();
+    let mut is_asked = false;
     if !is_leading && let Some(review) = synced.workspace.current_review() {
+        let awaited = synced.workspace.awaited_members(review);
+        is_asked = review.state == ReviewState::Open
+            && synced.workspace.me.is_some_and(|it| awaited.contains(&it));
         cx.push_effect(Effect::OpenSite(workspace, review.id));
     } else if cx.state.workspace != Some(workspace) || !cx.state.screen.needs_workspace() {
         cx.push_effect(Effect::Open(workspace));
@@ -181,7 +186,8 @@ fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> 
         return BundleStage::Imported(workspace, summary);
     }
     let changes = data::describe_changes(&summary);
-    if summary.new == 0 && summary.new_files == 0 {
+    // A request often arrives by sync before its email is opened. It is no less a request.
+    if summary.new == 0 && summary.new_files == 0 && !is_asked {
         cx.show_done(changes);
     } else {
         // A respondent has no use for the count of other people's changes.
