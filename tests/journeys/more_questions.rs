@@ -1,6 +1,6 @@
-//! A colleague is given more questions after they have sent their answers.
+//! A person is given more questions after they have sent their answers.
 
-use super::{founder_leaves::team_of_two, team::Team};
+use super::{founder_leaves::team_of_two, invited_colleague::lane_of, team::Team};
 
 /// Ben sends his answers, and Mara receives them.
 fn team_with_answers() -> Team {
@@ -40,12 +40,28 @@ fn nobody_is_called_done_while_added_questions_are_open() {
 }
 
 #[test]
-fn questions_that_are_passed_on_in_discuss_are_the_colleagues_next_step() {
+fn the_lead_is_led_to_questions_that_she_takes_back_after_finishing() {
+    let team = team_with_answers();
+    let mut mara = team.start("Mara");
+    mara.click_each(&["People for Measurement", "Ben: Measurement", "Mara Okonjo: Measurement"]);
+    mara.click("People for Measurement");
+    mara.sees("Partly done");
+    mara.click("Answer: Mara Okonjo");
+    mara.answer_all(2);
+    mara.click_each(&["Finish", "Collect", "People for Measurement", "Mara Okonjo: Measurement"]);
+    mara.click("People for Measurement");
+    mara.sees("Answer: Mara Okonjo");
+    mara.follow_blue(&["Continue answering"]);
+}
+
+#[test]
+fn the_blue_buttons_count_the_answers_to_questions_that_were_passed_on_in_discuss() {
     let team = team_with_answers();
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
     mara.click_each(&["End collecting", "End now"]);
     mara.sees("To decide: 37");
+    let at_first = lane_of(&mara, "Ben").counted.len();
     mara.click_each(&["Ask someone else", "Ben"]);
     mara.wait("an idle window", |_| true);
     drop(mara);
@@ -54,4 +70,17 @@ fn questions_that_are_passed_on_in_discuss_are_the_colleagues_next_step() {
     let mut ben = team.start("Ben");
     ben.follow_blue(&["Answer the remaining 8 questions"]);
     assert!(ben.answer_all(2) >= 8);
+    ben.follow_blue(&["Send my answers"]);
+    drop(ben);
+    team.work_a_day();
+
+    let mut mara = team.start("Mara");
+    mara.click("Collect");
+    mara.sees("Count the answers of Ben");
+    assert!(!mara.read().contains("Too late to count"));
+    mara.click("Discuss");
+    mara.decide_all(2);
+    mara.follow_blue(&["Count the answers of Ben", "Finish review", "Sign and finish"]);
+    mara.sees("Start the next review");
+    assert_eq!(lane_of(&mara, "Ben").counted.len(), at_first + 8);
 }

@@ -19,6 +19,7 @@ use egui::Ui;
 use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
     brief::Brief,
+    collect::late,
     navigation::{self, screen::Screen},
     result::{page::BoardSummary, remarks, seal::SealNotice},
     text::i18n::tr,
@@ -205,8 +206,8 @@ fn draw_head(
     });
 }
 
-/// Draws the buttons beside the title. The primary one is the next step: answering, finishing or sharing, or a new
-/// review after an imported one. A first estimate is only shared.
+/// Draws the buttons beside the title. The primary one is the next step: counting late answers, answering,
+/// finishing or sharing, or a new review after an imported one. A first estimate is only shared.
 fn draw_actions(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
@@ -227,6 +228,7 @@ fn draw_actions(
         || (!brief.has_result()
             && review.state == ReviewState::Open
             && workspace.may(Permission::Answer(review.id, None)).is_ok());
+    let late_answers = late::next_acceptance(workspace, review);
     let needs_review = review.is_imported() && more::may_start_next(cx, shown);
     let style = if may_finish || needs_answers || needs_review {
         Button::secondary
@@ -244,10 +246,14 @@ fn draw_actions(
         ui,
         cx,
         shown,
-        if needs_answers { Button::secondary } else { Button::primary },
+        if needs_answers || late_answers.is_some() { Button::secondary } else { Button::primary },
         why_not,
     );
-    if let Some((screen, unrated)) = to_rate {
+    if let Some((label, intent)) = late_answers {
+        if Button::primary(&label).ignores_enter().why_not(cx.read_only()).ui(ui).clicked() {
+            cx.commit(&intent);
+        }
+    } else if let Some((screen, unrated)) = to_rate {
         let name = tr!("why-rate");
         if Button::primary(name).hint(&unrated.title).ignores_enter().ui(ui).clicked() {
             why::go_to(cx, screen, &unrated.question);

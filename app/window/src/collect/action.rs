@@ -10,7 +10,7 @@ use muster_core::{
 use muster_model::{
     control::{Invite, op::RenameTarget},
     people::{AddGuest, RevokeInvitation},
-    review::{Assign, SubmitAnswers},
+    review::{AcceptLate, Assign, SubmitAnswers},
     rights::Permission,
     snapshot::Workspace,
 };
@@ -49,6 +49,7 @@ pub enum CollectAction {
     Answer(Option<MemberId>),
     /// Submits the user's own answers.
     Submit(ReviewId),
+    AcceptLate(AcceptLate),
     /// Writes requests or reminders to these members.
     Ask(RequestMedium, Vec<MemberId>),
     ChooseReply,
@@ -165,6 +166,7 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Answer)]);
         }
         CollectAction::Submit(review) => cx.commit(&SubmitAnswers { review, guest: None }),
+        CollectAction::AcceptLate(intent) => cx.commit(&intent),
         CollectAction::Ask(medium, members) => ask::begin(ctx, cx, medium, members),
         CollectAction::ChooseReply => ask::choose_reply(ctx, cx),
         CollectAction::OpenFile => cx.route(Route::OpenFile),

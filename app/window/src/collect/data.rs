@@ -11,6 +11,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
+    collect::late,
     navigation::screen::Screen,
     people::{
         assignment::LeftOut,
@@ -298,6 +299,9 @@ fn own_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> 
 
 /// Returns the most urgent step. Asking comes before the user's own work, so that the others can answer meanwhile.
 fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
+    if let Some((label, intent)) = late::next_acceptance(context.workspace, context.review) {
+        return Some(Offer::new(label, CollectAction::AcceptLate(intent)));
+    }
     if !context.is_collecting() {
         let (label, screen) = step_after_collecting(context.review);
         return first_request(rows).or_else(|| Some(Offer::new(label, CollectAction::Go(screen))));

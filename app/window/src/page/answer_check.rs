@@ -74,8 +74,9 @@ impl AnswerCheck {
                 None if is_own => check.own_note = own_note(review, lane),
                 None => {}
             }
-            check.notes.extend(late_note(lane, (!is_own).then_some(&name)));
+            // Answers that the user can still count are in the list of what waits for a decision.
             if workspace.late_remedy(review, lane.member) != Some(LateRemedy::Accept) {
+                check.notes.extend(late_note(lane, (!is_own).then_some(&name)));
                 check.notes.extend(late::describe_remedy(workspace, review, lane.member));
             }
         }
