@@ -42,10 +42,10 @@ board-not-checked = Nicht geprüft.
 board-rated-by = { $people ->
     [one] Eine Person hat
    *[other] { $people } Personen haben
-} geantwortet; { $n ->
+} im { $month } geantwortet; { $n ->
     [one] eine Frage ist
    *[other] { $n } Fragen sind
-} bewertet, Stand { $month }
+} bewertet
 board-rated = Im { $month } { $n ->
     [one] wurde eine Frage
    *[other] wurden { $n } Fragen

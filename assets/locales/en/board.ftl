@@ -42,10 +42,10 @@ board-not-checked = Not checked.
 board-rated-by = { $people ->
     [one] One person
    *[other] { $people } people
-} answered; { $n ->
+} answered in { $month }; { $n ->
     [one] one question is
    *[other] { $n } questions are
-} rated as of { $month }
+} rated
 board-rated = { $n ->
     [one] One question was
    *[other] { $n } questions were
