@@ -1,4 +1,4 @@
-//! A person is given more questions after they have sent their answers.
+//! A colleague is given more questions after they have sent their answers.
 
 use super::{founder_leaves::team_of_two, invited_colleague::lane_of, team::Team};
 
@@ -37,21 +37,6 @@ fn nobody_is_called_done_while_added_questions_are_open() {
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
     assert!(!mara.read().contains("Partly done"));
-}
-
-#[test]
-fn the_lead_is_led_to_questions_that_she_takes_back_after_finishing() {
-    let team = team_with_answers();
-    let mut mara = team.start("Mara");
-    mara.click_each(&["People for Measurement", "Ben: Measurement", "Mara Okonjo: Measurement"]);
-    mara.click("People for Measurement");
-    mara.sees("Partly done");
-    mara.click("Answer: Mara Okonjo");
-    mara.answer_all(2);
-    mara.click_each(&["Finish", "Collect", "People for Measurement", "Mara Okonjo: Measurement"]);
-    mara.click("People for Measurement");
-    mara.sees("Answer: Mara Okonjo");
-    mara.follow_blue(&["Continue answering"]);
 }
 
 #[test]

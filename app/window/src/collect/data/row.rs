@@ -410,13 +410,11 @@ fn member_state(
     let is_done = is_submitted || (progress.is_complete() && !is_awaited && !has_unsent);
     let is_remote =
         matches!(route, Some(AnswerRoute::Mail | AnswerRoute::Sheet | AnswerRoute::WebPage));
-    // After collecting, the user rates their open questions in the discussion.
-    let answers_in_muster = !member.guest && (!is_me || context.is_collecting());
     // Questions may have been added since they sent their answers.
     let can_be_asked_more = is_known
         && progress.unanswered() > 0
         && context.is_asking()
-        && (is_remote || answers_in_muster)
+        && (is_remote || !member.guest && !is_me)
         && workspace.may_be_assigned(member.id).is_ok();
     let unassigned =
         || review.unassigned_respondents().into_iter().find(|it| it.member == member.id)?.answers;
