@@ -33,16 +33,31 @@ fn agrees_on(world: &mut World, label: &str, question: &str, option: &str) {
 }
 
 #[test]
-fn an_agreed_answer_settles_a_disagreement_until_an_answer_changes() {
+fn an_agreed_answer_settles_a_disagreement_whatever_late_answers_say() {
     let mut world = revealed_world();
     let review = review_id("r");
     assert_eq!(cautions(&world, "r"), [Caution::Disagreement(review, node("restore"), 0)]);
     agrees_on(&mut world, "r", "restore", "2");
     assert_eq!(cautions(&world, "r"), [], "single and untested answers are ordinary");
-    world.answers("ben r restore=2");
-    assert_eq!(cautions(&world, "r"), [Caution::DecisionOutdated(review, node("restore"))]);
-    world.answers("ben r restore=3");
-    assert_eq!(cautions(&world, "r"), [], "an answer that was changed back is the same");
+    world.answers("ben r restore=4");
+    assert_eq!(cautions(&world, "r"), [], "the late answer doesn't count yet");
+}
+
+#[test]
+fn every_new_answer_outdates_an_agreement_unless_it_is_a_first_one_that_confirms_it() {
+    const ANSWERS: [&str; 4] = ["-", "1", "2", "3"];
+    for (before, after) in ANSWERS.into_iter().flat_map(|one| ANSWERS.map(|two| (one, two))) {
+        let mut world = World::from_story(&format!("{TEAM}\n jb ben keys q ben jb openly\n"));
+        world.answers(&format!("ben q joiners=4 restore={before}"));
+        agrees_on(&mut world, "q", "restore", "2");
+        world.answers(&format!("ben q joiners=3 restore={after}"));
+        let outdated = Caution::DecisionOutdated(review_id("q"), node("restore"));
+        assert_eq!(
+            cautions(&world, "q").contains(&outdated),
+            before != after && (before, after) != ("-", "2"),
+            "from {before} to {after}"
+        );
+    }
 }
 
 #[test]
