@@ -53,9 +53,8 @@ fn start_with(mara: &mut User, name: &str) {
     mara.give_names();
 }
 
-/// Mara opens a review, and Ben accepts her invitation.
-pub(super) fn team_of_two() -> Team {
-    let team = Team::online();
+/// Mara opens a review. Returns Ben's invitation.
+pub(super) fn invite_ben(team: &Team) -> String {
     let mut mara = team.start("Mara");
     start_with(&mut mara, "Ben");
     mara.click("Add 1 person");
@@ -64,14 +63,19 @@ pub(super) fn team_of_two() -> Team {
     let invitation = mara.copy("Copy: Ben");
     mara.click("Done");
     mara.agree_to_sync();
-    drop(mara);
-    team.accept("Ben", &invitation);
+    invitation
+}
+
+/// Mara opens a review, and Ben accepts her invitation.
+pub(super) fn team_of_two() -> Team {
+    let team = Team::online();
+    team.accept("Ben", &invite_ben(&team));
     team.work_a_day();
     team
 }
 
 /// Mara signs a first review with Ben's answers.
-fn signed_team() -> Team {
+pub(super) fn signed_team() -> Team {
     let team = team_of_two();
 
     let mut ben = team.start("Ben");

@@ -18,6 +18,7 @@ mod few_questions;
 mod founder_leaves;
 mod invited_colleague;
 mod laptops;
+mod latecomer;
 mod leader;
 mod lost_laptop;
 mod many_guests;

@@ -390,6 +390,11 @@ fn verified_and_late_submissions_get_a_note_instead_of_an_alarm() {
         it.late.insert("leadership.ownership".parse().unwrap());
     };
     let (window, _) = open_page(revealed_with_lane(late).node_state());
+    assert!(shows_text(&window, "Send your answers: a facilitator can accept them"));
+    assert!(!shows_text(&window, "Too late to count"));
+    let mut finished = revealed_with_lane(late);
+    finished.review.state = ReviewState::Closed;
+    let (window, _) = open_page(finished.node_state());
     assert!(shows(&window, "Too late to count: 1 answer by you"));
 }
 

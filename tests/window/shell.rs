@@ -264,7 +264,12 @@ fn the_sidebar_follows_role_and_stage() {
     assert_eq!(tabs(Respondent, ReviewState::Open), (Screen::Answer, String::new()));
     assert_eq!(
         tabs(Respondent, ReviewState::Revealed),
-        (Screen::Result, "Home, My answers, Discuss, Result, Plan".to_owned())
+        (Screen::Answer, "Home, My answers, Discuss, Result, Plan".to_owned()),
+        "their answers can still count"
+    );
+    assert_eq!(
+        tabs(Respondent, ReviewState::Closed),
+        (Screen::Result, "Home, My answers, Result, Plan".to_owned())
     );
 }
 

@@ -79,12 +79,21 @@ pub fn first_page(workspace: &Workspace, review: Option<&Review>) -> Screen {
         (UserPart::TakesPart, Some(review))
             if is_open
                 || workspace.has_drafts(review)
+                || is_awaited(workspace, review)
+                    && !own_progress(workspace, review).is_complete()
                 || count_remaining(workspace, review) > 0 =>
         {
             Screen::Answer
         }
         (UserPart::Alone | UserPart::Leads | UserPart::TakesPart, Some(_)) => Screen::Result,
     }
+}
+
+/// Returns whether the user takes part in `review` and has yet to send their answers. Those can count until it is finished.
+pub fn is_awaited(workspace: &Workspace, review: &Review) -> bool {
+    UserPart::of(workspace) == UserPart::TakesPart
+        && review.can_be_amended()
+        && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
 }
 
 /// Returns the page on which the user can give a question of `review` its rating; `None` if there is none.
@@ -110,12 +119,10 @@ pub fn own_progress(workspace: &Workspace, review: &Review) -> Progress {
 /// Returns whether the window opens on Home although `workspace` is the only one. It does if something is due that the
 /// first page wouldn't show, unless colleagues wait for the user's answers.
 pub fn starts_on_home(workspace: &Workspace, today: Date) -> bool {
-    let is_awaited = |review: &Review| {
-        review.state == ReviewState::Open
-            && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
-    };
     if UserPart::of(workspace) == UserPart::TakesPart
-        && workspace.current_review().is_some_and(|it| is_awaited(it) || workspace.has_drafts(it))
+        && workspace
+            .current_review()
+            .is_some_and(|it| is_awaited(workspace, it) || workspace.has_drafts(it))
     {
         return false;
     }

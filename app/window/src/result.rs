@@ -19,8 +19,8 @@ use egui::Ui;
 use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
     brief::Brief,
-    collect::late,
     navigation::{self, screen::Screen},
+    people::waiting::next_latecomer,
     result::{page::BoardSummary, remarks, seal::SealNotice},
     text::i18n::tr,
 };
@@ -29,7 +29,9 @@ use muster_system::local_time;
 
 use crate::{
     command::Effect,
-    page::{PageContext, ShownReview, answer_check, memo::PageMemo, rights},
+    page::{
+        PageContext, ShownReview, agenda::undecided_count, answer_check, memo::PageMemo, rights,
+    },
     route::Route,
     theme::{self, icon},
     widgets::{Button, layout, text},
@@ -207,7 +209,7 @@ fn draw_head(
 }
 
 /// Draws the buttons beside the title. The primary one is the next step: counting late answers, answering,
-/// finishing or sharing, or a new review after an imported one. A first estimate is only shared.
+/// discussing, finishing or sharing, or a new review after an imported one. A first estimate is only shared.
 fn draw_actions(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
@@ -228,7 +230,11 @@ fn draw_actions(
         || (!brief.has_result()
             && review.state == ReviewState::Open
             && workspace.may(Permission::Answer(review.id, None)).is_ok());
-    let late_answers = late::next_acceptance(workspace, review);
+    let latecomer = next_latecomer(workspace, review);
+    let may_discuss = review.state == ReviewState::Revealed
+        && navigation::rating_page(workspace, review) == Some(Screen::Discuss);
+    let undecided = if may_discuss { undecided_count(review) } else { 0 };
+    let is_ready = !needs_answers && latecomer.is_none() && undecided == 0;
     let needs_review = review.is_imported() && more::may_start_next(cx, shown);
     let style = if may_finish || needs_answers || needs_review {
         Button::secondary
@@ -246,17 +252,22 @@ fn draw_actions(
         ui,
         cx,
         shown,
-        if needs_answers || late_answers.is_some() { Button::secondary } else { Button::primary },
+        if is_ready { Button::primary } else { Button::secondary },
         why_not,
     );
-    if let Some((label, intent)) = late_answers {
+    if let Some((label, subject)) = latecomer {
         if Button::primary(&label).ignores_enter().why_not(cx.read_only()).ui(ui).clicked() {
-            cx.commit(&intent);
+            cx.commit(&*subject.accept());
         }
     } else if let Some((screen, unrated)) = to_rate {
         let name = tr!("why-rate");
         if Button::primary(name).hint(&unrated.title).ignores_enter().ui(ui).clicked() {
             why::go_to(cx, screen, &unrated.question);
+        }
+    } else if undecided > 0 {
+        if Button::primary(&tr!("collect-discuss", n = undecided)).ignores_enter().ui(ui).clicked()
+        {
+            cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Discuss)]);
         }
     } else if needs_answers
         && Button::primary(tr!("results-answer-questions")).ignores_enter().ui(ui).clicked()

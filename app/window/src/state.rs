@@ -219,7 +219,7 @@ impl WindowState {
     }
 
     /// Leaves the result or the plan for the first page of a review that has just arrived, if that review doesn't
-    /// offer them to the user yet.
+    /// offer them to the user yet, or waits for their answers.
     fn follow_new_review(&mut self, node_state: &NodeState) {
         let Some(workspace) = self.workspace(node_state) else { return };
         let review = workspace.current_review().map(AsRef::as_ref);
@@ -229,7 +229,8 @@ impl WindowState {
         if before.is_some_and(is_earlier)
             && self.review.is_none()
             && matches!(self.screen, Screen::Result | Screen::Plan)
-            && !navigation::offered_pages(workspace, review).contains(&self.screen)
+            && (!navigation::offered_pages(workspace, review).contains(&self.screen)
+                || review.is_some_and(|it| navigation::is_awaited(workspace, it)))
         {
             self.question = None;
             self.screen = navigation::first_page(workspace, review);

@@ -81,6 +81,7 @@ collect-send = Senden
 collect-not-begun = Nicht begonnen
 collect-not-asked = Noch nicht angeschrieben
 collect-accept = Mitzählen
+collect-accept-person = { $name } aufnehmen
 collect-accept-of = Antworten von { $name } mitzählen
 collect-assign-all = Alle zuteilen
 collect-answer-too = Mitmachen

@@ -81,6 +81,7 @@ collect-send = Send
 collect-not-begun = Not started
 collect-not-asked = Not asked yet
 collect-accept = Count them
+collect-accept-person = Accept { $name }
 collect-accept-of = Count the answers of { $name }
 collect-assign-all = Assign all
 collect-answer-too = Take part

@@ -10,7 +10,7 @@ use muster_model::{
     content::agreement::{Agreement, SharedDecision},
     control::ReviewState,
     document::LateDecision,
-    review::{AcceptLate, RecordAnswers},
+    review::RecordAnswers,
     snapshot::{Review, Workspace, amendments::LateRemedy},
 };
 use muster_scoring::{
@@ -182,17 +182,6 @@ pub fn describe_remedy(workspace: &Workspace, review: &Review, member: MemberId)
         LateRemedy::Accept => tr!("explain-late-accept", name = name),
         LateRemedy::AwaitAcceptance => tr!("explain-late-await-acceptance", name = name),
     })
-}
-
-/// Returns the label and the intent of the button that counts a member's late answers, if any wait for the user.
-///
-/// It comes before every other step of the review, because signing leaves those answers out for good.
-pub fn next_acceptance(workspace: &Workspace, review: &Review) -> Option<(String, AcceptLate)> {
-    let mut members = review.lanes.keys().copied();
-    let member =
-        members.find(|it| workspace.late_remedy(review, *it) == Some(LateRemedy::Accept))?;
-    let label = tr!("collect-accept-of", name = labels::plain_name(workspace, member));
-    Some((label, AcceptLate { review: review.id, member }))
 }
 
 /// Returns a sentence for each other member whose late answers the user can accept in `current`, and couldn't `before`.

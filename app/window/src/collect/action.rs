@@ -4,13 +4,13 @@ use egui::{Context, Ui};
 use muster_base::ids::{InviteId, MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
-    people::assignment,
+    people::{assignment, waiting::WaitingSubject},
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{
     control::{Invite, op::RenameTarget},
     people::{AddGuest, RevokeInvitation},
-    review::{AcceptLate, Assign, SubmitAnswers},
+    review::{Assign, SubmitAnswers},
     rights::Permission,
     snapshot::Workspace,
 };
@@ -49,7 +49,7 @@ pub enum CollectAction {
     Answer(Option<MemberId>),
     /// Submits the user's own answers.
     Submit(ReviewId),
-    AcceptLate(AcceptLate),
+    Accept(WaitingSubject),
     /// Writes requests or reminders to these members.
     Ask(RequestMedium, Vec<MemberId>),
     ChooseReply,
@@ -166,7 +166,7 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Answer)]);
         }
         CollectAction::Submit(review) => cx.commit(&SubmitAnswers { review, guest: None }),
-        CollectAction::AcceptLate(intent) => cx.commit(&intent),
+        CollectAction::Accept(subject) => cx.commit(&*subject.accept()),
         CollectAction::Ask(medium, members) => ask::begin(ctx, cx, medium, members),
         CollectAction::ChooseReply => ask::choose_reply(ctx, cx),
         CollectAction::OpenFile => cx.route(Route::OpenFile),

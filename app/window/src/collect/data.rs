@@ -11,11 +11,10 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    collect::late,
     navigation::screen::Screen,
     people::{
         assignment::LeftOut,
-        waiting::{WaitingItem, waiting_items},
+        waiting::{WaitingItem, next_latecomer, waiting_items},
     },
     text::{i18n::tr, labels, versions},
 };
@@ -299,8 +298,8 @@ fn own_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> 
 
 /// Returns the most urgent step. Asking comes before the user's own work, so that the others can answer meanwhile.
 fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
-    if let Some((label, intent)) = late::next_acceptance(context.workspace, context.review) {
-        return Some(Offer::new(label, CollectAction::AcceptLate(intent)));
+    if let Some((label, subject)) = next_latecomer(context.workspace, context.review) {
+        return Some(Offer::new(label, CollectAction::Accept(subject)));
     }
     if !context.is_collecting() {
         let (label, screen) = step_after_collecting(context.review);

@@ -74,11 +74,14 @@ impl AnswerCheck {
                 None if is_own => check.own_note = own_note(review, lane),
                 None => {}
             }
-            // Answers that the user can still count are in the list of what waits for a decision.
-            if workspace.late_remedy(review, lane.member) != Some(LateRemedy::Accept) {
-                check.notes.extend(late_note(lane, (!is_own).then_some(&name)));
-                check.notes.extend(late::describe_remedy(workspace, review, lane.member));
-            }
+            check.notes.extend(match workspace.late_remedy(review, lane.member) {
+                None => late_note(lane, (!is_own).then_some(&name)),
+                // The list of what waits for a decision has them.
+                Some(LateRemedy::Accept) => None,
+                Some(
+                    LateRemedy::Submit | LateRemedy::AwaitSubmission | LateRemedy::AwaitAcceptance,
+                ) => late::describe_remedy(workspace, review, lane.member),
+            });
         }
         check.notes.extend(remarks::review_remarks(workspace, review));
         let late = late::late_decisions(workspace, review).into_iter();

@@ -1,7 +1,7 @@
 //! Model of a later review: the respondent's last answers beside today's.
 
 use muster_base::{ids::NodeId, time::Date};
-use muster_core::text::labels;
+use muster_core::{navigation, text::labels};
 use muster_model::{control::ReviewState, snapshot::progress::required_questions};
 use muster_scoring::{answer::Answer, framework::Node};
 
@@ -46,10 +46,9 @@ impl Changes {
     pub(super) fn new(context: &AnswerContext<'_>, asked: &[&Node]) -> Option<Self> {
         let AnswerContext { workspace, review, framework, .. } = *context;
         let before = workspace.review_before(review)?;
-        if review.state != ReviewState::Open
-            || context.refusal().is_some()
-            || context.sealed_note().is_some()
-        {
+        let is_asked =
+            review.state == ReviewState::Open || navigation::is_awaited(workspace, review);
+        if !is_asked || context.refusal().is_some() || context.sealed_note().is_some() {
             return None;
         }
         let required = required_questions(framework, asked);

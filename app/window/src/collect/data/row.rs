@@ -149,8 +149,8 @@ pub(super) fn rows(
     };
     let members =
         workspace.members.values().filter(takes_part).map(|it| member_row(context, it, dimensions));
-    // An invitation that expired during collecting stays listed, so that it can be sent again.
-    let since = if context.is_collecting() { review.opened.min(context.now) } else { context.now };
+    // An invitation that expired during the review stays listed, so that it can be sent again.
+    let since = if context.is_asking() { review.opened.min(context.now) } else { context.now };
     let is_awaited = |it: &&Invite| workspace.awaits_newcomer(it) && it.expires > since;
     let invites = workspace.invites.values().filter(is_awaited);
     roster::sort(members.chain(invites.map(|it| invitation_row(context, it))))

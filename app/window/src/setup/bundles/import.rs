@@ -8,9 +8,9 @@ use egui::{Context, Ui};
 use muster_base::ids::WorkspaceId;
 use muster_core::{
     collect::delivery,
+    navigation::{self, screen::Screen},
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
 };
-use muster_model::control::ReviewState;
 use muster_sync::{
     format::bundle::{LockKind, Passphrase},
     node::command::{BundleImportMode, ImportedBundle},
@@ -175,9 +175,7 @@ fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> 
     let is_leading = synced.workspace.is_facilitating();
     let mut is_asked = false;
     if !is_leading && let Some(review) = synced.workspace.current_review() {
-        let awaited = synced.workspace.awaited_members(review);
-        is_asked = review.state == ReviewState::Open
-            && synced.workspace.me.is_some_and(|it| awaited.contains(&it));
+        is_asked = navigation::first_page(&synced.workspace, Some(review)) == Screen::Answer;
         cx.push_effect(Effect::OpenSite(workspace, review.id));
     } else if cx.state.workspace != Some(workspace) || !cx.state.screen.needs_workspace() {
         cx.push_effect(Effect::Open(workspace));
