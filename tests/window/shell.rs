@@ -246,7 +246,7 @@ fn every_page_can_be_drawn_in_a_small_window_with_large_text() {
 
 #[test]
 fn the_sidebar_follows_role_and_stage() {
-    use muster_model::control::op::Role::{Facilitator, Respondent};
+    use muster_model::control::op::Role::{Facilitator, Observer, Respondent};
     let tabs = |role, state| {
         let mut test_review = TestReview::begin(Secrecy::Blind, state);
         let me = test_review.workspace.me.unwrap();
@@ -267,6 +267,7 @@ fn the_sidebar_follows_role_and_stage() {
         (Screen::Answer, "Home, My answers, Discuss, Result, Plan".to_owned()),
         "their answers can still count"
     );
+    assert_eq!(tabs(Observer, ReviewState::Revealed).0, Screen::Result);
     assert_eq!(
         tabs(Respondent, ReviewState::Closed),
         (Screen::Result, "Home, My answers, Result, Plan".to_owned())

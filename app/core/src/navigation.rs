@@ -80,7 +80,7 @@ pub fn first_page(workspace: &Workspace, review: Option<&Review>) -> Screen {
             if is_open
                 || workspace.has_drafts(review)
                 || is_awaited(workspace, review)
-                    && !own_progress(workspace, review).is_complete()
+                    && own_progress(workspace, review).unanswered() > 0
                 || count_remaining(workspace, review) > 0 =>
         {
             Screen::Answer
@@ -93,6 +93,7 @@ pub fn first_page(workspace: &Workspace, review: Option<&Review>) -> Screen {
 pub fn is_awaited(workspace: &Workspace, review: &Review) -> bool {
     UserPart::of(workspace) == UserPart::TakesPart
         && review.can_be_amended()
+        && workspace.may(Permission::Answer(review.id, None)).is_ok()
         && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
 }
 
