@@ -1,7 +1,7 @@
 # The default framework. All texts are our own wording.
 muster_pack: 1
 id: five-dimensions
-version: "1.2"
+version: "1.3"
 title: {en: "Five dimensions, three tiers", de: "Fünf Dimensionen, drei Stufen"}
 purpose:
   en: "Shows how ready the whole organisation is to protect its people, sites and operations under pressure, and what to do next. It covers physical security, cyber security, continuity and crisis response together, and is written for department heads as well as specialists. Each level describes an observable fact and builds on the level below; choose the highest one that fully applies. Five dimensions lead to one of three tiers: Early-Stage, Strategic or Optimized."
@@ -69,14 +69,38 @@ measures:
     of: items
     where:
       ids:
-        - processes.emergency-communication
-        - processes.incident-response
-        - technology.notification
-        - technology.backup
         - technology.sign-in
+        - technology.backup
+        - technology.updates
+        - processes.incident-response
+        - processes.emergency-communication
     op: min
     blank: block
     na: block
+  # An important subject at the lowest level rules out the top tier. One without a rating doesn't.
+  - id: important
+    title: {en: "Lowest important subject", de: "Schwächstes wichtiges Thema"}
+    at: root
+    of: items
+    where:
+      ids:
+        - processes.workplace-threats
+        - staffing.joiners-leavers
+        - processes.continuity
+        - technology.network
+        - technology.premises
+        - leadership.ownership
+        - technology.detection
+        - processes.exercises
+        - leadership.agenda
+        - leadership.crisis-decisions
+        - processes.suppliers
+        - technology.notification
+        - staffing.on-call
+        - staffing.key-person
+    op: min
+    blank: skip
+    na: exclude
 
 ladders:
   - id: tier
@@ -109,6 +133,7 @@ ladders:
           - each: {measure: dimension, min: "2.6"}
           - evidence: {kind: exercise-record, max_age_days: 365}
           - {measure: essentials, min: "3"}
+          - {measure: important, min: "2"}
   - id: dimension-tier
     title: {en: "Dimension tier", de: "Stufe der Dimension"}
     at: dimension
@@ -1759,9 +1784,7 @@ nodes:
         kind: question
         ref: T3
         assessable: true
-        essential: true
-        scale: essential
-        tags: [short]
+        scale: level
         title: {en: "Reaching people in danger", de: "Alarmierung von Betroffenen"}
         text:
           en: "Can the organisation tell who is affected by an emergency, reach them and see who is safe?"
@@ -1886,7 +1909,9 @@ nodes:
         kind: question
         ref: T6
         assessable: true
-        scale: level
+        essential: true
+        scale: essential
+        tags: [short]
         title: {en: "Security updates", de: "Sicherheitsupdates"}
         text:
           en: "Are security updates installed quickly?"

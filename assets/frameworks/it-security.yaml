@@ -1,11 +1,11 @@
 # IT security for organisations with offices and plants: six dimensions and five levels, in our own words.
 muster_pack: 1
 id: it-security
-version: "1.1"
+version: "1.2"
 title: {en: "IT security for offices and plants", de: "IT-Sicherheit für Büros und Werke"}
 purpose:
-  en: "Shows, site by site, how mature IT security is in an organisation with offices (IT) and production (OT). For heads of IT, plant managers and consultants. Forty questions in six dimensions describe five levels, from ad hoc to optimized. The score of a dimension is the average of its questions, and the overall score is the average of the six dimensions. The maturity level is the one closest to the overall score. Each question is tagged IT, OT or both. Sites without production answer “not applicable” to questions about machines. A question takes about a minute and a half, a dimension about ten minutes."
-  de: "Zeigt je Standort, wie ausgereift die IT-Sicherheit einer Organisation mit Büros (IT) und Produktion (OT) ist. Für IT-Leitung, Werksleitung und Beratung. Vierzig Fragen in sechs Dimensionen beschreiben fünf Reifegrade, von ad hoc bis optimiert. Der Wert einer Dimension ist der Durchschnitt ihrer Fragen, der Gesamtwert der Durchschnitt der sechs Dimensionen. Es gilt der Reifegrad, der dem Gesamtwert am nächsten liegt. Jede Frage ist mit IT, OT oder beidem gekennzeichnet. Standorte ohne Produktion beantworten Fragen zu Maschinen mit „nicht anwendbar“. Eine Frage dauert etwa anderthalb Minuten, eine Dimension etwa zehn."
+  en: "Shows, site by site, how mature IT security is in an organisation with offices (IT) and production (OT). For heads of IT, plant managers and consultants. Forty questions in six dimensions describe five levels, from ad hoc to optimized. The score of a dimension is the average of its questions, and the overall score is the average of the six dimensions. The maturity level is the one closest to the overall score, unless a critical gap rules out Defined, or a high one Optimized. Each question is tagged IT, OT or both. Sites without production answer “not applicable” to questions about machines. A question takes about a minute and a half, a dimension about ten minutes."
+  de: "Zeigt je Standort, wie ausgereift die IT-Sicherheit einer Organisation mit Büros (IT) und Produktion (OT) ist. Für IT-Leitung, Werksleitung und Beratung. Vierzig Fragen in sechs Dimensionen beschreiben fünf Reifegrade, von ad hoc bis optimiert. Der Wert einer Dimension ist der Durchschnitt ihrer Fragen, der Gesamtwert der Durchschnitt der sechs Dimensionen. Es gilt der Reifegrad, der dem Gesamtwert am nächsten liegt; eine kritische Lücke schließt jedoch „Definiert“ aus, eine hohe „Optimiert“. Jede Frage ist mit IT, OT oder beidem gekennzeichnet. Standorte ohne Produktion beantworten Fragen zu Maschinen mit „nicht anwendbar“. Eine Frage dauert etwa anderthalb Minuten, eine Dimension etwa zehn."
 publisher: "Muster"
 licence: "MIT OR Apache-2.0"
 copyright: "The Muster authors"
@@ -54,6 +54,41 @@ measures:
     weight: none
     blank: block
     na: exclude
+  # Strengths elsewhere can't make up for a missing essential, so the tier also depends on the lowest of them.
+  - id: essentials
+    title: {en: "Lowest essential", de: "Schwächstes Kernthema"}
+    at: root
+    of: items
+    where:
+      ids:
+        - controls.accounts
+        - controls.backup
+        - controls.remote
+        - controls.updates
+        - controls.zones
+        - response.plan
+        - response.recovery
+    op: min
+    blank: block
+    na: exclude
+  # An important subject at the lowest level rules out the top tier. One without a rating doesn't.
+  - id: important
+    title: {en: "Lowest important subject", de: "Schwächstes wichtiges Thema"}
+    at: root
+    of: items
+    where:
+      ids:
+        - controls.machine-access
+        - controls.monitoring
+        - controls.devices
+        - controls.mail-web
+        - risk.weaknesses
+        - response.decisions
+        - governance.mandate
+        - risk.ot-assets
+    op: min
+    blank: skip
+    na: exclude
 
 ladders:
   # The closest level counts, and a score halfway between two levels gives the higher one. The exact average decides, not
@@ -82,6 +117,7 @@ ladders:
           de: "Alle Bereiche arbeiten nach denselben dokumentierten Regeln, und die Beschäftigten kennen sie."
         require:
           - {measure: overall, min: "2.5"}
+          - {measure: essentials, min: "2"}
       - id: managed
         name: {en: "Managed", de: "Gesteuert"}
         text:
@@ -96,6 +132,8 @@ ladders:
           de: "Erfahrungen, Tests und Vergleiche verbessern die Maßnahmen, bevor ein Vorfall dazu zwingt."
         require:
           - {measure: overall, min: "4.5"}
+          - {measure: essentials, min: "3"}
+          - {measure: important, min: "2"}
   - id: component-maturity
     title: {en: "Dimension maturity", de: "Reifegrad der Dimension"}
     at: dimension

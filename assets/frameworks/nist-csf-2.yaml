@@ -2,7 +2,7 @@
 # All other texts are original.
 muster_pack: 1
 id: nist-csf-2.0
-version: "1.1"
+version: "1.2"
 title: {en: "NIST CSF 2.0", de: "NIST CSF 2.0"}
 purpose:
   en: "Shows where an organisation stands on the 106 outcomes of the NIST Cybersecurity Framework 2.0: govern, identify, protect, detect, respond, recover. Each question has four levels, named after the framework's tiers; choose the highest one that fully applies, together with those below it. Allow about two minutes per question, or three to four hours for all 106. The work is best divided by function among the people who know the area. The short form asks 25 questions, among them all essential ones and at least one per category, and takes about fifty minutes. NIST defines neither a score nor a pass mark; the averages and thresholds used here are Muster's own."
@@ -64,10 +64,63 @@ measures:
     weight: none
     blank: block
     na: exclude
+  # Strengths elsewhere can't make up for a missing essential, so the tier also depends on the lowest of them.
+  - id: essentials
+    title: {en: "Lowest essential", de: "Schwächstes Kernthema"}
+    at: root
+    of: items
+    where:
+      ids:
+        - PR.AA-03
+        - PR.DS-11
+        - PR.PS-02
+        - ID.IM-04
+        - PR.IR-01
+        - DE.CM-09
+        - RS.MA-01
+        - RC.RP-01
+        - GV.RR-01
+        - RS.CO-02
+    op: min
+    blank: block
+    na: exclude
+  # An important subject at the lowest level rules out the top tier. One without a rating doesn't.
+  - id: important
+    title: {en: "Lowest important subject", de: "Schwächstes wichtiges Thema"}
+    at: root
+    of: items
+    where:
+      ids:
+        - PR.AA-05
+        - PR.AA-01
+        - ID.RA-01
+        - PR.PS-01
+        - RS.MI-01
+        - DE.AE-06
+        - DE.AE-02
+        - PR.DS-01
+        - PR.AT-01
+        - GV.RR-04
+        - ID.AM-01
+        - ID.AM-02
+        - PR.PS-04
+        - DE.CM-01
+        - PR.IR-03
+        - RC.RP-03
+        - RS.MI-02
+        - PR.DS-02
+        - PR.AA-06
+        - PR.IR-02
+        - ID.IM-02
+        - GV.RR-02
+        - GV.SC-05
+    op: min
+    blank: skip
+    na: exclude
 
 ladders:
-  # The tier closest to the profile score, provided that no function is more than one tier lower. The thresholds are
-  # Muster's own.
+  # The tier closest to the profile score, provided that no function is more than one tier lower. A critical gap rules
+  # out Repeatable, and a high one Adaptive. The thresholds are Muster's own.
   - id: profile-tier
     title: {en: "Tier", de: "Stufe"}
     at: root
@@ -93,6 +146,7 @@ ladders:
         require:
           - {measure: profile, min: "2.5"}
           - each: {measure: function, min: "2"}
+          - {measure: essentials, min: "2"}
       - id: adaptive
         name: {en: "Adaptive", de: "Adaptiv"}
         text:
@@ -101,6 +155,8 @@ ladders:
         require:
           - {measure: profile, min: "3.5"}
           - each: {measure: function, min: "3"}
+          - {measure: essentials, min: "3"}
+          - {measure: important, min: "2"}
   - id: function-tier
     title: {en: "Function tier", de: "Stufe der Funktion"}
     at: function

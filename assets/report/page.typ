@@ -23,13 +23,18 @@
 
 #let caption(words) = if words != "" { heading(level: 1, outlined: false, bookmarked: true, words) }
 
-#let mark(is-met) = if is-met == none { text(fill: muted, "–") } else if is-met {
-  text(fill: rgb("#1c7a45"), weight: 600, "✓")
-} else { text(fill: alert, weight: 600, "×") }
+#let marks = (
+  cross: text(fill: alert, weight: 600, "×"),
+  warning: text(fill: rgb("#a86b00"), weight: 600, h(1.5pt) + "!"),
+  dash: text(fill: muted, "–"),
+  tick: text(fill: rgb("#1c7a45"), weight: 600, "✓"),
+)
+
+#let remarks(lines) = for (lead, words) in lines { v(5pt); par(text(weight: 600, lead) + " " + words) }
 
 #let marked-list(it) = {
   caption(it.heading)
-  let lines = it.lines.map(((is-met, words)) => (mark(is-met), words))
+  let lines = it.lines.map(((mark, words)) => (marks.at(mark), words))
   if it.more != "" { lines.push(([], text(fill: muted, it.more))) }
   block(above: 5pt, grid(columns: (14pt, 1fr), row-gutter: 3pt, ..lines.flatten()))
 }
@@ -61,9 +66,7 @@
       warned(row.cost),
     )).flatten(),
   )
-  if it.more_rows != "" {
-    block(width: 100%, stroke: (top: 0.5pt + hair), inset: (top: 4pt), text(size: 9pt, fill: muted, it.more_rows))
-  }
+  if it.below_rows.len() > 0 { line(length: 100%, stroke: 0.5pt + hair) }
 }
 
 #let board-page(data) = {
@@ -79,9 +82,12 @@
   }
   grid(columns: (280pt, 1fr), column-gutter: 12pt, align: (left, right), ..it.head.map(text.with(size: 9pt, fill: muted)))
   v(8pt)
-  let is-long = it.title.split("\n").any(line => line.clusters().len() > 50)
-  block(title(text(size: if is-long { 16.5pt } else { 19pt }, weight: 600, top-edge: 0.95em, unbroken(it.title))))
+  let longest = calc.max(..it.title.split("\n").map(line => line.clusters().len()))
+  // A sentence that needs a second line shares it with the next one.
+  let headline = if longest > 60 { it.title.replace("\n", " ") } else { it.title }
+  block(title(text(size: if longest > 50 { 16.5pt } else { 19pt }, weight: 600, top-edge: 0.95em, unbroken(headline))))
   if it.summary != "" { v(6pt); line-of(it.summary, size: 11pt) }
+  if it.remark != "" { v(3pt); line-of(it.remark, fill: muted) }
   if it.decision != none { decision(it.decision) }
   gap
   let scores = {
@@ -94,10 +100,12 @@
   if it.essentials.heading == "" { scores } else if it.scores.heading == "" { marked-list(it.essentials) } else {
     grid(columns: (1fr, 173pt), scores, marked-list(it.essentials))
   }
-  if it.rows.len() > 0 { gap; open-rows(it, data.severities) }
+  if it.rows.len() + it.below_rows.len() > 0 { gap }
+  if it.rows.len() > 0 { open-rows(it, data.severities) }
+  remarks(it.below_rows)
   for list in it.lists { gap; marked-list(list) }
   v(4pt)
-  for (label, words) in it.remarks { v(5pt); par(text(weight: 600, label) + " " + words) }
+  remarks(it.remarks)
   v(10pt)
   v(9fr)
   block(width: 100%, stroke: (top: 0.5pt + hair), inset: (top: 6pt), breakable: false, {

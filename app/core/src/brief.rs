@@ -63,7 +63,13 @@ pub use self::{
     statement::{EarlierSource, Statement, Trend, to_lines},
     wording::{BriefFinding, ObservationSource},
 };
-pub(crate) use self::{scores::format_score, statement::join_counts, wording::describe_findings};
+pub(crate) use self::{
+    explanation::name_some,
+    fix_title::{first_sentence, suggest_fix},
+    scores::format_score,
+    statement::join_counts,
+    wording::describe_findings,
+};
 
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -84,15 +90,21 @@ pub struct Brief {
     /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score
     /// suggests.
     pub note: String,
-    /// A sentence about the essentials, if the tier depends on the edition in which they began to count.
+    /// The next tier, if the score would make a reader expect it.
+    #[serde(skip)]
+    pub missed_tier: Option<String>,
+    /// A sentence, if the tier has moved because a new edition changed its conditions.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub new_rule: String,
+    /// Names the important subjects that have no rating, if the top tier is reached without them.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub unrated_beside_top: String,
     /// Both results, if this version calculates another tier or score than was signed; without the last full stop.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub recalculation: String,
     /// The facilitator's own words.
     pub summary: String,
-    /// In the order of the framework.
+    /// The worst first.
     pub essentials: Vec<Essential>,
     #[serde(skip)]
     pub overall: OverallScore,
@@ -216,7 +228,9 @@ impl Brief {
             coverage: examination::describe_coverage(now),
             basis: examination::describe_basis(&source),
             note: write_note(now, &explanation),
+            missed_tier: missed_tier(now, &explanation).map(str::to_owned),
             new_rule: edition::describe_new_rule(&source).unwrap_or_default(),
+            unrated_beside_top: examination::name_unrated_beside_top(now).unwrap_or_default(),
             recalculation: describe_recalculation(workspace, review).unwrap_or_default(),
             summary: workspace.written_summary(review).map(|it| it.text).unwrap_or_default(),
             essentials: examination::list_essentials(now, &ranked),
@@ -253,22 +267,19 @@ impl Brief {
         if !self.recalculation.is_empty() {
             sentences.push(format!("{}.", self.recalculation));
         }
-        sentences.push(join_filled(&[&self.note, &self.new_rule], " "));
+        sentences.push(join_filled(&[&self.note, &self.new_rule, &self.unrated_beside_top], " "));
         sentences.join(" ").trim().to_owned()
     }
 
-    /// Returns the one remark that stands beside the tier: on the essentials, or else on missing answers.
+    /// Returns a remark on unrated essentials, or else on other missing answers.
     pub fn caveat(&self) -> Option<String> {
-        if !self.new_rule.is_empty() {
-            return Some(self.new_rule.clone());
-        }
         if !self.has_result() {
             return None;
         }
         let unrated = self.essentials.iter().filter(|it| it.is_met.is_none());
         let unrated: Vec<&str> = unrated.map(|it| it.title.as_str()).collect();
         if !unrated.is_empty() {
-            let names = explanation::name_some(&unrated);
+            let names = name_some(&unrated);
             return Some(tr!("brief-essentials-unrated", names = names, n = unrated.len()));
         }
         let is_incomplete =
@@ -283,15 +294,18 @@ impl Brief {
     }
 }
 
+fn missed_tier<'a>(now: ScoredReview<'a>, explanation: &Explanation) -> Option<&'a str> {
+    let has_reason = now.framework.has_tier_headline() && !explanation.held_back.is_empty();
+    ladder::expected_tier(now).filter(|_| has_reason)
+}
+
 /// Returns the framework's reservation about its result, and why the tier is lower than its score suggests.
 fn write_note(now: ScoredReview<'_>, explanation: &Explanation) -> String {
     let framework = now.framework;
     let reservation = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));
-    let held_back = match ladder::expected_tier(now) {
-        Some(tier) if framework.has_tier_headline() && !explanation.held_back.is_empty() => {
-            tr!("brief-not-reached", tier = tier, held_back = &explanation.held_back)
-        }
-        Some(_) | None => String::new(),
+    let held_back = match missed_tier(now, explanation) {
+        Some(tier) => tr!("brief-not-reached", tier = tier, held_back = &explanation.held_back),
+        None => String::new(),
     };
     join_filled(&[reservation.unwrap_or_default(), &held_back], " ")
 }

@@ -25,10 +25,10 @@ use muster_model::{
             Action, ActionAssignee, ActionEntry, ActionOrigin, ActionPlan, ActionState,
             DecisionRequest,
         },
-        finding::FindingState,
+        finding::{FindingEntry, FindingState},
     },
     plan::ChangeActions,
-    snapshot::{Review, Workspace},
+    snapshot::{Review, Workspace, findings::Shortfall},
 };
 use muster_system::local_time;
 use serde::{Serialize, Serializer};
@@ -40,7 +40,7 @@ pub use self::{
 use crate::{
     brief::describe_findings,
     text::{
-        day::format_near_day,
+        day::{format_near_day, format_span},
         i18n::tr,
         labels::{self, join_filled},
         money::{describe_total, format_sums},
@@ -57,8 +57,11 @@ pub struct PlanView {
     pub assessment: AssessmentId,
     /// The review whose rating is shown; `None` while there is no result that all members can see.
     pub review: Option<ReviewId>,
-    /// By state, then by severity.
+    /// By state, and then the worst first.
     pub findings: Vec<PlanFinding>,
+    /// The subjects that fall short, with or without a finding, the worst first.
+    #[serde(skip)]
+    pub shortfalls: Vec<Shortfall>,
     /// Actions that belong to no finding.
     pub other_actions: Vec<PlanAction>,
     /// Findings that were fixed before the time that it covers.
@@ -67,6 +70,9 @@ pub struct PlanView {
     pub earlier_actions: Vec<PlanAction>,
     /// The day on which that time begins.
     pub since: Option<Date>,
+    /// The review of that day.
+    #[serde(skip)]
+    pub since_review: Option<ReviewId>,
     pub routines: Vec<PlanRoutine>,
     /// The decision that management is asked for.
     pub request: Option<DecisionRequest>,
@@ -194,15 +200,18 @@ impl PlanView {
         let (earlier_actions, other_actions) = others.partition(|it| {
             it.status.is_closed() && it.status.closed_on() < before.map(|it| it.as_of)
         });
+        let since = before.filter(|it| !it.is_imported()).or(rated);
         Self {
             day: today,
             assessment: list.assessment,
             review: rated.map(|it| it.id),
             findings,
+            shortfalls: list.shortfalls.clone(),
             other_actions,
             earlier_findings,
             earlier_actions,
-            since: before.filter(|it| !it.is_imported()).or(rated).map(local_time::judged_on),
+            since: since.map(local_time::judged_on),
+            since_review: since.map(|it| it.id),
             routines: PlanRoutine::all(workspace, &list.plan),
             request: rated
                 .and_then(|it| workspace.plans.get(&it.assessment)?.request(it.id).cloned()),
@@ -229,6 +238,16 @@ impl PlanView {
 
     pub fn findings_in(&self, state: FindingState) -> impl Iterator<Item = &PlanFinding> + Clone {
         self.findings.iter().filter(move |it| it.finding.state == state)
+    }
+
+    /// Returns the open finding that a new one with `entries` would repeat. A subject is listed only once in the framework's
+    /// words, and a person's words take the place of those.
+    pub fn finding_replaced_by(&self, entries: &[FindingEntry]) -> Option<&PlanFinding> {
+        let is_titled = entries.iter().any(|it| matches!(it, FindingEntry::Title(_)));
+        self.findings_in(FindingState::Open).find(|row| {
+            entries.contains(&FindingEntry::Questions(row.finding.questions.clone()))
+                && (!is_titled || row.is_untouched())
+        })
     }
 
     /// Counts the findings that still call for action.
@@ -401,13 +420,22 @@ impl PlanAction {
         }
     }
 
-    /// Says that it is overdue, and when it was first due if that was earlier; empty if it is on time or closed.
+    /// Says by how long it has missed its first date, and whether it is overdue; empty if it is on time or closed.
     pub fn describe_delay(&self, today: Date) -> String {
         let first =
             self.first_due.filter(|first| self.is_open() && self.due.is_none_or(|it| it > *first));
-        let was = first.map(|it| tr!("board-was", value = format_near_day(it, today)));
-        let overdue = if self.is_overdue() { tr!("board-overdue") } else { "" };
-        join_filled(&[overdue, &was.unwrap_or_default()], ", ")
+        match (first, self.due) {
+            (Some(first), Some(_)) if self.is_overdue() => {
+                tr!("board-overdue-and-late", span = format_span(first, today))
+            }
+            (Some(first), Some(due)) => tr!("board-late", span = format_span(first, due)),
+            // Its date was taken away, so there is no span.
+            (Some(first), None) => tr!("board-was", value = format_near_day(first, today)),
+            (None, Some(due)) if self.is_overdue() => {
+                tr!("board-overdue", span = format_span(due, today))
+            }
+            (None, _) => String::new(),
+        }
     }
 }
 

@@ -81,6 +81,9 @@ pub struct FindingSheet {
 /// Colour of text about something critical or overdue.
 pub(crate) const ALERT: &str = "#a3231a";
 
+/// Colour of a gap that isn't critical.
+pub(crate) const WARNING: &str = "#a86b00";
+
 /// Colour of a tick.
 pub(crate) const GOOD: &str = "#1c7a45";
 

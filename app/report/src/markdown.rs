@@ -1,10 +1,11 @@
 //! A document as Markdown. Charts are described in text.
 
+use muster_core::result::page::Mark;
 use muster_core::text::{i18n::tr, labels};
 
 use super::{
     document::{Block, CellAlign, Document, DocumentColumn, DocumentSection, Table},
-    page::{PrintedList, PrintedPage, PrintedRow, mark},
+    page::{PrintedList, PrintedPage, PrintedRow, print_mark},
 };
 
 /// Writes `document`.
@@ -26,6 +27,7 @@ fn write_page(out: &mut String, page: &PrintedPage) {
     write_paragraph(out, "> ", &page.frame.notice);
     write_paragraph(out, "# ", &page.title);
     write_paragraph(out, "", &page.summary);
+    write_paragraph(out, "", &page.remark);
     if let Some(decision) = &page.decision {
         let [label, first, rest] = decision.each_ref().map(|it| escape_markdown(it));
         write_line(out, format!("\n> {label}: **{first}** {rest}").trim_end());
@@ -40,17 +42,21 @@ fn write_page(out: &mut String, page: &PrintedPage) {
         for row in &page.rows {
             write_row(out, row);
         }
-        write_paragraph(out, "", &page.more_rows);
     }
+    write_remarks(out, &page.below_rows);
     for list in &page.lists {
         write_list(out, list);
     }
-    for [label, text] in &page.remarks {
-        write_paragraph(out, &format!("**{label}** "), text);
-    }
+    write_remarks(out, &page.remarks);
     write_line(out, "\n---");
     write_paragraph(out, "", &page.footnote);
     write_paragraph(out, "", &page.frame.signature);
+}
+
+fn write_remarks(out: &mut String, remarks: &[[String; 2]]) {
+    for [lead, text] in remarks {
+        write_paragraph(out, &format!("**{lead}** "), text);
+    }
 }
 
 fn write_row(out: &mut String, row: &PrintedRow) {
@@ -64,8 +70,10 @@ fn write_row(out: &mut String, row: &PrintedRow) {
 
 fn write_list(out: &mut String, list: &PrintedList) {
     write_paragraph(out, "### ", &list.heading);
-    for (is_met, text) in &list.lines {
-        let mark = is_met.map(|_| format!("{} ", mark(*is_met))).unwrap_or_default();
+    for (mark, text) in &list.lines {
+        // The list's own dash serves as that mark.
+        let mark =
+            if *mark == Mark::Dash { String::new() } else { format!("{} ", print_mark(*mark).0) };
         write_line(out, &format!("- {mark}{}", escape_markdown(text)));
     }
     write_paragraph(out, "", &list.more);

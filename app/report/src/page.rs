@@ -5,11 +5,13 @@
 mod height;
 mod limits;
 
+use std::cmp::Reverse;
+
 use muster_base::money::CostTotal;
 use muster_core::{
     charts::{ChartScene, scores::draw_scores},
     result::page::{
-        BoardSummary, DECISION_ROOM, OpenItem, PageEntry, PageList, SUMMARY_ROOM, TextRoom,
+        BoardSummary, DECISION_ROOM, Mark, OpenItem, PageEntry, PageList, SUMMARY_ROOM, TextRoom,
     },
     text::{
         i18n::tr,
@@ -22,7 +24,7 @@ use muster_scoring::answer::judgement::Severity;
 use serde::Serialize;
 
 use self::limits::Limits;
-use crate::document::shorten;
+use crate::document::{ALERT, GOOD, WARNING, shorten};
 
 /// Maximum number of words on the page. Numbers count as words.
 pub const MAX_WORDS: usize = 300;
@@ -49,7 +51,10 @@ pub struct PrintedPage {
     #[serde(flatten)]
     pub frame: PageFrame,
     pub title: String,
+    /// The facilitator's words, or else Muster's.
     pub summary: String,
+    /// Muster's words about the tier, if they follow the facilitator's.
+    pub remark: String,
     /// Label, first line and further lines of the decision.
     pub decision: Option<[String; 3]>,
     /// Heading of the chart, and its rows for formats without pictures.
@@ -60,8 +65,8 @@ pub struct PrintedPage {
     pub open_heading: String,
     pub total: String,
     pub rows: Vec<PrintedRow>,
-    /// Counts the rows that are left out, with their cost, so that the total adds up.
-    pub more_rows: String,
+    /// A lead and a text each for the rows that are left out, and for the gaps without a finding.
+    pub below_rows: Vec<[String; 2]>,
     pub lists: Vec<PrintedList>,
     /// Lists that are set as one line each: label and text.
     pub remarks: Vec<[String; 2]>,
@@ -72,8 +77,7 @@ pub struct PrintedPage {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PrintedList {
     pub heading: String,
-    /// Each text after a tick, a cross or neither.
-    pub lines: Vec<(Option<bool>, String)>,
+    pub lines: Vec<(Mark, String)>,
     /// Counts the lines that are left out.
     pub more: String,
 }
@@ -104,13 +108,7 @@ impl PrintedPage {
     }
 
     fn new(page: &BoardSummary, frame: &PageFrame, limits: Limits) -> Self {
-        let written = page
-            .open
-            .iter()
-            .rposition(|it| !it.has_stock_detail || !it.has_stock_action)
-            .map_or(0, |it| it + 1);
-        let rows = limits.rows.min(limits.stock_rows.max(written));
-        let (listed, rest) = page.open.split_at(rows.min(page.open.len()));
+        let (listed, rest) = choose_rows(&page.open, limits);
         let unmet = page.essentials.iter().filter(|it| it.is_met != Some(true)).count();
         let (scores, chart) = print_scores(page, limits);
         let essentials =
@@ -136,18 +134,20 @@ impl PrintedPage {
         let mut printed = Self {
             frame: frame.clone(),
             title: page.title(),
-            summary: page.date_summary(&cut_to(&page.summary, SUMMARY_ROOM)),
+            summary: if page.summary.is_empty() {
+                page.explain_tier()
+            } else {
+                page.date_summary(&cut_to(&page.summary, SUMMARY_ROOM))
+            },
+            remark: if page.summary.is_empty() { String::new() } else { page.explain_tier() },
             decision: print_decision(&page.decision),
             scores,
             chart,
             essentials,
             open_heading: heading.to_owned(),
             total,
-            rows: print_rows(listed, limits),
-            more_rows: join_filled(
-                &[&count_rows(rest), &add_costs(rest), &name_rows(rest, limits)],
-                " · ",
-            ),
+            rows: print_rows(&listed, limits),
+            below_rows: print_rest(page, &rest, limits.rest_room()),
             lists,
             remarks: remarks.into_iter().filter_map(|it| print_remark(it, limits)).collect(),
             footnote: shorten(&page.footnote, 400),
@@ -156,16 +156,14 @@ impl PrintedPage {
             printed.total.clear();
             printed.remarks.push([format!("{}:", tr!("board-total")), page.total.clone()]);
         }
-        if printed.texts().into_iter().any(has_asterisk) {
-            printed.footnote = format!("* {} {}", tr!("board-not-checked"), printed.footnote);
-        }
         printed
     }
 
     /// Returns all texts, in the order in which they are read.
     pub fn texts(&self) -> Vec<&str> {
         let PageFrame { head: [subject, day], notice, signature, .. } = &self.frame;
-        let mut out: Vec<&str> = vec![notice, subject, day, &self.title, &self.summary];
+        let mut out: Vec<&str> =
+            vec![notice, subject, day, &self.title, &self.summary, &self.remark];
         out.extend(self.decision.iter().flatten().map(String::as_str));
         out.push(&self.scores.heading);
         out.extend(self.chart.iter().flat_map(ChartScene::texts));
@@ -182,13 +180,18 @@ impl PrintedPage {
                     .map(String::as_str),
             );
         }
-        out.push(&self.more_rows);
+        out.extend(self.below_rows.iter().flatten().map(String::as_str));
         out.extend(self.lists.iter().flat_map(PrintedList::texts));
         out.extend(
             self.remarks.iter().flatten().chain([&self.footnote, signature]).map(String::as_str),
         );
         out.retain(|it| !it.is_empty());
         out
+    }
+
+    /// Returns whether the rows need a column for costs.
+    pub(crate) fn has_costs(&self) -> bool {
+        self.rows.iter().flat_map(|it| &it.cost).any(|it| !it.is_empty())
     }
 
     fn count_words(&self) -> usize {
@@ -201,9 +204,9 @@ impl PrintedList {
     /// Prints the first `count` entries of `list`, each with at most that many `characters`.
     pub(crate) fn new(list: &PageList, count: usize, characters: usize) -> Self {
         let lines = list.entries.iter().take(count).map(|it| {
-            let text = one_line(&it.text, characters) + if it.is_unchecked { "*" } else { "" };
+            let text = one_line(&it.text, characters);
             (
-                it.is_met,
+                it.mark(),
                 if it.cost.is_empty() {
                     text
                 } else {
@@ -224,52 +227,103 @@ impl PrintedList {
     }
 }
 
-/// Returns the character before a line of a list.
-pub(crate) fn mark(is_met: Option<bool>) -> &'static str {
-    match is_met {
-        Some(true) => "✓",
-        Some(false) => "×",
-        None => "–",
+/// Returns the character of `mark`, and its colour unless that is muted.
+pub(crate) fn print_mark(mark: Mark) -> (&'static str, Option<&'static str>) {
+    match mark {
+        Mark::Cross => ("×", Some(ALERT)),
+        Mark::Warning => ("!", Some(WARNING)),
+        Mark::Dash => ("–", None),
+        Mark::Tick => ("✓", Some(GOOD)),
     }
 }
 
-/// Returns whether `text` marks a subject as not checked.
-pub(crate) fn has_asterisk(text: &str) -> bool {
-    text.ends_with('*') || text.contains("*;") || text.contains("* ·")
-}
-
 /// Returns the start of `text` on one line.
-fn one_line(text: &str, characters: usize) -> String {
+pub(crate) fn one_line(text: &str, characters: usize) -> String {
     shorten(&text.replace('\n', " "), characters)
-}
-
-/// Returns the title of `item`, with an asterisk if it wasn't checked.
-pub(crate) fn starred_title(item: &OpenItem, characters: usize) -> String {
-    one_line(&item.title, characters) + if item.is_unchecked { "*" } else { "" }
 }
 
 fn count_more(n: usize) -> String {
     if n == 0 { String::new() } else { tr!("board-more", n = n) }
 }
 
-/// Counts the items that are left out, and the delays among them.
-pub(crate) fn count_rows(rest: &[OpenItem]) -> String {
-    match rest.iter().filter(|it| !it.delay.is_empty()).count() {
-        0 => count_more(rest.len()),
-        late => tr!("board-more-late", n = rest.len(), late = late),
+/// Returns the items that get a row, and the others. Both keep their order.
+///
+/// A failed check and an accepted risk keep their rows. Otherwise the most severe do, and among equal ones those that a
+/// person has worked on.
+fn choose_rows(items: &[OpenItem], limits: Limits) -> (Vec<&OpenItem>, Vec<&OpenItem>) {
+    let mut candidates: Vec<(usize, &OpenItem)> = items.iter().enumerate().collect();
+    candidates.sort_by_key(|(_, item)| {
+        let keeps_row = item.has_failed_check || item.state == Some(FindingState::Accepted);
+        (!keeps_row, Reverse(item.severity), item.is_untouched)
+    });
+    let mut chosen = Vec::new();
+    let mut untouched = 0;
+    for (position, item) in candidates {
+        untouched += usize::from(item.is_untouched);
+        if chosen.len() < limits.rows && (!item.is_untouched || untouched <= limits.stock_rows) {
+            chosen.push(position);
+        }
+    }
+    let select = |is_chosen: bool| {
+        let all = items.iter().enumerate();
+        all.filter(|(it, _)| chosen.contains(it) == is_chosen).map(|(_, item)| item).collect()
+    };
+    (select(true), select(false))
+}
+
+/// Room for the findings, actions and gaps that have no row.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct RestRoom {
+    /// Numbers of the findings and actions that are named, and of the gaps.
+    items: usize,
+    gaps: usize,
+    /// Length of a name.
+    characters: usize,
+}
+
+impl RestRoom {
+    pub(crate) const SLIDE: Self = Self { items: 5, gaps: 3, characters: 80 };
+}
+
+/// Prints a line for the items without a row, and one for the gaps without a finding. The first names items with their
+/// severity, counts the others, and has the cost of all, so that the total adds up.
+pub(crate) fn print_rest(
+    page: &BoardSummary,
+    rest: &[&OpenItem],
+    room: RestRoom,
+) -> Vec<[String; 2]> {
+    let mut lines = Vec::new();
+    if !rest.is_empty() {
+        let (named, counted) = rest.split_at(room.items.min(rest.len()));
+        let mut parts: Vec<String> =
+            named.iter().map(|it| name_item(it, room.characters)).collect();
+        parts.extend(count_items(counted));
+        let cost = format_sums(&CostTotal::new(rest.iter().flat_map(|it| &it.sums).map(Some)));
+        let lead = format!("{}:", tr!("board-also-open"));
+        lines.push([lead, join_filled(&[&parts.join("; "), &cost], " · ")]);
+    }
+    lines.extend(page.gaps.to_line(room.gaps));
+    lines
+}
+
+fn name_item(item: &OpenItem, characters: usize) -> String {
+    let severity = item.severity.map(|it| labels::severity(it).to_lowercase()).unwrap_or_default();
+    let accepted =
+        if item.state == Some(FindingState::Accepted) { tr!("brief-state-accepted") } else { "" };
+    let title = one_line(&item.title, characters);
+    match join_filled(&[&severity, accepted, &item.delay], ", ").as_str() {
+        "" => title,
+        remarks => format!("{title} ({remarks})"),
     }
 }
 
-/// Names the items that are left out, if they are few.
-fn name_rows(rest: &[OpenItem], limits: Limits) -> String {
-    if rest.len() > limits.names {
-        return String::new();
+/// Counts `items`, and the delays among them; `None` if there are none.
+fn count_items(items: &[&OpenItem]) -> Option<String> {
+    match (items.len(), items.iter().filter(|it| !it.delay.is_empty()).count()) {
+        (0, _) => None,
+        (n, 0) => Some(count_more(n)),
+        (n, late) => Some(tr!("board-more-late", n = n, late = late)),
     }
-    rest.iter().map(|it| one_line(&it.title, limits.characters())).collect::<Vec<_>>().join("; ")
-}
-
-fn add_costs(items: &[OpenItem]) -> String {
-    format_sums(&CostTotal::new(items.iter().flat_map(|it| &it.sums).map(Some)))
 }
 
 /// Returns as much of `text` as `room` holds, on one line.
@@ -310,7 +364,7 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
         lines: chart
             .rows
             .iter()
-            .map(|it| (None, format!("{}: {}", it.title, it.value_label)))
+            .map(|it| (Mark::Dash, format!("{}: {}", it.title, it.value_label)))
             .collect(),
         more: count_more(all - chart.rows.len()),
     };
@@ -318,8 +372,7 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
     (list, Some(draw_scores(&chart, if page.essentials.is_empty() { wide } else { narrow })))
 }
 
-/// Lists up to `count` essentials. If there are more, those that fall short come first, and the heading has the tally
-/// if each is either met or not.
+/// Lists up to `count` essentials. If there are more, the heading has the tally if each is either met or not.
 pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     if all.is_empty() {
         return PrintedList::default();
@@ -327,9 +380,10 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     let mut list = PageList { heading: tr!("board-essentials").to_owned(), entries: all.to_vec() };
     if all.len() > count {
         let met = all.iter().filter(|it| it.is_met == Some(true)).count();
-        list.entries.rotate_left(met);
         if all.iter().all(|it| it.is_met.is_some()) {
             list.heading = tr!("board-essentials-met", n = met, of = all.len());
+            // The tally counts the others.
+            list.entries.truncate(count);
         }
     }
     PrintedList::new(&list, count, 70)
@@ -351,7 +405,7 @@ fn print_lists(page: &BoardSummary, essentials: &PrintedList, limits: Limits) ->
 }
 
 /// Without a heading, the other actions would seem to belong to the last finding.
-fn print_rows(items: &[OpenItem], limits: Limits) -> Vec<PrintedRow> {
+fn print_rows(items: &[&OpenItem], limits: Limits) -> Vec<PrintedRow> {
     let mut rows: Vec<_> =
         items.iter().enumerate().map(|(nth, it)| print_row(it, nth, limits)).collect();
     if let Some(first @ 1..) = items.iter().position(|it| it.severity.is_none()) {
@@ -363,25 +417,32 @@ fn print_rows(items: &[OpenItem], limits: Limits) -> Vec<PrintedRow> {
 
 fn print_row(item: &OpenItem, nth: usize, limits: Limits) -> PrintedRow {
     let length = limits.characters();
-    let evidence =
-        if nth < limits.evidence { one_line(&item.evidence, length) } else { String::new() };
     // The framework's sentences are printed whole, or not at all.
-    let detail =
+    let mut detail =
         if item.has_stock_detail { item.detail.clone() } else { one_line(&item.detail, length) };
-    let has_detail =
-        nth < if item.has_stock_detail { limits.stock_details } else { limits.details };
+    let mut evidence = one_line(&item.evidence, length);
+    // A failed check keeps its result, so its consequence gives way instead.
+    if nth >= limits.evidence && item.has_failed_check && !evidence.is_empty() {
+        detail.clear();
+    } else if nth >= limits.evidence {
+        evidence.clear();
+    }
+    let has_detail = item.has_failed_check
+        || nth < if item.has_stock_detail { limits.stock_details } else { limits.details };
     let work = if item.has_stock_action {
-        Vec::from_iter((nth < limits.stock_advice).then(|| item.action.clone()))
+        // Without its advice, an untouched finding would be an empty row.
+        let has_advice = nth < limits.stock_advice || item.is_untouched;
+        Vec::from_iter((has_advice && !item.action.is_empty()).then(|| item.action.clone()))
     } else {
         print_work(item, if nth < limits.details { MAX_OTHER_ACTIONS } else { 0 }, length)
     };
     PrintedRow {
         severity: item.severity,
-        title: starred_title(item, length),
+        title: one_line(&item.title, length),
         is_bold: item.severity.is_some(),
         detail: if has_detail { join_filled(&[&evidence, &detail], " ") } else { String::new() },
         work,
-        due: [item.due.clone(), item.delay.clone()],
+        due: [item.due.clone(), item.warning().to_owned()],
         cost: [item.cost.clone(), item.overrun.clone()],
     }
 }
@@ -440,6 +501,7 @@ mod tests {
     fn a_heading_separates_other_actions_from_the_findings() {
         let items = [Some(Severity::High), None, None]
             .map(|severity| OpenItem { severity, ..OpenItem::default() });
+        let items = items.each_ref();
         let limits = Limits::widest(|_| true);
         assert_eq!(print_rows(&items, limits)[1].title, "Other actions");
         assert_eq!(print_rows(&items[1..], limits).len(), 2);

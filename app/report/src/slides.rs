@@ -103,7 +103,7 @@ fn draw_content(canvas: &mut Canvas<'_>, slide: &Slide, footer: &str) {
     match &slide.content {
         SlideContent::Scores(it) => charts::draw_scores(canvas, it),
         SlideContent::Lists(it) => panels::draw_lists(canvas, it),
-        SlideContent::Findings(it) => panels::draw_findings(canvas, it),
+        SlideContent::Findings(cards, rest) => panels::draw_findings(canvas, cards, rest),
         SlideContent::Plan(it) => charts::draw_plan(canvas, it),
         SlideContent::Decision(it) => panels::draw_decision(canvas, it),
     }

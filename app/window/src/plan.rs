@@ -18,6 +18,7 @@ use muster_base::{
 use muster_core::{
     navigation::screen::Screen,
     plan::{PlanView, action_title::suggest_title, add_action::AddAction},
+    result::page::FurtherGaps,
     setup::defaults,
     text::{day::format_near_day, i18n::tr, labels::join_filled},
 };
@@ -149,11 +150,12 @@ pub fn save_open_cells(cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-/// Draws the findings on Result.
-pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+/// Draws the findings on Result, and below them the `gaps` that have none.
+pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, gaps: &FurtherGaps) {
     with_rows(cx, |rows| {
         text::heading(ui, &rows.view.count_findings());
         rows.draw_findings(ui);
+        text::optional(ui, text::body, &gaps.describe());
         if rows.may_plan {
             layout::keyed(ui, "links", |ui| rows.draw_add_finding(ui));
         }

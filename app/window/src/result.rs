@@ -21,7 +21,11 @@ use muster_core::{
     brief::Brief,
     navigation::{self, screen::Screen},
     people::waiting::next_latecomer,
-    result::{page::BoardSummary, remarks, seal::SealNotice},
+    result::{
+        page::{BoardSummary, FurtherGaps},
+        remarks,
+        seal::SealNotice,
+    },
     text::i18n::tr,
 };
 use muster_model::{control::ReviewState, rights::Permission, snapshot::visible::Reading};
@@ -123,11 +127,11 @@ fn visible_page(
         .get_or_compute(synced, (shown.review.id, today), || ResultPage::new(shown, today))
 }
 
-/// Draws Result. `draw_findings` draws the rows of Plan.
+/// Draws Result. `draw_findings` draws the rows of Plan, and the gaps below them.
 pub fn ui(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
-    draw_findings: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
+    draw_findings: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>, &FurtherGaps),
 ) {
     let Some(shown) = cx.shown() else {
         return layout::column(ui, theme::WIDE, |ui| draw_without_review(ui, cx));
@@ -146,8 +150,10 @@ pub fn ui(
             unfolded.follow(shown);
             cards::ui(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
             questions::ui(ui, cx, shown, page);
+            let unfolded = &mut cx.drafts.page.questions;
+            cards::draw_changes(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
             ui.add_space(theme::XS);
-            draw_findings(ui, cx);
+            draw_findings(ui, cx, &page.view.gaps);
             more::draw_footer(ui, cx, shown, page);
             return;
         }

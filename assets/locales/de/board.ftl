@@ -1,8 +1,5 @@
 # The page for the board, and Result.
 board-improved-to = Die Sicherheit ist auf die Stufe { $tier } gestiegen
-board-improved-still = Die Sicherheit hat sich verbessert, bleibt aber auf der Stufe { $tier }
-board-improved-within = Die Sicherheit hat sich verbessert und bleibt auf der Stufe { $tier }
-board-improved = Die Sicherheit hat sich verbessert. { $headline }
 board-fell-to = Die Sicherheit ist auf die Stufe { $tier } gefallen
 board-down-from = { $headline }, zuvor { $tier }
 board-no-result = Noch kein Ergebnis
@@ -25,7 +22,7 @@ board-unrated = { $title }: nicht bewertet
 board-open = Offen
 board-total = Gesamt
 board-was = zuvor { $value }
-board-overdue = überfällig
+board-overdue = { $span } überfällig
 board-more = und { $n } weitere im Bericht
 board-more-late = und { $n } weitere im Bericht, { $late } verzögert
 board-steps = Nächste Schritte
@@ -38,7 +35,6 @@ board-measured = Gemessen
 board-figure = { $figure } im { $month }
 board-routines = Routinen
 board-overdue-routines = Überfällige Routinen
-board-not-checked = Nicht geprüft.
 board-rated-by = { $people ->
     [one] Eine Person hat
    *[other] { $people } Personen haben
@@ -99,8 +95,43 @@ board-critical-accepted = { $n ->
 } akzeptiert
 board-total-with-done = Summe { $sum } (mit Erledigtem)
 board-failed-later = { $title }: spätere Prüfung nicht bestanden
-board-n-fixed = { $n ->
-    [one] Eine Feststellung ist
-   *[other] { $n } Feststellungen sind
-} behoben
 board-checked-on = Geprüft am { $day }: { $text }
+board-late = { $span } verspätet
+board-overdue-and-late = überfällig, { $span } verspätet
+board-no-plan = Noch kein Plan
+board-open-for = { $span } offen
+board-up-from = { $headline }, gestiegen von { $tier }
+board-still = Das Sicherheitsprogramm bleibt auf der Stufe { $tier }
+board-was-rated = Das Sicherheitsprogramm stand im { $month } auf der Stufe { $tier }
+board-as-of = { $headline } (Stand { $month })
+board-today = Heute: { $status }
+board-none-open-but = Keine Feststellung ist offen, aber { $gaps }
+board-gaps-below = { $n ->
+    [one] ein Thema liegt
+   *[other] { $n } Themen liegen
+} unter Reifegrad { $level }
+board-gaps = { $n ->
+    [one] ein Thema hat
+   *[other] { $n } Themen haben
+} Lücken
+board-more-gaps-below = { $n ->
+    [one] ein weiteres Thema liegt
+   *[other] { $n } weitere Themen liegen
+} unter Reifegrad { $level }
+board-more-gaps = { $n ->
+    [one] ein weiteres Thema hat
+   *[other] { $n } weitere Themen haben
+} Lücken
+board-most-serious = Am schwersten wiegen: { $names }.
+board-also-open = Außerdem offen
+board-steps-reach = { $n ->
+    [one] Ein Schritt führt zur Stufe { $tier }: { $first }.
+   *[other] { $n } Schritte führen zur Stufe { $tier }, zuerst: { $first }.
+}
+board-tier-everywhere = { $tier } in allen Bereichen
+board-score-needed = { $tier } verlangt { $score }
+board-since = Seit { $last }
+board-critical-also-accepted = { $open }, { $n ->
+    [one] eine ist
+   *[other] { $n } sind
+} akzeptiert

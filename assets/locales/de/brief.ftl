@@ -193,8 +193,6 @@ brief-firm-carried-changed = { $n } von { $of } Bewertungen { $n ->
    *[other] wurden
 } in einem früheren Durchgang vereinbart oder geprüft; bei { $changed } haben sich die Antworten seither geändert, und nicht alle stimmen mit der Bewertung überein.
 brief-not-reached = { $tier } ist nicht erreicht. { $held_back }.
-brief-essentials-will-count = Ab dem nächsten Durchgang zählen auch die Kernthemen. Diese Bewertungen ergäben dann { $tier }.
-brief-essentials-count-now = In { $last } zählten die Kernthemen noch nicht für die Stufe.
 brief-essentials-unrated = { $n ->
     [one] Ein Kernthema ist
    *[other] Kernthemen sind
@@ -254,3 +252,5 @@ brief-in-file-target = In der Datei: { $score }, Ziel { $target }
 brief-cause-rules = Geänderte Regeln
 brief-refusal-retest = Diese Feststellung stammt aus einer Prüfung und braucht eine Nachprüfung
 brief-refusal-no-better = Die Nachprüfung ergab keine höhere Stufe, daher bleibt die Feststellung offen
+brief-conditions-changed = Die Bedingungen der Stufen haben sich seit { $last } geändert.
+brief-unrated-beside-top = Nicht bewertet: { $names }.

@@ -126,3 +126,9 @@ labels-every-months = { $n ->
     [one] jeden Monat
    *[other] alle { $n } Monate
 }
+labels-span-days = { $n ->
+    [one] 1 Tag
+   *[other] { $n } Tage
+}
+labels-span-weeks = { $n } Wochen
+labels-span-months = { $n } Monate

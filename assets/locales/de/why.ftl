@@ -48,7 +48,6 @@ why-step-rate = Den Stand ermitteln.
 why-step-record = Einen datierten Nachweis ergänzen: { $kind }.
 why-step-prove = Einen Nachweis ergänzen.
 why-step-check = Danach erneut prüfen.
-why-next-edition = Ab dem nächsten Durchgang zählen auch die Kernthemen
 why-agreed-earlier = Auf diese Bewertung hat sich das Team in { $review } geeinigt; seitdem hat sich keine Antwort geändert.
 why-better = Verbessert
 why-add = In den Plan
@@ -81,3 +80,4 @@ why-show-notes = { $n ->
 }
 why-hide-notes = Notizen ausblenden
 why-close = { $title } schließen
+why-every-important = Jedes wichtige Thema mindestens Reifegrad { $min }

@@ -1,8 +1,5 @@
 # The board summary, and Result.
 board-improved-to = Security has improved to { $tier }
-board-improved-still = Security has improved, but is still { $tier }
-board-improved-within = Security has improved and remains { $tier }
-board-improved = Security has improved. { $headline }
 board-fell-to = Security has fallen to { $tier }
 board-down-from = { $headline }, down from { $tier }
 board-no-result = No result yet
@@ -25,7 +22,7 @@ board-unrated = { $title }: not rated
 board-open = Open
 board-total = Total
 board-was = was { $value }
-board-overdue = overdue
+board-overdue = { $span } overdue
 board-more = and { $n } more in the report
 board-more-late = and { $n } more in the report, { $late } delayed
 board-steps = Next steps
@@ -38,7 +35,6 @@ board-measured = Measured
 board-figure = { $figure } in { $month }
 board-routines = Routines
 board-overdue-routines = Overdue routines
-board-not-checked = Not checked.
 board-rated-by = { $people ->
     [one] One person
    *[other] { $people } people
@@ -99,8 +95,43 @@ board-critical-accepted = { $n ->
 } accepted
 board-total-with-done = Total { $sum } (with finished work)
 board-failed-later = { $title }: failed a later check
-board-n-fixed = { $n ->
-    [one] One finding is
-   *[other] { $n } findings are
-} fixed
 board-checked-on = Checked on { $day }: { $text }
+board-late = { $span } late
+board-overdue-and-late = overdue, { $span } late
+board-no-plan = No plan yet
+board-open-for = open for { $span }
+board-up-from = { $headline }, up from { $tier }
+board-still = The security programme is still { $tier }
+board-was-rated = The security programme was rated { $tier } in { $month }
+board-as-of = { $headline } as of { $month }
+board-today = Today, { $status }
+board-none-open-but = No open findings, but { $gaps }
+board-gaps-below = { $n ->
+    [one] one subject is
+   *[other] { $n } subjects are
+} below level { $level }
+board-gaps = { $n ->
+    [one] one subject falls
+   *[other] { $n } subjects fall
+} short
+board-more-gaps-below = { $n ->
+    [one] one more subject is
+   *[other] { $n } more subjects are
+} below level { $level }
+board-more-gaps = { $n ->
+    [one] one more subject falls
+   *[other] { $n } more subjects fall
+} short
+board-most-serious = The most serious: { $names }.
+board-also-open = Also open
+board-steps-reach = { $n ->
+    [one] One step would reach { $tier }: { $first }.
+   *[other] { $n } steps would reach { $tier }, starting with { $first }.
+}
+board-tier-everywhere = { $tier } everywhere
+board-score-needed = { $tier } needs { $score }
+board-since = Since { $last }
+board-critical-also-accepted = { $open }, and { $n ->
+    [one] one is
+   *[other] { $n } are
+} accepted

@@ -196,8 +196,6 @@ brief-firm-carried-changed = { $n } of { $of } ratings { $n ->
    *[other] were
 } agreed or checked in an earlier review; the answers to { $changed } have changed since, and not all match the rating.
 brief-not-reached = { $tier } isn't reached. { $held_back }.
-brief-essentials-will-count = From the next review on, the essentials count too. These ratings would then give { $tier }.
-brief-essentials-count-now = In { $last }, the essentials didn't count for the tier yet.
 brief-essentials-unrated = { $n ->
     [one] An essential has
    *[other] Essentials have
@@ -257,3 +255,5 @@ brief-in-file-target = In the file: { $score }, target { $target }
 brief-cause-rules = A change in the rules
 brief-refusal-retest = This finding came from a check, so it needs a retest
 brief-refusal-no-better = The retest found no higher level, so the finding stays open
+brief-conditions-changed = The conditions of the tiers have changed since { $last }.
+brief-unrated-beside-top = Not rated: { $names }.

@@ -91,3 +91,9 @@ labels-every-months = { $n ->
     [one] every month
    *[other] every { $n } months
 }
+labels-span-days = { $n ->
+    [one] 1 day
+   *[other] { $n } days
+}
+labels-span-weeks = { $n } weeks
+labels-span-months = { $n } months

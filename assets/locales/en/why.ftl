@@ -48,7 +48,6 @@ why-step-rate = Find out where it stands.
 why-step-record = Add dated evidence: { $kind }.
 why-step-prove = Add evidence for it.
 why-step-check = Check it again.
-why-next-edition = From the next review on, the essentials count too
 why-agreed-earlier = The team agreed on this rating in { $review }, and no answer has changed since.
 why-better = Better
 why-add = Add a finding
@@ -81,3 +80,4 @@ why-show-notes = { $n ->
 }
 why-hide-notes = Hide the notes
 why-close = Close { $title }
+why-every-important = Every important subject at level { $min } or more

@@ -1,9 +1,11 @@
-//! Advice: for each answered question the step to its next level, the most important first.
+//! Advice: for each answered question the step to its next level, the worst gap first.
 //!
 //! A question is *low* while it is below its *sufficient level*: the first one that meets the requirement, or the middle
-//! one on a scale without such a level. Its *goal* is its target, or else the sufficient level.
+//! one on a scale without such a level. Its *goal* is its target, or else the sufficient level; an essential's goal is
+//! never below that. It *falls short* below its goal, and is a *gap* if it is also low.
 //!
-//! **Invariant:** a step is one level. The order doesn't depend on what would change the tier.
+//! **Invariant:** a step is one level. All lists of gaps have the order of [`HarmRank`], which doesn't depend on what would
+//! change the score.
 
 pub mod disagreement;
 pub mod gaps;
@@ -18,9 +20,27 @@ use muster_base::{
 
 use crate::{
     answer::judgement::Severity,
-    framework::{Framework, Node, ScaleOption, presentation::Barrier},
-    score::{DimensionOutcome, QuestionValue, ReviewOutcome, ScoringInputs},
+    framework::{Framework, Node, Priority, ScaleOption, presentation::Barrier},
+    score::{AnswerChange, DimensionOutcome, QuestionValue, ReviewOutcome, ScoringInputs},
 };
+
+/// Sort key of a rating, the one that can do most harm first.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum HarmRank {
+    Gap {
+        severity: Reverse<Severity>,
+        place: usize,
+    },
+    /// It falls short only of a higher target.
+    BelowTarget {
+        place: usize,
+    },
+    /// It has reached its goal. `height` is that of its level, from 0 to 1.
+    AtGoal {
+        height: Option<Exact>,
+        place: usize,
+    },
+}
 
 /// An answered question with its place on its scale.
 #[derive(Debug, Clone, PartialEq)]
@@ -28,7 +48,10 @@ pub struct QuestionStanding<'a> {
     pub question: &'a Node,
     /// The result of its dimension.
     pub dimension: &'a DimensionOutcome,
-    /// The levels of its scale, lowest first. The other fields are positions in this list.
+    pub priority: Priority,
+    /// Its place among gaps of equal severity.
+    place: usize,
+    /// The levels of its scale, lowest first. The following fields are positions in this list.
     levels: Vec<&'a ScaleOption>,
     reached: usize,
     sufficient: usize,
@@ -44,6 +67,12 @@ impl<'a> QuestionStanding<'a> {
     /// Returns the level above; `None` at the top.
     pub fn next_level(&self) -> Option<&'a ScaleOption> {
         self.levels.get(self.reached + 1).copied()
+    }
+
+    /// Returns the change to the level above; `None` at the top.
+    pub fn next_step(&self) -> Option<AnswerChange> {
+        let to = self.next_level()?.id.clone();
+        Some(AnswerChange { question: self.question.id.clone(), to, proven: false })
     }
 
     /// Returns the position of the level reached, from 0, and the number of levels.
@@ -71,6 +100,11 @@ impl<'a> QuestionStanding<'a> {
         self.is_urgent() || self.distance() > 0
     }
 
+    /// Returns whether it falls short, and not only of a higher target.
+    pub fn is_gap(&self) -> bool {
+        self.is_low() && self.falls_short()
+    }
+
     /// Returns the level that it has to reach so as not to fall short.
     pub fn goal(&self) -> Option<&'a ScaleOption> {
         let least = if self.question.essential { self.sufficient } else { 0 };
@@ -96,39 +130,40 @@ impl<'a> QuestionStanding<'a> {
 
     /// Returns whether there is a step to advise. There is none at the target, or without a target once the requirement
     /// is met, unless the question is urgent.
-    pub fn has_gap(&self) -> bool {
+    pub fn has_next_step(&self) -> bool {
         let is_met = self.level().is_some_and(|it| it.met == Some(true));
         let is_done = self.target.map_or(is_met, |it| self.reached >= it);
         self.next_level().is_some() && (!is_done || self.is_urgent())
     }
 
-    /// Returns the severity that Muster suggests for a finding on this question.
-    pub fn severity(&self) -> Severity {
-        match (self.is_urgent(), self.reached, self.distance()) {
-            (true, 0, _) => Severity::Critical,
-            (true, _, _) | (false, 0, 1..) | (false, _, 2..) => Severity::High,
-            (false, _, 1) => Severity::Medium,
-            (false, _, 0) => Severity::Low,
+    /// Returns its severity; `None` unless it falls short.
+    pub fn severity(&self) -> Option<Severity> {
+        match self.rank() {
+            HarmRank::Gap { severity: Reverse(severity), .. } => Some(severity),
+            HarmRank::BelowTarget { .. } => Some(Severity::Low),
+            HarmRank::AtGoal { .. } => None,
         }
     }
 
-    /// Returns the sort key among gaps, the most important first: urgent questions; those of the framework's earlier
-    /// maturity levels; then by distance to the goal, by weight, by the lowest answer and by the weakest dimension.
-    fn rank(&self) -> impl Ord + use<> {
-        let weight = self.question.points.as_ref().or(self.question.weight.as_ref());
-        let dimension = self.dimension.score.as_ref().zip(self.dimension.range.as_ref());
-        let dimension =
-            dimension.and_then(|(it, (low, high))| (it - low).checked_div(&(high - low)));
-        (
-            Reverse(self.is_urgent()),
-            self.distance() == 0,
-            self.question.level,
-            self.is_urgent().then_some(self.reached),
-            Reverse(self.distance()),
-            Reverse(weight.cloned().unwrap_or_else(Exact::one)),
-            self.height(),
-            dimension,
-        )
+    pub fn rank(&self) -> HarmRank {
+        let place = self.place;
+        if self.is_gap() {
+            let severity = if self.reached == 0 {
+                self.priority.severity_at_lowest_level()
+            } else {
+                self.priority.severity_above_lowest_level()
+            };
+            HarmRank::Gap { severity: Reverse(severity), place }
+        } else if self.falls_short() {
+            HarmRank::BelowTarget { place }
+        } else {
+            HarmRank::AtGoal { height: self.height(), place }
+        }
+    }
+
+    /// Returns the rank that it would have at the level at `position`.
+    fn rank_at(&self, position: usize) -> HarmRank {
+        Self { reached: position, ..self.clone() }.rank()
     }
 
     /// Returns the height of the level reached, from 0 to 1.
@@ -137,8 +172,7 @@ impl<'a> QuestionStanding<'a> {
     }
 }
 
-/// Returns every question that has a level in `outcome`, the result of `inputs`. They are ranked as gaps, the most
-/// important first; equal ones are in the order of the framework.
+/// Returns every question that has a level in `outcome`, the result of `inputs`. The worst gap is first.
 pub fn rank_questions<'a>(
     framework: &'a Framework,
     inputs: &ScoringInputs,
@@ -197,6 +231,8 @@ fn standing<'a>(
     Some(QuestionStanding {
         question,
         dimension,
+        priority: framework.priority(question),
+        place: framework.place_by_priority(&question.id),
         reached: position(&option.id)?,
         sufficient: scale.sufficient_position(),
         target: target.and_then(position),

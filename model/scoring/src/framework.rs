@@ -13,6 +13,7 @@ pub(crate) mod flat;
 mod level;
 pub mod parse;
 pub(crate) mod presentation;
+mod priorities;
 pub mod problem;
 mod proof;
 mod received;
@@ -34,6 +35,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use presentation::{Barrier, Headline, HeadlineField};
+pub use priorities::Priority;
 pub use problem::PackProblem;
 pub use proof::{NaRequirement, ProofKind};
 pub use rules::{
@@ -69,6 +71,8 @@ pub struct Framework {
     hash: FrameworkHash,
     /// Path to each node: the index in `Pack::nodes`, followed by an index in `Node::children` for each level below.
     paths: BTreeMap<NodeId, Box<[usize]>>,
+    /// Place of each question by its priority, from 0.
+    places: BTreeMap<NodeId, usize>,
 }
 
 impl Framework {
@@ -88,7 +92,10 @@ impl Framework {
                 to_visit.push((path, &node.children));
             }
         }
-        Self { pack, canonical: bytes.into(), hash: canonical::hash(bytes), paths }
+        let hash = canonical::hash(bytes);
+        let framework =
+            Self { pack, canonical: bytes.into(), hash, paths, places: BTreeMap::new() };
+        Self { places: framework.find_places(), ..framework }
     }
 
     /// Returns the canonical bytes. Equal content has equal bytes, and parsing them returns the same framework.
@@ -225,6 +232,9 @@ pub struct Pack {
     /// Open questions whose answers belong near the top of a report.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub featured: Vec<NodeId>,
+    /// The questions in which a gap does most harm, the worst first. Those that aren't essential count as important.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub priorities: Vec<NodeId>,
     /// Typical obstacles, each with the rule by which it applies.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub barriers: Vec<Barrier>,
@@ -303,7 +313,7 @@ pub struct Node {
     /// Whether it can be answered; independent of having children.
     #[serde(default)]
     pub assessable: bool,
-    /// Whether a low answer comes first among the findings, whatever it does to the result.
+    /// Whether a gap in it is always a finding: critical at the lowest level, and high otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub essential: bool,
     /// Scale of the answer; an assessable node without one is an open question (see `answer`).

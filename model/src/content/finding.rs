@@ -58,7 +58,7 @@ pub struct Occasion {
     pub day: Date,
     /// `None` if unknown.
     pub by: Option<MemberId>,
-    /// The latest review of the series on that day.
+    /// The latest review of the series on that day. For a fix, the latest one with ratings.
     pub review: ReviewId,
     /// Whether that review was finished already.
     pub is_after_review: bool,
@@ -102,10 +102,10 @@ pub struct FindingRecord {
     pub opened: Occasion,
     /// The questions behind it; may be empty.
     pub questions: Vec<NodeId>,
-    /// The level of the first question when the finding was opened, if that fell short.
+    /// The lowest level that the first question had while the finding was open. `None` unless it fell short at first.
     pub level: Option<OptionId>,
     pub severity: Severity,
-    /// Whether a person chose the severity. Otherwise it rises when the rating falls.
+    /// Whether a person chose the severity. Otherwise it follows the rating.
     pub has_own_severity: bool,
     pub title: String,
     pub observation: String,

@@ -134,6 +134,8 @@ impl Intent for DeleteFinding {
             }
             Some(_) | None => FindingEntry::Record(Box::new(FindingRecord {
                 deleted: Some(occasion),
+                // It isn't proposed again until it falls below this level.
+                level: finding.shortfall.clone().or_else(|| finding.level.clone()),
                 ..finding.stored.clone()
             })),
         };

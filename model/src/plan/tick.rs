@@ -105,6 +105,9 @@ impl SetFindingState {
                 .collect(),
             ..StateChange::new(self.state, finding.occasion(&now))
         };
+        if self.state == FindingState::Fixed {
+            change.occasion = list.occasion_of_fix(change.occasion);
+        }
         let mut changeset = Changeset::default();
         if let Some(retest) = &self.retest {
             changeset = retest.prepare(context)?;

@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use crate::{
     control::ReviewState,
-    snapshot::{Review, findings::FIRST_LIST},
+    snapshot::{Review, findings::WORST_GAPS},
 };
 
 /// Number of levels between two answers from which they are always worth a talk.
@@ -116,9 +116,7 @@ impl Review {
         let Some(split) = answers.splits_goal else {
             return answers.disputes_critical.then_some(Stake::Severity);
         };
-        let is_among_weakest = self.earlier.builds_on.is_none()
-            && !self.is_imported()
-            && split.greater_gaps < FIRST_LIST;
+        let is_among_weakest = !self.is_imported() && split.greater_gaps < WORST_GAPS;
         if split.is_essential {
             Some(Stake::Essential)
         } else if is_among_weakest {
@@ -223,7 +221,7 @@ mod tests {
             let review = first_review(&framework, &inputs);
             let mut weakest = review.ranked_questions(&framework);
             weakest.retain(muster_scoring::advice::QuestionStanding::falls_short);
-            for id in weakest.iter().take(FIRST_LIST).map(|it| &it.question.id) {
+            for id in weakest.iter().take(WORST_GAPS).map(|it| &it.question.id) {
                 prop_assert_eq!(listed.contains_key(id), reached_by_some.contains(id));
             }
             for id in listed.keys() {

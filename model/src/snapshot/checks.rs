@@ -70,11 +70,6 @@ impl Review {
         self.check_of(question).is_some() && self.earlier_check(question).is_none()
     }
 
-    /// Returns whether the rating is that of a check, and falls short.
-    pub(crate) fn fails_check(&self, it: &QuestionStanding<'_>) -> bool {
-        it.falls_short() && self.check_of(&it.question.id).is_some()
-    }
-
     /// Returns whether concurrent checks of `question` in this review differ in more than their authors.
     pub(crate) fn has_rival_checks(&self, question: &NodeId) -> bool {
         let Some(JudgementValue::Check(first)) =
@@ -92,7 +87,7 @@ impl Review {
         self.inputs.as_ref()?.checks.get(question)
     }
 
-    /// Returns the rated questions, the most important gap first.
+    /// Returns the rated questions, the worst gap first.
     pub fn ranked_questions<'a>(&'a self, framework: &'a Framework) -> Vec<QuestionStanding<'a>> {
         let scored = self.inputs.as_ref().zip(self.result.as_ref());
         scored

@@ -1,7 +1,7 @@
 //! The one list of findings of a series, with Muster's proposals.
 //!
-//! Muster proposes a finding for a failed essential or check, and reopening a fixed finding that fails again. Until the
-//! first signature, other weak subjects fill the list up. Editing a proposal takes it, and so does finishing the review.
+//! Every review proposes a finding for each failed essential or check, and for its worst gaps. It proposes to reopen a fixed
+//! finding whose subject hasn't risen. Editing a proposal takes it, and so does finishing the review.
 //!
 //! **Invariant:** only a person changes the state of a stored finding, no finding changes a rating, and no proposal comes
 //! from hidden answers.
@@ -21,8 +21,8 @@ use muster_base::{
 };
 use muster_scoring::{
     advice::{self, QuestionStanding},
-    answer::judgement::{Check, JudgementKey, JudgementValue, Severity},
-    framework::Framework,
+    answer::judgement::{Check, JudgementKey, JudgementValue},
+    framework::{Framework, Priority},
     score::ScoringInputs,
 };
 
@@ -36,8 +36,10 @@ use crate::{
     control::ReviewState,
 };
 
-/// Number of findings up to which proposals fill the list before the first signature.
-pub(crate) const FIRST_LIST: usize = 5;
+pub use self::proposals::Shortfall;
+
+/// Number of the most severe gaps for which each review proposes a finding.
+pub(crate) const WORST_GAPS: usize = 5;
 
 /// A finding in the list. It dereferences to its current fields.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,7 +51,7 @@ pub struct ListedFinding {
     pub shortfall: Option<OptionId>,
     /// The latest check of its first question.
     pub check: Option<Check>,
-    /// Whether that check falls short.
+    /// Whether that check found a gap.
     pub has_failed_check: bool,
     /// Its record without the later changes of its fields.
     pub(crate) stored: FindingRecord,
@@ -126,8 +128,12 @@ impl ListedFinding {
 
     /// Returns the entries that keep the finding as it is listed. Every edit of it writes them.
     pub fn entries_to_keep(&self, now: &Occasion) -> BTreeMap<FollowUpKey, Option<FollowUpValue>> {
-        let mut record =
-            FindingRecord { number: self.number, severity: self.severity, ..self.stored.clone() };
+        let mut record = FindingRecord {
+            number: self.number,
+            severity: self.severity,
+            level: self.level.clone(),
+            ..self.stored.clone()
+        };
         let mut entries = Vec::new();
         if self.is_proposed {
             let occasion = self.occasion(now);
@@ -158,14 +164,16 @@ pub struct FindingList<'a> {
     pub newest: &'a Review,
     /// The latest review with a result that all members can see.
     pub rated: Option<&'a Review>,
-    /// By state, then by severity, then by number.
+    /// By state, then by severity, then by the priority of their subjects.
     pub findings: Vec<ListedFinding>,
     /// They keep their ids and numbers, and aren't proposed again for the same reason.
     pub deleted: Vec<ListedFinding>,
     pub checks: LatestChecks,
-    /// The questions that fall short, the most important first.
-    shortfalls: Vec<proposals::Shortfall>,
-    /// The questions whose latest check falls short.
+    /// The questions that fall short, the worst first.
+    pub shortfalls: Vec<Shortfall>,
+    /// The questions that have a rating or a later check.
+    known_subjects: BTreeMap<NodeId, Priority>,
+    /// The questions whose latest check found a gap.
     failed_checks: BTreeSet<NodeId>,
 }
 
@@ -187,22 +195,22 @@ impl Workspace {
             deleted,
             checks: self.latest_checks(assessment),
             shortfalls: Vec::new(),
+            known_subjects: BTreeMap::new(),
             failed_checks: BTreeSet::new(),
         };
         list.separate_numbers();
-        list.add_proposals(self, &series);
-        for finding in &mut list.findings {
-            let Some(question) = finding.current.questions.first() else { continue };
-            if let Some(shortfall) = list.shortfalls.iter().find(|it| it.question == *question) {
-                finding.shortfall = Some(shortfall.level.clone());
-                if !finding.has_own_severity && finding.state() != FindingState::Fixed {
-                    finding.current.severity = finding.severity.max(shortfall.severity);
-                }
-            }
-            finding.check = list.checks.get(question).map(|it| it.check.clone());
-            finding.has_failed_check = list.failed_checks.contains(question);
+        list.add_proposals(self);
+        let framework = self.framework_of(newest);
+        let mut findings = std::mem::take(&mut list.findings);
+        for finding in &mut findings {
+            list.add_present_state(framework.map(AsRef::as_ref), finding);
         }
-        list.findings.sort_by_key(|it| (it.state(), Reverse(it.severity), it.number));
+        findings.sort_by_key(|finding| {
+            let subject = framework.zip(finding.questions.first());
+            let place = subject.map_or(usize::MAX, |(it, question)| it.place_by_priority(question));
+            (finding.state(), Reverse(finding.severity), place, finding.number)
+        });
+        list.findings = findings;
         list
     }
 
@@ -342,6 +350,28 @@ impl FindingList<'_> {
         self.findings.iter().find(|it| it.id == *id)
     }
 
+    /// Gives `finding` the latest level and check of its first question, and the severity that follows from them.
+    fn add_present_state(&self, framework: Option<&Framework>, finding: &mut ListedFinding) {
+        let Some(question) = finding.questions.first().cloned() else { return };
+        finding.shortfall = self.shortfall_of(&question).map(|it| it.level.clone());
+        finding.check = self.checks.get(&question).map(|it| it.check.clone());
+        finding.has_failed_check = self.failed_checks.contains(&question);
+        if finding.state() == FindingState::Fixed {
+            return;
+        }
+        if !finding.has_own_severity {
+            finding.current.severity = self.present_severity(finding);
+        }
+        // A fix starts from the lowest level, so that is the one to remember.
+        let scale = framework.and_then(|it| it.scale_of(it.node(&question)?));
+        if let Some((scale, (now, before))) =
+            scale.zip(finding.shortfall.as_ref().zip(finding.level.as_ref()))
+            && scale.level_number(now) < scale.level_number(before)
+        {
+            finding.current.level = Some(now.clone());
+        }
+    }
+
     /// Returns the finding to which `action` belongs.
     pub fn finding_of(&self, action: &Action) -> Option<&ListedFinding> {
         self.findings.iter().find(|it| it.is_addressed_by(action))
@@ -418,6 +448,17 @@ impl FindingList<'_> {
         }
     }
 
+    /// Returns the occasion of a fix. While the latest review has no ratings, these will show whether it worked, so it
+    /// counts as made before that review.
+    pub(crate) fn occasion_of_fix(&self, now: Occasion) -> Occasion {
+        match self.rated {
+            Some(rated) if rated.id != now.review => {
+                Occasion { review: rated.id, is_after_review: true, ..now }
+            }
+            Some(_) | None => now,
+        }
+    }
+
     /// Returns the entries that store the proposals, the final numbers, and the findings of format 3.
     pub fn entries_to_take_all(&self, now: &Occasion) -> Vec<FollowUpEntry> {
         let entries =
@@ -443,7 +484,11 @@ impl FindingList<'_> {
 
     /// Returns whether the rating or the latest check of `question` is below its goal.
     pub fn falls_short(&self, question: &NodeId) -> bool {
-        self.shortfalls.iter().any(|it| it.question == *question)
+        self.shortfall_of(question).is_some()
+    }
+
+    fn shortfall_of(&self, question: &NodeId) -> Option<&Shortfall> {
+        self.shortfalls.iter().find(|it| it.question == *question)
     }
 
     /// Returns a record for a new finding about `questions`, with the severity that Muster suggests.
@@ -451,7 +496,7 @@ impl FindingList<'_> {
         let mut record = FindingRecord::new(self.free_number(), now, questions);
         let first = record.questions.first();
         record.opened.check = first.and_then(|it| self.checks.get(it)).map(|it| (&it.check).into());
-        if let Some(shortfall) = self.shortfalls.iter().find(|it| Some(&it.question) == first) {
+        if let Some(shortfall) = first.and_then(|it| self.shortfall_of(it)) {
             record.level = Some(shortfall.level.clone());
             record.severity = shortfall.severity;
         }
@@ -492,15 +537,5 @@ impl Review {
         inputs.targets = framework.question_targets(targets);
         self.add_source_numbers(framework, &mut inputs);
         advice::rank_questions(framework, &inputs, outcome)
-    }
-
-    /// Returns the severity that Muster suggests. Only a failed essential or check is more than medium.
-    pub fn suggested_severity(&self, it: &QuestionStanding<'_>) -> Severity {
-        if self.needs_finding(it) { it.severity() } else { it.severity().min(Severity::Medium) }
-    }
-
-    /// Returns whether the question is a failed essential, or failed a check.
-    pub(crate) fn needs_finding(&self, it: &QuestionStanding<'_>) -> bool {
-        it.is_urgent() || self.fails_check(it)
     }
 }

@@ -212,7 +212,7 @@ impl<'a> Describer<'a> {
                 .map(|it| format!("{} → {} ({})", it.before, it.after, it.causes))
                 .unwrap_or_default(),
             next_step: standing
-                .filter(|it| it.has_gap())
+                .filter(|it| it.has_next_step())
                 .map(|it| findings::next_step(framework, it))
                 .unwrap_or_default(),
             barriers: self.list_barriers(standing),

@@ -1,6 +1,9 @@
 //! The extent of a review: the questions that were rated, and those that a facilitator checked.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use muster_base::{ids::NodeId, time::Date};
 use muster_model::snapshot::{Review, Workspace, checks::CheckReason};
@@ -8,13 +11,14 @@ use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::{
         AnswerValue,
-        judgement::{Check, CheckMethod, JudgementKey, JudgementValue},
+        judgement::{Check, CheckMethod, JudgementKey, JudgementValue, Severity},
     },
-    framework::{Framework, Node},
+    framework::{Framework, Node, Priority},
+    score::QuestionValue,
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, Statement};
+use super::{BriefSource, ScoredReview, Statement, headline, ladder, name_some};
 use crate::{
     brief::source_numbers,
     text::{i18n::tr, labels},
@@ -177,6 +181,8 @@ pub struct Essential {
     pub title: String,
     /// Whether it has the sufficient level; `None` without a rating.
     pub is_met: Option<bool>,
+    /// Severity of its gap, if it is one.
+    pub severity: Option<Severity>,
 }
 
 pub(super) fn list_essentials(
@@ -186,12 +192,44 @@ pub(super) fn list_essentials(
     if !now.outcome.rated_groups.is_empty() {
         return Vec::new();
     }
-    let describe = |question: &Node| Essential {
-        question: question.id.clone(),
-        title: now.framework.short_title(question).to_owned(),
-        is_met: find_standing(ranked, &question.id).map(|it| !it.is_urgent()),
+    let describe = |question: &Node| {
+        let standing = find_standing(ranked, &question.id);
+        Essential {
+            question: question.id.clone(),
+            title: now.framework.short_title(question).to_owned(),
+            is_met: standing.map(|it| !it.is_gap()),
+            severity: standing.filter(|it| it.is_gap()).and_then(QuestionStanding::severity),
+        }
     };
-    now.framework.questions().into_iter().filter(|it| it.essential).map(describe).collect()
+    let questions = now.framework.questions().into_iter().filter(|it| it.essential);
+    let mut essentials: Vec<_> = questions.map(describe).collect();
+    essentials.sort_by_key(|it| {
+        (Reverse(it.severity), it.is_met, now.framework.place_by_priority(&it.question))
+    });
+    essentials
+}
+
+/// Names the important subjects without a rating, if the result has the top tier. They could have ruled it out.
+pub(super) fn name_unrated_beside_top(now: ScoredReview<'_>) -> Option<String> {
+    let ScoredReview { framework, outcome, .. } = now;
+    let is_top = outcome.tier.as_ref()?.rank + 1 == ladder::main_ladder(now)?.rungs.len();
+    if !is_top || !framework.has_tier_headline() || !headline::has_result(now) {
+        return None;
+    }
+    let is_unrated = |question: &Node| {
+        let is_blank =
+            outcome.questions.get(&question.id).is_some_and(|it| it.value == QuestionValue::Blank);
+        // A baseline other than the short form says what doesn't exist at a site.
+        is_blank
+            || now.inputs.left_out.contains(&question.id)
+            || (now.review.is_short_form() && !now.inputs.asks(framework, question))
+    };
+    let mut questions = framework.questions();
+    questions.retain(|it| framework.priority(it) == Priority::Important && is_unrated(it));
+    questions.sort_by_key(|it| framework.place_by_priority(&it.id));
+    let names: Vec<_> =
+        questions.iter().map(|it| labels::subject_in_sentence(framework, it)).collect();
+    (!names.is_empty()).then(|| tr!("brief-unrated-beside-top", names = name_some(&names)))
 }
 
 pub(super) fn describe_coverage(now: ScoredReview<'_>) -> Vec<Statement> {

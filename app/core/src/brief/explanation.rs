@@ -13,7 +13,7 @@ use muster_scoring::{
     framework::{Framework, HeadlineField, Node},
     score::{
         AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, explanation::ConditionText,
-        score_review, what_if,
+        what_if,
     },
 };
 use serde::Serialize;
@@ -40,7 +40,7 @@ pub struct Explanation {
     /// The tier that all `steps` together reach. Without one, they are advice.
     pub next_tier: Option<String>,
     pub steps_heading: String,
-    /// The most important first.
+    /// The worst gap first.
     pub steps: Vec<Step>,
     /// The score that `steps` raise, before and after.
     pub effect: String,
@@ -121,7 +121,7 @@ impl Explainer<'_> {
         let deciding = deciding_essentials(framework, outcome);
         let mut questions = framework.questions();
         questions.retain(|it| it.scale.is_some() && self.is_unrated(it));
-        questions.sort_by_key(|it| !it.essential);
+        questions.sort_by_key(|it| framework.place_by_priority(&it.id));
         let describe = |question: &Node| UnratedQuestion {
             question: question.id.clone(),
             title: framework.short_title(question).to_owned(),
@@ -152,11 +152,11 @@ impl Explainer<'_> {
 
     /// Returns the next step of each question that falls short.
     fn with_advice(&self) -> Explanation {
-        let change = |standing: &QuestionStanding<'_>| {
-            let to = standing.next_level()?.id.clone();
-            Some(AnswerChange { question: standing.question.id.clone(), to, proven: false })
-        };
-        let changes = self.ranked.iter().filter(|it| it.falls_short()).filter_map(change);
+        let changes = self
+            .ranked
+            .iter()
+            .filter(|it| it.falls_short())
+            .filter_map(QuestionStanding::next_step);
         let steps: Vec<_> = changes.filter_map(|it| self.describe_step(it)).collect();
         Explanation {
             steps_heading: tr!("why-falling-short", n = steps.len()),
@@ -175,21 +175,15 @@ impl Explainer<'_> {
                 ..self.with_advice()
             };
         };
-        let mut checklist = conditions::list_conditions(self.now, ladder, rank + 1);
         // The steps will count in a later review, so they have to meet the rules of its edition.
-        let changes = match defaults::newer_edition(framework) {
-            Some(newer) => {
-                let text = tr!("why-next-edition").to_owned();
-                checklist.push(ChecklistItem { text, is_met: None, figure: String::new() });
-                steps_to_rung(&newer, inputs, &score_review(&newer, inputs), None, rank + 1)
-            }
-            None => steps_to_rung(framework, inputs, outcome, None, rank + 1),
-        };
+        let newer = defaults::newer_edition(framework);
+        let rules = newer.as_deref().unwrap_or(framework);
+        let changes = steps_to_rung(rules, inputs, self.ranked, &[None], rank + 1);
         let explanation = self.with_steps(&next.name, changes.unwrap_or_default());
         Explanation {
             held_back: self.describe_held_back(&next.conditions, &explanation.steps),
             checklist_heading: tr!("why-to-reach", tier = &next.name),
-            checklist,
+            checklist: conditions::list_conditions(self.now, ladder, rank + 1),
             ..explanation
         }
     }
@@ -212,10 +206,8 @@ impl Explainer<'_> {
         let Some(next) = weakest.rungs.get(lowest + 1) else { return self.without_tier() };
         let lagging = ladders.iter().filter(|(_, _, rank)| *rank == lowest);
         let lagging: Vec<&Node> = lagging.map(|(dimension, ..)| *dimension).collect();
-        let changes = lagging
-            .iter()
-            .map(|it| steps_to_rung(framework, inputs, outcome, Some(&it.id), lowest + 1))
-            .collect::<Option<Vec<_>>>();
+        let places: Vec<_> = lagging.iter().map(|it| Some(&it.id)).collect();
+        let changes = steps_to_rung(framework, inputs, self.ranked, &places, lowest + 1);
         let names: Vec<&str> = lagging.iter().map(|it| framework.short_title(it)).collect();
         let items = ladders.iter().filter_map(|(dimension, ladder, _)| {
             let title = framework.short_title(dimension);
@@ -226,20 +218,15 @@ impl Explainer<'_> {
             checklist_heading: tr!("why-to-reach-everywhere", tier = &next.name),
             checklist: items.collect(),
             effect: String::new(),
-            ..self.with_steps(&next.name, changes.unwrap_or_default().concat())
+            ..self.with_steps(&next.name, changes.unwrap_or_default())
         }
     }
 
     /// Describes the `changes` that reach `tier`. Without any, it gives advice.
-    fn with_steps(&self, tier: &str, mut changes: Vec<AnswerChange>) -> Explanation {
+    fn with_steps(&self, tier: &str, changes: Vec<AnswerChange>) -> Explanation {
         if changes.is_empty() {
             return self.with_advice();
         }
-        // An essential that no one knows about may be the largest risk.
-        changes.sort_by_key(|change| {
-            let question = self.now.framework.node(&change.question);
-            !question.is_some_and(|it| it.essential && self.is_unrated(it))
-        });
         Explanation {
             next_tier: Some(tier.to_owned()),
             steps_heading: tr!("why-steps", n = changes.len()),
@@ -266,7 +253,7 @@ impl Explainer<'_> {
                 let from_here = scale.levels().skip_while(|it| it.id != reached.id);
                 for level in from_here.take_while(|it| it.id != change.to) {
                     if let Some(text) = findings::advice_at(framework, question, &level.id) {
-                        add(fix_title::short_title(framework, &question.id, &level.id), text);
+                        add(fix_title::suggest_fix(framework, question, &level.id), text);
                     }
                 }
             }
@@ -316,17 +303,17 @@ impl Explainer<'_> {
         if conditions.iter().any(lacks_score) {
             let essentials =
                 conditions.iter().filter(|it| matches!(it.text, ConditionText::Essentials(_)));
-            let names: Vec<_> =
+            let mut names: Vec<_> =
                 essentials.flat_map(|it| ladder::titles_below(framework, it)).collect();
+            self.put_worst_first(&mut names);
             if names.is_empty() {
                 return self.describe_weakest();
             }
             return tr!("why-held-back-most", names = name_some(&names));
         }
-        let mut unmet: Vec<_> = conditions.iter().filter(|it| it.holds == Some(false)).collect();
-        unmet.sort_by_key(|it| !matches!(it.text, ConditionText::Essentials(_)));
+        let unmet = conditions.iter().filter(|it| it.holds == Some(false));
         let mut names: Vec<&str> = Vec::new();
-        for title in unmet.into_iter().flat_map(|it| ladder::titles_below(framework, it)) {
+        for title in unmet.flat_map(|it| ladder::titles_below(framework, it)) {
             if !names.contains(&title) {
                 names.push(title);
             }
@@ -343,6 +330,7 @@ impl Explainer<'_> {
             names.extend(subjects.into_iter().map(|it| framework.short_title(it)));
         }
         if !names.is_empty() {
+            self.put_worst_first(&mut names);
             return tr!("why-held-back", names = name_some(&names));
         }
         let unproven = steps.iter().filter(|it| it.change.proven);
@@ -350,6 +338,15 @@ impl Explainer<'_> {
             [] => self.describe_weakest(),
             titles => tr!("why-held-back-evidence", names = name_some(titles)),
         }
+    }
+
+    /// Sorts the `titles` of questions by their gaps. Those of dimensions follow.
+    fn put_worst_first(&self, titles: &mut [&str]) {
+        let framework = self.now.framework;
+        titles.sort_by_cached_key(|title| {
+            let mut ranked = self.ranked.iter();
+            ranked.position(|it| framework.short_title(it.question) == *title).unwrap_or(usize::MAX)
+        });
     }
 
     /// Names the lowest dimensions, for a score that all of them contribute to.
@@ -406,7 +403,7 @@ fn dimensions_of<'a, 'q>(
 }
 
 /// Joins `names`, and counts those for which there is no room.
-pub(super) fn name_some(names: &[impl AsRef<str>]) -> String {
+pub(crate) fn name_some(names: &[impl AsRef<str>]) -> String {
     let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
     // “Backup and restore and Staffing” would read as three subjects.
     let conjunction = labels::join_names(&["", ""]);

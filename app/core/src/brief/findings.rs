@@ -164,7 +164,7 @@ pub(super) fn describe_gaps(
             question: it.question.id.clone(),
             subject: labels::question_subject(framework, it.question),
             dimension: it.dimension.title.clone(),
-            severity: source.now.review.suggested_severity(it),
+            severity: it.severity().unwrap_or(Severity::Low),
             now: reached_label(source.now, it),
             next: level_label(framework, it, it.next_level()),
             target: source_numbers::describe_target(source.now.review, &it.question.id)
@@ -175,7 +175,7 @@ pub(super) fn describe_gaps(
             done: action_titles(source, |it| is_about(it) && is_done_since(it, since)),
         }
     };
-    ranked.iter().filter(|it| it.has_gap()).map(describe).collect()
+    ranked.iter().filter(|it| it.has_next_step()).map(describe).collect()
 }
 
 /// Returns the number of `level` and of the highest one, on a scale of maturity. Its labels mean little alone.

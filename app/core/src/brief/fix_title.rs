@@ -1,45 +1,75 @@
 //! The title of a suggested fix.
 //!
-//! Short titles are kept beside the default framework, so that all its editions have them.
+//! It becomes the title of an action, so it has to make sense without its question. A pack's hash covers its text, so the
+//! titles of the shipped frameworks lie beside the packs, and serve every edition.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
 use muster_base::ids::{NodeId, OptionId};
 use muster_model::content::action::MAX_TITLE;
-use muster_scoring::framework::{Framework, LocalizedText};
+use muster_scoring::framework::{Framework, LocalizedText, Node};
 
-use crate::text::i18n::tr;
+use super::findings::advice_at;
 
 /// The title of each piece of advice, by question and level.
-static TITLES: LazyLock<BTreeMap<NodeId, BTreeMap<OptionId, LocalizedText>>> =
-    LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../../../assets/advice/five-dimensions.json"))
-            .unwrap_or_default()
-    });
+type Titles = BTreeMap<NodeId, BTreeMap<OptionId, LocalizedText>>;
 
-/// Returns the short title of the advice for `question` at `level`, if the framework has one.
-pub(super) fn short_title(
-    framework: &Framework,
-    question: &NodeId,
-    level: &OptionId,
-) -> Option<String> {
-    // Not translated: an id.
-    if framework.pack().id.as_str() != "five-dimensions" {
-        return None;
-    }
-    Some(framework.localized(TITLES.get(question)?.get(level)?).to_owned())
+macro_rules! titles {
+    ($id:literal) => {
+        (
+            $id,
+            LazyLock::new(|| {
+                parse(include_str!(concat!("../../../../assets/advice/", $id, ".json")))
+            }),
+        )
+    };
 }
 
-/// Returns a title made from the first sentence of `advice`.
-pub(super) fn title_from(advice: &str) -> String {
-    match first_sentence(advice) {
-        "" => tr!("plan-agree-on-fix").to_owned(),
-        sentence => sentence.chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect(),
-    }
+/// The titles by the id of their framework. Each file is parsed on first use.
+// Not translated: ids.
+static TITLES: [(&str, LazyLock<Titles>); 13] = [
+    titles!("c2m2-2"),
+    titles!("cisa-secure-by-design"),
+    titles!("cmm-staged"),
+    titles!("cmmc-2-l1"),
+    titles!("cmmc-2-l2"),
+    titles!("cncf-cloud-native"),
+    titles!("five-dimensions"),
+    titles!("iso-27001-2022"),
+    titles!("it-security"),
+    titles!("nis2"),
+    titles!("nist-csf-2.0"),
+    titles!("owasp-samm-2"),
+    titles!("security-engineering"),
+];
+
+#[expect(clippy::expect_used, reason = "the files are part of the program, and a test reads them")]
+fn parse(json: &str) -> Titles {
+    serde_json::from_str(json).expect("the shipped titles are valid")
+}
+
+/// Returns the advice for `question` at `level` in a few words: its shipped title, or else its first sentence. Returns
+/// `None` if the framework has no advice.
+pub(crate) fn suggest_fix(
+    framework: &Framework,
+    question: &Node,
+    level: &OptionId,
+) -> Option<String> {
+    let advice = advice_at(framework, question, level)?;
+    let shipped = TITLES.iter().find(|(id, _)| *id == framework.pack().id.as_str());
+    Some(match shipped.and_then(|(_, titles)| titles.get(&question.id)?.get(level)) {
+        Some(title) => framework.localized(title).to_owned(),
+        None => title_from(&advice),
+    })
+}
+
+/// Returns a title made from the first sentence of `text`.
+pub(super) fn title_from(text: &str) -> String {
+    first_sentence(text).chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()
 }
 
 /// Returns the first sentence of `text`, without its full stop. Abbreviations such as “Dr.” or “e.g.” don't end it.
-pub(super) fn first_sentence(text: &str) -> &str {
+pub(crate) fn first_sentence(text: &str) -> &str {
     let line = text.lines().next().unwrap_or_default();
     let is_end = |(before, after): &(&str, &str)| {
         let word = before.rsplit([' ', '.']).next().unwrap_or_default();
@@ -55,17 +85,40 @@ pub(super) fn first_sentence(text: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use muster_scoring::framework::shipped_framework;
+    use muster_scoring::framework::shipped_frameworks;
 
     use super::*;
 
+    /// Words that point at the question, or at an earlier sentence.
+    const POINTING: [&str; 7] = ["such", "these", "this", "those", "them", "it", "they"];
+
     #[test]
-    fn every_piece_of_the_default_advice_has_a_short_title_in_both_languages() {
-        for question in shipped_framework("five-dimensions").unwrap().questions() {
-            for level in question.recommendation.keys() {
-                for language in ["en", "de"] {
-                    let title = &TITLES[&question.id][level][language];
-                    assert!((4..=8).contains(&title.split(' ').count()), "{title}");
+    fn every_shipped_fix_is_short_and_stands_alone_in_each_language() {
+        for framework in shipped_frameworks() {
+            for language in &framework.pack().languages {
+                let framework = framework.in_language(language);
+                for question in framework.questions() {
+                    for level in question.recommendation.keys() {
+                        let fix = suggest_fix(&framework, question, level).unwrap();
+                        let words: Vec<&str> = fix.split(' ').collect();
+                        assert!((3..=10).contains(&words.len()), "{}: {fix}", question.id);
+                        assert!(!fix.contains([':', '?']) && !fix.ends_with('.'), "{fix}");
+                        assert!(words.iter().all(|it| !POINTING.contains(it)), "{fix}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_title_belongs_to_a_piece_of_advice_and_has_the_languages_of_its_pack() {
+        for framework in shipped_frameworks() {
+            let pack = framework.pack();
+            let (_, titles) = TITLES.iter().find(|(id, _)| *id == pack.id.as_str()).unwrap();
+            for (question, levels) in titles.iter() {
+                let advice = &framework.node(question).unwrap().recommendation;
+                for (level, title) in levels {
+                    assert!(title.keys().eq(advice[level].keys()), "{question}: {title:?}");
                 }
             }
         }

@@ -47,6 +47,12 @@ impl OverallScore {
         overall
     }
 
+    /// Returns the next tier with the score that it needs, if the score is lower.
+    pub fn next_limit(&self) -> Option<(&str, &Exact)> {
+        let (name, limit) = self.tiers.get(self.rank? + 1)?;
+        Some((name, limit.as_ref().filter(|it| Some(*it) > self.value.as_ref())?))
+    }
+
     /// Returns the start and name of each tier, and the position of the score, as shares of the scale.
     ///
     /// Returns `None` unless the score alone leads to the tier that is reached, because the picture would show another.

@@ -6,7 +6,7 @@ use muster_base::{
 };
 use muster_model::{
     content::{
-        action::{ActionEntry, AddressedFinding},
+        action::{ActionEntry, AddressedFinding, MAX_TITLE},
         check::CheckOutcome,
         finding::FindingState,
     },
@@ -57,7 +57,7 @@ pub struct BriefFinding {
     pub consequence: String,
     /// The advice in full.
     pub next_step: String,
-    /// The advice as the title of an action.
+    /// The advice as the title of an action. Without advice, it repeats the finding.
     #[serde(skip)]
     pub fix: String,
     /// Management's response.
@@ -186,8 +186,16 @@ impl Wording<'_> {
         let next_step = level
             .and_then(|(question, level)| advice_at(framework, question, level))
             .unwrap_or_else(|| finding.advice.clone());
-        let fix = level
-            .and_then(|(question, level)| fix_title::short_title(framework, &question.id, level));
+        let title = self.title();
+        let fix = if self.has_recovered() && finding.title.is_empty() {
+            tr!("plan-confirm-fixed", title = title.trim_matches(['“', '”', '„']))
+        } else if next_step.is_empty() {
+            tr!("plan-fix-finding", title = &title)
+        } else {
+            level
+                .and_then(|(question, level)| fix_title::suggest_fix(framework, question, level))
+                .unwrap_or_else(|| fix_title::title_from(&next_step))
+        };
         let accepted = finding.change.as_ref().filter(|it| it.state == FindingState::Accepted);
         let subjects = finding.questions.iter().filter_map(|it| framework.node(it));
         BriefFinding {
@@ -197,7 +205,7 @@ impl Wording<'_> {
             is_proposed: finding.is_proposed,
             is_past: false,
             severity: finding.severity,
-            title: self.title(),
+            title,
             observation,
             observed_by,
             rating: self
@@ -205,11 +213,7 @@ impl Wording<'_> {
                 .map(|(rated, standing)| describe_rating(rated, standing))
                 .unwrap_or_default(),
             consequence: finding.consequence.clone(),
-            fix: if self.has_recovered() && finding.title.is_empty() {
-                tr!("plan-confirm-fixed").to_owned()
-            } else {
-                fix.unwrap_or_else(|| fix_title::title_from(&next_step))
-            },
+            fix: fix.chars().take(MAX_TITLE).collect(),
             next_step,
             response: finding.response.clone(),
             note: self.note(),

@@ -5,12 +5,12 @@ use muster_model::{
     content::action::{self, ActionOrigin},
     snapshot::Review,
 };
-use muster_scoring::{
-    framework::{Framework, ScaleOption},
-    score::QuestionValue,
-};
+use muster_scoring::framework::Framework;
 
-use crate::text::{i18n::tr, labels};
+use crate::{
+    brief::suggest_fix,
+    text::{i18n::tr, labels},
+};
 
 /// Suggests a title for an action with `origin`; empty for a finding. For a gap it is the recommendation of the
 /// framework, if it has one.
@@ -34,13 +34,9 @@ pub fn suggest_title(
 /// review has none, because all members read the plan and the recommendation gives the level away.
 fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -> Option<String> {
     let outcome = review.shareable().ok()?.result.as_ref()?.questions.get(question)?;
-    let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
     let node = framework.node(question)?;
-    let reached = |it: &&ScaleOption| it.value.as_ref().is_some_and(|at| at <= value);
-    let options = framework.scale_of(node)?.options.iter().filter(reached);
-    let option = options.max_by(|a, b| a.value.cmp(&b.value))?;
-    let text = framework.localized(node.recommendation.get(&option.id)?);
-    Some(text.trim_end_matches('.').to_owned()).filter(|it| !it.is_empty())
+    let level = framework.scale_of(node)?.options.get(outcome.option?)?;
+    suggest_fix(framework, node, &level.id)
 }
 
 /// Returns `text` on one line, cut to the maximum length of a title.

@@ -14,8 +14,8 @@ use muster_model::{
 };
 use serde::Serialize;
 
-use super::PlanAction;
-use crate::brief::BriefFinding;
+use super::{PlanAction, Progress};
+use crate::brief::{BriefFinding, ObservationSource};
 
 /// A finding with its actions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -61,6 +61,12 @@ impl PlanFinding {
         self.actions.iter().filter(|it| !it.is_dropped()).chain(&self.suggestion)
     }
 
+    /// Returns whether any of its work has an owner or a date, or is under way or done.
+    pub fn has_plan(&self) -> bool {
+        self.work()
+            .any(|it| it.owner.is_some() || it.due.is_some() || it.progress != Progress::Open)
+    }
+
     /// Returns whether all its work is done, but no facilitator has ticked it yet.
     pub fn is_reported_done(&self) -> bool {
         self.finding.state.is_open() && !self.work().any(PlanAction::is_open)
@@ -71,6 +77,15 @@ impl PlanFinding {
         [&self.listed.title, &self.listed.observation, &self.listed.consequence]
             .iter()
             .all(|it| it.is_empty())
+    }
+
+    /// Returns whether it is open, and no person has worded, weighed, checked or planned it.
+    pub fn is_untouched(&self) -> bool {
+        self.is_unworded()
+            && self.finding.observed_by == ObservationSource::Framework
+            && self.listed.advice.is_empty()
+            && !self.listed.has_own_severity
+            && self.suggestion.is_some()
     }
 
     /// Returns the intent that checks its first question again, in the same way; `None` if it has no question.

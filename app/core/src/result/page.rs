@@ -7,29 +7,36 @@
 //! **Invariant:** it never says who answered what. Its lists are complete; an output that lacks room counts what it leaves out.
 
 mod footnote;
+mod gaps;
 mod open;
+mod outlook;
 mod standing;
 
 use std::cmp::Reverse;
 
 use muster_base::{ids::NodeId, time::Date};
 use muster_model::{
-    content::finding::FindingState,
-    snapshot::{Review, Workspace},
+    content::finding::{FindingState, Occasion, StateChange},
+    snapshot::{Review, Workspace, findings::ListedFinding},
 };
 use muster_scoring::{answer::judgement::Severity, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;
 
 pub use self::{
+    gaps::FurtherGaps,
     open::OpenItem,
     standing::{Standing, TierStep},
 };
 use crate::{
-    brief::{Brief, BriefFinding, Essential, ScoreTable},
+    brief::{Brief, BriefFinding, Essential, MovedSubject, ScoreTable},
     charts::scores::ScoreChart,
     plan::{PlanAction, PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
-    text::{day::format_month, i18n::tr, labels::join_filled},
+    text::{
+        day::format_month,
+        i18n::tr,
+        labels::{self, join_filled},
+    },
 };
 
 /// Room for the facilitator's summary on the printed page.
@@ -44,12 +51,16 @@ const STEPS: usize = 3;
 pub struct BoardSummary {
     /// Day of the plan.
     pub day: Date,
-    /// The rating and its direction, without a full stop.
+    /// The rating, with the direction of its tier and the month of an earlier one, without a full stop.
     pub headline: String,
     /// Counts the open findings, without a full stop.
     pub status: String,
     /// The facilitator's own words.
     pub summary: String,
+    /// Names what holds back a tier that the score would reach.
+    pub held_back: String,
+    /// Without a summary, what the tier means and how far the next one is. In any case, the remarks that qualify the tier.
+    pub outlook: String,
     /// Month of the rating, if the review was finished in an earlier one.
     pub rated_in: Option<String>,
     /// Month in which the summary was written, if that is an earlier one.
@@ -59,10 +70,12 @@ pub struct BoardSummary {
     pub standing: Standing,
     /// The dimensions, the best first.
     pub scores: ScoreTable,
-    /// Those that are met come first.
+    /// The worst first.
     pub essentials: Vec<PageEntry>,
-    /// The open and accepted findings by severity, and then the open actions that belong to none of them.
+    /// The open and accepted findings, the worst first, and then the open actions that belong to none of them.
     pub open: Vec<OpenItem>,
+    /// The gaps that none of those findings covers.
+    pub gaps: FurtherGaps,
     /// The total of the plan, with its first value.
     pub total: String,
     /// Steps towards the next tier, if no finding is open.
@@ -73,6 +86,8 @@ pub struct BoardSummary {
     pub strengths: PageList,
     /// Subjects that are rated lower than last time.
     pub worse: PageList,
+    /// Subjects that are rated higher. A printed page has `fixed` instead.
+    pub better: PageList,
     /// Other actions that were done since then.
     pub done: PageList,
     /// The latest figure of each routine.
@@ -95,16 +110,44 @@ pub struct PageEntry {
     pub text: String,
     /// A tick or a cross; `None` for neither.
     pub is_met: Option<bool>,
+    /// Severity of an essential's gap.
+    pub severity: Option<Severity>,
     /// Whether it rests on answers alone, while other subjects were checked.
     pub is_unchecked: bool,
     /// The cost of finished work, with its first value.
     pub cost: String,
-    /// The question of an essential.
+    /// The question of an essential, or of a subject that moved.
     #[serde(skip)]
     pub question: Option<NodeId>,
 }
 
+/// The sign before a line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Mark {
+    /// Red.
+    Cross,
+    /// Amber: a gap of an essential that isn't critical.
+    Warning,
+    Dash,
+    Tick,
+}
+
+impl From<Option<bool>> for Mark {
+    fn from(is_met: Option<bool>) -> Self {
+        match is_met {
+            Some(true) => Self::Tick,
+            Some(false) => Self::Cross,
+            None => Self::Dash,
+        }
+    }
+}
+
 impl PageEntry {
+    pub fn mark(&self) -> Mark {
+        if self.severity == Some(Severity::High) { Mark::Warning } else { self.is_met.into() }
+    }
+
     fn plain(text: String) -> Self {
         Self { text, ..Self::default() }
     }
@@ -133,6 +176,7 @@ impl TextRoom {
 
 /// Everything that a page is made from.
 struct PageSource<'a> {
+    workspace: &'a Workspace,
     review: &'a Review,
     framework: Option<&'a Framework>,
     brief: &'a Brief,
@@ -149,6 +193,7 @@ impl BoardSummary {
         let plan = &PlanView::new(workspace, review, today);
         let findings = plan.findings.iter().map(|it| &it.finding).collect();
         let source = PageSource {
+            workspace,
             review,
             framework: workspace.framework_of(review).map(AsRef::as_ref),
             brief,
@@ -168,16 +213,24 @@ impl BoardSummary {
             .filter(|it| it.progress == Progress::Done && (it.cost.is_some() || !is_suggested(it)));
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
         let rated_on = local_time::judged_on(review);
+        let rated_in = (!review.can_be_amended() && is_in_later_month(today, rated_on))
+            .then(|| format_month(rated_on, today));
+        let gaps = FurtherGaps::new(&source);
+        let status = match source.count_open(&gaps) {
+            status if status.is_empty() || rated_in.is_none() => status,
+            status => tr!("board-today", status = labels::lower_first(&status)),
+        };
         Self {
             day: today,
-            headline: standing::state_headline(brief),
-            status: source.count_open(),
+            headline: standing::state_headline(&source, rated_in.as_deref()),
+            status,
             summary: brief.summary.clone(),
+            held_back: outlook::describe_held_back(&source),
+            outlook: outlook::write_outlook(&source),
             written_in: written_on
                 .filter(|it| is_in_later_month(today, *it))
                 .map(|it| format_month(it, today)),
-            rated_in: (!review.can_be_amended() && is_in_later_month(today, rated_on))
-                .then(|| format_month(rated_on, today)),
+            rated_in,
             decision: plan
                 .request
                 .as_ref()
@@ -188,11 +241,13 @@ impl BoardSummary {
             scores: ScoreTable { previous_title: previous, ..brief.scores.clone().best_first() },
             essentials: source.essentials(),
             open: open::list_open(&source),
+            gaps,
             total: plan.total().describe(),
             steps: source.steps(),
             fixed: source.fixed(),
             strengths: source.strengths(),
-            worse: source.worse(),
+            worse: PageList::new(tr!("board-worse"), source.moved(|it| it.is_worse)),
+            better: PageList::new(tr!("why-better"), source.moved(|it| it.is_better)),
             done: PageList::new(
                 tr!("board-also-done"),
                 done.map(|it| PageEntry {
@@ -211,16 +266,16 @@ impl BoardSummary {
 
     /// Returns the headline and the status as sentences, a line each.
     pub fn title(&self) -> String {
-        let headline = self.dated_headline();
+        let headline = &self.headline;
         match self.status.as_str() {
             "" => format!("{headline}."),
             status => format!("{headline}.\n{status}."),
         }
     }
 
-    /// Puts the month of an earlier rating before the headline, which would otherwise read as today's news.
-    pub fn dated_headline(&self) -> String {
-        join_filled(&[self.rated_in.as_deref().unwrap_or_default(), &self.headline], ": ")
+    /// Returns Muster's sentences about the tier, which follow the summary.
+    pub fn explain_tier(&self) -> String {
+        join_filled(&[&self.held_back, &self.outlook], " ")
     }
 
     /// Puts the summary's month, if that is an earlier one, before `text`: the summary or its beginning.
@@ -280,27 +335,20 @@ impl PageSource<'_> {
         if then == now { before.review.clone() } else { then }
     }
 
-    fn count_open(&self) -> String {
+    fn count_open(&self, gaps: &FurtherGaps) -> String {
         let critical = self.open_findings().filter(|it| it.severity == Severity::Critical).count();
         let is_unrated = !self.brief.has_result() || self.review.rates_groups();
         let open = match (critical, self.open_findings().count()) {
             (_, 0) if is_unrated => String::new(),
+            (_, 0) if gaps.count > 0 => tr!("board-none-open-but", gaps = &gaps.counted),
             (_, 0) => tr!("board-none-open").to_owned(),
             (0, n) => tr!("board-n-open", n = n),
             (n, _) => tr!("board-n-critical", n = n),
         };
-        // An update would otherwise repeat the headline of its review.
-        let fixes = self.plan.findings_in(FindingState::Fixed).flat_map(|it| &it.listed.change);
-        let is_update = fixes
-            .clone()
-            .any(|it| it.occasion.review == self.review.id && it.occasion.is_after_review);
-        let fixed_since = if is_update { fixes.count() } else { 0 };
         let accepted = self.plan.findings_in(FindingState::Accepted);
         match accepted.filter(|it| it.finding.severity == Severity::Critical).count() {
-            0 if fixed_since > 0 => {
-                join_filled(&[&open, &tr!("board-n-fixed", n = fixed_since)], ". ")
-            }
             0 => open,
+            n if critical > 0 => tr!("board-critical-also-accepted", open = open, n = n),
             n => join_filled(&[&open, &tr!("board-critical-accepted", n = n)], ". "),
         }
     }
@@ -315,21 +363,29 @@ impl PageSource<'_> {
         }
     }
 
-    /// Returns whether `question` has findings, and all were fixed since it was rated.
-    fn is_fixed(&self, question: &NodeId) -> bool {
-        let rated_on = local_time::judged_on(self.review);
-        let mut own = self
-            .plan
-            .findings
-            .iter()
-            .filter(|it| it.finding.questions.contains(question))
-            .peekable();
-        own.peek().is_some()
-            && own.all(|row| {
-                row.listed.change.as_ref().is_some_and(|it| {
-                    it.state == FindingState::Fixed && it.occasion.day >= rated_on
-                })
+    /// Returns whether `question` has findings, and all were fixed since `review` rated it.
+    fn is_fixed_since(&self, review: &Review, question: &NodeId) -> bool {
+        let rated_on = local_time::judged_on(review);
+        let shows_rise = |finding: &ListedFinding| {
+            let framework = self.workspace.framework_of(review)?;
+            let option = review.result.as_ref()?.questions.get(question)?.option?;
+            let level = framework.scale_of(framework.node(question)?)?.options.get(option)?;
+            Some(finding.is_improved_by(framework, &level.id))
+        };
+        let is_later_fix = |finding: &ListedFinding| {
+            let fix = finding.change.as_ref().filter(|it| it.state == FindingState::Fixed);
+            fix.is_some_and(|StateChange { occasion, .. }| {
+                // A tick in view of a rating that has risen only confirms that rating.
+                let is_in_review = occasion.review == review.id && !occasion.is_after_review;
+                let was_before = self.workspace.ordinal_of(occasion.review) < Some(review.ordinal);
+                occasion.day >= rated_on
+                    && !was_before
+                    && !(is_in_review && shows_rise(finding) == Some(true))
             })
+        };
+        let listed = self.plan.findings.iter().map(|it| &it.listed);
+        let mut own = listed.filter(|it| it.questions.contains(question)).peekable();
+        own.peek().is_some() && own.all(is_later_fix)
     }
 
     /// Returns whether `question` failed a check that its rating doesn't count yet.
@@ -345,20 +401,23 @@ impl PageSource<'_> {
     fn essentials(&self) -> Vec<PageEntry> {
         let describe = |it: &Essential| match it.is_met {
             // Once the rating is out of date, neither a cross nor a tick is true.
-            Some(false) if self.is_fixed(&it.question) => {
+            Some(false) if self.is_fixed_since(self.review, &it.question) => {
                 PageEntry::plain(tr!("board-fixed-later", title = &it.title))
             }
             Some(true) if self.has_failed_since(&it.question) => {
                 PageEntry::plain(tr!("board-failed-later", title = &it.title))
             }
-            Some(_) => self.entry(&it.title, it.is_met, self.review.check_of(&it.question)),
+            Some(_) => PageEntry {
+                severity: it.severity,
+                ..self.entry(&it.title, it.is_met, self.review.check_of(&it.question))
+            },
             None => PageEntry::plain(tr!("board-unrated", title = &it.title)),
         };
         let essentials = self.brief.essentials.iter();
         let mut entries: Vec<_> = essentials
             .map(|it| PageEntry { question: Some(it.question.clone()), ..describe(it) })
             .collect();
-        entries.sort_by_key(|it| Reverse(it.is_met));
+        entries.sort_by_key(PageEntry::mark);
         entries
     }
 
@@ -374,11 +433,29 @@ impl PageSource<'_> {
             Some(tier) => tr!("board-steps-towards", tier = tier),
             None => tr!("board-steps").to_owned(),
         };
-        let steps = steps.into_iter().take(STEPS).map(|it| match it.advice.as_str() {
+        let steps = steps.into_iter().take(STEPS).map(|it| match it.fix.as_str() {
             "" => tr!("brief-close-gap", subject = &it.title),
-            advice => advice.to_owned(),
+            fix => fix.to_owned(),
         });
         PageList::new(heading, steps.map(PageEntry::plain))
+    }
+
+    /// Returns whether `finding` was open when the time that the plan covers began, or has been fixed since.
+    fn was_open_or_is_fixed(&self, finding: &ListedFinding) -> bool {
+        let Some(then) = self.plan.since_review else { return true };
+        let was_by_then = |occasion: &Occasion| {
+            let [review, then] = [occasion.review, then].map(|it| self.workspace.ordinal_of(it));
+            (review, occasion.is_after_review) <= (then, false)
+        };
+        match &finding.change {
+            Some(change) if change.state == FindingState::Fixed => true,
+            Some(change)
+                if change.state == FindingState::Accepted && was_by_then(&change.occasion) =>
+            {
+                false
+            }
+            Some(_) | None => was_by_then(&finding.opened),
+        }
     }
 
     /// Lists each fixed finding in the words of its retest, or else by its subject. Its title would read as if the fault
@@ -387,8 +464,8 @@ impl PageSource<'_> {
         let PlanView { findings, since, day, .. } = self.plan;
         let fixed = self.plan.findings_in(FindingState::Fixed);
         let month = format_month(since.unwrap_or(*day), *day);
-        let heading =
-            tr!("board-fixed-since", month = month, n = fixed.clone().count(), of = findings.len());
+        let of = findings.iter().filter(|it| self.was_open_or_is_fixed(&it.listed)).count();
+        let heading = tr!("board-fixed-since", month = month, n = fixed.clone().count(), of = of);
         let describe = |row: &PlanFinding| {
             let finding = &row.finding;
             let seen = Some(finding.note.as_str()).filter(|it| !it.is_empty());
@@ -415,7 +492,7 @@ impl PageSource<'_> {
             }
         };
         // A month after the first review, it is news that nothing was fixed.
-        let is_expected = !findings.is_empty()
+        let is_expected = of > 0
             && !self.review.is_imported()
             && since.is_some_and(|it| day.days_since_epoch() - it.days_since_epoch() > 31);
         let entries: Vec<_> = fixed.map(describe).collect();
@@ -434,15 +511,17 @@ impl PageSource<'_> {
         PageList::new(tr!("brief-strengths"), entries)
     }
 
-    fn worse(&self) -> PageList {
-        let mut lower: Vec<_> = self.brief.moved.iter().filter(|it| it.is_worse).collect();
-        lower.sort_by_key(|moved| {
-            !self.brief.essentials.iter().any(|it| it.question == moved.question)
-        });
-        let entries = lower
-            .into_iter()
-            .map(|it| self.entry(&it.title, Some(false), self.review.check_of(&it.question)));
-        PageList::new(tr!("board-worse"), entries)
+    /// Lists the subjects that moved in one direction, by their priority.
+    fn moved(&self, is_wanted: fn(&MovedSubject) -> bool) -> Vec<PageEntry> {
+        let mut moved: Vec<_> = self.brief.moved.iter().filter(|it| is_wanted(it)).collect();
+        if let Some(framework) = self.framework {
+            moved.sort_by_key(|it| framework.place_by_priority(&it.question));
+        }
+        let describe = |it: &MovedSubject| PageEntry {
+            question: Some(it.question.clone()),
+            ..self.entry(&it.title, Some(it.is_better), self.review.check_of(&it.question))
+        };
+        moved.into_iter().map(describe).collect()
     }
 }
 

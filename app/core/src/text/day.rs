@@ -19,6 +19,15 @@ pub fn format_month(day: Date, today: Date) -> String {
     if year == today.parts().0 { name.to_owned() } else { format!("{name} {year}") }
 }
 
+/// Names the time from one day to a later one, rounded to days, weeks or months.
+pub fn format_span(from: Date, to: Date) -> String {
+    match to.days_since_epoch() - from.days_since_epoch() {
+        days @ ..14 => tr!("labels-span-days", n = days),
+        days @ ..56 => tr!("labels-span-weeks", n = (days + 3) / 7),
+        days => tr!("labels-span-months", n = (days * 12 + 182) / 365),
+    }
+}
+
 /// Parses a day as [`parse_day`] does, or one relative to `today`: `tomorrow`, `in 2 weeks`, `3 days ago`. A month
 /// means its last day.
 pub fn parse_relative_day(text: &str, today: Date) -> Option<Date> {

@@ -924,6 +924,26 @@ pub fn is_short_title(title: &str) -> bool {
     title.chars().count() <= MAX_SUBJECT
 }
 
+/// Returns `title` with its severity in brackets.
+pub fn with_severity(title: &str, level: Severity) -> String {
+    format!("{title} ({})", severity(level).to_lowercase())
+}
+
+/// Names the subject of `question` in the middle of a sentence.
+pub(crate) fn subject_in_sentence(framework: &Framework, question: &Node) -> String {
+    let title = framework.short_title(question);
+    let has_one_text = [&question.title, &question.text].iter().any(|it| it.is_empty());
+    if has_one_text || !is_short_title(title) {
+        // It is the requirement itself, which would read as a statement of fact.
+        let mut start: String = title.chars().take(MAX_SUBJECT).collect();
+        start.extend((start.len() < title.len()).then_some('…'));
+        return tr!("labels-quoted", text = start);
+    }
+    let first_word = title.split(' ').next().unwrap_or_default();
+    let is_abbreviation = first_word.chars().skip(1).any(char::is_uppercase);
+    if is_abbreviation { title.to_owned() } else { lower_first(title) }
+}
+
 /// Returns the name of `member` without a note on their removal.
 pub fn plain_name(workspace: &Workspace, member: MemberId) -> String {
     let known = workspace.members.get(&member).map(|it| it.name.clone());

@@ -23,8 +23,7 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
     } else {
         &facts.assessment.scope
     };
-    let framework =
-        format!("{}: {}", tr!("reports-framework"), shorten(&facts.framework.title, 60));
+    let framework = shorten(&facts.framework.title, 60);
     let frame = PageFrame {
         head: [
             join_filled(&[&shorten(&facts.workspace, 60), &shorten(subject, 60)], " · "),

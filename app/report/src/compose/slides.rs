@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     options::ReportOptions,
-    page::{PrintedList, count_rows, has_asterisk, print_essentials, starred_title},
+    page::{PrintedList, RestRoom, one_line, print_essentials, print_rest},
     slides::deck::{DecisionSlide, FindingCard, ScoreSlide, Slide, SlideContent, SlideDeck},
 };
 
@@ -108,15 +108,6 @@ fn slide_without_result(facts: &ReportFacts) -> Slide {
     }
 }
 
-/// Explains the asterisk, if one of `texts` has it.
-fn explain_asterisk<'a>(mut texts: impl Iterator<Item = &'a String>) -> String {
-    if texts.any(|it| has_asterisk(it)) {
-        format!("* {}", tr!("board-not-checked"))
-    } else {
-        String::new()
-    }
-}
-
 /// States the result. The notes have the reasons for the tier.
 fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide {
     let sealed = facts.seal_notice.as_ref().map(|it| format!("{}.", it.headline));
@@ -137,21 +128,17 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
         (of > MAX_DIMENSIONS).then(|| tr!("slides-some-dimensions", n = MAX_DIMENSIONS, of = of));
     chart.rows.drain(..of.saturating_sub(MAX_DIMENSIONS));
     let essentials = print_essentials(&page.essentials, MAX_LINES);
-    let asterisk = explain_asterisk(essentials.lines.iter().map(|(_, text)| text));
     Slide {
         topic: tr!("slides-scores"),
-        title: page.dated_headline(),
+        title: page.headline.clone(),
         content: SlideContent::Scores(Box::new(ScoreSlide {
-            summary: page.date_summary(&page.summary),
+            summary: join_filled(&[&page.date_summary(&page.summary), &page.explain_tier()], " "),
             chart,
             score: page.standing.score.clone(),
-            change: page.standing.change.clone(),
+            change: join_filled(&[&page.standing.change, &page.standing.needed], " · "),
             essentials,
         })),
-        footnote: join_filled(
-            &[&sealed.unwrap_or_default(), &asterisk, &cut.unwrap_or_default()],
-            " ",
-        ),
+        footnote: join_filled(&[&sealed.unwrap_or_default(), &cut.unwrap_or_default()], " "),
         notes,
     }
 }
@@ -170,7 +157,7 @@ fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     Some(Slide {
         topic: tr!("slides-change"),
         title,
-        footnote: explain_asterisk(lists.iter().flat_map(|it| &it.lines).map(|(_, text)| text)),
+        footnote: String::new(),
         content: SlideContent::Lists(lists),
         notes: to_lines(brief.change.iter().chain(&brief.since)),
     })
@@ -185,15 +172,13 @@ fn finding_slides(brief: &Brief, page: &BoardSummary, room: usize) -> Vec<Slide>
         footnote: String::new(),
         notes: Vec::new(),
     };
-    let open: Vec<OpenItem> = page.open.iter().filter(|it| it.finding.is_some()).cloned().collect();
+    let open: Vec<&OpenItem> = page.open.iter().filter(|it| it.finding.is_some()).collect();
     if open.is_empty() && !page.steps.entries.is_empty() && !page.status.is_empty() {
-        return vec![new_slide(SlideContent::Lists(vec![PrintedList::new(
-            &page.steps,
-            MAX_LINES,
-            MAX_LINE,
-        )]))];
+        let steps = PrintedList::new(&page.steps, MAX_LINES, MAX_LINE);
+        let steps = PrintedList { more: page.gaps.describe(), ..steps };
+        return vec![new_slide(SlideContent::Lists(vec![steps]))];
     }
-    let notes = |items: &[OpenItem]| -> Vec<String> {
+    let notes = |items: &[&OpenItem]| -> Vec<String> {
         let findings = brief
             .findings
             .iter()
@@ -204,20 +189,23 @@ fn finding_slides(brief: &Brief, page: &BoardSummary, room: usize) -> Vec<Slide>
     };
     let (listed, rest) = open.split_at(open.len().min(room));
     let mut slides = Vec::new();
-    for items in listed.chunks(MAX_FINDINGS) {
-        let cards: Vec<_> = items.iter().filter_map(finding_card).collect();
-        let footnote = explain_asterisk(cards.iter().map(|it| &it.title));
-        let mut slide =
-            Slide { footnote, notes: notes(items), ..new_slide(SlideContent::Findings(cards)) };
+    let mut chunks = listed.chunks(MAX_FINDINGS).peekable();
+    while let Some(items) = chunks.next() {
+        let cards: Vec<_> = items.iter().filter_map(|it| finding_card(it)).collect();
+        let is_last = chunks.peek().is_none();
+        let below = if is_last { print_rest(page, rest, RestRoom::SLIDE) } else { Vec::new() };
+        let content = SlideContent::Findings(cards, below.iter().map(|it| it.join(" ")).collect());
+        let mut slide = Slide { notes: notes(items), ..new_slide(content) };
         if !slides.is_empty() {
             tr!("slides-further-findings").clone_into(&mut slide.title);
         }
         slides.push(slide);
     }
     if let Some(last) = slides.last_mut() {
-        let no_fixes = if page.fixed.entries.is_empty() { page.fixed.heading.as_str() } else { "" };
-        last.footnote =
-            join_filled(&[&labels::capitalize(&count_rows(rest)), no_fixes, &last.footnote], " · ");
+        // Without a fix, no other slide says that nothing was fixed.
+        if page.fixed.entries.is_empty() {
+            last.footnote.clone_from(&page.fixed.heading);
+        }
         last.notes.extend(notes(rest));
     }
     slides
@@ -228,12 +216,12 @@ fn finding_card(item: &OpenItem) -> Option<FindingCard> {
         (tr!("board-accepted"), item.action.clone())
     } else {
         let promise =
-            join_filled(&[&item.owner, &join_filled(&[&item.due, &item.delay], ", ")], " · ");
+            join_filled(&[&item.owner, &join_filled(&[&item.due, item.warning()], ", ")], " · ");
         (tr!("reports-action"), join_filled(&[&item.action_with_count(), &promise], "\n"))
     };
     Some(FindingCard {
         severity: item.severity?,
-        title: starred_title(item, MAX_LINE),
+        title: one_line(&item.title, MAX_LINE),
         text: item.detail.clone(),
         sequel,
     })

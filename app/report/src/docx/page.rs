@@ -10,12 +10,13 @@ use super::{
     ACCENT, CELL_STYLE, DocxWriter, MUTED, WIDTH, color_code, severity_run, text_run, word_table,
 };
 use crate::{
-    document::{ALERT, GOOD},
-    page::{PrintedList, PrintedPage, PrintedRow, mark},
+    document::ALERT,
+    page::{PrintedList, PrintedPage, PrintedRow, print_mark},
 };
 
 /// Widths of severity, text, date and cost, in twentieths of a point.
 const COLUMNS: [usize; 4] = [1000, 5238, 1900, 1500];
+const COLUMNS_WITHOUT_COST: [usize; 3] = [1000, 6738, 1900];
 const ESSENTIALS_WIDTH: usize = 3240;
 
 /// The look of a line: size of the type in half points, and space above in points.
@@ -39,6 +40,7 @@ impl DocxWriter {
         let title = self.line(TITLE, [text_run(&page.title)]).style("Headline");
         self.push_paragraph(title);
         self.push_line(LEAD, &page.summary, text_run);
+        self.push_line(ENTRY, &page.remark, muted);
         if let Some([label, first, rest]) = &page.decision {
             let lines = [
                 self.text(SMALL, label, |it| text_run(it).color(ACCENT)),
@@ -56,26 +58,31 @@ impl DocxWriter {
             let total = muted(&format!("   {}", page.total)).size(18);
             let heading = self.line(HEADING, [bold(&page.open_heading)]).add_run(total);
             self.push_paragraph(heading);
-            let rows = page.rows.iter().map(|it| self.open_row(it)).collect();
+            let columns: &[usize] = if page.has_costs() { &COLUMNS } else { &COLUMNS_WITHOUT_COST };
+            let rows = page.rows.iter().map(|it| self.open_row(it, columns)).collect();
             self.push_spaced(
                 3,
-                word_table(rows, COLUMNS.into())
+                word_table(rows, columns.to_vec())
                     .margins(TableCellMargins::new().margin(80, 40, 80, 0)),
             );
-            self.push_line(ENTRY, &page.more_rows, muted);
         }
+        self.push_remarks(&page.below_rows);
         for list in &page.lists {
             for line in self.marked_list(list) {
                 self.push_paragraph(line);
             }
         }
-        for [label, text] in &page.remarks {
-            let line = self
-                .line(LineStyle { above: 6, ..BODY }, [bold(&format!("{label} ")), text_run(text)]);
-            self.push_paragraph(line);
-        }
+        self.push_remarks(&page.remarks);
         self.push_line(FOOTNOTE, &format!("{}\n{}", page.footnote, page.frame.signature), muted);
         Ok(())
+    }
+
+    fn push_remarks(&mut self, remarks: &[[String; 2]]) {
+        for [lead, text] in remarks {
+            let line = self
+                .line(LineStyle { above: 6, ..BODY }, [bold(&format!("{lead} ")), text_run(text)]);
+            self.push_paragraph(line);
+        }
     }
 
     fn scores_and_essentials(&mut self, page: &PrintedPage) -> Result<(), PdfError> {
@@ -104,7 +111,7 @@ impl DocxWriter {
         Ok(())
     }
 
-    fn open_row(&mut self, row: &PrintedRow) -> TableRow {
+    fn open_row(&mut self, row: &PrintedRow, columns: &[usize]) -> TableRow {
         let severity = self.line(SMALL, row.severity.map(severity_run));
         let mut texts = vec![
             self.text(BODY, &row.title, if row.is_bold { bold } else { text_run }),
@@ -117,20 +124,22 @@ impl DocxWriter {
                 .into_iter()
                 .flatten()
         });
-        let cells = vec![
-            self.stack(COLUMNS[0], [severity]),
-            self.stack(COLUMNS[1], texts.into_iter().flatten()),
-            self.stack(COLUMNS[2], due),
-            self.stack(COLUMNS[3], cost.map(|it| it.align(AlignmentType::Right))),
+        let contents: [Vec<Paragraph>; 4] = [
+            vec![severity],
+            texts.into_iter().flatten().collect(),
+            due.collect(),
+            cost.map(|it| it.align(AlignmentType::Right)).collect(),
         ];
-        TableRow::new(cells).cant_split()
+        let cells = columns.iter().zip(contents).map(|(width, lines)| self.stack(*width, lines));
+        TableRow::new(cells.collect()).cant_split()
     }
 
     fn marked_list(&mut self, list: &PrintedList) -> Vec<Paragraph> {
         let mut out = Vec::from_iter(self.text(HEADING, &list.heading, bold));
-        for (is_met, text) in &list.lines {
-            let ink = color_code(is_met.map_or(MUTED, |it| if it { GOOD } else { ALERT }));
-            let line = self.line(ENTRY, [bold(mark(*is_met)).color(ink).add_tab(), text_run(text)]);
+        for (mark, text) in &list.lines {
+            let (sign, colour) = print_mark(*mark);
+            let sign = bold(sign).color(color_code(colour.unwrap_or(MUTED)));
+            let line = self.line(ENTRY, [sign.add_tab(), text_run(text)]);
             out.push(line.indent(Some(280), Some(SpecialIndentType::Hanging(280)), None, None));
         }
         out.extend(self.text(ENTRY, &list.more, muted));

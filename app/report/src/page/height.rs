@@ -24,6 +24,7 @@ pub(super) fn fits(page: &PrintedPage) -> bool {
         regular(subject, 9.0, 280.0).max(regular(day, 9.0, 190.0)) + 8.0,
         bold(&page.title, 19.0, WIDTH),
         regular(&page.summary, 11.0, WIDTH) + 6.0,
+        if page.remark.is_empty() { 0.0 } else { regular(&page.remark, 9.5, WIDTH) + 3.0 },
         page.decision.as_ref().map_or(0.0, |[_, first, rest]| {
             42.0 + bold(first, 12.0, 456.0) + regular(rest, 10.0, 456.0)
         }),
@@ -32,8 +33,8 @@ pub(super) fn fits(page: &PrintedPage) -> bool {
             + regular(&page.scores.more, 9.0, WIDTH))
         .max(list_height(&page.essentials, 144.0)),
         if page.rows.is_empty() { 0.0 } else { HEADING },
-        page.rows.iter().map(row_height).sum(),
-        regular(&page.more_rows, 12.0, WIDTH),
+        page.rows.iter().map(|it| row_height(it, page.has_costs())).sum(),
+        page.below_rows.iter().map(|it| bold(&it.join(" "), 9.5, WIDTH) + 6.0).sum(),
         page.lists.iter().map(|it| list_height(it, WIDTH - 14.0)).sum(),
         page.remarks.iter().map(|it| bold(&it.join(" "), 9.5, WIDTH) + 6.0).sum(),
         20.0 + regular(&page.footnote, 8.0, WIDTH) + regular(&page.frame.signature, 8.0, WIDTH),
@@ -52,10 +53,11 @@ fn list_height(list: &PrintedList, width: f32) -> f32 {
         + lines.map(|it| regular(it, 9.5, width) + 3.0).sum::<f32>()
 }
 
-fn row_height(row: &PrintedRow) -> f32 {
-    let text = bold(&row.title, 9.5, 248.0)
-        + regular(&row.detail, 9.5, 248.0)
-        + row.work.iter().map(|it| regular(it, 9.5, 248.0)).sum::<f32>();
+fn row_height(row: &PrintedRow, has_costs: bool) -> f32 {
+    let width = if has_costs { 248.0 } else { 324.0 };
+    let text = bold(&row.title, 9.5, width)
+        + regular(&row.detail, 9.5, width)
+        + row.work.iter().map(|it| regular(it, 9.5, width)).sum::<f32>();
     let cell = |lines: &[String; 2], width| lines.iter().map(|it| regular(it, 9.5, width)).sum();
     text.max(cell(&row.due, 98.0)).max(cell(&row.cost, 76.0)) + 10.0
 }

@@ -1,15 +1,21 @@
 //! The order in which the parts of a full page give way.
 
+use super::RestRoom;
+
 /// Maximum lengths of the parts of the page.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Limits {
     /// Open findings and actions.
     pub rows: usize,
-    /// Rows up to which those are listed in which no person wrote anything.
+    /// Rows in which no person wrote anything.
     pub stock_rows: usize,
+    /// Findings and actions without a row that are named.
+    named_rows: usize,
+    /// Gaps without a finding that are named.
+    named_gaps: usize,
     /// Rows that have the framework's sentence on what is missing.
     pub stock_details: usize,
-    /// Rows that have the framework's advice.
+    /// Rows that have the framework's advice beside a person's words.
     pub stock_advice: usize,
     /// Essentials that are met.
     pub passed: usize,
@@ -31,13 +37,15 @@ pub(super) struct Limits {
 
 impl Limits {
     const WIDEST: Self = Self {
-        rows: 8,
-        stock_rows: 8,
-        stock_details: 8,
-        stock_advice: 8,
+        rows: 10,
+        stock_rows: 10,
+        named_rows: 10,
+        named_gaps: 3,
+        stock_details: 10,
+        stock_advice: 10,
         passed: 12,
-        details: 8,
-        evidence: 8,
+        details: 10,
+        evidence: 10,
         lines: 6,
         strengths: 3,
         names: 4,
@@ -50,10 +58,10 @@ impl Limits {
     pub(super) fn widest(fits: impl Fn(Self) -> bool) -> Self {
         let mut limits = Self::WIDEST;
         while !fits(limits) && limits.tighten() {}
-        for part in Part::BY_IMPORTANCE {
-            while let Some(wider) = limits.widened(part).filter(|it| fits(*it)) {
-                limits = wider;
-            }
+        for (part, most) in REGAINS {
+            // A list that is complete needs no line for the rest, so it may fit although a shorter one doesn't.
+            let wider = (*limits.limit_mut(*part) + 1..=*most).rev();
+            limits = wider.map(|it| limits.with(*part, it)).find(|it| fits(*it)).unwrap_or(limits);
         }
         limits
     }
@@ -61,6 +69,10 @@ impl Limits {
     /// Returns the maximum number of characters in a title or line.
     pub(super) fn characters(self) -> usize {
         20 * self.length
+    }
+
+    pub(super) fn rest_room(self) -> RestRoom {
+        RestRoom { items: self.named_rows, gaps: self.named_gaps, characters: self.characters() }
     }
 
     /// Lowers a limit by one, for the first cut that isn't complete. Returns `false` if all are.
@@ -75,15 +87,9 @@ impl Limits {
         false
     }
 
-    /// Raises the limit of `part` by one; `None` if it is at its widest.
-    fn widened(mut self, part: Part) -> Option<Self> {
-        let mut widest = Self::WIDEST;
-        let limit = self.limit_mut(part);
-        if *limit == *widest.limit_mut(part) {
-            return None;
-        }
-        *limit += 1;
-        Some(self)
+    fn with(mut self, part: Part, limit: usize) -> Self {
+        *self.limit_mut(part) = limit;
+        self
     }
 
     fn limit_mut(&mut self, part: Part) -> &mut usize {
@@ -98,6 +104,8 @@ impl Limits {
             Part::StockAdvice => &mut self.stock_advice,
             Part::StockDetails => &mut self.stock_details,
             Part::StockRows => &mut self.stock_rows,
+            Part::NamedRows => &mut self.named_rows,
+            Part::NamedGaps => &mut self.named_gaps,
             Part::Essentials => &mut self.essentials,
             Part::Passed => &mut self.passed,
             Part::Strengths => &mut self.strengths,
@@ -118,29 +126,34 @@ enum Part {
     StockAdvice,
     StockDetails,
     StockRows,
+    NamedRows,
+    NamedGaps,
     Essentials,
     Passed,
     Strengths,
 }
 
-impl Part {
-    /// The order in which the parts get room back.
-    const BY_IMPORTANCE: [Self; 13] = [
-        Self::Dimensions,
-        Self::Rows,
-        Self::Length,
-        Self::Details,
-        Self::Lines,
-        Self::Names,
-        Self::Evidence,
-        Self::StockAdvice,
-        Self::StockDetails,
-        Self::StockRows,
-        Self::Essentials,
-        Self::Passed,
-        Self::Strengths,
-    ];
-}
+/// Each part with the limit up to which it gets room back, in order.
+const REGAINS: &[(Part, usize)] = &[
+    (Part::Rows, Limits::WIDEST.rows),
+    (Part::Length, Limits::WIDEST.length),
+    (Part::NamedRows, Limits::WIDEST.named_rows),
+    (Part::Details, Limits::WIDEST.details),
+    (Part::Lines, Limits::WIDEST.lines),
+    (Part::Evidence, Limits::WIDEST.evidence),
+    // A few short rows say more than sentences below others. More of them would only repeat their names.
+    (Part::StockRows, 3),
+    (Part::StockAdvice, Limits::WIDEST.stock_advice),
+    (Part::Essentials, 5),
+    (Part::NamedGaps, Limits::WIDEST.named_gaps),
+    (Part::StockDetails, Limits::WIDEST.stock_details),
+    (Part::StockRows, Limits::WIDEST.stock_rows),
+    (Part::Names, Limits::WIDEST.names),
+    (Part::Dimensions, Limits::WIDEST.dimensions),
+    (Part::Essentials, Limits::WIDEST.essentials),
+    (Part::Passed, Limits::WIDEST.passed),
+    (Part::Strengths, Limits::WIDEST.strengths),
+];
 
 /// Each part with the limit that it is cut to, in order. A part is cut in several steps, so that none vanishes while
 /// another is long.
@@ -149,13 +162,18 @@ const CUTS: &[(Part, usize)] = &[
     (Part::Strengths, 0),
     (Part::Passed, 0),
     (Part::Essentials, 5),
+    (Part::Dimensions, 10),
     (Part::StockRows, 5),
     (Part::Names, 3),
+    (Part::Dimensions, 6),
+    (Part::NamedRows, 6),
     (Part::Essentials, 3),
     (Part::StockRows, 3),
     (Part::Names, 2),
     (Part::StockDetails, 0),
     (Part::StockAdvice, 0),
+    (Part::NamedGaps, 1),
+    (Part::StockRows, 0),
     // Words that a person wrote, down to five rows.
     (Part::Evidence, 2),
     (Part::Lines, 4),
@@ -166,7 +184,7 @@ const CUTS: &[(Part, usize)] = &[
     (Part::Lines, 3),
     (Part::Details, 3),
     (Part::Rows, 5),
-    (Part::Dimensions, 10),
+    (Part::NamedRows, 4),
     // Down to three rows without second lines.
     (Part::Details, 2),
     (Part::Length, 8),
@@ -179,15 +197,14 @@ const CUTS: &[(Part, usize)] = &[
     (Part::Lines, 1),
     (Part::Details, 0),
     (Part::Length, 3),
-    (Part::Dimensions, 6),
     // The last resort, if the titles and the summary are very long.
     (Part::Essentials, 2),
-    (Part::StockRows, 2),
+    (Part::NamedRows, 2),
     (Part::Names, 0),
     (Part::Rows, 2),
     (Part::Dimensions, 5),
     (Part::Essentials, 0),
-    (Part::StockRows, 1),
+    (Part::NamedRows, 1),
     (Part::Lines, 0),
     (Part::Length, 2),
     (Part::Rows, 1),

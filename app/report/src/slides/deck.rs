@@ -45,7 +45,8 @@ pub(crate) struct Slide {
 pub(crate) enum SlideContent {
     Scores(Box<ScoreSlide>),
     Lists(Vec<PrintedList>),
-    Findings(Vec<FindingCard>),
+    /// The cards, and sentences about the findings and gaps that have none.
+    Findings(Vec<FindingCard>, Vec<String>),
     Plan(PlanSlide),
     Decision(DecisionSlide),
 }
@@ -57,7 +58,7 @@ pub(crate) struct ScoreSlide {
     pub score: String,
     pub change: String,
     pub essentials: PrintedList,
-    /// The facilitator's words, above all else.
+    /// The words below the summary's headline, above all else.
     pub summary: String,
 }
 

@@ -12,14 +12,16 @@ use super::{
     deck::{DecisionSlide, FindingCard},
 };
 use crate::{
-    document::{ALERT, GOOD, severity_colors, to_float},
-    page::{PrintedList, mark},
+    document::{severity_colors, to_float},
+    page::{PrintedList, print_mark},
 };
 
 /// Space between two cards, and around the text in one.
 const GAP: f32 = 18.0;
 /// Possible upper edges of the lower part of the cards, the preferred one first.
 const DIVIDERS: [f32; 7] = [210.0, 191.0, 228.0, 173.0, 247.0, 155.0, 265.0];
+/// Room for each text below the cards.
+const REST_HEIGHT: f32 = 26.0;
 const REQUEST_WIDTH: f32 = 440.0;
 
 /// Draws `lists` side by side. The first is the widest.
@@ -47,33 +49,35 @@ pub(super) fn draw_list(
     let bottom = if list.more.is_empty() { HEIGHT } else { HEIGHT - 26.0 };
     let height = ((bottom - top - 26.0) / to_float(list.lines.len())).min(76.0);
     let mut texts = Vec::new();
-    for (nth, (is_met, text)) in list.lines.iter().enumerate() {
+    for (nth, (mark, text)) in list.lines.iter().enumerate() {
         let y = top + 26.0 + height * to_float(nth);
-        let ink = is_met.map_or(Ink::Muted, |it| Ink::Fixed(if it { GOOD } else { ALERT }));
-        canvas.text(
-            area(left, y, 26.0, height).middle(),
-            &[size.text(mark(*is_met)).bold().ink(ink)],
-        );
+        let (sign, colour) = print_mark(*mark);
+        let ink = colour.map_or(Ink::Muted, Ink::Fixed);
+        canvas.text(area(left, y, 26.0, height).middle(), &[size.text(sign).bold().ink(ink)]);
         texts.push((area(left + 26.0, y, width - 26.0, height).middle(), [size.text(text)]));
     }
     canvas.matching_texts(&texts);
     canvas.text(area(left, bottom, width, 16.0), &[Small.text(&list.more).ink(Ink::Muted)]);
 }
 
-pub(super) fn draw_findings(canvas: &mut Canvas<'_>, cards: &[FindingCard]) {
+/// Draws `cards` side by side, above the `rest` of the list.
+pub(super) fn draw_findings(canvas: &mut Canvas<'_>, cards: &[FindingCard], rest: &[String]) {
+    let bottom = HEIGHT - REST_HEIGHT * to_float(rest.len());
+    let lines: Vec<_> = rest.iter().map(|it| Small.text(it).below(3.0)).collect();
+    canvas.text(area(0.0, bottom + 4.0, WIDTH, HEIGHT - bottom + 4.0), &lines);
     let slot = (WIDTH + GAP) / to_float(cards.len());
     let width = slot - 3.0 * GAP;
     let fits = |divider: &f32| {
         cards
             .iter()
-            .flat_map(|it| card_texts(it, 0.0, width, *divider))
+            .flat_map(|it| card_texts(it, Axis { left: 0.0, width }, bottom, *divider))
             .all(|(area, texts)| area.holds(&texts))
     };
     let divider = DIVIDERS.into_iter().find(fits).unwrap_or(DIVIDERS[0]);
     let mut texts = Vec::new();
     for (nth, card) in cards.iter().enumerate() {
         let x = slot * to_float(nth) + GAP;
-        canvas.rect(area(x - GAP, 0.0, slot - GAP, HEIGHT), Ink::Grey(4));
+        canvas.rect(area(x - GAP, 0.0, slot - GAP, bottom), Ink::Grey(4));
         let [fill, ink] = severity_colors(card.severity).map(Ink::Fixed);
         let chip = area(x, 22.0, 72.0, 22.0).centred().middle();
         canvas.rounded_rect(chip, fill);
@@ -81,7 +85,7 @@ pub(super) fn draw_findings(canvas: &mut Canvas<'_>, cards: &[FindingCard]) {
         if !card.sequel.1.is_empty() {
             canvas.rule(x, divider, width);
         }
-        texts.extend(card_texts(card, x, width, divider));
+        texts.extend(card_texts(card, Axis { left: x, width }, bottom, divider));
     }
     canvas.matching_texts(&texts);
 }
@@ -89,19 +93,20 @@ pub(super) fn draw_findings(canvas: &mut Canvas<'_>, cards: &[FindingCard]) {
 /// Returns the text boxes of a card: above and below `divider`, or one if it has no lower part.
 fn card_texts(
     card: &FindingCard,
-    x: f32,
-    width: f32,
+    column: Axis,
+    height: f32,
     divider: f32,
 ) -> Vec<(SlideArea, [SlideText<'_>; 2])> {
+    let Axis { left: x, width } = column;
     let (heading, sequel) = &card.sequel;
     let upper = [Lead.text(&card.title).bold(), Body.text(&card.text).ink(Ink::Muted).below(6.0)];
     if sequel.is_empty() {
-        return vec![(area(x, 62.0, width, HEIGHT - 66.0), upper)];
+        return vec![(area(x, 62.0, width, height - 66.0), upper)];
     }
     let lower = [Small.text(heading).bold().ink(Ink::Accent), Body.text(sequel).below(3.0)];
     vec![
         (area(x, 62.0, width, divider - 66.0), upper),
-        (area(x, divider + 10.0, width, HEIGHT - divider - 14.0), lower),
+        (area(x, divider + 10.0, width, height - divider - 14.0), lower),
     ]
 }
 

@@ -180,7 +180,7 @@ fn draw_step(painter: &Painter, step: Rect, tier: &TierStep) {
     painter.galley(step.center_top() + vec2(0.0, 12.0), painter.layout_job(name), colors.ink);
 }
 
-/// Draws the summary, which a click edits, and the link to the reasons.
+/// Draws the summary or the words in its place, which a click edits, and the link to the reasons.
 fn draw_summary(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
@@ -194,22 +194,32 @@ fn draw_summary(
     } else {
         tr!("results-why-tier")
     };
-    let (name, words, ink) = match summary.as_str() {
-        "" => (tr!("results-write-summary"), tr!("results-summary-placeholder"), colors.muted),
-        words => (tr!("results-edit-summary"), words, colors.ink),
+    let may_write = editor::may_write(cx, shown);
+    let name =
+        if summary.is_empty() { tr!("results-write-summary") } else { tr!("results-edit-summary") };
+    let words = labels::join_filled(&[&summary, &page.view.outlook], " ");
+    let draw_words = |ui: &mut Ui| {
+        ui.horizontal_wrapped(|ui| {
+            let font = FontId::proportional(15.5);
+            if !words.is_empty() {
+                label(ui, &words, font.clone(), colors.ink);
+            }
+            if summary.is_empty() && may_write {
+                label(ui, tr!("results-summary-placeholder"), font, colors.muted);
+            }
+        });
     };
-    let draw_words = |ui: &mut Ui| drop(label(ui, words, FontId::proportional(15.5), ink));
     ui.set_width(ui.available_width());
     ui.horizontal(|ui| {
         ui.vertical(|ui| {
             ui.set_width(ui.available_width() - 180.0);
-            if editor::may_write(cx, shown) {
+            if may_write {
                 if layout::row_button(ui, name, false, draw_words).clicked()
                     && editor::may_open(cx, shown)
                 {
                     editor::open_summary(ui, cx, shown, &page.brief);
                 }
-            } else if !summary.is_empty() {
+            } else if !words.is_empty() {
                 Frame::new().inner_margin(Margin::symmetric(8, 4)).show(ui, draw_words);
             }
         });

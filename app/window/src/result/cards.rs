@@ -1,19 +1,25 @@
-//! The cards of Result with the dimensions and the essentials. A click on one of them unfolds its questions.
+//! The cards of Result with the dimensions, the essentials and the changes. A click on one of them unfolds its questions.
 
 use egui::{Frame, Margin, Rect, Stroke, Ui};
-use muster_core::{charts::scores, result::page::BoardSummary, text::i18n::tr};
-use muster_scoring::framework::Framework;
+use muster_core::{
+    charts::scores,
+    result::page::{BoardSummary, Mark, PageList},
+    text::{i18n::tr, labels},
+};
+use muster_scoring::{answer::judgement::Severity, framework::Framework};
 
 use super::questions::QuestionsDraft;
 use crate::{
     theme::{self, ColorPair, icon},
-    widgets::{chart, layout, status, text},
+    widgets::{Button, chart, layout, status, text},
 };
 
 /// Width from which two parts of Result share a row.
 pub(super) const MIN_TWO_COLUMN_WIDTH: f32 = 760.0;
 /// Share of the essentials in that row.
 const SIDE_SHARE: f32 = 0.31;
+/// Maximum number of subjects that are named as worse, and as better. The dimensions show all.
+const MAX_MOVED: usize = 6;
 
 /// The content of the cards, and the choice of what is unfolded.
 pub(super) struct Cards<'a> {
@@ -128,7 +134,7 @@ fn draw_essential_rows(ui: &mut Ui, cards: &mut Cards<'_>) {
     for entry in &cards.view.essentials {
         let name = tr!("why-show-essential", title = &entry.text);
         let button = layout::row_button(ui, &name, false, |ui| {
-            draw_tick(ui, entry.is_met);
+            draw_mark(ui, entry.mark());
             text::body(ui, &entry.text);
         });
         if button.clicked()
@@ -139,13 +145,47 @@ fn draw_essential_rows(ui: &mut Ui, cards: &mut Cards<'_>) {
     }
 }
 
-/// Draws a tick, a cross, or a dash for neither.
-pub(super) fn draw_tick(ui: &mut Ui, is_met: Option<bool>) {
+/// Draws the subjects that are a level lower or higher than last time. A click on one unfolds it.
+pub(super) fn draw_changes(ui: &mut Ui, cards: &mut Cards<'_>) {
+    let view = cards.view;
+    if view.worse.entries.is_empty() && view.better.entries.is_empty() {
+        return;
+    }
     let colors = theme::colors(ui);
-    let (icon, name, pair) = match is_met {
-        Some(true) => (icon::CHECK, tr!("board-met"), colors.good),
-        Some(false) => (icon::X, tr!("board-not-met"), colors.bad),
-        None => {
+    compact_card(ui, |ui| {
+        text::heading(ui, &tr!("board-since", last = &view.scores.previous_title));
+        for (list, pair) in [(&view.worse, colors.bad), (&view.better, colors.good)] {
+            if !list.entries.is_empty() {
+                ui.horizontal_wrapped(|ui| {
+                    status::pill(ui, &list.heading, pair);
+                    draw_moved(ui, cards, list);
+                });
+            }
+        }
+    });
+}
+
+fn draw_moved(ui: &mut Ui, cards: &mut Cards<'_>, list: &PageList) {
+    for entry in list.entries.iter().take(MAX_MOVED) {
+        let name = format!("{}: {}", list.heading, entry.text);
+        if Button::link(&entry.text).name(&name).ui(ui).clicked()
+            && let Some(question) = &entry.question
+        {
+            cards.unfolded.show_question(cards.framework, question);
+        }
+    }
+    if list.entries.len() > MAX_MOVED {
+        text::muted(ui, &tr!("brief-more", n = list.entries.len() - MAX_MOVED));
+    }
+}
+
+pub(super) fn draw_mark(ui: &mut Ui, mark: Mark) {
+    let colors = theme::colors(ui);
+    let (icon, name, pair) = match mark {
+        Mark::Tick => (icon::CHECK, tr!("board-met"), colors.good),
+        Mark::Cross => (icon::X, tr!("board-not-met"), colors.bad),
+        Mark::Warning => (icon::TRIANGLE_ALERT, labels::severity(Severity::High), colors.warn),
+        Mark::Dash => {
             (icon::MINUS, tr!("board-open"), ColorPair { fill: colors.well, ink: colors.muted })
         }
     };

@@ -78,7 +78,7 @@ fn draw_item(ui: &mut Ui, item: &ChecklistItem) {
     };
     ui.spacing_mut().interact_size.y = theme::FIELD;
     layout::row_with_controls(ui, draw_figure, |ui| {
-        cards::draw_tick(ui, item.is_met);
+        cards::draw_mark(ui, item.is_met.into());
         text::body(ui, &item.text);
     });
 }

@@ -105,7 +105,9 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         Screen::Discuss => discuss::ui(ui, &mut cx.for_discuss()),
         Screen::Result => {
             let (mut page, rows) = cx.split(|it| (&mut it.result, &mut it.plan));
-            result::ui(ui, &mut page, |ui, cx| plan::draw_findings(ui, &mut cx.with(rows)));
+            result::ui(ui, &mut page, |ui, cx, gaps| {
+                plan::draw_findings(ui, &mut cx.with(rows), gaps)
+            });
         }
         Screen::Plan => draw_plan(ui, cx),
         Screen::Collect => {

@@ -218,6 +218,7 @@ fn blank_pack(id: Name) -> Pack {
         ladders: Vec::new(),
         headline: None,
         featured: Vec::new(),
+        priorities: Vec::new(),
         barriers: Vec::new(),
         statement_of_applicability: false,
         cadence: Vec::new(),

@@ -159,7 +159,7 @@ fn mark_goal_splits(framework: &Framework, inputs: &ScoringInputs, all: &mut [Di
         let goal = standing.goal().and_then(|it| standing.position_of(&it.id));
         let mut is_even = false;
         if let Some(it) = all.iter_mut().find(|it| it.question == standing.question.id) {
-            it.disputes_critical = it.is_any() && standing.severity() == Severity::Critical;
+            it.disputes_critical = it.is_any() && standing.severity() == Some(Severity::Critical);
             let short =
                 it.choices.iter().filter(|it| standing.position_of(&it.option) < goal).count();
             if (1..it.choices.len()).contains(&short) {

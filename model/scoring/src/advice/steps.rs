@@ -1,23 +1,24 @@
 //! Steps to a higher rung: better answers that together reach it.
 //!
-//! The search starts with every question at its highest level, and takes back all that the rung doesn't need. High levels
-//! go first, so the steps that remain raise the weakest questions. It only asks whether the rung is reached, and so works
-//! for any rules.
+//! The steps begin with one level for each critical or high gap, whether the rung needs it or not. So they aren't the
+//! shortest way.
+//!
+//! The search for the others starts with every question at its highest level, and takes back all that the rung doesn't
+//! need. The least urgent levels go first, so the steps that remain close the worst gaps. It only asks whether the rung is
+//! reached, and so works for any rules.
 //!
 //! **Invariant:** the steps were tried together, and reached the rung.
 
-use std::{
-    cmp::Reverse,
-    collections::{BTreeMap, BTreeSet},
-};
+use std::{cmp::Reverse, collections::BTreeMap};
 
-use muster_base::{exact::Exact, ids::NodeId};
+use muster_base::ids::NodeId;
 
-use super::rank_questions;
+use super::{QuestionStanding, find_standing};
 use crate::{
+    answer::judgement::Severity,
     framework::Framework,
     score::{
-        AnswerChange, ReviewOutcome, ScoringInputs,
+        self, AnswerChange, ScoringInputs,
         trial::{Trial, TrialChanges, TrialQuestion},
     },
 };
@@ -25,40 +26,39 @@ use crate::{
 /// Maximum number of questions that are searched. The time grows with its square.
 const MAX_QUESTIONS: usize = 500;
 
-/// Returns changes of answers with which the first ladder at `node`, or at the root for `None`, reaches the rung at `rank`.
-/// The most important change is first. `outcome` must be the result of `inputs`.
+/// Returns changes of answers with which the first ladder at each of `places` reaches the rung at `rank`. A place is a
+/// node, or `None` for the whole framework. `ranked` are the rated questions of `inputs`, and give the changes their order.
 ///
-/// Returns `None` if no answers reach the rung, for example because it needs a fact, or if there are too many questions.
+/// Returns `None` if no answers reach the rung, for example because it needs a fact, if there are too many questions, or
+/// if groups are rated as a whole.
 pub fn steps_to_rung(
     framework: &Framework,
     inputs: &ScoringInputs,
-    outcome: &ReviewOutcome,
-    node: Option<&NodeId>,
+    ranked: &[QuestionStanding<'_>],
+    places: &[Option<&NodeId>],
     rank: usize,
 ) -> Option<Vec<AnswerChange>> {
-    let trial = Trial::at(framework, inputs, node)?;
-    let mut questions = trial.questions();
-    if questions.len() > MAX_QUESTIONS || !outcome.rated_groups.is_empty() {
-        return None;
-    }
-    let ranked = rank_questions(framework, inputs, outcome);
-    let importance: BTreeMap<&NodeId, usize> =
-        ranked.iter().enumerate().map(|(nth, it)| (&it.question.id, nth)).collect();
-    questions.sort_by_key(|it| importance.get(it.id).copied().unwrap_or(usize::MAX));
-
-    let mut search = Search { trial, rank, questions: &questions, changes: TrialChanges::new() };
-    let mut best = search.run(None)?;
-    // If a dimension may lag behind, the result depends on which one does.
-    if search.trial.has_exceptions(rank) {
-        let changed = questions.iter().filter(|it| best.contains_key(&it.position));
-        for dimension in changed.map(|it| it.dimension).collect::<BTreeSet<_>>() {
-            let other = search.run(Some(dimension))?;
-            if other.len() < best.len() {
-                best = other;
-            }
+    let urgent = ranked.iter().filter(|it| it.severity() >= Some(Severity::High));
+    let urgent: Vec<AnswerChange> = urgent.filter_map(QuestionStanding::next_step).collect();
+    let improved = score::with_changes(framework, inputs, &urgent);
+    let mut steps: BTreeMap<NodeId, AnswerChange> =
+        urgent.into_iter().map(|it| (it.question.clone(), it)).collect();
+    for place in places {
+        let trial = Trial::at(framework, &improved, *place)?;
+        let questions = trial.questions();
+        if questions.len() > MAX_QUESTIONS || trial.rates_groups() {
+            return None;
         }
+        let search = Search { trial, rank, changes: TrialChanges::new() };
+        let needed = search.run(&questions, ranked)?;
+        steps.extend(needed.into_values().map(|it| (it.question.clone(), it)));
     }
-    Some(questions.iter().filter_map(|it| best.remove(&it.position)).collect())
+    let mut ordered: Vec<_> =
+        ranked.iter().filter_map(|it| steps.remove(&it.question.id)).collect();
+    let mut unrated: Vec<_> = steps.into_values().collect();
+    unrated.sort_by_key(|it| framework.place_by_priority(&it.question));
+    ordered.extend(unrated);
+    Some(ordered)
 }
 
 /// A part of a change that the rung may not need.
@@ -74,38 +74,39 @@ enum Reduction {
 struct Search<'a> {
     trial: Trial<'a>,
     rank: usize,
-    /// The most important first.
-    questions: &'a [TrialQuestion<'a>],
     /// Changes that reach the rung.
     changes: TrialChanges,
 }
 
 impl<'a> Search<'a> {
-    /// Returns changes that reach the rung, with as few as possible in the `spared` dimension.
-    fn run(&mut self, spared: Option<usize>) -> Option<TrialChanges> {
+    /// Returns changes of `questions` that reach the rung, and that it needs.
+    fn run(
+        mut self,
+        questions: &'a [TrialQuestion<'a>],
+        ranked: &[QuestionStanding<'_>],
+    ) -> Option<TrialChanges> {
         let to_highest = |question: &TrialQuestion<'_>| {
             let change = question.change_to(question.levels.len().checked_sub(1)?)?;
             Some((question.position, AnswerChange { proven: true, ..change }))
         };
-        if !self.adopt(self.questions.iter().filter_map(to_highest).collect()) {
+        if !self.adopt(questions.iter().filter_map(to_highest).collect()) {
             return None;
         }
-        let least_important_first = self.questions.iter().rev();
-        let unrated = least_important_first.clone().filter(|it| it.reached.is_none());
+        let unrated = questions.iter().rev().filter(|it| it.reached.is_none());
         self.reduce(&unrated.map(|it| (it, Reduction::All)).collect::<Vec<_>>());
 
         let mut levels = Vec::new();
-        for question in least_important_first.clone() {
-            let lowest = question.reached.unwrap_or(0);
-            levels.extend((lowest..question.levels.len()).map(|level| (question, level)));
+        for question in questions {
+            let standing = find_standing(ranked, question.id);
+            for level in question.reached.unwrap_or(0)..question.levels.len() {
+                // A step is as urgent as the level that it leaves. An unrated question that the rung needs goes last.
+                let urgency = standing.map(|it| it.rank_at(level.saturating_sub(1)));
+                levels.push((urgency, question, level));
+            }
         }
-        levels.sort_by_cached_key(|(question, level)| {
-            let highest = Exact::count(question.levels.len().saturating_sub(1));
-            let height = Exact::count(*level).checked_div(&highest);
-            (Some(question.dimension) != spared, Reverse(height))
-        });
+        levels.sort_by_cached_key(|(urgency, _, level)| Reverse((urgency.clone(), *level)));
         let mut reductions = Vec::new();
-        for (question, level) in levels {
+        for (_, question, level) in levels {
             // A question between two levels, or one that lacks only proof, is first tried as it is.
             if question.reached.is_none_or(|reached| level <= reached + 1) {
                 reductions.push((question, Reduction::All));
@@ -113,8 +114,8 @@ impl<'a> Search<'a> {
             reductions.push((question, Reduction::Level(level)));
         }
         self.reduce(&reductions);
-        self.reduce(&least_important_first.map(|it| (it, Reduction::Proof)).collect::<Vec<_>>());
-        Some(self.changes.clone())
+        self.reduce(&questions.iter().rev().map(|it| (it, Reduction::Proof)).collect::<Vec<_>>());
+        Some(self.changes)
     }
 
     /// Makes those of `reductions`, in their order, that keep the rung reached. Trying many at once saves most trials.

@@ -36,7 +36,7 @@ const MAX_BITS: u64 = 64;
 pub const MAX_LEVEL_NUMBER: usize = 1000;
 
 /// Keys of a pack. Unknown keys are compared with these to find misspelled ones.
-const PACK_KEYS: [&str; 24] = [
+const PACK_KEYS: [&str; 25] = [
     "muster_pack",
     "id",
     "version",
@@ -55,6 +55,7 @@ const PACK_KEYS: [&str; 24] = [
     "ladders",
     "headline",
     "featured",
+    "priorities",
     "barriers",
     "statement_of_applicability",
     "cadence",

@@ -52,9 +52,14 @@ static PACKS: [ShippedPack; 13] = [
     pack!("cmm-staged", "cmm-staged.yaml"),
 ];
 
-/// The default framework of 0.3.0. Its invitations name it without including it, and its teams move on from it.
-static EARLIER_DEFAULT: ShippedPack =
-    pack!("five-dimensions", "../editions/five-dimensions-1.1.yaml");
+/// The editions of earlier releases. Their invitations name them without including them, and their teams move on from
+/// them.
+static EARLIER_EDITIONS: [ShippedPack; 4] = [
+    pack!("five-dimensions", "../editions/five-dimensions-1.2.yaml"),
+    pack!("five-dimensions", "../editions/five-dimensions-1.1.yaml"),
+    pack!("it-security", "../editions/it-security-1.1.yaml"),
+    pack!("nist-csf-2.0", "../editions/nist-csf-2-1.1.yaml"),
+];
 
 impl ShippedPack {
     fn framework(&self) -> Option<Arc<Framework>> {
@@ -75,17 +80,15 @@ pub fn shipped_framework(id: &str) -> Option<Arc<Framework>> {
 
 /// Returns the edition of the shipped framework `id` that has `hash`, which may be that of an earlier release.
 pub fn shipped_edition(id: &str, hash: FrameworkHash) -> Option<Arc<Framework>> {
-    let editions = PACKS.iter().chain([&EARLIER_DEFAULT]).filter(|it| it.id == id);
+    let editions = PACKS.iter().chain(&EARLIER_EDITIONS).filter(|it| it.id == id);
     editions.filter_map(ShippedPack::framework).find(|it| it.hash() == hash)
 }
 
 impl Framework {
     /// Returns whether `name` is the id or reference of a question that only an earlier shipped edition has.
     pub fn is_retired_question(&self, name: &str) -> bool {
-        if self.pack().id.as_str() != EARLIER_DEFAULT.id {
-            return false;
-        }
-        EARLIER_DEFAULT.framework().is_some_and(|earlier| {
+        let editions = EARLIER_EDITIONS.iter().filter(|it| it.id == self.pack().id.as_str());
+        editions.filter_map(ShippedPack::framework).any(|earlier| {
             let mut retired =
                 earlier.questions().into_iter().filter(|it| self.node(&it.id).is_none());
             retired.any(|it| it.id.as_str() == name || it.reference == name)
@@ -99,7 +102,7 @@ mod tests {
 
     #[test]
     fn every_shipped_pack_is_valid() {
-        for pack in PACKS.iter().chain([&EARLIER_DEFAULT]) {
+        for pack in PACKS.iter().chain(&EARLIER_EDITIONS) {
             let problems = Framework::parse(pack.bytes, pack.file).err();
             assert!(problems.is_none(), "{}: {problems:#?}", pack.file);
         }

@@ -14,7 +14,7 @@ use super::{
     respondents::{self, QuestionItem, QuestionState},
     what_if::with_changes,
 };
-use crate::framework::{Condition, Framework, Ladder, ScaleOption, flat::FlatFramework};
+use crate::framework::{Framework, Ladder, ScaleOption, flat::FlatFramework};
 
 /// Changes by the position of their question among the scored questions.
 pub(crate) type TrialChanges = BTreeMap<usize, AnswerChange>;
@@ -159,10 +159,9 @@ impl<'a> Trial<'a> {
         self.tier_at(self.live.evaluation.ladder_at(self.ladder_position, self.place)?.reached?)
     }
 
-    /// Returns whether the rung at position `rank` allows some places to stay below a limit.
-    pub(crate) fn has_exceptions(&self, rank: usize) -> bool {
-        let mut conditions = self.ladder.rungs.get(rank).into_iter().flat_map(|it| &it.require);
-        conditions.any(|it| matches!(it, Condition::Each(each) if each.except > 0))
+    /// Returns whether an imported file rates groups only as a whole.
+    pub(crate) fn rates_groups(&self) -> bool {
+        self.live.scheme.rates_groups()
     }
 
     /// Returns the rung at position `rank` of the ladder.

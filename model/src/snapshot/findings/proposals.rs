@@ -1,20 +1,16 @@
 //! The findings that Muster proposes to open or to reopen.
 
-use std::{cmp::Reverse, collections::BTreeSet};
+use std::cmp::Ordering;
 
 use muster_base::ids::{Name, NodeId, OptionId};
 use muster_scoring::{
-    advice::{self, QuestionStanding, gaps},
+    advice::{self, HarmRank, QuestionStanding},
     answer::judgement::{Check, Severity},
-    framework::Framework,
-    score::{
-        ScoringInputs,
-        explanation::{Clause, ClauseList},
-        score_review,
-    },
+    framework::{Framework, Priority},
+    score::{ScoringInputs, score_review},
 };
 
-use super::{FIRST_LIST, FindingList, ListedFinding};
+use super::{FindingList, ListedFinding, WORST_GAPS};
 use crate::{
     content::{
         check::CheckOutcome,
@@ -23,12 +19,15 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// A question that is below its goal.
-#[derive(Debug, Clone)]
-pub(super) struct Shortfall {
-    pub(super) question: NodeId,
-    pub(super) level: OptionId,
-    pub(super) severity: Severity,
+/// A question that is below its goal: by its rating, or by a check that was made since.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Shortfall {
+    pub question: NodeId,
+    pub level: OptionId,
+    /// The level that it has to reach.
+    pub goal: OptionId,
+    pub severity: Severity,
+    rank: HarmRank,
     /// The check that found `level`; `None` if that comes from answers.
     check: Option<CheckOutcome>,
     /// Whether it is a failed essential or check.
@@ -39,56 +38,119 @@ pub(super) struct Shortfall {
 
 impl Shortfall {
     fn new(standing: &QuestionStanding<'_>, check: Option<&Check>) -> Option<Self> {
-        let level = standing.level().filter(|_| standing.falls_short())?;
-        let is_failure = standing.is_urgent() || check.is_some();
         Some(Self {
             question: standing.question.id.clone(),
-            level: level.id.clone(),
-            severity: if is_failure {
-                standing.severity()
-            } else {
-                standing.severity().min(Severity::Medium)
-            },
+            level: standing.level()?.id.clone(),
+            goal: standing.goal()?.id.clone(),
+            severity: standing.severity()?,
+            rank: standing.rank(),
             check: check.map(CheckOutcome::from),
-            is_failure,
+            is_failure: standing.is_urgent() || (standing.is_gap() && check.is_some()),
             is_settled: false,
         })
+    }
+
+    /// Returns whether it falls short of more than a higher target.
+    pub(super) fn is_gap(&self) -> bool {
+        matches!(self.rank, HarmRank::Gap { .. })
+    }
+
+    /// Returns whether its level is known from a check.
+    pub fn is_checked(&self) -> bool {
+        self.check.is_some()
+    }
+}
+
+/// The review whose ratings lead to proposals.
+#[derive(Clone, Copy)]
+struct ProposingReview<'a> {
+    workspace: &'a Workspace,
+    /// That of the plan.
+    framework: &'a Framework,
+    review: &'a Review,
+}
+
+impl ProposingReview<'_> {
+    /// Returns whether `occasion` came before its ratings.
+    fn follows(self, occasion: &Occasion) -> bool {
+        self.workspace.ordinal_of(occasion.review) < Some(self.review.ordinal)
+    }
+
+    /// Returns whether `finding` was fixed or removed in view of `shortfall`.
+    fn has_seen(self, finding: &ListedFinding, closed: &Occasion, shortfall: &Shortfall) -> bool {
+        !self.follows(closed) && !finding.is_checked_again(closed, shortfall)
+    }
+
+    /// Returns whether a person has put `shortfall` aside in an earlier review, and its level hasn't fallen since.
+    fn is_put_aside(self, finding: &ListedFinding, shortfall: &Shortfall) -> bool {
+        let change = finding.change.as_ref();
+        let accepted =
+            change.filter(|it| it.state == FindingState::Accepted).map(|it| &it.occasion);
+        let upheld = change.and_then(|it| it.upheld.as_ref());
+        let decided = finding.deleted.as_ref().or(accepted).or(upheld);
+        decided.is_some_and(|it| self.follows(it))
+            && finding.compare_level(self.framework, shortfall).is_some_and(Ordering::is_ge)
+    }
+}
+
+impl ListedFinding {
+    /// Returns the last time that it was fixed, kept as fixed or deleted; `None` if it is open or accepted.
+    fn closing(&self) -> Option<&Occasion> {
+        let fix = self.change.as_ref().filter(|it| it.state == FindingState::Fixed);
+        self.deleted.as_ref().or(fix.map(|it| it.upheld.as_ref().unwrap_or(&it.occasion)))
+    }
+
+    /// Returns whether `shortfall` comes from a check that was made after `closed`.
+    fn is_checked_again(&self, closed: &Occasion, shortfall: &Shortfall) -> bool {
+        let Some(check) = &shortfall.check else { return false };
+        // An occasion has the check of the first question only, and none if it is from format 3.
+        if self.questions.first() == Some(&shortfall.question) && closed.by.is_some() {
+            closed.check.as_ref() != Some(check)
+        } else {
+            check.date > closed.day
+        }
+    }
+
+    /// Compares the level of `shortfall` with the lowest one that the finding has had; `None` if it isn't about that
+    /// shortfall, but about another fault of the subject.
+    fn compare_level(&self, framework: &Framework, shortfall: &Shortfall) -> Option<Ordering> {
+        let question = self.questions.first().filter(|it| **it == shortfall.question)?;
+        let scale = framework.scale_of(framework.node(question)?)?;
+        Some(scale.level_number(&shortfall.level)?.cmp(&scale.level_number(self.level.as_ref()?)?))
     }
 }
 
 impl FindingList<'_> {
-    pub(super) fn add_proposals(&mut self, workspace: &Workspace, series: &[&Review]) {
+    pub(super) fn add_proposals(&mut self, workspace: &Workspace) {
         self.find_shortfalls(workspace);
-        let source = self.rated.unwrap_or(self.newest);
-        let is_signed = |it: &&Review| {
-            !it.is_imported() && (!it.can_be_amended() || !it.corrections.is_empty())
-        };
-        let fills_up = !source.is_imported() && !series.iter().any(is_signed);
-        if fills_up && let Some(framework) = workspace.framework_of(source) {
-            let blocking =
-                self.rated.map(|it| blocking_questions(framework, it)).unwrap_or_default();
-            self.shortfalls.sort_by_key(|it| {
-                (!it.is_failure, !it.is_failure && !blocking.contains(&it.question))
-            });
-        }
-        if !source.can_be_amended() {
+        let Some(framework) = workspace.framework_of(self.newest) else { return };
+        let review = self.rated.unwrap_or(self.newest);
+        let source = ProposingReview { workspace, framework, review };
+        // A gap keeps its place when its finding is ticked or removed, so that no other moves up.
+        let counted = self.shortfalls.iter().filter(|it| !self.is_put_aside(source, it));
+        let worst: Vec<NodeId> = counted.take(WORST_GAPS).map(|it| it.question.clone()).collect();
+
+        let mut shortfalls = self.shortfalls.clone();
+        if !review.can_be_amended() {
             // Between reviews, the check of a later day doesn't renumber the earlier proposals.
-            self.shortfalls.sort_by_key(|it| it.check.as_ref().map(|check| check.date));
+            shortfalls.sort_by_key(|it| it.check.as_ref().map(|check| check.date));
         }
-        for shortfall in self.shortfalls.clone() {
-            // Deleted findings keep their places, so that no other takes them.
-            let has_room = fills_up && self.findings.len() + self.deleted.len() < FIRST_LIST;
-            if shortfall.is_settled || self.is_known(workspace, source, &shortfall) {
+        for shortfall in shortfalls {
+            if shortfall.is_settled
+                || self.is_known(source, &shortfall)
+                || (!shortfall.is_failure && self.is_put_aside(source, &shortfall))
+            {
                 continue;
             }
             let occasion = Occasion {
-                day: shortfall.check.as_ref().map_or(source.as_of, |it| it.date),
+                day: shortfall.check.as_ref().map_or(review.as_of, |it| it.date),
                 by: None,
-                review: source.id,
-                is_after_review: !source.can_be_amended(),
+                review: review.id,
+                is_after_review: !review.can_be_amended(),
                 check: shortfall.check.clone(),
             };
-            if !self.propose_reopening(&shortfall, &occasion) && (shortfall.is_failure || has_room)
+            if !self.propose_reopening(framework, &shortfall, &occasion)
+                && (shortfall.is_failure || worst.contains(&shortfall.question))
             {
                 let id = self.free_id(&shortfall.question);
                 let record = self.new_record(vec![shortfall.question], occasion);
@@ -131,12 +193,15 @@ impl FindingList<'_> {
             let outcome = score_review(framework, &inputs);
             for standing in advice::rank_questions(framework, &inputs, &outcome) {
                 let question = &standing.question.id;
-                let Some(shortfall) = Shortfall::new(&standing, inputs.checks.get(question)) else {
-                    continue;
-                };
-                self.failed_checks.insert(question.clone());
+                if standing.is_gap() {
+                    self.failed_checks.insert(question.clone());
+                }
                 if is_later(question) {
-                    self.shortfalls.push(shortfall);
+                    self.known_subjects.insert(question.clone(), standing.priority);
+                    let shortfall = Shortfall::new(&standing, inputs.checks.get(question));
+                    // Outside the ratings of a review, only a failed check adds a proposal.
+                    let is_settled = !standing.is_gap();
+                    self.shortfalls.extend(shortfall.map(|it| Shortfall { is_settled, ..it }));
                 }
             }
         }
@@ -147,58 +212,60 @@ impl FindingList<'_> {
             for standing in rated.standings_for_findings(framework) {
                 let question = &standing.question.id;
                 if !is_later(question) {
+                    self.known_subjects.insert(question.clone(), standing.priority);
                     let shortfall = Shortfall::new(&standing, rated.check_of(question));
                     self.shortfalls.extend(shortfall.map(|it| Shortfall { is_settled, ..it }));
                 }
             }
         }
-        self.shortfalls
-            .sort_by_key(|it| (!it.is_failure, Reverse(it.severity), it.check.is_none()));
+        self.shortfalls.sort_by(|one, other| one.rank.cmp(&other.rank));
+    }
+
+    /// Returns the findings about the question of `shortfall`, with the deleted ones.
+    fn related(&self, shortfall: &Shortfall) -> impl Iterator<Item = &ListedFinding> {
+        let all = self.findings.iter().chain(&self.deleted);
+        all.filter(|it| it.questions.contains(&shortfall.question))
     }
 
     /// Returns whether a finding covers `shortfall`, or was fixed or deleted in view of it.
-    fn is_known(&self, workspace: &Workspace, source: &Review, shortfall: &Shortfall) -> bool {
-        let mut related = self
-            .findings
-            .iter()
-            .chain(&self.deleted)
-            .filter(|it| it.questions.contains(&shortfall.question));
-        related.any(|finding| {
-            let fix = finding.change.as_ref().filter(|it| it.state == FindingState::Fixed);
-            let Some(closed) = finding
-                .deleted
-                .as_ref()
-                .or(fix.map(|it| it.upheld.as_ref().unwrap_or(&it.occasion)))
-            else {
-                return true;
-            };
-            match &shortfall.check {
-                Some(check)
-                    if finding.questions.first() == Some(&shortfall.question)
-                        && closed.by.is_some() =>
-                {
-                    closed.check.as_ref() == Some(check)
-                }
-                Some(check) => check.date <= closed.day,
-                None => workspace.ordinal_of(closed.review) >= Some(source.ordinal),
-            }
+    fn is_known(&self, source: ProposingReview<'_>, shortfall: &Shortfall) -> bool {
+        self.related(shortfall).any(|finding| {
+            finding.closing().is_none_or(|closed| source.has_seen(finding, closed, shortfall))
         })
     }
 
-    /// Proposes to reopen the latest finding about `shortfall`, if that is a failure. Returns whether there is one.
-    fn propose_reopening(&mut self, shortfall: &Shortfall, occasion: &Occasion) -> bool {
+    /// Returns whether `shortfall` doesn't count among the worst gaps. The latest finding of an earlier review decides.
+    fn is_put_aside(&self, source: ProposingReview<'_>, shortfall: &Shortfall) -> bool {
+        let earlier = self.related(shortfall).filter(|it| source.follows(&it.opened));
+        earlier.max_by_key(|it| it.number).is_some_and(|it| source.is_put_aside(it, shortfall))
+    }
+
+    /// Proposes to reopen the latest finding about `shortfall`, if that shows no rise since its fix. Returns whether it does.
+    fn propose_reopening(
+        &mut self,
+        framework: &Framework,
+        shortfall: &Shortfall,
+        occasion: &Occasion,
+    ) -> bool {
         let fixed =
             self.findings.iter_mut().filter(|it| it.questions.contains(&shortfall.question));
         let Some(finding) = fixed.max_by_key(|it| it.number) else { return false };
-        if shortfall.is_failure {
-            let earlier_actions =
-                self.plan.work().filter(|it| finding.is_addressed_by(it)).map(|it| it.id).collect();
-            finding.is_proposed = true;
-            finding.current.change = Some(StateChange {
-                earlier_actions,
-                ..StateChange::new(FindingState::Open, occasion.clone())
-            });
+        // The retest with which it was fixed can't speak against the fix.
+        let is_later = !shortfall.is_checked()
+            || finding
+                .change
+                .as_ref()
+                .is_some_and(|it| finding.is_checked_again(&it.occasion, shortfall));
+        if !is_later || finding.compare_level(framework, shortfall).is_none_or(Ordering::is_gt) {
+            return false;
         }
+        let earlier_actions =
+            self.plan.work().filter(|it| finding.is_addressed_by(it)).map(|it| it.id).collect();
+        finding.is_proposed = true;
+        finding.current.change = Some(StateChange {
+            earlier_actions,
+            ..StateChange::new(FindingState::Open, occasion.clone())
+        });
         true
     }
 
@@ -212,24 +279,20 @@ impl FindingList<'_> {
         }
         id
     }
-}
 
-/// Returns the questions that keep `review` from its next tier.
-fn blocking_questions(framework: &Framework, review: &Review) -> BTreeSet<NodeId> {
-    let Some((inputs, outcome)) = review.inputs.as_ref().zip(review.result.as_ref()) else {
-        return BTreeSet::new();
-    };
-    let next = gaps::find_next_rungs(framework, inputs, outcome);
-    let Some(next) = next.into_iter().find(|it| it.node.is_none()) else { return BTreeSet::new() };
-    let mut weak_dimensions = BTreeSet::new();
-    for ClauseList(clauses) in next.conditions.iter().map(|it| &it.detail) {
-        for clause in clauses {
-            if let Clause::Below { places, .. } = clause {
-                weak_dimensions.extend(places.iter().map(|(title, _)| title));
-            }
+    /// Returns the severity that the table gives `finding` now.
+    pub(super) fn present_severity(&self, finding: &ListedFinding) -> Severity {
+        let Some(question) = finding.questions.first() else { return finding.severity };
+        let gap = self.shortfall_of(question).filter(|it| it.is_gap());
+        let priority = self.known_subjects.get(question).copied();
+        match (gap, priority.map(Priority::severity_above_lowest_level)) {
+            // It was opened on a subject that was fine, so its fault isn't the gap, and is no milder for it.
+            (Some(gap), _) if finding.level.is_none() => finding.severity.max(gap.severity),
+            (Some(gap), _) => gap.severity,
+            // The fault may outlast the gap, but not as a worse one than the last level of that gap.
+            (None, Some(mildest)) if finding.level.is_some() => finding.severity.min(mildest),
+            // A missing rating is no progress.
+            (None, _) => finding.severity,
         }
     }
-    let ranked = review.ranked_questions(framework).into_iter();
-    let weak = ranked.filter(|it| weak_dimensions.contains(&it.dimension.title));
-    weak.map(|it| it.question.id.clone()).chain(next.questions).collect()
 }

@@ -1,5 +1,7 @@
 //! The findings that format 3 kept with each review, read as one list.
 
+mod ranking;
+
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use muster_base::ids::{Name, NodeId};
@@ -22,8 +24,11 @@ use crate::{
         finding::{FindingRecord, FindingState, Occasion, StateChange},
         summary::ResolvedFinding,
     },
-    snapshot::{Review, Workspace, findings::FIRST_LIST},
+    snapshot::{Review, Workspace},
 };
+
+/// Number of findings up to which format 3 filled the list of a first review.
+const FIRST_LIST: usize = 5;
 
 /// A finding as it stood in one review.
 struct ReviewFinding {
@@ -115,8 +120,9 @@ fn read_review(
     if !has_entries && !review.earlier.is_format_3 {
         return Vec::new();
     }
-    let ranked =
+    let mut ranked =
         if review.hides_answers() { Vec::new() } else { review.standings_for_findings(framework) };
+    ranking::sort(framework, &mut ranked);
     let plan = workspace.plans.get(&review.assessment);
     let mut records = Vec::new();
     for finding in review.findings_among(&ranked) {
@@ -139,7 +145,8 @@ fn read_review(
                 ..occasion_in(review)
             };
             let record = FindingRecord::new(0, occasion.clone(), vec![id.clone()]);
-            records.push((id.clone(), FindingRecord { deleted: Some(occasion), ..record }));
+            let level = find_standing(&ranked, id).and_then(|it| Some(it.level()?.id.clone()));
+            records.push((id.clone(), FindingRecord { deleted: Some(occasion), level, ..record }));
         }
     }
     records

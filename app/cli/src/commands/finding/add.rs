@@ -2,10 +2,7 @@
 
 use muster_base::ids::Name;
 use muster_core::brief;
-use muster_model::{
-    content::finding::{FindingEntry, FindingState},
-    findings::ChangeFinding,
-};
+use muster_model::{content::finding::FindingEntry, findings::ChangeFinding};
 use muster_sync::format::randomness::new_action_id;
 
 use crate::{
@@ -38,11 +35,8 @@ pub(super) async fn run(
     let context = session.context()?;
     let is_titled = args.title.is_some();
     let entries = args.fields.into_entries(&context, args.title)?;
-    // A finding in the framework's words is listed only once.
     let view = context.plan_view();
-    let same = view.findings_in(FindingState::Open).find(|it| {
-        !is_titled && entries.contains(&FindingEntry::Questions(it.finding.questions.clone()))
-    });
+    let same = view.finding_replaced_by(&entries);
     let id = match same {
         Some(row) => row.finding.id.clone(),
         None => Name::nearest(&new_action_id()?.to_string()),

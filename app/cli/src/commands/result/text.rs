@@ -26,7 +26,9 @@ use crate::{
 
 /// Lines for dimensions and findings together.
 const LIST_LINES: usize = 17;
-const MAX_DIMENSIONS: usize = 14;
+/// Lines that each of them has at least.
+const MIN_DIMENSIONS: usize = 6;
+const MIN_FINDINGS: usize = 4;
 const BAR: u8 = 20;
 /// Maximum number of next steps in the explanation.
 const MAX_STEPS: usize = 10;
@@ -53,14 +55,22 @@ pub(super) fn print_screen(
         out.line(wrap(&format!("{}.", view.brief.recalculation)))?;
     }
     let brief = view.brief;
-    let reason = if brief.note.is_empty() { &brief.explanation.held_back } else { &brief.note };
-    let note = join_filled(&[&wrap(reason), &wrap(&brief.new_rule)], "\n");
+    let reason = match brief.note.as_str() {
+        // The page already says what holds such a tier back.
+        _ if brief.missed_tier.is_some() => "",
+        "" => &brief.explanation.held_back,
+        note => note,
+    };
+    let note = join_filled(&[&wrap(&page.explain_tier()), &wrap(reason)], "\n");
     out.lines(note.lines())?;
     let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
-    print_some(&rows, MAX_DIMENSIONS, out)?;
-    let used_lines = rows.len().min(MAX_DIMENSIONS) + note.lines().count();
-    print_findings(page, LIST_LINES.saturating_sub(used_lines).max(2), out)?;
+    let gaps = wrap(&page.gaps.describe());
+    let lines = LIST_LINES.saturating_sub(note.lines().count() + gaps.lines().count());
+    let dimensions = lines.saturating_sub(MIN_FINDINGS).max(MIN_DIMENSIONS);
+    print_some(&rows, dimensions, out)?;
+    print_findings(page, lines.saturating_sub(rows.len().min(dimensions)).max(MIN_FINDINGS), out)?;
+    out.lines(gaps.lines())?;
     out.line("")?;
     view.brief
         .coverage
@@ -97,7 +107,7 @@ fn print_findings(page: &BoardSummary, lines: usize, out: &mut CliOutput) -> Res
     if page.status.is_empty() {
         return Ok(());
     }
-    let dates = |it: &OpenItem| shorten(&join_filled(&[&it.due, &it.delay], ", "), 40);
+    let dates = |it: &OpenItem| shorten(&join_filled(&[&it.due, it.warning()], ", "), 40);
     // The titles give way, so that a delay is never cut off.
     let dates_width = page.open_findings().map(|it| dates(it).chars().count()).max().unwrap_or(0);
     let row = |it: &OpenItem| {
@@ -107,7 +117,7 @@ fn print_findings(page: &BoardSummary, lines: usize, out: &mut CliOutput) -> Res
             dates(it),
         ]
     };
-    out.line(format!("\n{}", join_filled(&[&page.status, &page.fixed.heading], " · ")))?;
+    out.line(format!("\n{}", wrap(&join_filled(&[&page.status, &page.fixed.heading], " · "))))?;
     print_some(&page.open_findings().map(row).collect::<Vec<_>>(), lines, out)
 }
 

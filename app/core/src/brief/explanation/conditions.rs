@@ -5,7 +5,7 @@ use std::{cmp::Reverse, fmt};
 use muster_base::{exact::Exact, ids::MeasureId};
 use muster_scoring::{
     advice::QuestionStanding,
-    framework::{Condition, ConditionLimit, EachCondition},
+    framework::{Condition, ConditionLimit, EachCondition, Operator, Priority},
     score::{
         ConditionOutcome, LadderOutcome, MeasureOutcome, RungOutcome,
         explanation::{Clause, ConditionText},
@@ -84,15 +84,12 @@ fn describe_condition(
 ) -> Option<(String, String)> {
     match (rule, &outcome.text) {
         (_, ConditionText::Essentials(min)) => {
-            let figure = match &outcome.value {
-                Some(lowest) => tr!("why-lowest", value = labels::format_rounded_down(lowest)),
-                None => tr!("why-not-rated").to_owned(),
-            };
-            Some((tr!("why-every-essential", min = format_figure(min)), figure))
+            Some((tr!("why-every-essential", min = format_figure(min)), describe_lowest(outcome)))
         }
         (Condition::Measure(rule), _) if rule.below.is_none() => {
             let ConditionLimit::Number(min) = rule.min.as_ref()? else { return None };
-            describe_minimum(now, &rule.measure, min)
+            describe_lowest_subject(now, &rule.measure, min, outcome)
+                .or_else(|| describe_minimum(now, &rule.measure, min))
         }
         (Condition::Each(rule), _) => describe_each(now, rule),
         (_, ConditionText::RungEverywhere { rung, .. }) => {
@@ -124,6 +121,39 @@ fn describe_condition(
         }
         _ => None,
     }
+}
+
+fn describe_lowest(outcome: &ConditionOutcome) -> String {
+    match &outcome.value {
+        Some(lowest) => tr!("why-lowest", value = labels::format_rounded_down(lowest)),
+        None => tr!("why-not-rated").to_owned(),
+    }
+}
+
+/// Describes a limit for the lowest essential or important subject; `None` if the measure `id` is anything else.
+fn describe_lowest_subject(
+    now: ScoredReview<'_>,
+    id: &MeasureId,
+    min: &Exact,
+    outcome: &ConditionOutcome,
+) -> Option<(String, String)> {
+    let framework = now.framework;
+    let measure =
+        framework.pack().measures.iter().find(|it| it.id == *id && it.op == Operator::Min)?;
+    let measured = &measure.filter.as_ref()?.ids;
+    let is_of = |priority: Priority| {
+        let mut questions = framework.questions().into_iter();
+        !measured.is_empty()
+            && questions.all(|it| measured.contains(&it.id) == (framework.priority(it) == priority))
+    };
+    let text = if is_of(Priority::Essential) {
+        tr!("why-every-essential", min = format_figure(min))
+    } else if is_of(Priority::Important) {
+        tr!("why-every-important", min = format_figure(min))
+    } else {
+        return None;
+    };
+    Some((text, describe_lowest(outcome)))
 }
 
 fn describe_minimum(

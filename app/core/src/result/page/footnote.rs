@@ -35,7 +35,12 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     };
     let doubt = brief.firmness.iter().find(|it| could_change_tier(it)).map(ToString::to_string);
     let extent = format!("{}.", join_filled(&[&rated, &unrated], "; "));
-    join_filled(&[&extent, &checked, &doubt.unwrap_or_default(), &brief.note, &brief.new_rule], " ")
+    let reservation =
+        source.framework.and_then(|it| Some(it.localized(&it.pack().headline.as_ref()?.note)));
+    join_filled(
+        &[&extent, &checked, &doubt.unwrap_or_default(), reservation.unwrap_or_default()],
+        " ",
+    )
 }
 
 fn could_change_tier(doubt: &Statement) -> bool {

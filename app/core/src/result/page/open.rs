@@ -12,7 +12,12 @@ use super::PageSource;
 use crate::{
     brief::ObservationSource,
     plan::{PlanAction, PlanFinding, PlanTotal},
-    text::{day::format_near_day, i18n::tr, money::format_sums},
+    text::{
+        day::{format_near_day, format_span},
+        i18n::tr,
+        labels::with_full_stop,
+        money::format_sums,
+    },
 };
 
 /// A finding with its actions, or an action alone. Texts are empty where there is nothing to say.
@@ -37,14 +42,23 @@ pub struct OpenItem {
     /// Whether `action` is in the framework's words.
     #[serde(skip)]
     pub has_stock_action: bool,
+    /// Whether it is a finding that no person has worked on.
+    #[serde(skip)]
+    pub is_untouched: bool,
+    /// Whether its latest check found a gap.
+    #[serde(skip)]
+    pub has_failed_check: bool,
     /// The finding's other open actions, in the order of the plan.
     pub other_actions: Vec<Self>,
     /// Counts its finished actions that are part of `cost` and aren't named; may be empty.
     pub finished: String,
     pub owner: String,
+    /// The date, or the state of work that has none.
     pub due: String,
-    /// Says that the action is overdue, or when it was first due.
+    /// Says by how long the action is late or overdue.
     pub delay: String,
+    /// Says for how long a finding without a plan has been open, once that is more than a month.
+    pub age: String,
     /// Cost of all its actions that weren't dropped.
     pub cost: String,
     /// The same as a sum for each currency.
@@ -62,6 +76,11 @@ impl OpenItem {
             action: String::new(),
             ..Self::of_actions(&[action], today)
         }
+    }
+
+    /// Returns the delay, or the age of a finding without a plan.
+    pub fn warning(&self) -> &str {
+        if self.delay.is_empty() { &self.age } else { &self.delay }
     }
 
     /// Returns the action with the number of the other open ones, for a place that has room for only one.
@@ -106,10 +125,8 @@ impl OpenItem {
         let finding = &row.finding;
         let today = source.plan.day;
         let is_stock = finding.observed_by == ObservationSource::Framework;
-        let mut fault = finding.describe_fault();
-        if fault.is_empty() && row.listed.title.is_empty() {
-            fault.clone_from(&finding.rating);
-        } else if row.is_reported_done() && !fault.is_empty() {
+        let mut fault = with_full_stop(&finding.observation);
+        if row.is_reported_done() && !fault.is_empty() {
             // Beside “Reported done”, it would read as a failed retest.
             fault = tr!("brief-observed-earlier", text = &finding.observation);
         } else if let Some(check) = &finding.check
@@ -128,6 +145,8 @@ impl OpenItem {
                 && !finding.questions.is_empty(),
             has_stock_detail: is_stock && row.is_unworded(),
             has_stock_action: row.suggestion.is_some() && row.listed.advice.is_empty(),
+            is_untouched: row.is_untouched(),
+            has_failed_check: row.listed.has_failed_check,
             detail: finding.consequence.clone(),
             ..Self::of_actions(&row.work().collect::<Vec<_>>(), today)
         };
@@ -135,6 +154,17 @@ impl OpenItem {
             item.detail = fault;
         } else if !is_stock {
             item.evidence = fault;
+        }
+        // Without advice, the fix only repeats the finding.
+        if finding.next_step.is_empty() && row.work().all(|it| it.title == finding.fix) {
+            item.action.clear();
+        }
+        if finding.state.is_open() && !row.has_plan() {
+            tr!("board-no-plan").clone_into(&mut item.due);
+            let opened = row.listed.change.as_ref().map_or(&row.listed.opened, |it| &it.occasion);
+            if today.days_since_epoch() - opened.day.days_since_epoch() > 31 {
+                item.age = tr!("board-open-for", span = format_span(opened.day, today));
+            }
         }
         if finding.state == FindingState::Accepted {
             item.action = finding.describe_acceptance(today);
@@ -150,9 +180,8 @@ pub(super) fn list_open(source: &PageSource<'_>) -> Vec<OpenItem> {
     let plan = source.plan;
     let findings = plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed);
     let mut items: Vec<_> = findings.map(|it| OpenItem::of_finding(source, it)).collect();
-    items.sort_by_key(|it| {
-        (Reverse(it.severity), it.has_stock_detail, it.has_stock_detail && it.has_stock_action)
-    });
+    // The plan has the same order, but lists accepted risks apart.
+    items.sort_by_key(|it| Reverse(it.severity));
     let mut others: Vec<_> = plan.other_actions.iter().filter(|it| it.is_open()).collect();
     others.sort_by_key(|it| {
         (it.describe_delay(plan.day).is_empty(), Reverse(it.cost.as_ref().map(|cost| cost.cents)))

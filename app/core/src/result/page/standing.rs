@@ -1,9 +1,12 @@
 //! Tier and score, and their direction since last time.
 
+use muster_model::snapshot::Review;
 use serde::Serialize;
 
+use super::PageSource;
 use crate::{
     brief::{Brief, EarlierSource, Statement, Trend},
+    setup::defaults,
     text::{i18n::tr, labels},
 };
 
@@ -15,6 +18,8 @@ pub struct Standing {
     pub score: String,
     /// The previous score: `up from 2.5`.
     pub change: String,
+    /// The score that the next tier needs, if the headline states a lower one.
+    pub needed: String,
     /// All tiers, the lowest first.
     pub tiers: Vec<TierStep>,
 }
@@ -63,13 +68,20 @@ impl Standing {
                     EarlierSource::Review => tr!("board-was-in", value = before, last = previous),
                 },
             },
+            needed: match overall.next_limit().filter(|_| overall.is_in_headline) {
+                Some((tier, limit)) => {
+                    tr!("board-score-needed", tier = tier, score = labels::format_figure(limit))
+                }
+                None => String::new(),
+            },
             tiers,
         }
     }
 
     /// Returns the score with its change: `2.8 of 5, up from 2.5`.
     pub fn describe_score(&self) -> String {
-        labels::join_filled(&[&self.score, &self.change], ", ")
+        let score = labels::join_filled(&[&self.score, &self.change], ", ");
+        labels::join_filled(&[&score, &self.needed], " · ")
     }
 }
 
@@ -78,34 +90,47 @@ fn score_change(brief: &Brief) -> Option<(&str, Trend)> {
     Some((before, *trend))
 }
 
-/// Returns the framework's headline. Only progress or a real decline gives it a verb.
-pub(super) fn state_headline(brief: &Brief) -> String {
-    let mut headline = brief.headline.clone();
-    let Statement::Headline { result, .. } = &mut headline else { return headline.to_string() };
-    let overall = &brief.overall;
-    let tier = overall
-        .rank
-        .and_then(|it| overall.tiers.get(it))
-        .filter(|_| !overall.is_in_headline)
-        .map(|(name, _)| name);
-    let (before, trend) = match brief.change.first() {
-        Some(Statement::TierChange { before, trend, .. }) => (before.as_str(), *trend),
-        Some(_) | None => ("", Trend::Same),
+/// Returns the framework's headline. It has a direction only if the tier has moved, comparing like with like. `month` is
+/// that of an earlier rating, which would otherwise read as today's news.
+pub(super) fn state_headline(source: &PageSource<'_>, month: Option<&str>) -> String {
+    let brief = source.brief;
+    let as_of = |headline: String| match month {
+        Some(month) => tr!("board-as-of", headline = headline, month = month),
+        None => headline,
     };
-    let has_improved = trend == Trend::Risen
-        || (trend == Trend::Same && matches!(score_change(brief), Some((_, Trend::Risen))));
-    *result = match (tier, trend) {
-        (Some(tier), Trend::Fallen) => tr!("board-fell-to", tier = tier),
-        (_, Trend::Fallen) => {
-            tr!("board-down-from", headline = result.as_str(), tier = before)
+    let mut headline = brief.headline.clone();
+    let Statement::Headline { result, .. } = &mut headline else {
+        return as_of(headline.to_string());
+    };
+    let change = match brief.change.first() {
+        Some(Statement::TierChange { before, trend, .. }) => Some((before, *trend)),
+        Some(_) | None => None,
+    };
+    // Muster knows the subject of the default framework's sentence, so it can change the verb.
+    let is_default =
+        source.framework.is_some_and(|it| it.pack().id.as_str() == defaults::FRAMEWORK);
+    let tiers = &brief.overall.tiers;
+    let tier = brief.overall.rank.and_then(|it| tiers.get(it)).filter(|_| is_default);
+    *result = match (tier.map(|(name, _)| name), month, change) {
+        (Some(tier), Some(month), _) => tr!("board-was-rated", tier = tier, month = month),
+        (Some(tier), None, Some((_, Trend::Risen))) => tr!("board-improved-to", tier = tier),
+        (Some(tier), None, Some((_, Trend::Fallen))) => tr!("board-fell-to", tier = tier),
+        (Some(tier), None, None) if had_tier(source, tier) => tr!("board-still", tier = tier),
+        (None, _, Some((before, Trend::Risen))) => {
+            tr!("board-up-from", headline = as_of(result.clone()), tier = before)
         }
-        _ if !has_improved => result.clone(),
-        (Some(tier), Trend::Same) if overall.rank == Some(0) => {
-            tr!("board-improved-still", tier = tier)
+        (None, _, Some((before, Trend::Fallen))) => {
+            tr!("board-down-from", headline = as_of(result.clone()), tier = before)
         }
-        (Some(tier), Trend::Same) => tr!("board-improved-within", tier = tier),
-        (Some(tier), _) => tr!("board-improved-to", tier = tier),
-        (None, _) => tr!("board-improved", headline = result.as_str()),
+        (_, _, Some((_, Trend::Same | Trend::Neutral(_))) | None) => as_of(result.clone()),
     };
     headline.to_string()
+}
+
+/// Returns whether the previous review stated `tier`. No reader has seen the tier of an imported file.
+fn had_tier(source: &PageSource<'_>, tier: &str) -> bool {
+    let [.., before, _] = source.brief.trend.as_slice() else { return false };
+    let is_imported =
+        source.workspace.previous_result(source.review).is_some_and(Review::is_imported);
+    before.tier.as_deref() == Some(tier) && !is_imported
 }

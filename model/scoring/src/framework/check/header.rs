@@ -39,6 +39,7 @@ impl PackChecker<'_, '_, '_> {
         self.check_extra_keys(&top, &pack.extra, &PACK_KEYS);
         self.check_headline();
         self.check_node_list(&top.with_key("featured"), &pack.featured);
+        self.check_priorities();
         self.check_barriers();
         self.check_benchmarks();
         self.check_mappings();
@@ -50,6 +51,19 @@ impl PackChecker<'_, '_, '_> {
         for (position, node) in nodes.iter().enumerate() {
             if self.flat.node_index(node).is_none() {
                 self.report_unknown(&path.with_index(position), "node", node);
+            }
+        }
+    }
+
+    fn check_priorities(&mut self) {
+        let path = ValuePath::default().with_key("priorities");
+        let listed = &self.pack().priorities;
+        self.check_node_list(&path, listed);
+        for (position, id) in listed.iter().enumerate() {
+            let node = self.flat.node_index(id).and_then(|it| self.flat.node(it));
+            if node.is_some_and(|it| !it.assessable || it.scale.is_none()) {
+                let what = "this isn't a question with a scale";
+                self.add_problem(&path.with_index(position), what, "list questions, not groups");
             }
         }
     }

@@ -260,8 +260,11 @@ impl<'a> ConditionEvaluator<'a> {
         if let Some(missing) = missing_limit.filter(|_| holds) {
             return EvaluatedCondition::missing_value(text, missing);
         }
-        let details =
-            if holds || it.min.is_none() { Vec::new() } else { self.unfulfilled_questions(it) };
+        let mut details = Vec::new();
+        if !holds && it.min.is_some() {
+            details.extend(self.unfulfilled_questions(it));
+            details.extend(self.questions_below_minimum(it).unwrap_or_default());
+        }
 
         let may_still_hold = self.lacks_answers(self.node_index);
         let evaluated = EvaluatedCondition::new(text, Some(holds))

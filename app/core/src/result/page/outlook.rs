@@ -1,0 +1,67 @@
+//! The line below the headline: what the tier means, and how far the next one is.
+
+use muster_scoring::framework::{Framework, RulePlace};
+
+use super::PageSource;
+use crate::{
+    brief::{Step, first_sentence},
+    text::{
+        i18n::tr,
+        labels::{self, join_filled, with_full_stop},
+    },
+};
+
+/// Writes the line. A facilitator's summary replaces all of it but the remarks that qualify the tier.
+pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
+    let brief = source.brief;
+    let remarks = join_filled(&[&brief.new_rule, &brief.unrated_beside_top], " ");
+    let Some(framework) =
+        source.framework.filter(|_| brief.summary.is_empty() && brief.has_result())
+    else {
+        return remarks;
+    };
+    // The description of the tier would be untrue of an organisation that scores higher.
+    let meaning = describe_tier(source, framework).filter(|_| brief.missed_tier.is_none());
+    let distance = describe_distance(source, framework).filter(|_| are_steps_current(source));
+    join_filled(&[&meaning.unwrap_or_default(), &distance.unwrap_or_default(), &remarks], " ")
+}
+
+/// Names what holds back a tier that the score would reach; empty if nothing does.
+pub(super) fn describe_held_back(source: &PageSource<'_>) -> String {
+    let brief = source.brief;
+    let held_back = &brief.explanation.held_back;
+    match brief.missed_tier.as_ref().filter(|_| are_steps_current(source)) {
+        None => String::new(),
+        // The steps follow, and name that tier.
+        Some(_) if brief.summary.is_empty() => with_full_stop(held_back),
+        Some(tier) => tr!("brief-not-reached", tier = tier, held_back = held_back),
+    }
+}
+
+/// After a fix or a retest, only the next review can tell how far the next tier is.
+fn are_steps_current(source: &PageSource<'_>) -> bool {
+    let is_outdated = |step: &Step| {
+        source.is_fixed_since(source.review, &step.question)
+            || source.has_failed_since(&step.question)
+    };
+    !source.brief.explanation.steps.iter().any(is_outdated)
+}
+
+fn describe_tier(source: &PageSource<'_>, framework: &Framework) -> Option<String> {
+    let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root)?;
+    let rung = ladder.rungs.get(source.brief.overall.rank?)?;
+    Some(with_full_stop(first_sentence(framework.localized(&rung.text))))
+}
+
+fn describe_distance(source: &PageSource<'_>, framework: &Framework) -> Option<String> {
+    let explanation = &source.brief.explanation;
+    let next = explanation.next_tier.as_ref()?;
+    let tier = if framework.has_tier_headline() {
+        next.clone()
+    } else {
+        tr!("board-tier-everywhere", tier = next)
+    };
+    let first = framework.node(&explanation.steps.first()?.question)?;
+    let first = labels::subject_in_sentence(framework, first);
+    Some(tr!("board-steps-reach", n = explanation.steps.len(), tier = tier, first = first))
+}
