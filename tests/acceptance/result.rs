@@ -10,3 +10,4 @@ pub(crate) mod reports;
 mod sign_off;
 pub(crate) mod successive_reviews;
 mod typesetting;
+mod worst_first;

@@ -133,3 +133,38 @@ fn the_next_review_asks_again_about_what_was_fixed() {
     mara.sees("Start the next review");
     assert_eq!(mara.plan().count_findings(), "4 open · 1 fixed");
 }
+
+#[test]
+fn the_blue_buttons_of_a_second_review_put_what_has_collapsed_first() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.assess_alone(2);
+    mara.follow_blue(&["Finish review"]);
+    mara.give_names();
+    mara.follow_blue(&["Sign and finish"]);
+    mara.sees("Start the next review");
+    let fixed: Vec<_> = mara.plan().findings.into_iter().map(|it| it.finding.title).collect();
+    let collapsed = ["Network separation", "Physical access control", "Intrusion detection"];
+
+    let mut mara = mara.return_after(190);
+    mara.click_each(&["Start the review: Next security review"]);
+    mara.change_each(|title| match title {
+        _ if fixed.iter().any(|it| it == title) => 3,
+        _ if collapsed.contains(&title) => 1,
+        _ => 2,
+    });
+    mara.follow_blue(&["See the result"]);
+    mara.sees("Worse: Network separation");
+    mara.sees("36 more subjects are below level 3.");
+    mara.follow_blue(&["Finish review", "Sign and finish", "Share"]);
+    let plan = mara.plan();
+    assert_eq!(plan.count_findings(), "5 open · 5 fixed");
+    assert!(plan.findings.iter().map(|it| &it.finding.title).take(3).eq(collapsed));
+    let page = board::read_page(&mut mara);
+    board::assert_says(
+        &page,
+        &collapsed.map(|it| format!("High {it}")).each_ref().map(String::as_str),
+    );
+    board::assert_says(&page, &["is still Early-Stage", "36 more subjects", ": 5 of 5"]);
+    assert_no_warnings();
+}

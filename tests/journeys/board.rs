@@ -48,7 +48,7 @@ pub(super) fn assert_advises(text: &str, plan: &PlanView) {
     for row in &plan.findings {
         let finding = &row.finding;
         let fault = finding.observation.split(". ").next().unwrap();
-        assert!(!fault.is_empty() && finding.fix != "Agree on a fix", "{finding:?}");
+        assert!(!fault.is_empty() && !finding.next_step.is_empty(), "{finding:?}");
         assert_says(text, &[&finding.title, fault, &format!("Suggested: {}", finding.fix)]);
     }
 }

@@ -356,7 +356,7 @@ impl User {
         let is_later_review = |it: &Harness<'_, App>| shows_text(it, "What has changed since");
         self.wait("a question", |it| find_control(it, "Next").is_some() || is_later_review(it));
         if is_later_review(&self.window) {
-            return self.change_all(level);
+            return self.change_each(|_| level);
         }
         let mut answers = 0;
         loop {
@@ -382,16 +382,21 @@ impl User {
         self.click("See the result");
     }
 
-    /// Goes down the rows of a later review with the arrow key, and chooses `level` in each. Returns the number of answers.
-    fn change_all(&mut self, level: usize) -> usize {
+    /// Goes down the rows of a later review with the arrow key, and chooses the level for each title. Returns the number of answers.
+    pub(super) fn change_each(&mut self, level_of: impl Fn(&str) -> usize) -> usize {
+        self.sees("What has changed since");
+        let review = self.workspace().current_review().unwrap();
+        let framework = self.workspace().framework_of(review).unwrap().clone();
         let mut answers = 0;
         loop {
             let before = self.window.state().state().question.clone();
             self.window.key_press(Key::ArrowDown);
             self.window.run_ok();
-            if self.window.state().state().question == before {
+            let question = &self.window.state().state().question;
+            let Some(question) = question.as_ref().filter(|_| *question != before) else {
                 return answers;
-            }
+            };
+            let level = level_of(framework.short_title(framework.node(question).unwrap()));
             if let Some(level) = find_level(&self.window, level) {
                 level.click_accesskit();
                 self.window.run_ok();

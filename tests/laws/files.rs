@@ -96,7 +96,8 @@ impl Files {
         }
         // The report lists the people who took part.
         assert!(!self.page.contains(RESPONDENT) && !self.slides.contains(RESPONDENT), "law 8");
-        assert_has(&self.page, &covered.total());
+        assert_has(&self.page, &page.total);
+        self.name_the_worst(page);
         self.check_report(covered);
         self.check_slides(covered);
         let findings = self.record["findings"].as_array().unwrap();
@@ -118,6 +119,19 @@ impl Files {
             );
             let is_overdue = action["progress"].get("overdue").is_some();
             assert_eq!(is_overdue, task.is_open() && task.due < covered.today.day, "law 4");
+        }
+    }
+
+    /// Law 11, after a page or a slide was cut to its size.
+    fn name_the_worst(&self, page: &BoardSummary) {
+        for text in [&self.page, &self.slides] {
+            let text = text.to_lowercase().replace("&apos;", "'").replace("&amp;", "&");
+            let first = page.open.first().filter(|it| it.finding.is_some()).map(|it| &it.title);
+            for words in
+                first.into_iter().chain(page.gaps.worst.first()).chain([&page.gaps.counted])
+            {
+                assert_has(&text, &words.to_lowercase().chars().take(35).collect::<String>());
+            }
         }
     }
 

@@ -93,12 +93,10 @@ fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
     let scores =
         |it: &Brief| it.scores.rows.iter().map(|it| it.values[0].clone()).collect::<Vec<_>>();
     assert_eq!(scores(&now.brief), scores(&before.brief), "law 1");
-    // A finding that was fixed or deleted fails again if its rating is the same.
-    let mut proposed = now.ledger.proposals.values();
-    assert!(
-        proposed.all(|it| it.questions.iter().any(|id| now.ledger.closings.contains_key(id))),
-        "law 1: a new finding"
-    );
+    // A gap whose finding was fixed, accepted or deleted makes room for another, or fails again.
+    let has_room = !now.ledger.closings.is_empty()
+        || now.ledger.findings.values().any(|it| !it.state.is_open());
+    assert!(has_room || now.ledger.proposals.is_empty(), "law 1: a new finding");
     let states =
         |it: &Brief| it.findings.iter().map(|it| (it.number, it.state)).collect::<Vec<_>>();
     if states(&now.brief) == states(&before.brief) {
@@ -166,6 +164,7 @@ fn a_finding_says_what_is_missing_and_what_to_do(now: &Round) {
         let level = now.level(id).unwrap();
         let option = &ledger.levels(id)[level].id;
         let has_own_sentence = node.anchors.contains_key(option)
+            && !ledger.framework.has_replies_as_levels()
             && ledger
                 .framework
                 .questions()

@@ -2,6 +2,7 @@
 
 mod list;
 mod rating;
+mod severity;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -26,7 +27,10 @@ use muster_scoring::{
 };
 
 use self::list::Closing;
-pub(crate) use self::list::{Covered, Finding};
+pub(crate) use self::{
+    list::{Covered, Finding},
+    severity::{Weakness, gap_severity, priority_key},
+};
 
 /// A word in all that respondents write.
 pub(crate) const SECRET: &str = "Confidentially";
@@ -92,9 +96,12 @@ pub(crate) struct Ledger {
     pub(crate) day: Date,
     /// Day of the review before.
     pub(crate) previous_day: Option<Date>,
+    /// Number of the review since which fixes are counted.
+    pub(crate) counted_from: usize,
     /// Number of the finished reviews.
     pub(crate) finished: usize,
-    pub(crate) has_signature: bool,
+    /// Whether a later review is running, and has no ratings yet.
+    pub(crate) is_collecting: bool,
     pub(crate) is_imported: bool,
     pub(crate) baselines: BTreeSet<Name>,
     pub(crate) left_out: BTreeSet<NodeId>,
@@ -120,8 +127,8 @@ pub(crate) struct Ledger {
     /// The findings that Muster proposes to open or to reopen.
     pub(crate) proposals: BTreeMap<Name, Finding>,
     pub(crate) closings: BTreeMap<NodeId, Closing>,
-    /// Whether any finding was deleted.
-    pub(crate) has_deletion: bool,
+    /// The questions of the findings and proposals that were removed.
+    pub(crate) removed: BTreeSet<NodeId>,
     /// The first date and cost of each task.
     pub(crate) estimates: BTreeMap<ActionId, Estimate>,
     pub(crate) tasks: Vec<Task>,
@@ -139,8 +146,9 @@ impl Ledger {
             round: 0,
             day,
             previous_day: None,
+            counted_from: 0,
             finished: 0,
-            has_signature: false,
+            is_collecting: false,
             is_imported: false,
             baselines: BTreeSet::new(),
             left_out: BTreeSet::new(),
@@ -158,7 +166,7 @@ impl Ledger {
             proposals: BTreeMap::new(),
             closings: BTreeMap::new(),
             estimates: BTreeMap::new(),
-            has_deletion: false,
+            removed: BTreeSet::new(),
             tasks: Vec::new(),
             routines: Vec::new(),
             request: None,
@@ -210,7 +218,8 @@ impl Ledger {
     pub(crate) fn has_failed_check(&self, question: &NodeId) -> bool {
         let check = self.latest_checks.get(question);
         check.is_some_and(|it| {
-            self.is_below_goal(question, self.position(question, &it.value.level))
+            let level = self.position(question, &it.value.level);
+            self.is_below_goal(question, level) && level < self.sufficient(question)
         })
     }
 

@@ -1,16 +1,14 @@
-//! The laws of the list of findings and of the plan, and the rules for Muster's proposals.
+//! The laws of the list of findings and of the plan.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::ids::NodeId;
 use muster_core::{plan::PlanView, result::overview::SiteSummary};
 use muster_model::{
     content::finding::FindingState,
     snapshot::{Workspace, findings::FindingList},
 };
-use muster_scoring::answer::judgement::Severity;
 
-use crate::ledger::{Covered, Ledger, Round};
+use crate::ledger::{Covered, Ledger};
 
 pub(crate) fn no_finding_changes_without_a_click(list: &FindingList<'_>, ledger: &Ledger) {
     let shown = list
@@ -50,58 +48,6 @@ pub(crate) fn no_finding_changes_a_rating(before: &Workspace, after: &Workspace)
             "law 10: {}",
             new.title
         );
-    }
-}
-
-/// Checks that each failed essential or check has a finding, and that nothing else is proposed after the first signature.
-pub(crate) fn proposals_are_the_failures(today: &Ledger, rated: &Round) {
-    let then = &rated.ledger;
-    let is_later = |id: &NodeId| today.latest_checks.get(id) != then.latest_checks.get(id);
-    let is_failure = |id: &NodeId| {
-        if is_later(id) {
-            return today.has_failed_check(id);
-        }
-        let is_urgent = then.framework.node(id).unwrap().essential
-            && rated.level(id) < Some(then.sufficient(id));
-        rated.falls_short(id) && (is_urgent || then.checks.contains_key(id))
-    };
-    let listed = today.listed();
-    let count_unfixed = |id: &NodeId| {
-        listed
-            .values()
-            .filter(|it| it.state != FindingState::Fixed && it.questions.contains(id))
-            .count()
-    };
-    for id in today.answers.keys().filter(|it| is_failure(it) && count_unfixed(it) == 0) {
-        let was_closed = today.closings.get(id).is_some_and(|closing| {
-            if is_later(id) || then.checks.contains_key(id) {
-                closing.day >= today.latest_checks[id].value.date
-            } else {
-                closing.round >= then.round
-            }
-        });
-        assert!(was_closed, "law 3: {id} failed unnoticed");
-    }
-    let fills_up = !today.has_signature && !then.is_imported;
-    for proposal in today.proposals.values() {
-        let has_reason = |id: &NodeId| {
-            let was_turned_down = today.closings.get(id).is_some_and(|it| {
-                it.round >= then.round
-                    && it.check.as_ref() == today.latest_checks.get(id).map(|it| &it.value)
-            });
-            let has_room = fills_up && listed.len() <= 5 && proposal.severity <= Severity::Medium;
-            !was_turned_down
-                && count_unfixed(id) == 1
-                && (is_failure(id) || (rated.falls_short(id) && has_room))
-        };
-        assert!(
-            proposal.questions.iter().any(has_reason),
-            "proposed without a reason: {proposal:?}"
-        );
-    }
-    if fills_up && today.findings.is_empty() && today.closings.is_empty() && !today.has_deletion {
-        let short = rated.ratings.keys().filter(|it| rated.falls_short(it)).count();
-        assert!(listed.len() >= short.min(5), "the first review fills its list");
     }
 }
 

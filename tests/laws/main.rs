@@ -1,4 +1,4 @@
-//! The ten laws of a true result, held against random series of reviews.
+//! The twelve laws of a true result, held against random series of reviews.
 //!
 //! 1. If nothing changed, no change is reported. Time alone never raises a rating.
 //! 2. A direction needs like with like.
@@ -10,15 +10,18 @@
 //! 8. No deliverable says who answered what.
 //! 9. The plan remembers, and has one total.
 //! 10. No finding changes its state without a click, and no state of a finding changes a rating.
+//! 11. The worst is on the page.
+//! 12. A lower rating never gives a better page.
 //!
 //! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the outputs with
-//! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number and suggested
-//! severity of a finding.
+//! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number of a
+//! finding. `climb` plays teams that follow Muster's advice.
 //!
 //! `MUSTER_SERIES` sets the number of series, and `MUSTER_SEED` the first one.
 
 #![cfg(test)]
 
+mod climb;
 mod continuation;
 mod engagement;
 mod files;
@@ -31,6 +34,7 @@ mod paper;
 mod rating_model;
 mod series;
 mod statements;
+mod worst;
 
 use std::{
     collections::BTreeSet,

@@ -11,7 +11,7 @@ use muster_core::{
 use muster_model::{content::finding::FindingState, snapshot::Workspace};
 
 use crate::{
-    ledger::{Covered, Ledger, Round, SECRET},
+    ledger::{Covered, Finding, Ledger, Round, SECRET, gap_severity},
     list,
     series::{ACCEPTANCE, RESPONDENT},
     statements::shows,
@@ -32,11 +32,11 @@ pub(crate) fn check_page(
         BoardSummary::new(workspace, review, &Brief::new(workspace, review).unwrap(), today.day);
     let text = serde_json::to_string(&page).unwrap();
     assert!(!text.contains(RESPONDENT) && !text.contains(SECRET), "law 8: {text}");
-    the_headline_has_a_verb_only_for_progress(&page, shown);
+    the_headline_has_a_verb_only_for_a_new_tier(&page, shown);
     essentials_are_ticked_as_rated(&page, shown, covered);
     the_footnote_counts_what_was_not_rated(&page, shown);
     open_findings_are_those_of_today(&page, covered);
-    fixes_are_counted_and_have_no_day(&page, covered);
+    fixes_are_counted_and_have_no_day(&page, shown, covered);
     dates_and_costs_are_those_entered(&page, covered);
     routines_are_those_entered(&page, today);
     let [rated, previous, _] = page.chart().legend;
@@ -60,16 +60,34 @@ pub(crate) fn a_request_lasts_sixty_days(page: &BoardSummary, today: &Ledger) {
 }
 
 /// Law 2 has checked the trends of the brief.
-fn the_headline_has_a_verb_only_for_progress(page: &BoardSummary, now: &Round) {
-    let has = |wanted: Trend| {
-        now.brief.change.iter().any(|it| matches!(it, Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. } if *trend == wanted))
-    };
-    let says_better = page.headline.contains("improved") || page.standing.change.starts_with("up");
-    assert_eq!(says_better, has(Trend::Risen), "law 2: {}", page.headline);
-    let says_worse = page.headline.contains("fallen")
-        || page.headline.contains("down from")
-        || page.standing.change.starts_with("down");
-    assert_eq!(says_worse, has(Trend::Fallen), "law 2: {}", page.headline);
+fn the_headline_has_a_verb_only_for_a_new_tier(page: &BoardSummary, now: &Round) {
+    let mut tier = Trend::Same;
+    let mut score = Trend::Same;
+    for statement in &now.brief.change {
+        if let Statement::TierChange { trend, .. } = statement {
+            tier = *trend;
+        } else if let Statement::ScoreChange { trend, .. } = statement {
+            score = *trend;
+        }
+    }
+    let headline = &page.headline;
+    let says = |words: [&str; 2]| words.iter().any(|it| headline.contains(it));
+    for (words, trend) in
+        [(["improved", "up from"], Trend::Risen), (["fallen", "down from"], Trend::Fallen)]
+    {
+        // A later page may leave the direction out.
+        assert!(
+            says(words) == (tier == trend) || (!says(words) && page.rated_in.is_some()),
+            "law 2: {headline}"
+        );
+    }
+    assert_eq!(page.standing.change.starts_with("up"), score == Trend::Risen, "law 2");
+    assert_eq!(page.standing.change.starts_with("down"), score == Trend::Fallen, "law 2");
+    if says(["still", "remains"]) {
+        let [.., before, last] = now.brief.trend.as_slice() else { panic!("law 5: {headline}") };
+        assert!(before.tier.is_some() && before.tier == last.tier, "law 5: {headline}");
+    }
+    assert!(page.rated_in.as_ref().is_none_or(|it| headline.contains(it)), "law 5: {headline}");
     let standing = &page.standing;
     if !now.brief.has_result() {
         assert!(standing.tier.is_empty() && standing.score.is_empty(), "law 6");
@@ -102,16 +120,26 @@ fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Co
             && today.latest_checks.contains_key(id)
             && today.has_failed_check(id);
         let mut own = covered.findings.values().filter(|it| it.questions.contains(id)).peekable();
-        let is_fixed = own.peek().is_some()
-            && own.all(|it| it.state == FindingState::Fixed && it.changed_on >= ledger.day);
+        let is_ticked = own.peek().is_some()
+            && own.clone().all(|it| it.state == FindingState::Fixed && it.changed_on >= ledger.day);
+        let is_fixed = entry.text.ends_with("since fixed");
+        assert!(!is_fixed || (is_ticked && is_met == Some(false)), "law 4: {entry:?}");
+        // A tick during the review may only confirm its rating.
+        let is_later = own.all(|it| it.changed_after > ledger.round);
+        assert!(is_fixed || !(is_ticked && is_later && is_met == Some(false)), "law 4: {entry:?}");
+        // A later check that failed outranks the rating.
+        let is_refuted = is_refuted && is_met.is_some() && !is_fixed;
+        let checked = today.latest_checks.get(id).map(|it| today.position(id, &it.value.level));
+        let level = if is_refuted { checked } else { now.level(id).filter(|_| !is_fixed) };
         assert_eq!(
-            entry.text.ends_with("since fixed"),
-            is_fixed && is_met == Some(false),
-            "law 4: {entry:?}"
+            entry.is_met,
+            level.map(|it| it >= ledger.sufficient(id)),
+            "laws 3 and 10: {entry:?}"
         );
-        let is_outdated = if is_met == Some(true) { is_refuted } else { is_fixed };
-        assert_eq!(entry.is_met, is_met.filter(|_| !is_outdated), "laws 3 and 10: {entry:?}");
-        let is_claimed = entry.text == title && !ledger.checks.contains_key(id);
+        let gap = level.filter(|it| *it < ledger.sufficient(id));
+        let severity = gap.map(|level| gap_severity(&ledger.framework, id, level));
+        assert_eq!(entry.severity, severity, "law 12: {entry:?}");
+        let is_claimed = entry.text == title && !is_refuted && !ledger.checks.contains_key(id);
         assert_eq!(
             entry.is_unchecked,
             is_claimed && !page.footnote.contains("Answers are self-reported"),
@@ -155,20 +183,29 @@ fn open_findings_are_those_of_today(page: &BoardSummary, covered: &Covered<'_>) 
     let critical = covered.count_critical();
     let n = if critical > 0 { critical } else { covered.count(FindingState::Open) };
     let sentence = page.status.split(". ").find(|it| it.contains("open")).unwrap_or_default();
-    let stated = match sentence.split(' ').next().unwrap() {
-        "" | "No" => 0,
-        "One" => 1,
+    assert_eq!(sentence.starts_with("Today, "), page.rated_in.is_some() && !sentence.is_empty());
+    let stated = match sentence.trim_start_matches("Today, ").split(' ').next().unwrap() {
+        "" | "No" | "no" => 0,
+        "One" | "one" => 1,
         it => it.parse().unwrap(),
     };
     assert_eq!((stated, sentence.contains("critical")), (n, critical > 0), "law 4");
     assert!(n == 0 || page.steps.entries.is_empty());
 }
 
-fn fixes_are_counted_and_have_no_day(page: &BoardSummary, covered: &Covered<'_>) {
+fn fixes_are_counted_and_have_no_day(page: &BoardSummary, shown: &Round, covered: &Covered<'_>) {
     let fixed = covered.count(FindingState::Fixed);
     assert_eq!(page.fixed.entries.len(), fixed, "law 4");
-    let tally = format!(": {fixed} of {}", covered.findings.len());
-    assert!(fixed == 0 || page.fixed.heading.ends_with(&tally), "law 9: {}", page.fixed.heading);
+    // Counting begins at the end of the review before, or of this one if it is the first.
+    let then = shown.ledger.counted_from;
+    let is_counted = |it: &&Finding| match it.state {
+        FindingState::Fixed => true,
+        FindingState::Accepted => it.opened_after <= then && it.changed_after > then,
+        FindingState::Open => it.opened_after <= then,
+    };
+    let tally = format!(": {fixed} of {}", covered.findings.values().filter(is_counted).count());
+    let is_right = page.fixed.heading.ends_with(&tally) || shown.ledger.is_imported;
+    assert!(fixed == 0 || is_right, "law 9: {}, not{tally}", page.fixed.heading);
     let of_tasks = covered.tasks.iter().filter_map(|it| it.state.closed_on());
     let ticks = covered.findings.values().map(|it| it.changed_on).chain(of_tasks);
     for entry in page.fixed.entries.iter().chain(&page.done.entries) {
@@ -209,12 +246,15 @@ fn dates_and_costs_are_those_entered(page: &BoardSummary, covered: &Covered<'_>)
             let day = covered.findings[row.finding.as_ref().unwrap()].changed_on;
             assert_eq!(
                 row.action,
-                format!("Accepted on {}: {ACCEPTANCE}", format_near_day(day, today.day)),
+                format!(
+                    "Accepted by management on {}: {ACCEPTANCE}",
+                    format_near_day(day, today.day)
+                ),
                 "law 4"
             );
         }
     }
-    assert_eq!(page.total, covered.total(), "law 4");
+    assert_eq!(Some(page.total.as_str()), covered.total().split(", was").next(), "law 4");
 }
 
 fn routines_are_those_entered(page: &BoardSummary, today: &Ledger) {

@@ -138,11 +138,15 @@ fn forty_findings_with_long_names_are_listed_or_counted_on_one_page() {
         let open =
             Brief::new(&workspace, &workspace.reviews[&review]).unwrap().open_findings().count();
         let listed = page.matches("| **").count();
-        let late = page.matches(", overdue").count();
+        let rows = page.lines().filter(|it| it.contains("| **"));
+        let late = rows.filter(|it| it.contains(" overdue")).count();
+        let rest = page.lines().find(|it| it.starts_with("**Also open:**")).unwrap();
+        let named = rest.matches("(critical").count();
+        let named_late = rest.matches(" overdue)").count();
         let cost = COST.parse().unwrap();
         let cost = format_sums(&CostTotal::new(vec![Some(&cost); 40 - late]));
-        let rest =
-            format!("and {} more in the report, {} delayed · {cost}", open - listed, 40 - late);
-        assert!(listed > 0 && page.contains(&rest), "{rest}: {page}");
+        let [more, delayed] = [open - listed - named, 40 - late - named_late];
+        let counted = format!("and {more} more in the report, {delayed} delayed · {cost}");
+        assert!(listed > 0 && named > 0 && rest.ends_with(&counted), "{counted}: {page}");
     }
 }

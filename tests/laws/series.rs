@@ -41,7 +41,7 @@ use crate::{
     files::Files,
     laws,
     ledger::{Covered, Judged, Ledger, Round, SECRET, Said},
-    list, page, paper, statements,
+    list, page, paper, statements, worst,
 };
 
 /// The time from the end of one review to the end of the next.
@@ -120,6 +120,8 @@ impl Series {
         for number in 0..2 + self.rng.below(3) {
             self.ledger.round = number;
             self.ledger.previous_day = rounds.last().map(|it| it.ledger.day);
+            let last = rounds.last().filter(|it| !it.ledger.is_imported);
+            self.ledger.counted_from = last.map_or(number, |it| it.ledger.round);
             self.ledger.is_imported = number == 0 && self.rng.once_in(5);
             let review = if self.ledger.is_imported {
                 let review = self.import_review(self.ledger.day);
@@ -151,11 +153,10 @@ impl Series {
         let brief = Brief::new(&workspace, &workspace.reviews[&review]).unwrap();
         let round = Round::new(review, self.ledger.clone(), brief);
         laws::check_review(&workspace, &round, before);
-        list::proposals_are_the_failures(&self.ledger, &round);
+        worst::proposals_are_the_failures_and_the_worst_gaps(&self.ledger, &round);
         self.kinds.extend(statements::check_all(&round, before));
         self.ledger.finished += 1;
         if !self.ledger.is_imported {
-            self.ledger.has_signature = true;
             self.ledger.remember_answers();
             self.take_proposals();
             self.read_list(review);
@@ -174,8 +175,9 @@ impl Series {
     fn check_today(&mut self, last: &Round) {
         let workspace = self.snapshot();
         let covered = Covered::new(&self.ledger, last);
-        list::proposals_are_the_failures(&self.ledger, last);
+        worst::proposals_are_the_failures_and_the_worst_gaps(&self.ledger, last);
         let page = page::check_page(&workspace, last, &covered);
+        worst::gaps_without_a_row_are_counted(&page, &self.ledger, last);
         page::a_request_lasts_sixty_days(&page, &self.ledger);
         list::home_has_the_same_figures(&workspace, &covered);
     }
@@ -323,6 +325,7 @@ impl Series {
     /// Holds a review, from its opening to the signature.
     fn hold_review(&mut self, last: Option<&Round>, period: Period) -> ReviewId {
         let review = self.open_review(period);
+        self.ledger.is_collecting = last.is_some();
         let [early_work, decisions, checks, late_work] =
             [2; 4].map(|odds| period == Period::Eventful && self.rng.once_in(odds));
         // The facilitator's own answers are no secret to them.
@@ -350,6 +353,7 @@ impl Series {
             self.collect_answers(review);
         }
         self.write([Edit::Reveal(review)]);
+        self.ledger.is_collecting = false;
         self.ledger.rated_targets = self.ledger.targets.clone();
         self.ledger.request = None;
         if decisions {

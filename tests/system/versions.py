@@ -190,6 +190,73 @@ def one_review(lead, respondents, route):
         expect_text(ana.run("verify"), "1 entry by Cleo needs a newer Muster")
 
 
+def rate(device, usual, exceptions):
+    """Answers every scored question of the running review at level `usual`, apart from the `exceptions`."""
+    questions = [it["ref"] for it in device.json("questions")["questions"] if it["levels"]]
+    Path("sheet.csv").write_text("question,level\n" + "".join(f"{it},{exceptions.get(it, usual)}\n" for it in questions))
+    device.run("import", "sheet.csv", "--yes")
+    device.attempt("send", "--yes")
+
+
+# For each framework with a new edition: an essential of that edition, an important subject, and the middle tier.
+EDITIONS = {
+    "five-dimensions": ("T6", "T7", "strategic"),
+    "it-security": ("CO6", "CO2", "defined"),
+    "nist-csf-2.0": ("PR.PS-02", "PR.AA-05", "repeatable"),
+}
+
+
+def new_edition(framework, finisher):
+    """A team of the previous release takes the new edition, and the program `finisher` signs its first review."""
+    essential, important, middle = EDITIONS[framework]
+    ana = Device("Ana", PREVIOUS)
+    ana.run("init", "Harbour", "--me", "Ana", "--review", "First", "--framework", framework)
+    ben = invite(ana, "Ben", "all", PREVIOUS, by_file)
+    admit(ana, ben, by_file)
+    ana.run("member", "edit", "Ben", "--role", "facilitator", "--yes")
+    by_file(ana, ben)
+    for device in (ana, ben):
+        rate(device, 3, {essential: 1})
+    by_file(ben, ana)
+    ana.run("review", "end", "--yes")
+    ana.run("check", important, 1, "--tested", "Any laptop reaches every server.")
+    ana.run("action", "add", "Close the gap", "--finding", important, "--owner", "Ben")
+    ana.run("review", "finish", "--yes")
+    by_file(ana, ben)
+    signed = ana.result()
+    expect(signed["tier_id"], middle)
+    findings = {it["id"]: it["number"] for it in ana.json("finding", "list")["findings"]}
+    expect(len(findings), 2)
+
+    ana.program = THIS
+    expect(ana.result(), signed)
+    assert not re.search("calculates|would then give|next review on", ana.run("result", "--explain") + ana.run("report", "-"))
+    ana.run("review", "open", "Second")
+    by_file(ana, ben)
+    for device in (ana, ben):
+        device.run("answer", "--confirm")
+        device.attempt("send", "--yes")
+    by_file(ben, ana)
+    lead, other = (ana, ben) if finisher == THIS else (ben, ana)
+    lead.run("review", "end", "--yes")
+    lead.run("review", "finish", "--yes")
+    for _ in range(2):
+        by_file(lead, other)
+    for device in (ana, ben):
+        result = device.result()
+        expect(result, lead.result())
+        assert result["tier_id"] not in (middle, None), result["tier_id"]
+        expect(result["ratings"], signed["ratings"])
+        expect(device.result("--review", "First"), signed)
+        expect(device.count("signatures"), 2)
+        expect(device.json("verify")["differences"], [])
+        expect({it["id"]: it["number"] for it in device.json("finding", "list")["findings"]}, findings)
+        page = device.run("report", "-")
+        expect_text(page, "same as in .*Any laptop reaches every server.*Close the gap")
+        assert not re.search("has fallen|down from", page), page
+    expect_text(ana.run("report", "-"), "The conditions of the tiers have changed")
+
+
 def two_facilitators():
     """A fact about actions blocks nothing, and survives an edit. Another new entry blocks signing until the update."""
     ana = start(THIS, by_file)
@@ -371,6 +438,9 @@ else:
 for partner, route in itertools.product(partners, (directly, by_folder)):
     check(one_review, THIS, partner, route)
     check(one_review, partner, THIS, route)
+if PREVIOUS in partners:
+    for framework, finisher in itertools.product(EDITIONS, (THIS, PREVIOUS)):
+        check(new_edition, framework, finisher)
 check(two_facilitators)
 check(changed_rules, THIS, OTHER_RULES)
 check(changed_rules, OTHER_RULES, THIS)

@@ -257,7 +257,7 @@ fn an_assessment_that_is_gone_is_no_longer_chosen() {
 fn two_versions_of_one_framework_have_different_labels() {
     let mut workspace = with_assessment(empty_workspace(), EnvelopeId::from_bytes([5; 32]));
     let text = String::from_utf8(framework().canonical_bytes()).unwrap();
-    let older_text = text.replacen("\"version\":\"1.2\"", "\"version\":\"0\"", 1);
+    let older_text = text.replacen("\"version\":\"1.3\"", "\"version\":\"0\"", 1);
     let older = Arc::new(Framework::parse(older_text.as_bytes(), "").unwrap());
     assert_ne!(older.hash(), framework().hash());
     for it in workspace.assessments.values_mut() {
@@ -344,7 +344,7 @@ fn moving_an_assessment_to_another_version_shows_the_consequences_first() {
     press(&mut window, "More");
     press_containing(&mut window, "Five dimensions, three tiers: Version 1");
     assert!(shows_text(&window, "used version 0 so far, continues with this one"));
-    assert!(shows(&window, "Version 0 to 1.2"));
+    assert!(shows(&window, "Version 0 to 1.3"));
     assert!(shows(&window, "1 of 1 answers to recheck"), "the question has another text");
     assert!(shows(&window, "1 answer stays where it is"), "the question was removed");
     assert!(shows_text(&window, "the question was removed"));

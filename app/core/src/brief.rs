@@ -64,6 +64,7 @@ pub use self::{
     wording::{BriefFinding, ObservationSource},
 };
 pub(crate) use self::{
+    examination::lacks_rating,
     explanation::name_some,
     fix_title::{first_sentence, suggest_fix},
     scores::format_score,

@@ -65,7 +65,7 @@ pub struct PrintedPage {
     pub open_heading: String,
     pub total: String,
     pub rows: Vec<PrintedRow>,
-    /// A lead and a text each for the rows that are left out, and for the gaps without a finding.
+    /// A lead and a text each for the rows that are left out, the gaps without a finding, and what got worse.
     pub below_rows: Vec<[String; 2]>,
     pub lists: Vec<PrintedList>,
     /// Lists that are set as one line each: label and text.
@@ -114,7 +114,7 @@ impl PrintedPage {
         let essentials =
             print_essentials(&page.essentials, limits.essentials.min(unmet + limits.passed));
         let lists = print_lists(page, &essentials, limits);
-        let remarks = [&page.done, &page.worse, &page.measured, &page.overdue_routines];
+        let remarks = [&page.done, &page.measured, &page.overdue_routines];
         let total = if page.total.is_empty() {
             String::new()
         } else if page.fixed.entries.iter().chain(&page.done.entries).any(|it| !it.cost.is_empty())
@@ -131,6 +131,8 @@ impl PrintedPage {
             Some(it) if it.finding.is_some() => tr!("board-open"),
             Some(_) => tr!("brief-field-planned"),
         };
+        let mut below_rows = print_rest(page, &rest, limits.rest_room());
+        below_rows.extend(print_remark(&page.worse, limits));
         let mut printed = Self {
             frame: frame.clone(),
             title: page.title(),
@@ -147,7 +149,7 @@ impl PrintedPage {
             open_heading: heading.to_owned(),
             total,
             rows: print_rows(&listed, limits),
-            below_rows: print_rest(page, &rest, limits.rest_room()),
+            below_rows,
             lists,
             remarks: remarks.into_iter().filter_map(|it| print_remark(it, limits)).collect(),
             footnote: shorten(&page.footnote, 400),
@@ -366,7 +368,10 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
             .iter()
             .map(|it| (Mark::Dash, format!("{}: {}", it.title, it.value_label)))
             .collect(),
-        more: count_more(all - chart.rows.len()),
+        more: match chart.rows.len() {
+            n if n < all => tr!("board-weakest", n = n, of = all),
+            _ => String::new(),
+        },
     };
     let [narrow, wide] = CHART_WIDTHS;
     (list, Some(draw_scores(&chart, if page.essentials.is_empty() { wide } else { narrow })))
@@ -386,22 +391,35 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
             list.entries.truncate(count);
         }
     }
-    PrintedList::new(&list, count, 70)
+    PrintedList::new(&with_checks(&list), count, 70)
+}
+
+/// Marks the entries that were checked, so that a tick for an answer doesn't pass for a test.
+fn with_checks(list: &PageList) -> PageList {
+    let mut list = list.clone();
+    for entry in list.entries.iter_mut().filter(|it| it.is_checked) {
+        entry.text = tr!("board-checked-subject", title = &entry.text);
+    }
+    list
 }
 
 /// Steps and strengths are only examples, so those that are left out aren't counted, and none repeats an essential.
 fn print_lists(page: &BoardSummary, essentials: &PrintedList, limits: Limits) -> Vec<PrintedList> {
-    let print = |list, count| PrintedList::new(list, count, limits.characters());
-    let examples = |list, count| {
+    let print = |list: &PageList, count| PrintedList::new(list, count, limits.characters());
+    let examples = |list: &PageList, count| {
         let mut list = PrintedList { more: String::new(), ..print(list, count) };
         list.lines.retain(|it| !essentials.lines.contains(it));
         (!list.lines.is_empty()).then_some(list)
     };
     let fixed = (!page.fixed.heading.is_empty()).then(|| print(&page.fixed, limits.lines));
-    [examples(&page.steps, limits.lines), fixed, examples(&page.strengths, limits.strengths)]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        examples(&page.steps, limits.lines),
+        fixed,
+        examples(&with_checks(&page.strengths), limits.strengths),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 /// Without a heading, the other actions would seem to belong to the last finding.
@@ -443,7 +461,7 @@ fn print_row(item: &OpenItem, nth: usize, limits: Limits) -> PrintedRow {
         detail: if has_detail { join_filled(&[&evidence, &detail], " ") } else { String::new() },
         work,
         due: [item.due.clone(), item.warning().to_owned()],
-        cost: [item.cost.clone(), item.overrun.clone()],
+        cost: [item.cost.clone(), join_filled(&[&item.overrun, &item.shelved], ", ")],
     }
 }
 

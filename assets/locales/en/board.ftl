@@ -129,9 +129,18 @@ board-steps-reach = { $n ->
    *[other] { $n } steps would reach { $tier }, starting with { $first }.
 }
 board-tier-everywhere = { $tier } everywhere
-board-score-needed = { $tier } needs { $score }
+board-score-needed = “{ $tier }” needs a score of at least { $score }.
 board-since = Since { $last }
 board-critical-also-accepted = { $open }, and { $n ->
     [one] one is
    *[other] { $n } are
 } accepted
+board-recovered = Now { $level }
+board-weakest = The { $n } weakest of { $of }
+board-new = new
+board-shelved = { $sum } shelved
+board-checked-subject = { $title } (checked)
+board-better-than = better than in { $last }
+board-fixed-step = { $title }: one step done
+board-unrated-again = Not rated again, although weak in { $last }: { $names }.
+board-rest-unchecked = The rest is self-reported.

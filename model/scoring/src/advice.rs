@@ -24,6 +24,27 @@ use crate::{
     score::{AnswerChange, DimensionOutcome, QuestionValue, ReviewOutcome, ScoringInputs},
 };
 
+/// The one table of severity.
+impl Priority {
+    /// Returns the severity of a gap at the lowest level of its scale.
+    pub fn severity_at_lowest_level(self) -> Severity {
+        match self {
+            Self::Essential => Severity::Critical,
+            Self::Important => Severity::High,
+            Self::Ordinary => Severity::Medium,
+        }
+    }
+
+    /// Returns the severity of any other gap.
+    pub fn severity_above_lowest_level(self) -> Severity {
+        match self {
+            Self::Essential => Severity::High,
+            Self::Important => Severity::Medium,
+            Self::Ordinary => Severity::Low,
+        }
+    }
+}
+
 /// Sort key of a rating, the one that can do most harm first.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HarmRank {

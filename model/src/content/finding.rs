@@ -58,7 +58,7 @@ pub struct Occasion {
     pub day: Date,
     /// `None` if unknown.
     pub by: Option<MemberId>,
-    /// The latest review of the series on that day. For a fix, the latest one with ratings.
+    /// The latest review of the series on that day. For a fix, the latest one that had rated its subject.
     pub review: ReviewId,
     /// Whether that review was finished already.
     pub is_after_review: bool,

@@ -106,7 +106,7 @@ impl SetFindingState {
             ..StateChange::new(self.state, finding.occasion(&now))
         };
         if self.state == FindingState::Fixed {
-            change.occasion = list.occasion_of_fix(change.occasion);
+            change.occasion = list.occasion_of_fix(context.workspace, finding, change.occasion);
         }
         let mut changeset = Changeset::default();
         if let Some(retest) = &self.retest {

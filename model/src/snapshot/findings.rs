@@ -21,7 +21,7 @@ use muster_base::{
 };
 use muster_scoring::{
     advice::{self, QuestionStanding},
-    answer::judgement::{Check, JudgementKey, JudgementValue},
+    answer::judgement::{Check, JudgementKey, JudgementValue, Severity},
     framework::{Framework, Priority},
     score::ScoringInputs,
 };
@@ -118,6 +118,11 @@ impl ListedFinding {
         !self.is_of_earlier_fix(action) && (self.state().is_open() || action.is_closed())
     }
 
+    /// Returns whether it says no more than that a question falls short.
+    pub fn is_unworded(&self) -> bool {
+        [&self.title, &self.observation, &self.consequence].iter().all(|it| it.is_empty())
+    }
+
     /// Returns whether a check showed the fault.
     pub fn is_from_check(&self) -> bool {
         let opened_by_check =
@@ -206,9 +211,12 @@ impl Workspace {
             list.add_present_state(framework.map(AsRef::as_ref), finding);
         }
         findings.sort_by_key(|finding| {
-            let subject = framework.zip(finding.questions.first());
-            let place = subject.map_or(usize::MAX, |(it, question)| it.place_by_priority(question));
-            (finding.state(), Reverse(finding.severity), place, finding.number)
+            let place = |question| framework.map(|it| it.place_by_priority(question));
+            let place = finding.questions.iter().filter_map(place).min().unwrap_or(usize::MAX);
+            // Low is also the severity of a higher target, and of a subject that has recovered.
+            let mut shortfalls = finding.questions.iter().filter_map(|it| list.shortfall_of(it));
+            let is_mild = finding.severity == Severity::Low && !shortfalls.any(Shortfall::is_gap);
+            (finding.state(), Reverse(finding.severity), is_mild, place, finding.number)
         });
         list.findings = findings;
         list
@@ -448,12 +456,19 @@ impl FindingList<'_> {
         }
     }
 
-    /// Returns the occasion of a fix. While the latest review has no ratings, these will show whether it worked, so it
-    /// counts as made before that review.
-    pub(crate) fn occasion_of_fix(&self, now: Occasion) -> Occasion {
-        match self.rated {
-            Some(rated) if rated.id != now.review => {
-                Occasion { review: rated.id, is_after_review: true, ..now }
+    /// Returns the occasion of the fix of `finding`. If the running review hasn't rated its subject yet, that rating will
+    /// show whether the fix worked, so it counts as made before that review.
+    pub(crate) fn occasion_of_fix(
+        &self,
+        workspace: &Workspace,
+        finding: &ListedFinding,
+        now: Occasion,
+    ) -> Occasion {
+        let is_rated = self.rated.is_some_and(|it| it.id == self.newest.id)
+            && finding.questions.first().is_none_or(|it| self.known_subjects.contains_key(it));
+        match workspace.previous_result(self.newest) {
+            Some(previous) if !is_rated && !now.is_after_review => {
+                Occasion { review: previous.id, is_after_review: true, ..now }
             }
             Some(_) | None => now,
         }

@@ -63,7 +63,7 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
             format!(
                 "{},{}",
                 it.id,
-                if ["T6", "T7"].contains(&it.reference.as_str()) { 1 } else { 4 }
+                if ["T4", "T7"].contains(&it.reference.as_str()) { 1 } else { 4 }
             )
         })
         .collect();
@@ -80,17 +80,17 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
         questions: [id.parse().unwrap()].into(),
         reason: reason.map(str::to_owned),
     };
-    assert_has(&ana.refusal(&leave_out("technology.updates", Some(" "))), "Give a reason");
+    assert_has(&ana.refusal(&leave_out("technology.detection", Some(" "))), "Give a reason");
     assert_has(&ana.refusal(&leave_out("staffing", Some("Outsourced"))), "at least one question");
     for id in ["technology", "technology.backup"] {
         assert_has(&ana.refusal(&leave_out(id, Some("Outsourced"))), "The framework requires");
     }
-    ana.commit(&leave_out("technology.updates", Some("Outsourced")));
+    ana.commit(&leave_out("technology.detection", Some("Outsourced")));
     ana.commit(&leave_out("technology.network", Some("Outsourced")));
     ana.ok(&["review", "finish", "--yes"]);
     let signed = report();
     for part in [
-        "Left out: Security updates; ",
+        "Left out: Intrusion detection; ",
         "Left out: Outsourced",
         "44 of 46",
         "aren't directly comparable",
@@ -104,14 +104,14 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
 
     ana.ok(&["review", "open", "Third"]);
     assert_has(&ana.ok(&["status"]), "0 of 44");
-    assert_has(&ana.ok(&["answer", "technology.updates", "2"]), "and so not scored: T");
+    assert_has(&ana.ok(&["answer", "technology.detection", "2"]), "and so not scored: T");
     ana.commit(&leave_out("technology", None));
     assert_has(&ana.ok(&["status"]), "1 of 46");
     // The findings are today's.
     let without_findings = |report: &str| {
         let mut lines: Vec<_> = report.lines().collect();
         lines.retain(|line| {
-            ["| Medium", "- **Observation", "- **Advice"].iter().all(|it| !line.starts_with(it))
+            ["| High", "- **Observation", "- **Advice"].iter().all(|it| !line.starts_with(it))
         });
         lines.join("\n")
     };
@@ -143,9 +143,13 @@ fn discuss_lists_the_unknown_then_what_contradicts_the_last_review_then_wide_gap
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "Second"]);
     for (question, level) in
-        [("S1", "5"), ("S2", "2"), ("S3", "2"), ("S4", "3"), ("S5", "--dont-know")]
+        [("S1", "5"), ("S2", "2"), ("S3", "2"), ("S4", "3"), ("S6", "1"), ("S5", "--dont-know")]
     {
         ana.ok(&["answer", question, level]);
+    }
+    // These gaps are worse than S3, so its answers decide no finding.
+    for question in ["P2", "P10", "T7", "T9"] {
+        ana.ok(&["answer", question, "1"]);
     }
     for question in ["S3", "S4"] {
         ana.ok(&["answer", question, "5", "--for", "Ida"]);

@@ -21,8 +21,8 @@ fn edition(device: &Device) -> String {
 fn open_next(device: &Device) {
     assert_eq!(edition(device), "1.1");
     let opened = device.ok(&["--offline", "review", "open", "Third"]);
-    assert_says(&opened, &["the tier also depends on the essentials"]);
-    assert_eq!(edition(device), "1.2");
+    assert_says(&opened, &["critical and high gaps hold the tier back"]);
+    assert_eq!(edition(device), "1.3");
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
     offline(&ana, &["review", "finish", "--yes"]);
     let signed = offline(&ana, &["result"]);
     assert_eq!(signed["tier_id"], "strategic");
-    assert_says(&ana.page(), &["These ratings would then give Early-Stage."]);
+    assert!(!ana.page().contains("Early-Stage."), "a signed review has one result");
     // The steps to the next tier already meet the rules of the next edition.
     let steps = signed["brief"]["explanation"]["steps"].as_array().unwrap();
     assert_eq!(steps[0]["question"], "processes.emergency-communication");
@@ -59,7 +59,7 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
     for text in &texts {
         assert_says(
             &text.replace('\n', " "),
-            &["Held back by Emergency communication.", "In Second, the essentials didn't count"],
+            &["Held back by Emergency communication.", "have changed since Second"],
         );
         assert!(["down from", "fallen", "fell"].iter().all(|it| !text.contains(it)), "{text}");
     }

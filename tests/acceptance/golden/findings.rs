@@ -47,12 +47,30 @@ fn move_on(device: &Device) {
     assert!(device.snapshot().workspace.reviews[&last].is_unread());
 }
 
+/// Returns the list without the findings that today's reviews add for their worst gaps. None may repeat a subject.
+fn describe_old_list(device: &Device, expected: &[&str]) -> Vec<String> {
+    let findings = device.findings();
+    let mut lines = describe_list(device);
+    for finding in &findings {
+        let number = format!("{} ", finding["number"]);
+        if expected.iter().all(|it| !it.starts_with(&number)) {
+            let same = findings.iter().filter(|it| it["questions"] == finding["questions"]);
+            assert!(same.count() == 1 && finding["actions"] == json!([]), "{finding}");
+            lines.retain(|it| !it.starts_with(&number));
+        }
+    }
+    lines
+}
+
 fn assert_list_lasts(device: &Device, expected: &[&str]) {
-    assert_eq!(describe_list(device), expected);
+    assert_eq!(describe_old_list(device, expected), expected);
+    let is_old =
+        |it: &&Value| expected.iter().any(|line| line.starts_with(&format!("{} ", it["number"])));
+    assert!(device.findings().iter().filter(|it| !is_old(it)).all(|it| it["is_proposed"] == true));
     move_on(device);
-    assert_eq!(describe_list(device), expected, "after further reviews");
+    assert_eq!(describe_old_list(device, expected), expected, "after further reviews");
     offline(device, &["review", "open", "With the defaults"]);
-    assert_eq!(describe_list(device), expected, "in the newest edition");
+    assert_eq!(describe_old_list(device, expected), expected, "in the newest edition");
 }
 
 pub(super) fn series_device(name: &str) -> (Golden, Device) {

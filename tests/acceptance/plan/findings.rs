@@ -372,6 +372,9 @@ fn a_relapse_is_not_described_by_the_checks_before_it() {
     ana.ok(&["review", "open", "H2"]);
     ana.ok(&["answer", "--confirm", "--for", "Ben"]);
     ana.ok(&["answer", "T5", "2", "--for", "Ben"]);
+    assert_eq!(ana.finding_states(), "1 fixed, 2 proposed", "it is still above its first level");
+    assert!(!ana.page().contains("tapes"));
+    ana.ok(&["answer", "T5", "1", "--for", "Ben"]);
     assert_eq!(ana.finding_states(), "1 proposed");
     assert!(!ana.page().contains("tapes"));
     ana.ok(&["finding", "edit", "1", "--state", "fixed"]);

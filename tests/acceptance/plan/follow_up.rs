@@ -38,7 +38,7 @@ fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
 }
 
 #[test]
-fn a_fix_leaves_the_signed_result_alone_and_is_questioned_if_an_essential_still_fails() {
+fn a_fix_leaves_the_signed_result_alone_and_is_questioned_if_nothing_has_risen() {
     let Team { ana, .. } = &Team::new(&[]);
     for question in ["T5", "L2", "L3"] {
         ana.ok(&["answer", question, "1"]);
@@ -63,7 +63,7 @@ fn a_fix_leaves_the_signed_result_alone_and_is_questioned_if_an_essential_still_
     for question in ["T5", "L2", "L3"] {
         ana.ok(&["answer", question, "1"]);
     }
-    assert_eq!(ana.finding_states(), "1 proposed, 2 accepted, 3 fixed");
+    assert_eq!(ana.finding_states(), "1 proposed, 2 accepted, 3 proposed");
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn findings_and_barriers_say_no_more_than_the_answers() {
     let split = brief(&ana);
     assert_eq!(
         split["findings"][0]["observation"],
-        "There is no emergency contact list, and no one is appointed to warn employees."
+        "A password alone is enough to sign in everywhere, even for administrators and remote access."
     );
     assert_eq!(split["findings"][0]["rating"], "Rating: level 1 of 5; expected: 3.");
     assert!(split["barriers"][0]["text"].as_str().unwrap().ends_with("(level 1 of 5)"));
@@ -139,7 +139,7 @@ fn the_page_keeps_the_costliest_action_when_it_has_no_room_for_all() {
     }
     ana.ok(&["action", "add", "Replace the scanner", "--cost", "40000 EUR"]);
     let page = ana.page();
-    assert!(page.contains("Replace the scanner") && page.contains("more in the report"), "{page}");
+    assert!(page.contains("**Replace the scanner**") && page.contains("**Also open:**"), "{page}");
 }
 
 #[test]
@@ -315,10 +315,13 @@ fn the_sentences_about_the_tier_name_the_essentials() {
     for question in ["T5", "T8"] {
         ana.ok(&["answer", question, "1", "--for", "Ben"]);
     }
-    let reason = "Strategic isn't reached. Held back by Backup and restore; Second factor and access rights.";
+    let reason = "Held back by Second factor and access rights; Backup and restore.";
     for text in [ana.page(), report(&ana, &[]), ana.ok(&["result"]).replace('\n', " ")] {
         assert_says(&text, &["Early-Stage", reason]);
+        assert!(!text.contains("reactive and siloed"), "it scores 3.8: {text}");
     }
+    ana.ok(&["review", "edit", "--summary", "Two things are missing."]);
+    assert_says(&ana.page(), &[&format!("Strategic isn't reached. {reason}")]);
 }
 
 #[test]
@@ -333,10 +336,10 @@ fn an_unrated_essential_is_named_and_holds_up_the_signature() {
 }
 
 #[test]
-fn an_unrated_essential_is_the_first_step_although_the_tier_is_known() {
+fn an_unrated_essential_follows_the_high_gaps_although_the_tier_is_known() {
     let (_temp_dir, ana) = review_with(&[("Ben", 2)]);
     ana.ok(&["answer", "T5", "--dont-know", "--for", "Ben"]);
-    assert_eq!(brief(&ana)["explanation"]["steps"][0]["title"], "Backup and restore");
+    assert_eq!(brief(&ana)["explanation"]["steps"][4]["title"], "Backup and restore");
 }
 
 #[test]

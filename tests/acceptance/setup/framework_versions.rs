@@ -50,6 +50,7 @@ pub(crate) fn write_new_version(device: &Device, folder: &Path) -> String {
             it[key].as_array_mut().unwrap().retain(|it| !is_removed(it));
         }
     }
+    pack["measures"][3]["where"]["ids"].as_array_mut().unwrap().retain(|it| !is_removed(it));
     // Mappings to the previous version say which questions the new ones come from.
     let mapping = |node: &str, other: &str| json!({"node": node, "framework": "five-dimensions", "other": other, "relation": "equal"});
     pack["mappings"].as_array_mut().unwrap().extend([
@@ -295,7 +296,7 @@ fn two_frameworks_with_the_same_version_are_told_apart_by_their_hash() {
     pack["nodes"][1]["children"][1]["text"]["en"] = "Is there time?".into();
     fs::write(&path, pack.to_string()).unwrap();
     let output = ana.ok(&["framework", "import", &path]);
-    assert!(output.contains("Give the new one another version, such as 1.3"), "{output}");
+    assert!(output.contains("Give the new one another version, such as 1.4"), "{output}");
 
     ana.create_org("Harbour", "Ana");
     let listed = ana.ok(&["framework", "list"]);

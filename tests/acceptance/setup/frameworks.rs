@@ -129,21 +129,21 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         let temp_dir = &temp_dir;
         move || assess(temp_dir, it)
     }));
-    expect![[r"
+    expect![[r#"
         c2m2-2: - · 324 of 356 · 10 gates, 31 questions
         cisa-secure-by-design: - · 26 of 28 · 1 gates, 4 questions
         cmm-staged: 1 Initial · 55 of 60 · 1 gates, 14 questions
         cmmc-2-l1: - · 16 of 17 · 1 gates, 1 questions
         cmmc-2-l2: - · 100 of 110 · 1 gates, 7 questions
         cncf-cloud-native: Initial · 45 of 49 · 1 gates, 13 questions
-        five-dimensions: - · 42 of 46 · 1 gates, 1 questions
+        five-dimensions: Strategic · 42 of 46 · 1 gates, 3 questions
         iso-27001-2022: Draft · 85 of 93 · 1 gates, 0 questions
         it-security: Defined · 37 of 40 · 1 gates, 0 questions
         nis2: - · 39 of 42 · 0 gates, 0 questions
-        nist-csf-2.0: Repeatable · 97 of 106 · 1 gates, 0 questions
+        nist-csf-2.0: - · 97 of 106 · 1 gates, 3 questions
         owasp-samm-2: - · 82 of 90 · 0 gates, 0 questions
         security-engineering: - · 41 of 45 · 1 gates, 4 questions
-    "]]
+    "#]]
     .assert_eq(&summaries.concat());
 }
 

@@ -20,6 +20,8 @@ pub(crate) struct Finding {
     /// Whether a person chose it. Otherwise it follows the rating.
     pub(crate) has_own_severity: bool,
     pub(crate) questions: Vec<NodeId>,
+    /// Number of the reviews that were finished when it was opened.
+    pub(crate) opened_after: usize,
     pub(crate) state: FindingState,
     /// The day on which it got that state.
     pub(crate) changed_on: Date,
@@ -30,6 +32,7 @@ pub(crate) struct Finding {
 /// The last time that a finding about a question was fixed or deleted.
 #[derive(Debug, Clone)]
 pub(crate) struct Closing {
+    /// The review in view of whose ratings it was closed.
     pub(crate) round: usize,
     pub(crate) day: Date,
     pub(crate) check: Option<Check>,
@@ -76,24 +79,31 @@ impl Ledger {
             };
         }
         if state == FindingState::Fixed {
-            self.note_closing(id);
+            self.note_closing(id, true);
         }
     }
 
     /// Deletes a finding, or only the proposal to open or reopen it.
     pub(crate) fn delete_finding(&mut self, id: &Name) {
-        self.note_closing(id);
+        self.note_closing(id, false);
+        self.removed.extend(self.listed()[id].questions.clone());
         if self.proposals.remove(id).is_none() {
             self.findings.remove(id);
             self.detach_tasks(id);
         }
     }
 
-    fn note_closing(&mut self, id: &Name) {
+    fn note_closing(&mut self, id: &Name, is_fix: bool) {
+        // The ratings that are still to come will show whether a fix has worked.
+        let round = self.round - usize::from(is_fix && self.is_collecting);
         for question in &self.listed()[id].questions {
             let check = self.latest_checks.get(question).map(|it| it.value.clone());
-            self.closings
-                .insert(question.clone(), Closing { round: self.round, day: self.day, check });
+            let closing = Closing { round, day: self.day, check };
+            // A fix doesn't undo the removal of another finding about the same question.
+            let is_removed = self.closings.get(question).is_some_and(|it| it.round > round);
+            if !is_removed {
+                self.closings.insert(question.clone(), closing);
+            }
         }
     }
 }

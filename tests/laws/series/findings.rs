@@ -62,6 +62,11 @@ impl Series {
             has_own_severity: false,
             questions: listed.questions.clone(),
             state: FindingState::Open,
+            opened_after: self
+                .ledger
+                .findings
+                .get(&listed.id)
+                .map_or(self.ledger.finished, |it| it.opened_after),
             changed_on: self.ledger.day,
             changed_after: self.ledger.finished,
         }
@@ -139,7 +144,6 @@ impl Series {
             };
         self.commit(&DeleteFinding { review, id: id.clone() });
         self.ledger.delete_finding(id);
-        self.ledger.has_deletion = true;
         step
     }
 

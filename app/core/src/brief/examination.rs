@@ -209,6 +209,17 @@ pub(super) fn list_essentials(
     essentials
 }
 
+/// Returns whether `question` applies as far as anyone has said, and `review` doesn't rate it.
+pub(crate) fn lacks_rating(review: &Review, framework: &Framework, question: &Node) -> bool {
+    let Some((inputs, outcome)) = review.inputs.as_ref().zip(review.result.as_ref()) else {
+        return false;
+    };
+    // A baseline other than the short form says what doesn't exist at a site.
+    outcome.questions.get(&question.id).is_some_and(|it| it.value == QuestionValue::Blank)
+        || inputs.left_out.contains(&question.id)
+        || (review.is_short_form() && !inputs.asks(framework, question))
+}
+
 /// Names the important subjects without a rating, if the result has the top tier. They could have ruled it out.
 pub(super) fn name_unrated_beside_top(now: ScoredReview<'_>) -> Option<String> {
     let ScoredReview { framework, outcome, .. } = now;
@@ -216,16 +227,10 @@ pub(super) fn name_unrated_beside_top(now: ScoredReview<'_>) -> Option<String> {
     if !is_top || !framework.has_tier_headline() || !headline::has_result(now) {
         return None;
     }
-    let is_unrated = |question: &Node| {
-        let is_blank =
-            outcome.questions.get(&question.id).is_some_and(|it| it.value == QuestionValue::Blank);
-        // A baseline other than the short form says what doesn't exist at a site.
-        is_blank
-            || now.inputs.left_out.contains(&question.id)
-            || (now.review.is_short_form() && !now.inputs.asks(framework, question))
-    };
     let mut questions = framework.questions();
-    questions.retain(|it| framework.priority(it) == Priority::Important && is_unrated(it));
+    questions.retain(|it| {
+        framework.priority(it) == Priority::Important && lacks_rating(now.review, framework, it)
+    });
     questions.sort_by_key(|it| framework.place_by_priority(&it.id));
     let names: Vec<_> =
         questions.iter().map(|it| labels::subject_in_sentence(framework, it)).collect();

@@ -45,6 +45,7 @@ static TITLES: [(&str, LazyLock<Titles>); 13] = [
 
 #[expect(clippy::expect_used, reason = "the files are part of the program, and a test reads them")]
 fn parse(json: &str) -> Titles {
+    // Not translated: only a developer can see it.
     serde_json::from_str(json).expect("the shipped titles are valid")
 }
 

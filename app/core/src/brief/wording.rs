@@ -54,6 +54,9 @@ pub struct BriefFinding {
     pub observed_by: ObservationSource,
     /// The rating of its first question, and the level that is expected. It is left out once a later check is known.
     pub rating: String,
+    /// The level of that rating, or of the later check.
+    #[serde(skip)]
+    pub level: String,
     pub consequence: String,
     /// The advice in full.
     pub next_step: String,
@@ -198,6 +201,10 @@ impl Wording<'_> {
         };
         let accepted = finding.change.as_ref().filter(|it| it.state == FindingState::Accepted);
         let subjects = finding.questions.iter().filter_map(|it| framework.node(it));
+        let check = question
+            .zip(finding.check.as_ref())
+            .map(|(question, check)| BriefCheck::new(workspace, framework, question, check));
+        let rated_level = self.rating.map(|(rated, standing)| describe_level(rated, standing));
         BriefFinding {
             id: finding.id.clone(),
             number: finding.number,
@@ -212,6 +219,7 @@ impl Wording<'_> {
                 .rating
                 .map(|(rated, standing)| describe_rating(rated, standing))
                 .unwrap_or_default(),
+            level: rated_level.or(check.as_ref().map(|it| it.level.clone())).unwrap_or_default(),
             consequence: finding.consequence.clone(),
             fix: fix.chars().take(MAX_TITLE).collect(),
             next_step,
@@ -220,9 +228,7 @@ impl Wording<'_> {
             accepted_on: accepted.map(|it| it.occasion.day),
             questions: finding.questions.clone(),
             subjects: subjects.map(|it| labels::question_subject(framework, it)).collect(),
-            check: question
-                .zip(finding.check.as_ref())
-                .map(|(question, check)| BriefCheck::new(workspace, framework, question, check)),
+            check,
             has_recovered: self.has_recovered(),
         }
     }
@@ -319,6 +325,7 @@ impl Wording<'_> {
         if position >= scale.sufficient_position()
             || range.is_some_and(|(low, high)| !(*low..=*high).contains(&position))
             || self.list.rated.is_some_and(Review::is_imported)
+            || self.framework.has_replies_as_levels()
         {
             return None;
         }

@@ -72,16 +72,9 @@ impl PlanFinding {
         self.finding.state.is_open() && !self.work().any(PlanAction::is_open)
     }
 
-    /// Returns whether it says no more than that a question falls short.
-    pub fn is_unworded(&self) -> bool {
-        [&self.listed.title, &self.listed.observation, &self.listed.consequence]
-            .iter()
-            .all(|it| it.is_empty())
-    }
-
     /// Returns whether it is open, and no person has worded, weighed, checked or planned it.
     pub fn is_untouched(&self) -> bool {
-        self.is_unworded()
+        self.listed.is_unworded()
             && self.finding.observed_by == ObservationSource::Framework
             && self.listed.advice.is_empty()
             && !self.listed.has_own_severity

@@ -76,7 +76,7 @@ pub struct BoardSummary {
     pub open: Vec<OpenItem>,
     /// The gaps that none of those findings covers.
     pub gaps: FurtherGaps,
-    /// The total of the plan, with its first value.
+    /// The total of the plan. Overruns are in its rows, because no earlier page need have had the same actions.
     pub total: String,
     /// Steps towards the next tier, if no finding is open.
     pub steps: PageList,
@@ -114,6 +114,9 @@ pub struct PageEntry {
     pub severity: Option<Severity>,
     /// Whether it rests on answers alone, while other subjects were checked.
     pub is_unchecked: bool,
+    /// Whether it rests on a check.
+    #[serde(skip)]
+    pub is_checked: bool,
     /// The cost of finished work, with its first value.
     pub cost: String,
     /// The question of an essential, or of a subject that moved.
@@ -217,7 +220,8 @@ impl BoardSummary {
             .then(|| format_month(rated_on, today));
         let gaps = FurtherGaps::new(&source);
         let status = match source.count_open(&gaps) {
-            status if status.is_empty() || rated_in.is_none() => status,
+            // An earlier version of a review has the list of its own time.
+            status if status.is_empty() || rated_in.is_none() || review.is_superseded => status,
             status => tr!("board-today", status = labels::lower_first(&status)),
         };
         Self {
@@ -242,7 +246,7 @@ impl BoardSummary {
             essentials: source.essentials(),
             open: open::list_open(&source),
             gaps,
-            total: plan.total().describe(),
+            total: plan.total().describe_now(),
             steps: source.steps(),
             fixed: source.fixed(),
             strengths: source.strengths(),
@@ -359,13 +363,13 @@ impl PageSource<'_> {
             text: text.to_owned(),
             is_met,
             is_unchecked: self.has_checks && check.is_none(),
+            is_checked: check.is_some(),
             ..PageEntry::default()
         }
     }
 
     /// Returns whether `question` has findings, and all were fixed since `review` rated it.
     fn is_fixed_since(&self, review: &Review, question: &NodeId) -> bool {
-        let rated_on = local_time::judged_on(review);
         let shows_rise = |finding: &ListedFinding| {
             let framework = self.workspace.framework_of(review)?;
             let option = review.result.as_ref()?.questions.get(question)?.option?;
@@ -378,9 +382,7 @@ impl PageSource<'_> {
                 // A tick in view of a rating that has risen only confirms that rating.
                 let is_in_review = occasion.review == review.id && !occasion.is_after_review;
                 let was_before = self.workspace.ordinal_of(occasion.review) < Some(review.ordinal);
-                occasion.day >= rated_on
-                    && !was_before
-                    && !(is_in_review && shows_rise(finding) == Some(true))
+                !was_before && !(is_in_review && shows_rise(finding) == Some(true))
             })
         };
         let listed = self.plan.findings.iter().map(|it| &it.listed);
@@ -404,8 +406,18 @@ impl PageSource<'_> {
             Some(false) if self.is_fixed_since(self.review, &it.question) => {
                 PageEntry::plain(tr!("board-fixed-later", title = &it.title))
             }
-            Some(true) if self.has_failed_since(&it.question) => {
-                PageEntry::plain(tr!("board-failed-later", title = &it.title))
+            Some(was_met) if self.has_failed_since(&it.question) => {
+                let text = if was_met {
+                    tr!("board-failed-later", title = &it.title)
+                } else {
+                    it.title.clone()
+                };
+                let gap = self.plan.shortfalls.iter().find(|gap| gap.question == it.question);
+                PageEntry {
+                    is_met: Some(false),
+                    severity: gap.map(|it| it.severity),
+                    ..PageEntry::plain(text)
+                }
             }
             Some(_) => PageEntry {
                 severity: it.severity,
@@ -440,21 +452,23 @@ impl PageSource<'_> {
         PageList::new(heading, steps.map(PageEntry::plain))
     }
 
+    /// Returns whether `occasion` was before the time that the plan covers.
+    fn was_by_then(&self, occasion: &Occasion) -> bool {
+        let Some(then) = self.plan.since_review else { return true };
+        let [review, then] = [occasion.review, then].map(|it| self.workspace.ordinal_of(it));
+        (review, occasion.is_after_review) <= (then, false)
+    }
+
     /// Returns whether `finding` was open when the time that the plan covers began, or has been fixed since.
     fn was_open_or_is_fixed(&self, finding: &ListedFinding) -> bool {
-        let Some(then) = self.plan.since_review else { return true };
-        let was_by_then = |occasion: &Occasion| {
-            let [review, then] = [occasion.review, then].map(|it| self.workspace.ordinal_of(it));
-            (review, occasion.is_after_review) <= (then, false)
-        };
         match &finding.change {
             Some(change) if change.state == FindingState::Fixed => true,
             Some(change)
-                if change.state == FindingState::Accepted && was_by_then(&change.occasion) =>
+                if change.state == FindingState::Accepted && self.was_by_then(&change.occasion) =>
             {
                 false
             }
-            Some(_) | None => was_by_then(&finding.opened),
+            Some(_) | None => self.was_by_then(&finding.opened),
         }
     }
 
@@ -463,7 +477,10 @@ impl PageSource<'_> {
     fn fixed(&self) -> PageList {
         let PlanView { findings, since, day, .. } = self.plan;
         let fixed = self.plan.findings_in(FindingState::Fixed);
-        let month = format_month(since.unwrap_or(*day), *day);
+        let month = match self.previous_name() {
+            name if !name.is_empty() && self.plan.since_review != Some(self.review.id) => name,
+            _ => format_month(since.unwrap_or(*day), *day),
+        };
         let of = findings.iter().filter(|it| self.was_open_or_is_fixed(&it.listed)).count();
         let heading = tr!("board-fixed-since", month = month, n = fixed.clone().count(), of = of);
         let describe = |row: &PlanFinding| {
@@ -484,11 +501,21 @@ impl PageSource<'_> {
             } else {
                 tr!("labels-quoted", text = &finding.title)
             };
-            let text =
-                seen.or(subject.filter(|it| is_only && !it.ends_with('?'))).unwrap_or(&quoted);
+            let subject = subject.filter(|it| finding.questions.len() == 1 && !it.ends_with('?'));
+            let has_climbed = self
+                .framework
+                .zip(row.listed.shortfall.as_ref())
+                .is_some_and(|(framework, level)| row.listed.is_improved_by(framework, level));
+            let text = match (seen, subject) {
+                // The subject is still a gap, and the words of its retest describe what remains.
+                (_, Some(subject)) if has_climbed => tr!("board-fixed-step", title = subject),
+                (Some(seen), _) => seen.to_owned(),
+                (None, Some(subject)) if is_only => subject.to_owned(),
+                (None, _) => quoted,
+            };
             PageEntry {
                 cost: PlanTotal::new(&row.actions).describe(),
-                ..self.entry(text, Some(true), seen.as_ref())
+                ..self.entry(&text, Some(true), seen.as_ref())
             }
         };
         // A month after the first review, it is news that nothing was fixed.

@@ -135,7 +135,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
             summary: join_filled(&[&page.date_summary(&page.summary), &page.explain_tier()], " "),
             chart,
             score: page.standing.score.clone(),
-            change: join_filled(&[&page.standing.change, &page.standing.needed], " · "),
+            change: page.standing.change.clone(),
             essentials,
         })),
         footnote: join_filled(&[&sealed.unwrap_or_default(), &cut.unwrap_or_default()], " "),
@@ -143,13 +143,14 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
     }
 }
 
-/// Shows what was fixed, what got worse and what was measured. The notes have the causes of the change.
+/// Shows what got worse, what was fixed and what was measured. The notes have the causes of the change.
 fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     let lists =
-        [&page.fixed, &page.worse, &page.measured].into_iter().filter(|it| !it.entries.is_empty());
+        [&page.worse, &page.fixed, &page.measured].into_iter().filter(|it| !it.entries.is_empty());
     let mut lists: Vec<_> = lists.map(|it| PrintedList::new(it, MAX_LINES, MAX_LINE)).collect();
     let first = lists.first_mut()?;
-    let title = if page.fixed.entries.is_empty() {
+    // The fixes make the title only if nothing got worse.
+    let title = if page.fixed.entries.is_empty() || !page.worse.entries.is_empty() {
         tr!("brief-since").to_owned()
     } else {
         std::mem::replace(&mut first.heading, tr!("board-fixed").to_owned())

@@ -205,7 +205,8 @@ fn draw_summary(
                 label(ui, &words, font.clone(), colors.ink);
             }
             if summary.is_empty() && may_write {
-                label(ui, tr!("results-summary-placeholder"), font, colors.muted);
+                let prompt = RichText::new(tr!("results-summary-placeholder")).font(font);
+                ui.add(Label::new(prompt.color(colors.muted)).extend());
             }
         });
     };

@@ -157,6 +157,7 @@ pub(super) fn draw_changes(ui: &mut Ui, cards: &mut Cards<'_>) {
         for (list, pair) in [(&view.worse, colors.bad), (&view.better, colors.good)] {
             if !list.entries.is_empty() {
                 ui.horizontal_wrapped(|ui| {
+                    ui.spacing_mut().item_spacing.x = theme::L;
                     status::pill(ui, &list.heading, pair);
                     draw_moved(ui, cards, list);
                 });

@@ -61,7 +61,7 @@ impl FinishDialog {
         let recovered = plan.recovered().map(|it| RecoveredFinding {
             id: it.finding.id.clone(),
             title: it.finding.title.clone(),
-            is_ticked: it.is_unworded(),
+            is_ticked: it.listed.is_unworded(),
         });
         Self { review: review.id, recovered: recovered.collect(), task: Task::Idle }
     }

@@ -53,11 +53,19 @@ pub fn steps_to_rung(
         let needed = search.run(&questions, ranked)?;
         steps.extend(needed.into_values().map(|it| (it.question.clone(), it)));
     }
-    let mut ordered: Vec<_> =
-        ranked.iter().filter_map(|it| steps.remove(&it.question.id)).collect();
-    let mut unrated: Vec<_> = steps.into_values().collect();
-    unrated.sort_by_key(|it| framework.place_by_priority(&it.question));
-    ordered.extend(unrated);
+    let mut ordered: Vec<AnswerChange> = steps.into_values().collect();
+    ordered.sort_by_cached_key(|step| {
+        let standing = find_standing(ranked, &step.question);
+        let is_essential = framework.node(&step.question).is_some_and(|it| it.essential);
+        let group = match standing {
+            Some(it) if it.severity() >= Some(Severity::High) => 0,
+            // An essential that no one knows about may be as bad.
+            None if is_essential => 1,
+            Some(_) => 2,
+            None => 3,
+        };
+        (group, standing.map(QuestionStanding::rank), framework.place_by_priority(&step.question))
+    });
     Some(ordered)
 }
 

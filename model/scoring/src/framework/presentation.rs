@@ -56,6 +56,12 @@ impl HeadlineField {
 }
 
 impl Framework {
+    /// Returns whether its levels are worded as replies, such as “No, or there is no plan”, which say nothing without their
+    /// question. A pack's hash covers its keys, so the shipped one can't declare that.
+    pub fn has_replies_as_levels(&self) -> bool {
+        self.pack().id.as_str() == "owasp-samm-2"
+    }
+
     /// Returns whether its headline states only a score or a count.
     pub(crate) fn has_figure_headline(&self) -> bool {
         let pack = self.pack();

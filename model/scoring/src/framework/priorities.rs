@@ -9,7 +9,6 @@ use muster_base::{exact::Exact, ids::NodeId};
 use serde::Deserialize;
 
 use super::{Framework, Node, Pack};
-use crate::answer::judgement::Severity;
 
 /// The weight of a subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,26 +18,6 @@ pub enum Priority {
     /// Any other question in the list of priorities.
     Important,
     Ordinary,
-}
-
-impl Priority {
-    /// Returns the severity of a gap at the lowest level of its scale.
-    pub fn severity_at_lowest_level(self) -> Severity {
-        match self {
-            Self::Essential => Severity::Critical,
-            Self::Important => Severity::High,
-            Self::Ordinary => Severity::Medium,
-        }
-    }
-
-    /// Returns the severity of any other gap.
-    pub fn severity_above_lowest_level(self) -> Severity {
-        match self {
-            Self::Essential => Severity::High,
-            Self::Important => Severity::Medium,
-            Self::Ordinary => Severity::Low,
-        }
-    }
 }
 
 /// An entry of `priorities.json`, which also names its source.

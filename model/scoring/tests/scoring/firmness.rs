@@ -108,7 +108,7 @@ fn advice_skips_no_level_and_begins_with_low_essentials() {
     for inputs in teams(&framework, 50) {
         let outcome = score_review(&framework, &inputs);
         let mut gaps = advice::rank_questions(&framework, &inputs, &outcome);
-        gaps.retain(advice::QuestionStanding::has_gap);
+        gaps.retain(advice::QuestionStanding::has_next_step);
         let is_low_essential = |it: &advice::QuestionStanding<'_>| {
             it.question.essential && value(&outcome, &it.question.id).unwrap() < Exact::whole(3)
         };

@@ -2,7 +2,8 @@
 
 use muster_base::ids::MemberId;
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
+    advice::rank_questions,
+    answer::{Answer, AnswerValue, judgement::Severity},
     framework::Framework,
     score::{ScoringInputs, score_review},
 };
@@ -38,5 +39,31 @@ fn a_value_with_several_forms_is_refused_with_these_forms() {
         let pack = example.replace(right, wrong);
         let problems = Framework::parse(pack.as_bytes(), "workshop.yaml").unwrap_err();
         assert!(problems.iter().any(|it| it.what.starts_with(expected)), "{problems:?}");
+    }
+}
+
+#[test]
+fn the_priorities_of_the_example_give_the_described_severities() {
+    let example = REFERENCE.split("```").find_map(|it| it.strip_prefix("yaml")).unwrap();
+    let framework = Framework::parse(example.as_bytes(), "workshop.yaml").unwrap();
+    let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());
+    for question in framework.questions().into_iter().filter(|it| it.scale.is_some()) {
+        let answer = Answer::new(AnswerValue::Option("ad-hoc".parse().unwrap()));
+        inputs
+            .answers_mut(question.id.clone())
+            .insert(MemberId::from_bytes([7; 16]), answer.into());
+    }
+    let outcome = score_review(&framework, &inputs);
+    let ranked = rank_questions(&framework, &inputs, &outcome);
+    let gaps: Vec<_> =
+        ranked.iter().map(|it| (it.question.reference.as_str(), it.severity().unwrap())).collect();
+    assert_eq!(
+        gaps,
+        [("D1", Severity::Critical), ("P2", Severity::High), ("P1", Severity::Medium)]
+    );
+
+    for wrong in ["premises", "worry", "P2"] {
+        let pack = example.replace("[backups, visitors]", &format!("[backups, {wrong}]"));
+        assert_eq!(Framework::parse(pack.as_bytes(), "workshop.yaml").unwrap_err().len(), 1);
     }
 }

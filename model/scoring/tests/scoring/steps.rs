@@ -5,8 +5,8 @@ use muster_base::{
     time::Date,
 };
 use muster_scoring::{
-    advice::steps::steps_to_rung,
-    answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence},
+    advice::{rank_questions, steps::steps_to_rung},
+    answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence, judgement::Severity},
     framework::{Framework, shipped_framework, shipped_frameworks},
     score::{AnswerChange, ReviewOutcome, ScoringInputs, score_review},
 };
@@ -67,7 +67,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(12))]
 
     #[test]
-    fn taking_all_steps_reaches_the_next_rung_and_fewer_do_not(
+    fn the_steps_begin_with_the_worst_gaps_and_go_on_with_what_the_rung_needs(
         typical in 0..100_usize,
         noise in prop::collection::vec(0..50_usize, 97),
         left_out in any::<prop::sample::Index>(),
@@ -82,13 +82,21 @@ proptest! {
                     continue;
                 }
                 let pack = &framework.pack().id;
-                let steps = steps_to_rung(&framework, &inputs, &outcome, node, rank + 1);
+                let ranked = rank_questions(&framework, &inputs, &outcome);
+                let steps = steps_to_rung(&framework, &inputs, &ranked, &[node], rank + 1);
                 let mut steps = steps.unwrap_or_else(|| panic!("{pack} has no steps"));
                 let reached = |steps: &[AnswerChange]| {
                     rank_at(&score_review(&framework, &take(&framework, &inputs, steps)), node)
                 };
                 prop_assert!(reached(&steps) > Some(rank), "{pack}: {steps:?}");
-                let needed = steps.remove(left_out.index(steps.len()));
+                let urgent = ranked.iter().filter(|it| it.severity() >= Some(Severity::High));
+                let urgent: Vec<_> = urgent.map(|it| &it.question.id).collect();
+                let first: Vec<_> = steps.iter().take(urgent.len()).map(|it| &it.question).collect();
+                prop_assert_eq!(&first, &urgent, "{}", pack);
+                if steps.len() == urgent.len() {
+                    continue;
+                }
+                let needed = steps.remove(urgent.len() + left_out.index(steps.len() - urgent.len()));
                 prop_assert!(reached(&steps) <= Some(rank), "{pack} doesn't need {needed:?}");
             }
         }
@@ -106,19 +114,21 @@ fn default_steps(rank: usize, level_of: impl Fn(&str, usize) -> u8) -> Vec<Answe
             answer(&mut inputs, 1, &question.id, Answer::new(AnswerValue::Option(level)));
         }
     }
-    steps_to_rung(&framework, &inputs, &score_review(&framework, &inputs), None, rank).unwrap()
+    let outcome = score_review(&framework, &inputs);
+    let ranked = rank_questions(&framework, &inputs, &outcome);
+    steps_to_rung(&framework, &inputs, &ranked, &[None], rank).unwrap()
 }
 
 #[test]
-fn of_two_weak_dimensions_the_nearer_one_is_raised() {
-    for (near, far) in [("staffing", "leadership"), ("leadership", "staffing")] {
-        let steps = default_steps(1, |id, nth| match id.split('.').next().unwrap() {
-            name if name == far || (name == near && nth < 5) => 2,
-            _ => 3,
-        });
-        assert!((1..=3).contains(&steps.len()), "{steps:?}");
-        assert!(steps.iter().all(|it| it.question.as_str().starts_with(near)), "{steps:?}");
-    }
+fn a_high_gap_comes_first_although_its_dimension_may_lag() {
+    let steps = default_steps(1, |id, nth| match id {
+        "technology.network" => 1,
+        "technology.backup" | "technology.updates" | "technology.sign-in" => 3,
+        _ if id.starts_with("technology") || (id.starts_with("measurement") && nth < 4) => 2,
+        _ => 3,
+    });
+    assert_eq!(steps[0].question.as_str(), "technology.network");
+    assert!(steps.len() <= 3, "{steps:?}");
 }
 
 #[test]

@@ -280,16 +280,25 @@ impl FindingList<'_> {
         id
     }
 
-    /// Returns the severity that the table gives `finding` now.
+    /// Returns the severity that the table gives `finding` now. It covers all its questions, so the worst one counts.
     pub(super) fn present_severity(&self, finding: &ListedFinding) -> Severity {
-        let Some(question) = finding.questions.first() else { return finding.severity };
+        let Some((first, others)) = finding.questions.split_first() else {
+            return finding.severity;
+        };
+        let others = others.iter().filter_map(|it| self.shortfall_of(it)).map(|it| it.severity);
+        others.fold(self.severity_by_first_question(finding, first), Severity::max)
+    }
+
+    fn severity_by_first_question(&self, finding: &ListedFinding, question: &NodeId) -> Severity {
         let gap = self.shortfall_of(question).filter(|it| it.is_gap());
         let priority = self.known_subjects.get(question).copied();
         match (gap, priority.map(Priority::severity_above_lowest_level)) {
             // It was opened on a subject that was fine, so its fault isn't the gap, and is no milder for it.
             (Some(gap), _) if finding.level.is_none() => finding.severity.max(gap.severity),
             (Some(gap), _) => gap.severity,
-            // The fault may outlast the gap, but not as a worse one than the last level of that gap.
+            // It said no more than that there is a gap, and only waits for its tick.
+            (None, Some(_)) if finding.level.is_some() && finding.is_unworded() => Severity::Low,
+            // A fault that a person described may outlast the gap, but isn't worse than its last level.
             (None, Some(mildest)) if finding.level.is_some() => finding.severity.min(mildest),
             // A missing rating is no progress.
             (None, _) => finding.severity,

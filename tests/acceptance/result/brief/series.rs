@@ -261,12 +261,12 @@ fn an_action_has_the_whole_step_is_added_once_and_stays_with_its_finding() {
 #[test]
 fn a_lost_tier_is_said_first_and_failed_essentials_qualify_the_headline() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
-    for question in ["P4", "P6", "T3", "T5", "T8"] {
+    for question in ["P4", "P6", "T5", "T6", "T8"] {
         ana.ok(&["answer", question, "2", "--for", "Ben"]);
     }
     assert_says(
         &report(&ana, &[]),
-        &["is rated Strategic. 5 findings are open.", "× Backup and restore"],
+        &["is rated Strategic. 5 findings are open.", "! Backup and restore"],
     );
     assert!(!report(&ana, &[]).contains("plans are defined"));
     repeat_review(&ana, "H2", &[]);
@@ -309,7 +309,7 @@ fn the_short_form_is_an_estimate_and_ticking_documented_is_no_evidence() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["init", "Harbour", "--me", "Ana", "--short"]);
-    for question in "L1 L5 L9 S1 S2 S7 P4 P6 P7 T1 T3 T5 T8 M3 M7 M8".split(' ') {
+    for question in "L1 L5 L9 S1 S2 S7 P4 P6 P7 T1 T5 T6 T8 M3 M7 M8".split(' ') {
         ana.ok(&["answer", question, "3", "--basis", "documented"]);
     }
     assert_says(

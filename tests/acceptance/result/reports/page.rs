@@ -94,7 +94,7 @@ fn a_delay_and_an_overrun_show_in_every_deliverable() {
         let text = report_text(&sample.snapshot(FOUNDER), sample.review, &options, format);
         assert_has(
             &text,
-            &["30 November", "overdue, was 31 May", "£91,000", "was £64,000", "1 December 2040"],
+            &["30 November", "overdue, 6 months late", "£91,000", "was £64,000", "1 December 2040"],
         );
     }
 }

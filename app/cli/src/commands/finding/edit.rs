@@ -32,7 +32,7 @@ pub(crate) struct Args {
     /// New state
     #[arg(long)]
     state: Option<State>,
-    /// The reason for accepting the risk
+    /// Management's reason for accepting the risk
     #[arg(long, value_name = "TEXT", requires = "state")]
     reason: Option<String>,
     /// Management's response

@@ -56,8 +56,9 @@ pub(super) fn print_screen(
     }
     let brief = view.brief;
     let reason = match brief.note.as_str() {
-        // The page already says what holds such a tier back.
+        // The page has its own words on the way to the next tier.
         _ if brief.missed_tier.is_some() => "",
+        "" if !page.outlook.is_empty() => "",
         "" => &brief.explanation.held_back,
         note => note,
     };

@@ -33,12 +33,16 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
         (n, earlier) if n == earlier => tr!("board-checked-before", n = n),
         (n, earlier) => tr!("board-checked-earlier", n = n, earlier = earlier),
     };
-    let doubt = brief.firmness.iter().find(|it| could_change_tier(it)).map(ToString::to_string);
+    let rest = if (1..n).contains(&brief.checks.len()) { tr!("board-rest-unchecked") } else { "" };
+    // A later check may have found just what the doubt is about.
+    let is_current = !source.plan.shortfalls.iter().any(|it| source.has_failed_since(&it.question));
+    let doubt = brief.firmness.iter().find(|it| is_current && could_change_tier(it));
+    let doubt = doubt.map(ToString::to_string);
     let extent = format!("{}.", join_filled(&[&rated, &unrated], "; "));
     let reservation =
         source.framework.and_then(|it| Some(it.localized(&it.pack().headline.as_ref()?.note)));
     join_filled(
-        &[&extent, &checked, &doubt.unwrap_or_default(), reservation.unwrap_or_default()],
+        &[&extent, &checked, rest, &doubt.unwrap_or_default(), reservation.unwrap_or_default()],
         " ",
     )
 }

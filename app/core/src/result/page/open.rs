@@ -2,7 +2,11 @@
 
 use std::cmp::Reverse;
 
-use muster_base::{ids::Name, money::Money, time::Date};
+use muster_base::{
+    ids::Name,
+    money::{CostTotal, Money},
+    time::Date,
+};
 use muster_model::content::finding::FindingState;
 use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
@@ -57,7 +61,7 @@ pub struct OpenItem {
     pub due: String,
     /// Says by how long the action is late or overdue.
     pub delay: String,
-    /// Says for how long a finding without a plan has been open, once that is more than a month.
+    /// Says for how long a finding without a plan has been open, or that it is new or better since the last review.
     pub age: String,
     /// Cost of all its actions that weren't dropped.
     pub cost: String,
@@ -66,6 +70,8 @@ pub struct OpenItem {
     pub sums: Vec<Money>,
     /// Their first cost, if that was another.
     pub overrun: String,
+    /// The cost of the work that was dropped for an accepted risk.
+    pub shelved: String,
 }
 
 impl OpenItem {
@@ -143,7 +149,7 @@ impl OpenItem {
             is_unchecked: source.has_checks
                 && finding.check.is_none()
                 && !finding.questions.is_empty(),
-            has_stock_detail: is_stock && row.is_unworded(),
+            has_stock_detail: is_stock && row.listed.is_unworded(),
             has_stock_action: row.suggestion.is_some() && row.listed.advice.is_empty(),
             is_untouched: row.is_untouched(),
             has_failed_check: row.listed.has_failed_check,
@@ -159,16 +165,34 @@ impl OpenItem {
         if finding.next_step.is_empty() && row.work().all(|it| it.title == finding.fix) {
             item.action.clear();
         }
-        if finding.state.is_open() && !row.has_plan() {
+        let lacks_plan = finding.state.is_open() && !row.has_plan();
+        if lacks_plan && finding.has_recovered && row.listed.is_unworded() {
+            item.due = tr!("board-recovered", level = &finding.level);
+        } else if lacks_plan {
             tr!("board-no-plan").clone_into(&mut item.due);
             let opened = row.listed.change.as_ref().map_or(&row.listed.opened, |it| &it.occasion);
-            if today.days_since_epoch() - opened.day.days_since_epoch() > 31 {
+            let mut better = source.brief.moved.iter().filter(|it| it.is_better);
+            // The suggested fix may have been done, and the rest is a new task.
+            if row.is_untouched()
+                && better.any(|it| finding.questions.first() == Some(&it.question))
+            {
+                item.age = tr!("board-better-than", last = source.previous_name());
+            } else if !finding.is_proposed
+                && today.days_since_epoch() - opened.day.days_since_epoch() > 31
+            {
                 item.age = tr!("board-open-for", span = format_span(opened.day, today));
+            } else if !source.was_by_then(&row.listed.opened) && !source.review.is_imported() {
+                tr!("board-new").clone_into(&mut item.age);
             }
         }
         if finding.state == FindingState::Accepted {
             item.action = finding.describe_acceptance(today);
             item.owner.clear();
+            let dropped = row.actions.iter().filter(|it| it.is_dropped());
+            let sum = format_sums(&CostTotal::new(dropped.map(|it| it.cost.as_ref())));
+            if !sum.is_empty() {
+                item.shelved = tr!("board-shelved", sum = sum);
+            }
             tr!("board-accepted").clone_into(&mut item.due);
         }
         item

@@ -1,10 +1,13 @@
 //! The line below the headline: what the tier means, and how far the next one is.
 
-use muster_scoring::framework::{Framework, RulePlace};
+use muster_scoring::{
+    answer::judgement::Severity,
+    framework::{Framework, Priority, RulePlace},
+};
 
 use super::PageSource;
 use crate::{
-    brief::{Step, first_sentence},
+    brief::{Step, first_sentence, lacks_rating, name_some},
     text::{
         i18n::tr,
         labels::{self, join_filled, with_full_stop},
@@ -14,12 +17,12 @@ use crate::{
 /// Writes the line. A facilitator's summary replaces all of it but the remarks that qualify the tier.
 pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
     let brief = source.brief;
-    let remarks = join_filled(&[&brief.new_rule, &brief.unrated_beside_top], " ");
-    let Some(framework) =
-        source.framework.filter(|_| brief.summary.is_empty() && brief.has_result())
-    else {
-        return remarks;
-    };
+    let forgotten = name_forgotten_gaps(source).unwrap_or_default();
+    let remarks = join_filled(&[&brief.new_rule, &brief.unrated_beside_top, &forgotten], " ");
+    let Some(framework) = source.framework.filter(|_| brief.has_result()) else { return remarks };
+    if !brief.summary.is_empty() {
+        return join_filled(&[&describe_needed_score(source).unwrap_or_default(), &remarks], " ");
+    }
     // The description of the tier would be untrue of an organisation that scores higher.
     let meaning = describe_tier(source, framework).filter(|_| brief.missed_tier.is_none());
     let distance = describe_distance(source, framework).filter(|_| are_steps_current(source));
@@ -38,6 +41,32 @@ pub(super) fn describe_held_back(source: &PageSource<'_>) -> String {
     }
 }
 
+/// Names the critical and high gaps of the previous review that now have neither a rating nor a finding. Silence would pass
+/// for progress.
+fn name_forgotten_gaps(source: &PageSource<'_>) -> Option<String> {
+    let PageSource { workspace, review, .. } = *source;
+    let framework = source.framework.filter(|_| source.brief.has_result())?;
+    let mut unrated = framework.questions();
+    unrated.retain(|question| {
+        framework.priority(question) != Priority::Ordinary
+            && lacks_rating(review, framework, question)
+            && source.findings.iter().all(|it| !it.questions.contains(&question.id))
+    });
+    // The previous review is loaded only if it is needed.
+    unrated.first()?;
+    let previous = workspace.previous_result(review)?;
+    let mut names = Vec::new();
+    for gap in previous.standings_for_findings(workspace.framework_of(previous)?) {
+        if gap.severity() >= Some(Severity::High)
+            && unrated.iter().any(|it| it.id == gap.question.id)
+        {
+            names.push(labels::subject_in_sentence(framework, gap.question));
+        }
+    }
+    names.first()?;
+    Some(tr!("board-unrated-again", last = source.previous_name(), names = name_some(&names)))
+}
+
 /// After a fix or a retest, only the next review can tell how far the next tier is.
 fn are_steps_current(source: &PageSource<'_>) -> bool {
     let is_outdated = |step: &Step| {
@@ -45,6 +74,14 @@ fn are_steps_current(source: &PageSource<'_>) -> bool {
             || source.has_failed_since(&step.question)
     };
     !source.brief.explanation.steps.iter().any(is_outdated)
+}
+
+/// States the score that the next tier needs, if the headline has a lower one and the chart shows no tiers.
+fn describe_needed_score(source: &PageSource<'_>) -> Option<String> {
+    let overall = &source.brief.overall;
+    let (tier, limit) = overall.next_limit()?;
+    (overall.is_in_headline && source.brief.scores.chart().bands.is_empty())
+        .then(|| tr!("board-score-needed", tier = tier, score = labels::format_figure(limit)))
 }
 
 fn describe_tier(source: &PageSource<'_>, framework: &Framework) -> Option<String> {

@@ -18,8 +18,6 @@ pub struct Standing {
     pub score: String,
     /// The previous score: `up from 2.5`.
     pub change: String,
-    /// The score that the next tier needs, if the headline states a lower one.
-    pub needed: String,
     /// All tiers, the lowest first.
     pub tiers: Vec<TierStep>,
 }
@@ -68,20 +66,13 @@ impl Standing {
                     EarlierSource::Review => tr!("board-was-in", value = before, last = previous),
                 },
             },
-            needed: match overall.next_limit().filter(|_| overall.is_in_headline) {
-                Some((tier, limit)) => {
-                    tr!("board-score-needed", tier = tier, score = labels::format_figure(limit))
-                }
-                None => String::new(),
-            },
             tiers,
         }
     }
 
     /// Returns the score with its change: `2.8 of 5, up from 2.5`.
     pub fn describe_score(&self) -> String {
-        let score = labels::join_filled(&[&self.score, &self.change], ", ");
-        labels::join_filled(&[&score, &self.needed], " · ")
+        labels::join_filled(&[&self.score, &self.change], ", ")
     }
 }
 
