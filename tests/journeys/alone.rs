@@ -131,7 +131,7 @@ fn the_next_review_asks_again_about_what_was_fixed() {
     mara.choose_level(3);
     mara.follow_blue(&["See the result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
-    assert_eq!(mara.plan().count_findings(), "4 open · 1 fixed");
+    assert_eq!(mara.plan().count_findings(), "5 open · 1 fixed");
 }
 
 #[test]

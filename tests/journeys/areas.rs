@@ -58,7 +58,7 @@ fn guests_and_invitees_get_the_same_questions_and_adding_them_can_be_undone() {
             mara.click("Done");
             mara.agree_to_sync();
         }
-        assert_eq!(shares(&mut mara), "Ida Berg 8, Mara Okonjo 32, Tom Hale 11");
+        assert_eq!(shares(&mut mara), "Ida Berg 8, Mara Okonjo 33, Tom Hale 11");
         mara.window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
         assert_eq!(shares(&mut mara), "Mara Okonjo 46");
         mara.click("Add people");
@@ -93,8 +93,8 @@ fn the_blue_buttons_lead_to_a_result_although_one_does_not_know_and_one_is_silen
     mara.click_each(&["Finish", "Discuss"]);
     mara.follow_blue(&["End collecting", "End now"]);
     mara.sees("nobody knew");
-    mara.sees("To decide: 9");
-    for _ in 0..9 {
+    mara.sees("To decide: 8");
+    for _ in 0..8 {
         mara.choose_level(3);
         mara.follow_blue(&["Rate it"]);
     }

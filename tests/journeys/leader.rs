@@ -111,7 +111,8 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.click("End collecting");
     mara.sees("Done: 7 of 7.");
     mara.click("End now");
-    assert!((1..=3).contains(&mara.decide_all(level)));
+    // The second time, the answers that stayed at level 2 decide about findings too.
+    assert_eq!(mara.decide_all(level), if is_second { 7 } else { 1 });
     (mara, clicks)
 }
 
@@ -135,18 +136,18 @@ fn invite_ben(mara: &mut User) -> String {
     invitation
 }
 
-/// Finishes the second review, in which the ratings of all five findings have recovered.
+/// Finishes the second review, in which the ratings of all five findings have recovered. Two other subjects are still gaps.
 fn finish_with_fixes(mara: &mut User) {
-    assert_eq!(mara.plan().count_findings(), "5 open");
+    assert_eq!(mara.plan().count_findings(), "7 open");
     mara.follow_blue(&["Finish review"]);
     mara.sees("Rated well enough now. Mark as fixed:");
     mara.follow_blue(&["Sign and finish", "Share"]);
-    assert_eq!(mara.plan().count_findings(), "0 open · 5 fixed");
+    assert_eq!(mara.plan().count_findings(), "2 open · 5 fixed");
     let page = board::read_page(mara);
     mara.click("Slides");
     for text in [page, board::read_slides(&mara.save("Save the slides"))] {
         let (_, fixed) = text.split_once("Fixed").unwrap();
-        for row in mara.plan().findings {
+        for row in mara.plan().findings.iter().skip(2) {
             board::assert_says(fixed, &[&row.finding.title]);
         }
     }

@@ -66,7 +66,7 @@ fn sign(team: &Team, level: Option<usize>, tier: &str) {
 /// Ben changes two answers, and Cleo none. Both close the window right after Send.
 fn report_changes(team: &Team) {
     let mut ben = team.start("Ben");
-    for question in ["Security updates", "Network separation"] {
+    for question in ["Intrusion detection", "Network separation"] {
         ben.click(question);
         ben.choose_level(3);
     }
@@ -124,7 +124,7 @@ fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
     let risen = questions.iter().filter(|(_, it)| it.option == Some(2));
     assert_eq!(
         risen.map(|(id, _)| id.as_str()).collect::<Vec<_>>(),
-        ["technology.network", "technology.updates"]
+        ["technology.detection", "technology.network"]
     );
     assert_no_warnings();
 }

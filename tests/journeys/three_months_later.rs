@@ -5,7 +5,6 @@ use std::{fs, path::Path};
 use egui::{Key, accesskit::Role};
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use muster_base::time::Date;
-use muster_core::text::day::format_near_day;
 use muster_system::local_time;
 
 use super::{User, assert_no_warnings, board};
@@ -89,8 +88,7 @@ fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
 fn the_board_sees_the_fixes_the_delay_and_the_overrun() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    let first_due = in_days(80);
-    let fixes = plan_the_fixes(&mut mara, first_due);
+    let fixes = plan_the_fixes(&mut mara, in_days(80));
     let titles: Vec<_> = mara.plan().findings.into_iter().map(|it| it.finding.title).collect();
 
     let mut mara = mara.return_after(91);
@@ -100,8 +98,7 @@ fn the_board_sees_the_fixes_the_delay_and_the_overrun() {
     }
     mara.enter(&format!("Due: {}", fixes[2]), "in 6 weeks");
     mara.enter(&format!("Cost: {}", fixes[3]), "€4,000");
-    let delay = format!("was {}", format_near_day(first_due, local_time::today()));
-    let changes = [delay.as_str(), "overdue", "was €1,000", "€8,000", "was €5,000"];
+    let changes = ["8 weeks late", "11 days overdue", "was €1,000", "€8,000"];
     mara.sees("3 open · 2 fixed");
     board::assert_says(&mara.read(), &changes);
     mara.follow_blue(&["Share"]);
@@ -178,7 +175,7 @@ fn an_action_that_was_planned_after_signing_counts_as_postponed_too() {
         dates.push(due);
     }
     mara.click("Share");
-    mara.sees("and 5 more in the report, 5 delayed");
+    mara.sees("Fence the yard (4 weeks late)");
     assert_eq!(mara.plan().actions().filter_map(|it| it.first_due).collect::<Vec<_>>(), dates[..1]);
 }
 

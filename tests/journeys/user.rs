@@ -487,8 +487,8 @@ fn find_level<'a>(window: &'a Harness<'_, App>, level: usize) -> Option<Node<'a>
         .rfind(|it| it.accesskit_node().label().is_some_and(|it| it.starts_with(&number)))
 }
 
-/// Returns each text that is amber, or the first after an amber icon or in an amber or red box. Severities and delays
-/// are content of a plan, and no warnings.
+/// Returns each text that is amber, or the first after an amber icon or in an amber or red box. Severities, with which
+/// the essentials are marked too, and delays are content of a result, and no warnings.
 fn shown_warnings(window: &Harness<'_, App>) -> Vec<String> {
     let mut shapes: Vec<&Shape> = window.output().shapes.iter().map(|it| &it.shape).rev().collect();
     let colors = theme::ThemeColors::new(window.ctx.theme(), theme::Contrast::default());
@@ -509,6 +509,10 @@ fn shown_warnings(window: &Harness<'_, App>) -> Vec<String> {
             }
         }
     }
-    texts.retain(|it| !["High", "Critical"].contains(&it.as_str()) && !it.ends_with(" overdue"));
+    let framework = crate::test_review::framework();
+    let essentials = framework.questions().into_iter().filter(|it| it.essential);
+    let content: Vec<&str> =
+        essentials.map(|it| framework.short_title(it)).chain(["High", "Critical"]).collect();
+    texts.retain(|it| !content.contains(&it.as_str()) && !it.ends_with(" overdue"));
     texts
 }

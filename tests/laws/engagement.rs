@@ -83,6 +83,7 @@ fn first_review(nora: &mut Consultant) {
             "The supplier's technicians share one login",
             "Those who left still have access.",
         ),
+        ("T3", High, "No one knows who is in a depot", "People could be left behind."),
         ("S6", High, "Alarms go unanswered at night", "Damage grows until the morning."),
     ] {
         nora.write_finding(question, severity, title, harm);
@@ -137,14 +138,14 @@ fn day_of_retests(nora: &mut Consultant) {
     nora.assert_page(&[
         "In January: The depots",
         "January: 2.2 of 5",
-        "was 31 March",
+        "3 months late",
         "38 of 41",
         "30 hours",
     ]);
     let files = nora.files();
     for text in [files.page, files.report, files.slides] {
         assert!(
-            text.contains("£172,000, was £165,000") && text.contains("Fixed since January: 1 of 8"),
+            text.contains("£172,000") && text.contains("Fixed since January: 1 of 7"),
             "{text}"
         );
     }
@@ -162,17 +163,18 @@ fn second_review(nora: &mut Consultant) {
     nora.check("T5", 4, Tested, "The stock system was back after nine hours.");
     nora.check("T6", 3, Tested, "All servers were up to date.");
     nora.check("P6", 3, Document, "The incident plan now includes gas, ransomware and blackouts.");
-    assert_eq!(nora.view().open_findings(), 7, "a passed check closes nothing");
+    // Three of the five worst gaps had no finding yet.
+    assert_eq!(nora.view().open_findings(), 7 + 3, "a passed check closes nothing");
     nora.go_to("2027-08-02");
     nora.tick_recovered("P6 S6 T5 T6");
     nora.change(NETWORK, ActionEntry::Cost(pounds(91_000)));
     nora.ask_for("Release another £27,000 to isolate the cooling controls.");
     nora.finish("Alarms and recovery work now. The cooling is no safer than in January.");
-    nora.assert_state("2.539", "T3 T7 T8", (5, 8));
+    nora.assert_state("2.539", "P10 S7 T3 T4 T7 T8", (5, 11));
     assert_slip(
         nora,
         &[
-            "improved",
+            "up from 2.2",
             "controls answered on",
             "November",
             "5 of 8",
@@ -191,7 +193,7 @@ fn correction_and_autumn(nora: &mut Consultant) {
     });
     nora.check("T5", 3, Tested, "The stock system was back after nine hours, except for customs.");
     nora.finish("Alarms and recovery work now. The cooling is no safer than in January.");
-    nora.assert_state("2.519", "T3 T7 T8", (5, 8));
+    nora.assert_state("2.519", "P10 S7 T3 T4 T7 T8", (5, 11));
     assert_slip(nora, &["orrected", "except for customs"]);
 
     nora.go_to("2027-10-18");
@@ -199,7 +201,7 @@ fn correction_and_autumn(nora: &mut Consultant) {
     nora.postpone(NETWORK, "2028-03-31");
     nora.complete_routine("message", 93);
     nora.ask_for("Close each depot for one weekend to isolate its cooling controls.");
-    nora.assert_state("2.519", "T3 T7 T8", (5, 8));
+    nora.assert_state("2.519", "P10 S7 T3 T4 T7 T8", (5, 11));
     assert_slip(nora, &["March 2028", "overdue", "93", "one weekend"]);
 }
 
@@ -210,7 +212,7 @@ fn third_review(nora: &mut Consultant) {
     nora.collect(&[&TEAM[..5], &[NEW_HEAD_OF_IT]].concat(), &format!("{BY_JULY} {BY_JANUARY}"));
     nora.check("T3", 3, Tested, "With IT down, an alert reached every depot in four minutes.");
     nora.go_to("2028-01-27");
-    nora.tick_recovered("T3");
+    nora.tick_recovered("P10 T3");
     let ravi = nora.owner("Ravi");
     nora.change(NETWORK, ravi.clone());
     nora.change(ACCOUNTS, ravi);
@@ -224,18 +226,24 @@ fn third_review(nora: &mut Consultant) {
     nora.plan("S7", DEPUTY, ["Paula", "2028-05-31"], 52_000);
     nora.ask_for("Release £52,000 for a deputy security manager.");
     nora.finish("Workers are far safer than last winter. The cooling can still be attacked.");
-    nora.assert_state("2.58", "S7 T7 T8", (1, 4));
-    assert_slip(nora, &["Early-Stage", "1 of 4", "£52,000"]);
+    nora.assert_state("2.58", "P9 S7 T4 T7 T8", (2, 7));
+    assert_slip(nora, &["Early-Stage", "2 of 6", "£52,000"]);
 
     nora.go_to("2028-06-26");
     nora.postpone(NETWORK, "2028-09-30");
     nora.mark_done(&[ACCOUNTS]);
     nora.settle("S7", Accepted, "Hiring is frozen this year.");
     nora.ask_for("");
-    nora.assert_state("2.58", "T7 T8", (1, 4));
+    nora.assert_state("2.58", "P9 T4 T7 T8", (2, 7));
     assert_slip(
         nora,
-        &["September", "Accepted on 26 June: Hiring is frozen", "was 31 May 2027", "1 of 4"],
+        &[
+            "September",
+            "on 26 June: Hiring is frozen",
+            "£52,000 shelved",
+            "16 months late",
+            "2 of 6",
+        ],
     );
     let counts = nora.view().counts();
     assert_eq!((counts.done, counts.dropped, counts.total()), (2, 1, 4));
@@ -245,13 +253,17 @@ fn third_review(nora: &mut Consultant) {
 fn late_repair(nora: &mut Consultant) {
     nora.go_to("2028-07-03");
     nora.retest("T7", Fixed, 3, "The cooling controls no longer answer on any Wi-Fi.");
-    nora.assert_state("2.58", "T8", (2, 4));
+    nora.assert_state("2.58", "P9 T4 T8", (3, 7));
     nora.assert_page(&["In January: Workers", "no longer answer", "£91,000, was £64,000"]);
+    nora.assert_page(&[
+        "was rated Early-Stage in January. Today, ",
+        "No plan yet, open for 11 months",
+    ]);
 }
 
 #[track_caller]
 fn assert_slip(nora: &Consultant, phrases: &[&str]) {
     let repair = nora.action(NETWORK);
     assert_eq!((repair.first_due, repair.first_cost), (Some(day("2027-05-31")), pounds(64_000)));
-    nora.assert_page(&[&["was 31 May", "£91,000", "was £64,000"], phrases].concat());
+    nora.assert_page(&[&["months late", "£91,000", "was £64,000"], phrases].concat());
 }

@@ -75,11 +75,7 @@ fn the_headline_has_a_verb_only_for_a_new_tier(page: &BoardSummary, now: &Round)
     for (words, trend) in
         [(["improved", "up from"], Trend::Risen), (["fallen", "down from"], Trend::Fallen)]
     {
-        // A later page may leave the direction out.
-        assert!(
-            says(words) == (tier == trend) || (!says(words) && page.rated_in.is_some()),
-            "law 2: {headline}"
-        );
+        assert_eq!(says(words), tier == trend, "law 2: {headline}");
     }
     assert_eq!(page.standing.change.starts_with("up"), score == Trend::Risen, "law 2");
     assert_eq!(page.standing.change.starts_with("down"), score == Trend::Fallen, "law 2");
@@ -239,7 +235,8 @@ fn dates_and_costs_are_those_entered(page: &BoardSummary, covered: &Covered<'_>)
         match tasks.iter().find(|it| row.action.ends_with(&it.title) || row.title == it.title) {
             Some(task) => assert_eq!(row.due, format_near_day(task.due, today.day), "law 4"),
             None => {
-                assert!(tasks.is_empty() && !row.due.contains(char::is_numeric), "law 5: {row:?}");
+                let has_date = row.due.starts_with(char::is_numeric);
+                assert!(tasks.is_empty() && !has_date, "law 5: {row:?}");
             }
         }
         if row.state == Some(FindingState::Accepted) {

@@ -110,7 +110,7 @@ fn a_step_names_the_work_of_each_level_and_opens_its_question() {
     let mut window = open_page(held_back().node_state());
     press_anywhere(&mut window, "Why this tier");
     assert!(shows(&window, "From 1 to 3"));
-    assert!(shows_text(&window, "Name stand-ins for the three most urgent tasks. "));
+    assert!(shows_text(&window, "security spending. Agree a single security budget"));
     press_anywhere(&mut window, "Show the step: Cover for key people");
     assert!(shows(&window, "Close Staffing") && shows(&window, "Level 1, Ad hoc"));
 }

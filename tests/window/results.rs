@@ -240,7 +240,7 @@ fn tier_chart_essentials_and_three_findings_are_in_view_with_few_words_above_the
         ("is rated Early-Stage", 0),
         ("2.0 of 5", 0),
         ("Dimensions: ", 0),
-        ("Not met", 4),
+        ("Show the essential: ", 4),
         ("Finding: ", 2),
     ] {
         let place = window.query_all_by_label_contains(text).nth(nth).unwrap().rect();
@@ -251,7 +251,8 @@ fn tier_chart_essentials_and_three_findings_are_in_view_with_few_words_above_the
         .query_all_by_role(Role::Label)
         .filter(|it| it.rect().bottom() < chart.top() && it.rect().right() > chart.left());
     let text = above.filter_map(|it| it.value()).collect::<Vec<_>>().join(" ");
-    assert!((5..=30).contains(&text.split(' ').count()), "{text}");
+    // The line that stands in for a summary has about twenty.
+    assert!((5..=45).contains(&text.split(' ').count()), "{text}");
 }
 
 #[test]

@@ -259,13 +259,22 @@ fn choose_rows(items: &[OpenItem], limits: Limits) -> (Vec<&OpenItem>, Vec<&Open
         (!keeps_row, Reverse(item.severity), item.is_untouched)
     });
     let mut chosen = Vec::new();
-    let mut untouched = 0;
+    let mut stock_room = limits.stock_rows;
+    let mut action_room = limits.action_rows;
     for (position, item) in candidates {
-        untouched += usize::from(item.is_untouched);
-        if chosen.len() < limits.rows && (!item.is_untouched || untouched <= limits.stock_rows) {
-            chosen.push(position);
+        let room = match item.finding {
+            Some(_) if item.is_untouched => Some(&mut stock_room),
+            Some(_) => None,
+            None => Some(&mut action_room),
+        };
+        match room {
+            Some(0) => continue,
+            Some(room) => *room -= 1,
+            None => {}
         }
+        chosen.push(position);
     }
+    chosen.truncate(limits.rows);
     let select = |is_chosen: bool| {
         let all = items.iter().enumerate();
         all.filter(|(it, _)| chosen.contains(it) == is_chosen).map(|(_, item)| item).collect()

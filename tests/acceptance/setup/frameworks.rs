@@ -129,7 +129,7 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         let temp_dir = &temp_dir;
         move || assess(temp_dir, it)
     }));
-    expect![[r#"
+    expect![[r"
         c2m2-2: - · 324 of 356 · 10 gates, 31 questions
         cisa-secure-by-design: - · 26 of 28 · 1 gates, 4 questions
         cmm-staged: 1 Initial · 55 of 60 · 1 gates, 14 questions
@@ -143,7 +143,7 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         nist-csf-2.0: - · 97 of 106 · 1 gates, 3 questions
         owasp-samm-2: - · 82 of 90 · 0 gates, 0 questions
         security-engineering: - · 41 of 45 · 1 gates, 4 questions
-    "#]]
+    "]]
     .assert_eq(&summaries.concat());
 }
 

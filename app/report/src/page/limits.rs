@@ -9,6 +9,8 @@ pub(super) struct Limits {
     pub rows: usize,
     /// Rows in which no person wrote anything.
     pub stock_rows: usize,
+    /// Rows of actions that belong to no finding.
+    pub action_rows: usize,
     /// Findings and actions without a row that are named.
     named_rows: usize,
     /// Gaps without a finding that are named.
@@ -39,6 +41,7 @@ impl Limits {
     const WIDEST: Self = Self {
         rows: 10,
         stock_rows: 10,
+        action_rows: 10,
         named_rows: 10,
         named_gaps: 3,
         stock_details: 10,
@@ -104,6 +107,7 @@ impl Limits {
             Part::StockAdvice => &mut self.stock_advice,
             Part::StockDetails => &mut self.stock_details,
             Part::StockRows => &mut self.stock_rows,
+            Part::ActionRows => &mut self.action_rows,
             Part::NamedRows => &mut self.named_rows,
             Part::NamedGaps => &mut self.named_gaps,
             Part::Essentials => &mut self.essentials,
@@ -126,6 +130,7 @@ enum Part {
     StockAdvice,
     StockDetails,
     StockRows,
+    ActionRows,
     NamedRows,
     NamedGaps,
     Essentials,
@@ -143,6 +148,7 @@ const REGAINS: &[(Part, usize)] = &[
     (Part::Evidence, Limits::WIDEST.evidence),
     // A few short rows say more than sentences below others. More of them would only repeat their names.
     (Part::StockRows, 3),
+    (Part::ActionRows, Limits::WIDEST.action_rows),
     (Part::StockAdvice, Limits::WIDEST.stock_advice),
     (Part::Essentials, 5),
     (Part::NamedGaps, Limits::WIDEST.named_gaps),
@@ -168,6 +174,8 @@ const CUTS: &[(Part, usize)] = &[
     (Part::Dimensions, 6),
     (Part::NamedRows, 6),
     (Part::Essentials, 3),
+    // Other actions mustn't push the worst findings out of their rows.
+    (Part::ActionRows, 2),
     (Part::StockRows, 3),
     (Part::Names, 2),
     (Part::StockDetails, 0),

@@ -158,7 +158,7 @@ pub(super) fn draw_changes(ui: &mut Ui, cards: &mut Cards<'_>) {
             if !list.entries.is_empty() {
                 ui.horizontal_wrapped(|ui| {
                     ui.spacing_mut().item_spacing.x = theme::L;
-                    status::pill(ui, &list.heading, pair);
+                    text::strong_in(ui, &list.heading, pair.ink);
                     draw_moved(ui, cards, list);
                 });
             }

@@ -56,7 +56,7 @@ pub struct GoalSplit {
     pub is_essential: bool,
     /// Whether the headline is a score or a count, which every question moves.
     pub moves_headline: bool,
-    /// Number of questions that rank as greater gaps. Evenly split ones aren't counted, because they can go either way.
+    /// Number of questions that rank as greater gaps, by their rating or by some answers. Evenly split ones aren't counted, because they can go either way.
     pub greater_gaps: usize,
 }
 
@@ -158,6 +158,7 @@ fn mark_goal_splits(framework: &Framework, inputs: &ScoringInputs, all: &mut [Di
     for standing in rank_questions(framework, inputs, &outcome) {
         let goal = standing.goal().and_then(|it| standing.position_of(&it.id));
         let mut is_even = false;
+        let mut may_be_gap = standing.falls_short();
         if let Some(it) = all.iter_mut().find(|it| it.question == standing.question.id) {
             it.disputes_critical = it.is_any() && standing.severity() == Some(Severity::Critical);
             let short =
@@ -165,10 +166,11 @@ fn mark_goal_splits(framework: &Framework, inputs: &ScoringInputs, all: &mut [Di
             if (1..it.choices.len()).contains(&short) {
                 let is_essential = standing.question.essential;
                 it.splits_goal = Some(GoalSplit { is_essential, moves_headline, greater_gaps });
+                may_be_gap = true;
                 is_even = 2 * short == it.choices.len();
             }
         }
-        greater_gaps += usize::from(!is_even);
+        greater_gaps += usize::from(may_be_gap && !is_even);
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::MemberId;
 use muster_scoring::{
     answer::{Answer, AnswerValue, evidence::Evidence},
-    framework::{Framework, Node, OpenAnswerKind},
+    framework::{Framework, Node, OpenAnswerKind, Priority},
     score::{ReviewOutcome, ScoringInputs, score_review},
 };
 
@@ -184,13 +184,13 @@ fn tier_with(usual: u8, special: &[(&str, Option<u8>)]) -> String {
 }
 
 #[test]
-fn each_essential_limits_the_tier_and_no_other_question_does() {
+fn essential_and_important_subjects_limit_the_tier_and_no_others_do() {
     for question in scored_questions(&framework()) {
         let tiers = [1, 2, 3].map(|level| tier_with(5, &[(question.id.as_str(), Some(level))]));
-        let expected = if question.essential {
-            ["Early-Stage", "Strategic", "Optimized"]
-        } else {
-            ["Optimized"; 3]
+        let expected = match framework().priority(question) {
+            Priority::Essential => ["Early-Stage", "Strategic", "Optimized"],
+            Priority::Important => ["Strategic", "Optimized", "Optimized"],
+            Priority::Ordinary => ["Optimized"; 3],
         };
         assert_eq!(tiers, expected, "{}", question.id);
     }

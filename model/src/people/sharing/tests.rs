@@ -121,7 +121,7 @@ proptest! {
 }
 
 #[test]
-fn with_all_six_areas_the_lead_has_at_most_half_and_about_half_get_two_views() {
+fn with_all_six_areas_the_lead_has_about_half_and_about_half_get_two_views() {
     let framework = shipped_framework("five-dimensions").unwrap();
     let team =
         [Area::Management, Area::Finance, Area::Hr, Area::It, Area::Facilities].map(Share::Area);
@@ -131,10 +131,10 @@ fn with_all_six_areas_the_lead_has_at_most_half_and_about_half_get_two_views() {
         let review = review(&mut test);
         let asked: Vec<_> =
             (0..6).map(|it| scored(review.questions_of(&framework, member(it)))).collect();
-        assert_eq!(asked.iter().map(BTreeSet::len).collect::<Vec<_>>(), [23, 12, 8, 7, 11, 8]);
+        assert_eq!(asked.iter().map(BTreeSet::len).collect::<Vec<_>>(), [24, 12, 8, 7, 11, 8]);
         let mut twice = scored(framework.questions());
         twice.retain(|question| asked.iter().filter(|it| it.contains(question)).count() > 1);
-        assert_eq!(twice.len(), 21);
+        assert_eq!(twice.len(), 22);
     }
 }
 

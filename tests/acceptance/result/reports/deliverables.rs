@@ -353,10 +353,10 @@ fn a_strength_that_was_not_checked_does_not_pass_for_one_that_was() {
 #[test]
 fn a_long_step_is_printed_once_and_further_steps_are_few() {
     let (_folder, ana) = review_with_a_critic();
-    ana.ok(&["action", "add", "--finding", "T3"]);
+    ana.ok(&["action", "add", "--finding", "T6"]);
     let report =
         sections(&export(&ana, "md", &[]), &["Findings", "Scores and reasons", "Action plan"]);
-    assert_eq!(report.matches("Introduce an alerting service that sends").count(), 1, "{report}");
+    assert_eq!(report.matches("Set deadlines for all types of system").count(), 1, "{report}");
     assert_has(&report, &[" · finding 3 |", "would get you there"]);
     let steps = report.matches(" → ").count();
     let of_result =

@@ -102,18 +102,22 @@ pub(super) fn state_headline(source: &PageSource<'_>, month: Option<&str>) -> St
         source.framework.is_some_and(|it| it.pack().id.as_str() == defaults::FRAMEWORK);
     let tiers = &brief.overall.tiers;
     let tier = brief.overall.rank.and_then(|it| tiers.get(it)).filter(|_| is_default);
-    *result = match (tier.map(|(name, _)| name), month, change) {
-        (Some(tier), Some(month), _) => tr!("board-was-rated", tier = tier, month = month),
-        (Some(tier), None, Some((_, Trend::Risen))) => tr!("board-improved-to", tier = tier),
-        (Some(tier), None, Some((_, Trend::Fallen))) => tr!("board-fell-to", tier = tier),
-        (Some(tier), None, None) if had_tier(source, tier) => tr!("board-still", tier = tier),
-        (None, _, Some((before, Trend::Risen))) => {
-            tr!("board-up-from", headline = as_of(result.clone()), tier = before)
+    let tier = tier.map(|(name, _)| name);
+    let rated = match tier.zip(month) {
+        Some((tier, month)) => tr!("board-was-rated", tier = tier, month = month),
+        None => as_of(result.clone()),
+    };
+    *result = match (tier.filter(|_| month.is_none()), change) {
+        (Some(tier), Some((_, Trend::Risen))) => tr!("board-improved-to", tier = tier),
+        (Some(tier), Some((_, Trend::Fallen))) => tr!("board-fell-to", tier = tier),
+        (Some(tier), None) if had_tier(source, tier) => tr!("board-still", tier = tier),
+        (None, Some((before, Trend::Risen))) => {
+            tr!("board-up-from", headline = rated, tier = before)
         }
-        (None, _, Some((before, Trend::Fallen))) => {
-            tr!("board-down-from", headline = as_of(result.clone()), tier = before)
+        (None, Some((before, Trend::Fallen))) => {
+            tr!("board-down-from", headline = rated, tier = before)
         }
-        (_, _, Some((_, Trend::Same | Trend::Neutral(_))) | None) => as_of(result.clone()),
+        (_, Some((_, Trend::Same | Trend::Neutral(_))) | None) => rated,
     };
     headline.to_string()
 }
