@@ -99,7 +99,7 @@ impl Files {
         assert_has(&self.page, &page.total);
         self.name_the_worst(page);
         self.check_report(covered);
-        self.check_slides(covered);
+        self.check_slides(page, covered);
         let findings = self.record["findings"].as_array().unwrap();
         for finding in covered.findings.values() {
             let recorded = findings.iter().find(|it| it["number"] == finding.number).unwrap();
@@ -164,12 +164,12 @@ impl Files {
         }
     }
 
-    fn check_slides(&self, covered: &Covered<'_>) {
+    fn check_slides(&self, page: &BoardSummary, covered: &Covered<'_>) {
         let open: Vec<_> = covered.tasks.iter().filter(|it| it.is_open()).collect();
         if open.is_empty() {
             return;
         }
-        assert_has(&self.slides, &covered.total());
+        assert_has(&self.slides, &page.total);
         for (n, state) in
             covered.count_tasks().into_iter().zip(["done", "dropped", "overdue", "not yet due"])
         {

@@ -7,6 +7,7 @@ use muster_base::{
     ids::{MemberId, NodeId},
 };
 use muster_core::brief::{Statement, Trend};
+use muster_scoring::score::QuestionValue;
 use muster_scoring::{
     answer::judgement::CheckMethod,
     framework::{Condition, ConditionLimit, RulePlace},
@@ -102,7 +103,9 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         Statement::NoResult(it) | Statement::Coverage(it) => *it == counts && it.rated < it.total(),
         Statement::UnratedEssentials(titles) => {
             let questions = ledger.framework.questions().into_iter();
-            let unrated = questions.filter(|it| it.essential && now.level(&it.id).is_none());
+            let unrated = questions.filter(|it| {
+                it.essential && now.outcome.questions[&it.id].value == QuestionValue::Blank
+            });
             tier.is_none() && unrated.map(|it| ledger.framework.short_title(it)).eq(titles)
         }
         Statement::TierChange { now: new, before: old, last, trend } => {

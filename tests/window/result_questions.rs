@@ -102,7 +102,7 @@ fn a_failed_essential_is_named_and_is_the_only_step() {
     assert!(shows(&window, "Held back by Backup and restore"));
     press_anywhere(&mut window, "Why this tier");
     assert!(shows(&window, "One step would get you there") && shows(&window, "From 1 to 2"));
-    assert!(shows(&window, "In the plan"));
+    assert!(shows(&window, "Open finding"));
 }
 
 #[test]

@@ -129,7 +129,7 @@ fn the_next_review_takes_the_new_edition_unless_the_framework_is_the_teams_own()
         let last = TestReview::begin_with(framework.into(), Secrecy::Blind, ReviewState::Closed);
         let (mut window, node) = open(last.answer_all(3).node_state());
         open_workspace_on(&mut window, Screen::NewReview);
-        assert_eq!(shows_text(&window, "critical and high gaps hold the tier back"), moves_on);
+        assert_eq!(shows_text(&window, "one serious weakness can hold the tier back"), moves_on);
         press(&mut window, "Start review");
         assert_eq!(node.requested()[0].contains("Migrate"), moves_on);
     }

@@ -131,17 +131,14 @@ impl PrintedPage {
             Some(it) if it.finding.is_some() => tr!("board-open"),
             Some(_) => tr!("brief-field-planned"),
         };
+        let [summary, remark] = print_lead(page);
         let mut below_rows = print_rest(page, &rest, limits.rest_room());
         below_rows.extend(print_remark(&page.worse, limits));
         let mut printed = Self {
             frame: frame.clone(),
             title: page.title(),
-            summary: if page.summary.is_empty() {
-                page.explain_tier()
-            } else {
-                page.date_summary(&cut_to(&page.summary, SUMMARY_ROOM))
-            },
-            remark: if page.summary.is_empty() { String::new() } else { page.explain_tier() },
+            summary,
+            remark,
             decision: print_decision(&page.decision),
             scores,
             chart,
@@ -158,6 +155,8 @@ impl PrintedPage {
             printed.total.clear();
             printed.remarks.push([format!("{}:", tr!("board-total")), page.total.clone()]);
         }
+        let remark = explain_asterisk(printed.lists.iter().chain([&printed.essentials]));
+        printed.footnote = join_filled(&[&remark, &printed.footnote], " ");
         printed
     }
 
@@ -206,7 +205,9 @@ impl PrintedList {
     /// Prints the first `count` entries of `list`, each with at most that many `characters`.
     pub(crate) fn new(list: &PageList, count: usize, characters: usize) -> Self {
         let lines = list.entries.iter().take(count).map(|it| {
-            let text = one_line(&it.text, characters);
+            // Beside the results of tests, a tick for an answer would pass for one.
+            let is_claim = it.is_unchecked && it.is_met == Some(true);
+            let text = one_line(&it.text, characters) + if is_claim { "*" } else { "" };
             (
                 it.mark(),
                 if it.cost.is_empty() {
@@ -236,6 +237,16 @@ pub(crate) fn print_mark(mark: Mark) -> (&'static str, Option<&'static str>) {
         Mark::Warning => ("!", Some(WARNING)),
         Mark::Dash => ("–", None),
         Mark::Tick => ("✓", Some(GOOD)),
+    }
+}
+
+/// Explains the asterisk, if a line of `lists` has it.
+pub(crate) fn explain_asterisk<'a>(lists: impl IntoIterator<Item = &'a PrintedList>) -> String {
+    let mut lines = lists.into_iter().flat_map(|it| &it.lines);
+    if lines.any(|(_, text)| text.ends_with('*') || text.contains("* ·")) {
+        format!("* {}", tr!("board-not-checked"))
+    } else {
+        String::new()
     }
 }
 
@@ -344,6 +355,20 @@ fn cut_to(text: &str, room: TextRoom) -> String {
     shorten(&words.join(" "), length.min(room.characters))
 }
 
+/// Returns the first line below the headline, and a smaller one: the facilitator's words and Muster's, or only Muster's.
+fn print_lead(page: &BoardSummary) -> [String; 2] {
+    // The heading of the chart has the change of the score, unless the chart shows another measure.
+    let change = match (&page.other_measure, page.standing.change.as_str()) {
+        (None, _) | (_, "") => String::new(),
+        (Some(_), _) => format!("{}.", page.standing.describe_score()),
+    };
+    if page.summary.is_empty() {
+        return [page.explain_tier(), change];
+    }
+    let summary = page.date_summary(&cut_to(&page.summary, SUMMARY_ROOM));
+    [summary, join_filled(&[&change, &page.explain_tier()], " ")]
+}
+
 fn print_decision(text: &str) -> Option<[String; 3]> {
     let first = cut_to(text.trim().lines().next()?, DECISION_ROOM);
     let whole = cut_to(text, DECISION_ROOM);
@@ -363,7 +388,8 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
         it.title = shorten(&it.title, 44);
     }
     chart.legend = chart.legend.map(|it| shorten(&it, 16));
-    let heading = match (page.standing.describe_score(), &page.rated_in) {
+    let subject = page.other_measure.clone().unwrap_or_else(|| page.standing.describe_score());
+    let heading = match (subject, &page.rated_in) {
         (score, Some(month)) if !score.is_empty() => format!("{month}: {score}"),
         (score, _) => score,
     };
@@ -400,35 +426,22 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
             list.entries.truncate(count);
         }
     }
-    PrintedList::new(&with_checks(&list), count, 70)
-}
-
-/// Marks the entries that were checked, so that a tick for an answer doesn't pass for a test.
-fn with_checks(list: &PageList) -> PageList {
-    let mut list = list.clone();
-    for entry in list.entries.iter_mut().filter(|it| it.is_checked) {
-        entry.text = tr!("board-checked-subject", title = &entry.text);
-    }
-    list
+    PrintedList::new(&list, count, 70)
 }
 
 /// Steps and strengths are only examples, so those that are left out aren't counted, and none repeats an essential.
 fn print_lists(page: &BoardSummary, essentials: &PrintedList, limits: Limits) -> Vec<PrintedList> {
-    let print = |list: &PageList, count| PrintedList::new(list, count, limits.characters());
-    let examples = |list: &PageList, count| {
+    let print = |list, count| PrintedList::new(list, count, limits.characters());
+    let examples = |list, count| {
         let mut list = PrintedList { more: String::new(), ..print(list, count) };
         list.lines.retain(|it| !essentials.lines.contains(it));
         (!list.lines.is_empty()).then_some(list)
     };
     let fixed = (!page.fixed.heading.is_empty()).then(|| print(&page.fixed, limits.lines));
-    [
-        examples(&page.steps, limits.lines),
-        fixed,
-        examples(&with_checks(&page.strengths), limits.strengths),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    [examples(&page.steps, limits.lines), fixed, examples(&page.strengths, limits.strengths)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Without a heading, the other actions would seem to belong to the last finding.

@@ -129,7 +129,7 @@ board-steps-reach = { $n ->
    *[other] { $n } Schritte führen zur Stufe { $tier }, zuerst: { $first }.
 }
 board-tier-everywhere = { $tier } in allen Bereichen
-board-score-needed = „{ $tier }“ verlangt mindestens { $score } Punkte.
+board-score-needed = „{ $tier }“ verlangt mindestens { $score }, auf einer Skala von { $low } bis { $high }.
 board-since = Seit { $last }
 board-critical-also-accepted = { $open }, { $n ->
     [one] eine ist
@@ -139,8 +139,7 @@ board-recovered = Jetzt { $level }
 board-weakest = Die { $n } schwächsten von { $of }
 board-new = neu
 board-shelved = { $sum } gestrichen
-board-checked-subject = { $title } (geprüft)
-board-better-than = besser als { $last }
+board-better-than = Besser als zuletzt ({ $last }).
 board-fixed-step = { $title }: ein Schritt erledigt
 board-unrated-again = Nicht neu bewertet, obwohl zuletzt schwach ({ $last }): { $names }.
-board-rest-unchecked = Der Rest ist Selbstauskunft.
+board-not-checked = Nicht geprüft.

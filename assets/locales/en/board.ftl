@@ -129,7 +129,7 @@ board-steps-reach = { $n ->
    *[other] { $n } steps would reach { $tier }, starting with { $first }.
 }
 board-tier-everywhere = { $tier } everywhere
-board-score-needed = “{ $tier }” needs a score of at least { $score }.
+board-score-needed = “{ $tier }” needs at least { $score }, on a scale from { $low } to { $high }.
 board-since = Since { $last }
 board-critical-also-accepted = { $open }, and { $n ->
     [one] one is
@@ -139,8 +139,7 @@ board-recovered = Now { $level }
 board-weakest = The { $n } weakest of { $of }
 board-new = new
 board-shelved = { $sum } shelved
-board-checked-subject = { $title } (checked)
-board-better-than = better than in { $last }
+board-better-than = Better than in { $last }.
 board-fixed-step = { $title }: one step done
 board-unrated-again = Not rated again, although weak in { $last }: { $names }.
-board-rest-unchecked = The rest is self-reported.
+board-not-checked = Not checked.

@@ -135,7 +135,12 @@ impl ListedFinding {
     pub fn entries_to_keep(&self, now: &Occasion) -> BTreeMap<FollowUpKey, Option<FollowUpValue>> {
         let mut record = FindingRecord {
             number: self.number,
-            severity: self.severity,
+            // Once it is fixed, it is remembered by the gap that it had.
+            severity: if self.shortfall.is_some() {
+                self.severity
+            } else {
+                self.severity.max(self.stored.severity)
+            },
             level: self.level.clone(),
             ..self.stored.clone()
         };

@@ -111,7 +111,9 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
     let without_findings = |report: &str| {
         let mut lines: Vec<_> = report.lines().collect();
         lines.retain(|line| {
-            ["| High", "- **Observation", "- **Advice"].iter().all(|it| !line.starts_with(it))
+            ["| High", "| Medium", "### 2.", "- **Observation", "- **Advice"]
+                .iter()
+                .all(|it| !line.starts_with(it))
         });
         lines.join("\n")
     };

@@ -21,7 +21,7 @@ fn edition(device: &Device) -> String {
 fn open_next(device: &Device) {
     assert_eq!(edition(device), "1.1");
     let opened = device.ok(&["--offline", "review", "open", "Third"]);
-    assert_says(&opened, &["critical and high gaps hold the tier back"]);
+    assert_says(&opened, &["one serious weakness can hold the tier back"]);
     assert_eq!(edition(device), "1.3");
 }
 
@@ -73,8 +73,7 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
 #[test]
 fn an_essential_that_was_left_out_or_did_not_apply_is_asked_again() {
     let (_golden, ana) = series_device("ana");
-    let questions =
-        ["technology.notification", "technology.premises"].map(|it| it.parse().unwrap());
+    let questions = ["technology.updates", "technology.premises"].map(|it| it.parse().unwrap());
     let reason = Some("Outsourced".to_owned());
     ana.commit(&LeaveOut { review: ana.review().id, questions: questions.into(), reason });
     offline(&ana, &["answer", "P4", "--na", "We have no sites"]);

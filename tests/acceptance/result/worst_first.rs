@@ -13,7 +13,7 @@ const DEFAULT: &str = "five-dimensions";
 fn answer(ana: &Device, framework: &str, who: &str, level_of: impl Fn(&str) -> usize) {
     let mut sheet = "question,level\n".to_owned();
     for question in ana.json(&["questions", framework])["questions"].as_array().unwrap() {
-        let position = level_of(question["ref"].as_str().unwrap()).checked_sub(1);
+        let position = level_of(question["reference"].as_str().unwrap()).checked_sub(1);
         if let Some(level) = position.and_then(|it| question["levels"].get(it)) {
             sheet.extend([
                 question["id"].as_str().unwrap(),
@@ -132,7 +132,17 @@ fn a_critical_gap_rules_out_the_middle_tier_and_a_high_one_the_top() {
         let (_temp_dir, ana) = rated(framework, top, &[(essential, 0), (important, 0)]);
         if framework == DEFAULT {
             let today = ana.json(&["result"])["page"]["day"].as_str().unwrap().to_owned();
-            ana.ok(&["answer", "P7", "5", "--evidence", "Minutes", "--date", &today]);
+            let minutes = ana.dir.with_file_name("minutes.txt");
+            fs::write(&minutes, "We ran an exercise.").unwrap();
+            ana.ok(&[
+                "answer",
+                "P7",
+                "5",
+                "--evidence",
+                minutes.to_str().unwrap(),
+                "--date",
+                &today,
+            ]);
         }
         assert_eq!(tier(&ana), "none", "{framework}");
         ana.ok(&["answer", essential, "1"]);
@@ -167,7 +177,7 @@ fn the_page_prints_no_formula_where_it_has_nothing_to_say() {
 fn a_suggested_fix_names_its_object() {
     let (_temp_dir, ana) = rated("nist-csf-2.0", 3, &[("DE.CM-09", 1)]);
     ana.ok(&["action", "add", "--finding", "DE.CM-09", "--owner", "Ben"]);
-    assert_says(&ana.ok(&["action", "list"]), &["malware"]);
+    assert_says(&ana.ok(&["action", "list"]), &["Install attack detection software"]);
 }
 
 #[test]

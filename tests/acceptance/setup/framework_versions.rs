@@ -126,6 +126,8 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
 fn assert_same_result(mut before: Value, mut after: Value) {
     let [old_words, new_words] = [&mut before, &mut after].map(|result| {
         result["page"]["open"].take();
+        // Such a finding no longer covers its gap.
+        result["page"]["gaps"].take();
         let findings = result["brief"]["findings"].take();
         let words =
             |it: &Value| json!([it["number"], it["title"], it["observation"], it["next_step"]]);

@@ -56,17 +56,15 @@ impl Series {
     }
 
     fn new_finding(&self, listed: &ListedFinding) -> Finding {
+        // It is known if the proposal is to reopen it.
+        let known = self.ledger.findings.get(&listed.id);
         Finding {
             number: listed.number,
             severity: listed.severity,
-            has_own_severity: false,
+            has_own_severity: known.is_some_and(|it| it.has_own_severity),
             questions: listed.questions.clone(),
             state: FindingState::Open,
-            opened_after: self
-                .ledger
-                .findings
-                .get(&listed.id)
-                .map_or(self.ledger.finished, |it| it.opened_after),
+            opened_after: known.map_or(self.ledger.finished, |it| it.opened_after),
             changed_on: self.ledger.day,
             changed_after: self.ledger.finished,
         }

@@ -18,7 +18,8 @@ pub struct OverallScore {
     /// Whether the headline states the score.
     pub is_in_headline: bool,
     value: Option<Exact>,
-    range: Option<(Exact, Exact)>,
+    /// Lowest and highest possible score.
+    pub range: Option<(Exact, Exact)>,
 }
 
 impl OverallScore {

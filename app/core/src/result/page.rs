@@ -70,6 +70,9 @@ pub struct BoardSummary {
     pub standing: Standing,
     /// The dimensions, the best first.
     pub scores: ScoreTable,
+    /// The measure of `scores`, if it has another scale than the score in the headline.
+    #[serde(skip)]
+    pub other_measure: Option<String>,
     /// The worst first.
     pub essentials: Vec<PageEntry>,
     /// The open and accepted findings, the worst first, and then the open actions that belong to none of them.
@@ -114,9 +117,6 @@ pub struct PageEntry {
     pub severity: Option<Severity>,
     /// Whether it rests on answers alone, while other subjects were checked.
     pub is_unchecked: bool,
-    /// Whether it rests on a check.
-    #[serde(skip)]
-    pub is_checked: bool,
     /// The cost of finished work, with its first value.
     pub cost: String,
     /// The question of an essential, or of a subject that moved.
@@ -243,6 +243,7 @@ impl BoardSummary {
                 .unwrap_or_default(),
             standing: Standing::new(brief, &previous),
             scores: ScoreTable { previous_title: previous, ..brief.scores.clone().best_first() },
+            other_measure: source.other_measure(),
             essentials: source.essentials(),
             open: open::list_open(&source),
             gaps,
@@ -363,15 +364,15 @@ impl PageSource<'_> {
             text: text.to_owned(),
             is_met,
             is_unchecked: self.has_checks && check.is_none(),
-            is_checked: check.is_some(),
             ..PageEntry::default()
         }
     }
 
-    /// Returns whether `question` has findings, and all were fixed since `review` rated it.
-    fn is_fixed_since(&self, review: &Review, question: &NodeId) -> bool {
+    /// Returns whether `question` has findings, and all were fixed since it was rated.
+    fn is_fixed_since(&self, question: &NodeId) -> bool {
+        let review = self.review;
         let shows_rise = |finding: &ListedFinding| {
-            let framework = self.workspace.framework_of(review)?;
+            let framework = self.framework?;
             let option = review.result.as_ref()?.questions.get(question)?.option?;
             let level = framework.scale_of(framework.node(question)?)?.options.get(option)?;
             Some(finding.is_improved_by(framework, &level.id))
@@ -400,10 +401,20 @@ impl PageSource<'_> {
         })
     }
 
+    fn other_measure(&self) -> Option<String> {
+        let Brief { overall, scores, .. } = self.brief;
+        if !overall.is_in_headline || overall.range == scores.range {
+            return None;
+        }
+        let dimension = &scores.rows.first()?.id;
+        let mut measures = self.review.result.as_ref()?.measures.iter();
+        Some(measures.find(|it| it.node.as_ref() == Some(dimension))?.title.clone())
+    }
+
     fn essentials(&self) -> Vec<PageEntry> {
         let describe = |it: &Essential| match it.is_met {
             // Once the rating is out of date, neither a cross nor a tick is true.
-            Some(false) if self.is_fixed_since(self.review, &it.question) => {
+            Some(false) if self.is_fixed_since(&it.question) => {
                 PageEntry::plain(tr!("board-fixed-later", title = &it.title))
             }
             Some(was_met) if self.has_failed_since(&it.question) => {

@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     options::ReportOptions,
-    page::{PrintedList, RestRoom, one_line, print_essentials, print_rest},
+    page::{PrintedList, RestRoom, explain_asterisk, one_line, print_essentials, print_rest},
     slides::deck::{DecisionSlide, FindingCard, ScoreSlide, Slide, SlideContent, SlideDeck},
 };
 
@@ -128,6 +128,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
         (of > MAX_DIMENSIONS).then(|| tr!("slides-some-dimensions", n = MAX_DIMENSIONS, of = of));
     chart.rows.drain(..of.saturating_sub(MAX_DIMENSIONS));
     let essentials = print_essentials(&page.essentials, MAX_LINES);
+    let asterisk = explain_asterisk([&essentials]);
     Slide {
         topic: tr!("slides-scores"),
         title: page.headline.clone(),
@@ -138,7 +139,10 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
             change: page.standing.change.clone(),
             essentials,
         })),
-        footnote: join_filled(&[&sealed.unwrap_or_default(), &cut.unwrap_or_default()], " "),
+        footnote: join_filled(
+            &[&sealed.unwrap_or_default(), &asterisk, &cut.unwrap_or_default()],
+            " ",
+        ),
         notes,
     }
 }
@@ -158,7 +162,7 @@ fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     Some(Slide {
         topic: tr!("slides-change"),
         title,
-        footnote: String::new(),
+        footnote: explain_asterisk(&lists),
         content: SlideContent::Lists(lists),
         notes: to_lines(brief.change.iter().chain(&brief.since)),
     })

@@ -61,6 +61,14 @@ impl Shortfall {
     }
 }
 
+impl Review {
+    /// Returns the questions that fall short by its ratings alone, the worst first.
+    pub fn shortfalls(&self, framework: &Framework) -> Vec<Shortfall> {
+        let standings = self.standings_for_findings(framework);
+        standings.iter().filter_map(|it| Shortfall::new(it, None)).collect()
+    }
+}
+
 /// The review whose ratings lead to proposals.
 #[derive(Clone, Copy)]
 struct ProposingReview<'a> {

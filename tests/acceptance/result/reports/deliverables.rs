@@ -340,14 +340,12 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
 }
 
 #[test]
-fn a_strength_that_was_not_checked_does_not_pass_for_one_that_was() {
+fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
     let (_folder, ana) = crate::result::brief::review_with(&[("Paul", 3)]);
     ana.ok(&["answer", "M8", "5", "--for", "Paul"]);
-    assert_lacks(&ana.page(), &["(checked)"]);
-    ana.ok(&["check", "L2", "4", "--document", "The plan is costed."]);
-    let strengths =
-        ["Security strategy (checked)\n", "programme review\n", "The rest is self-reported."];
-    assert_has(ana.page().split("What works").nth(1).unwrap(), &strengths);
+    assert_lacks(&ana.page(), &["*\n- ", "* Not checked."]);
+    ana.ok(&["check", "L2", "2", "--tested", "No plan."]);
+    assert_has(ana.page().split("What works").nth(1).unwrap(), &["*\n", "* Not checked."]);
 }
 
 #[test]

@@ -33,7 +33,6 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
         (n, earlier) if n == earlier => tr!("board-checked-before", n = n),
         (n, earlier) => tr!("board-checked-earlier", n = n, earlier = earlier),
     };
-    let rest = if (1..n).contains(&brief.checks.len()) { tr!("board-rest-unchecked") } else { "" };
     // A later check may have found just what the doubt is about.
     let is_current = !source.plan.shortfalls.iter().any(|it| source.has_failed_since(&it.question));
     let doubt = brief.firmness.iter().find(|it| is_current && could_change_tier(it));
@@ -42,7 +41,7 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let reservation =
         source.framework.and_then(|it| Some(it.localized(&it.pack().headline.as_ref()?.note)));
     join_filled(
-        &[&extent, &checked, rest, &doubt.unwrap_or_default(), reservation.unwrap_or_default()],
+        &[&extent, &checked, &doubt.unwrap_or_default(), reservation.unwrap_or_default()],
         " ",
     )
 }

@@ -26,17 +26,21 @@ pub struct FurtherGaps {
 
 impl FurtherGaps {
     pub(super) fn new(source: &PageSource<'_>) -> Self {
-        let workspace = source.workspace;
-        // They belong to the list, which follows the latest ratings.
-        let newest = workspace.newest_review(source.review);
-        let rated = workspace.rated_review(newest).unwrap_or(newest);
-        let Some(framework) = workspace.framework_of(rated) else { return Self::default() };
+        let PageSource { workspace, review, .. } = *source;
+        let Some(framework) = source.framework else { return Self::default() };
+        // The list adds later checks to the latest ratings. The page of an earlier review has its own gaps.
+        let latest = workspace.rated_review(workspace.newest_review(review));
+        let shortfalls = if latest.is_some_and(|it| it.id == review.id) {
+            source.plan.shortfalls.clone()
+        } else {
+            review.shortfalls(framework)
+        };
         let unfixed = || source.findings.iter().filter(|it| it.state != FindingState::Fixed);
         let is_further = |gap: &&Shortfall| {
-            let is_outdated = !gap.is_checked() && source.is_fixed_since(rated, &gap.question);
+            let is_outdated = !gap.is_checked() && source.is_fixed_since(&gap.question);
             !is_outdated && unfixed().all(|it| !it.questions.contains(&gap.question))
         };
-        let gaps: Vec<&Shortfall> = source.plan.shortfalls.iter().filter(is_further).collect();
+        let gaps: Vec<&Shortfall> = shortfalls.iter().filter(is_further).collect();
         if gaps.is_empty() {
             return Self::default();
         }

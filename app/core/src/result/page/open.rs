@@ -19,7 +19,7 @@ use crate::{
     text::{
         day::{format_near_day, format_span},
         i18n::tr,
-        labels::with_full_stop,
+        labels::{join_filled, with_full_stop},
         money::format_sums,
     },
 };
@@ -61,7 +61,7 @@ pub struct OpenItem {
     pub due: String,
     /// Says by how long the action is late or overdue.
     pub delay: String,
-    /// Says for how long a finding without a plan has been open, or that it is new or better since the last review.
+    /// Says for how long a finding without a plan has been open, or that it is new since the last review.
     pub age: String,
     /// Cost of all its actions that weren't dropped.
     pub cost: String,
@@ -176,7 +176,8 @@ impl OpenItem {
             if row.is_untouched()
                 && better.any(|it| finding.questions.first() == Some(&it.question))
             {
-                item.age = tr!("board-better-than", last = source.previous_name());
+                let credit = tr!("board-better-than", last = source.previous_name());
+                item.action = join_filled(&[&credit, &item.action], " ");
             } else if !finding.is_proposed
                 && today.days_since_epoch() - opened.day.days_since_epoch() > 31
             {

@@ -70,8 +70,7 @@ fn name_forgotten_gaps(source: &PageSource<'_>) -> Option<String> {
 /// After a fix or a retest, only the next review can tell how far the next tier is.
 fn are_steps_current(source: &PageSource<'_>) -> bool {
     let is_outdated = |step: &Step| {
-        source.is_fixed_since(source.review, &step.question)
-            || source.has_failed_since(&step.question)
+        source.is_fixed_since(&step.question) || source.has_failed_since(&step.question)
     };
     !source.brief.explanation.steps.iter().any(is_outdated)
 }
@@ -80,8 +79,12 @@ fn are_steps_current(source: &PageSource<'_>) -> bool {
 fn describe_needed_score(source: &PageSource<'_>) -> Option<String> {
     let overall = &source.brief.overall;
     let (tier, limit) = overall.next_limit()?;
-    (overall.is_in_headline && source.brief.scores.chart().bands.is_empty())
-        .then(|| tr!("board-score-needed", tier = tier, score = labels::format_figure(limit)))
+    if !overall.is_in_headline || !source.brief.scores.bands.is_empty() {
+        return None;
+    }
+    let (low, high) = overall.range.as_ref()?;
+    let [score, low, high] = [limit, low, high].map(labels::format_figure);
+    Some(tr!("board-score-needed", tier = tier, score = score, low = low, high = high))
 }
 
 fn describe_tier(source: &PageSource<'_>, framework: &Framework) -> Option<String> {

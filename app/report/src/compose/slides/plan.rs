@@ -58,7 +58,7 @@ pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
         content: SlideContent::Plan(PlanSlide {
             periods: last.map(|_| axis.labels()).unwrap_or_default(),
             rows,
-            total: plan.total().describe(),
+            total: plan.total().describe_now(),
             remark: remark.unwrap_or_default(),
         }),
         footnote: plan.counts().describe(),
