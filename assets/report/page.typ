@@ -82,10 +82,7 @@
   }
   grid(columns: (280pt, 1fr), column-gutter: 12pt, align: (left, right), ..it.head.map(text.with(size: 9pt, fill: muted)))
   v(8pt)
-  let longest = calc.max(..it.title.split("\n").map(line => line.clusters().len()))
-  // A sentence that needs a second line shares it with the next one.
-  let headline = if longest > 60 { it.title.replace("\n", " ") } else { it.title }
-  block(title(text(size: if longest > 50 { 16.5pt } else { 19pt }, weight: 600, top-edge: 0.95em, unbroken(headline))))
+  block(title(text(size: if it.has_long_title { 16.5pt } else { 19pt }, weight: 600, top-edge: 0.95em, unbroken(it.title))))
   if it.summary != "" { v(6pt); line-of(it.summary, size: 11pt) }
   if it.remark != "" { v(3pt); line-of(it.remark, fill: muted) }
   if it.decision != none { decision(it.decision) }

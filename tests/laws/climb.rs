@@ -9,11 +9,15 @@ use muster_base::{
     ids::{Name, NodeId, ReviewId},
     time::Timestamp,
 };
-use muster_core::{brief::Brief, plan::PlanView, result::page::BoardSummary};
+use muster_core::{
+    brief::Brief,
+    plan::PlanView,
+    result::page::{BoardSummary, PageEntry},
+};
 use muster_model::{
     content::{edit::Edit, finding::FindingState},
     control::op::Secrecy,
-    intent::{Intent, IntentContext},
+    intent::{Intent as _, IntentContext},
     plan::SetFindingState,
     snapshot::{Workspace, findings::ListedFinding},
 };
@@ -155,7 +159,7 @@ impl Team {
             };
             let mark = |page: &BoardSummary| {
                 let mut essentials = page.essentials.iter();
-                essentials.find(|it| it.question.as_ref() == Some(&question)).map(|it| it.mark())
+                essentials.find(|it| it.question.as_ref() == Some(&question)).map(PageEntry::mark)
             };
             let is_strength =
                 |brief: &Brief| brief.strengths.iter().any(|it| it.question == question);
@@ -234,7 +238,7 @@ impl Team {
         if ticking == Ticking::BeforeTheAnswers {
             self.tick(&done);
         }
-        self.answer(&Vec::from_iter(self.levels.keys().cloned()));
+        self.answer(&self.levels.keys().cloned().collect::<Vec<_>>());
         if ticking == Ticking::AfterTheAnswers {
             return done;
         }
@@ -245,7 +249,7 @@ impl Team {
     }
 
     fn play(mut self) {
-        self.answer(&Vec::from_iter(self.levels.keys().cloned()));
+        self.answer(&self.levels.keys().cloned().collect::<Vec<_>>());
         for number in 0..3 {
             let done =
                 if number == 0 { Vec::new() } else { self.live_half_a_year(format!("R{number}")) };

@@ -109,8 +109,10 @@ fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Co
         let today = covered.today;
         let is_first_question =
             covered.findings.values().any(|it| it.questions.first() == Some(id));
-        let is_checked_since = today.latest_checks.get(id).map(|it| &it.value)
-            != ledger.checks.get(id).map(|it| &it.value);
+        // The answers may have fallen below a check that was made before them.
+        let known = ledger.checks.get(id).or_else(|| ledger.latest_checks.get(id));
+        let is_checked_since =
+            today.latest_checks.get(id).map(|it| &it.value) != known.map(|it| &it.value);
         let is_refuted = is_first_question
             && is_checked_since
             && today.latest_checks.contains_key(id)
@@ -232,12 +234,13 @@ fn dates_and_costs_are_those_entered(page: &BoardSummary, covered: &Covered<'_>)
         let has_slipped = tasks.iter().any(|it| today.estimate(it).due < Some(it.due));
         assert_eq!(row.delay.contains("overdue"), is_overdue, "law 4: {row:?}");
         assert_eq!(!row.delay.is_empty(), is_overdue || has_slipped, "law 9: {row:?}");
-        match tasks.iter().find(|it| row.action.ends_with(&it.title) || row.title == it.title) {
-            Some(task) => assert_eq!(row.due, format_near_day(task.due, today.day), "law 4"),
-            None => {
-                let has_date = row.due.starts_with(char::is_numeric);
-                assert!(tasks.is_empty() && !has_date, "law 5: {row:?}");
-            }
+        let named =
+            tasks.iter().find(|it| row.action.ends_with(&it.title) || row.title == it.title);
+        if let Some(task) = named {
+            assert_eq!(row.due, format_near_day(task.due, today.day), "law 4");
+        } else {
+            let has_date = row.due.starts_with(char::is_numeric);
+            assert!(tasks.is_empty() && !has_date, "law 5: {row:?}");
         }
         if row.state == Some(FindingState::Accepted) {
             let day = covered.findings[row.finding.as_ref().unwrap()].changed_on;

@@ -60,8 +60,8 @@ pub(crate) fn proposals_are_the_failures_and_the_worst_gaps(today: &Ledger, rate
             continue;
         }
         assert!(today.finished <= then.round || then.is_imported, "between reviews: {proposal:?}");
-        let mut worse = weaknesses.iter().filter(|it| it.severity > weak.severity);
-        assert!(worse.all(|it| had_finding(&it.question)), "law 11: {proposal:?} comes too early");
+        let mut graver = weaknesses.iter().filter(|it| it.severity > weak.severity);
+        assert!(graver.all(|it| had_finding(&it.question)), "law 11: {proposal:?} comes too early");
         let before = weaknesses.iter().take_while(|it| it.question != *question);
         let counted = before.filter(|it| {
             today.proposals.values().any(|other| {

@@ -30,6 +30,8 @@ use crate::document::{ALERT, GOOD, WARNING, shorten};
 pub const MAX_WORDS: usize = 300;
 /// Maximum number of actions below a finding's first one.
 const MAX_OTHER_ACTIONS: usize = 2;
+/// Characters in a line of the title: in its usual type, and in the smaller one.
+const TITLE_LINES: [usize; 2] = [50, 60];
 /// Width of the chart in pixels: beside the essentials, and without them.
 const CHART_WIDTHS: [f32; 2] = [410.0, 640.0];
 
@@ -51,6 +53,8 @@ pub struct PrintedPage {
     #[serde(flatten)]
     pub frame: PageFrame,
     pub title: String,
+    /// Whether the title is set in smaller type.
+    pub has_long_title: bool,
     /// The facilitator's words, or else Muster's.
     pub summary: String,
     /// Muster's words about the tier, if they follow the facilitator's.
@@ -131,12 +135,16 @@ impl PrintedPage {
             Some(it) if it.finding.is_some() => tr!("board-open"),
             Some(_) => tr!("brief-field-planned"),
         };
+        let title = page.title();
+        let longest = title.lines().map(|it| it.chars().count()).max().unwrap_or(0);
         let [summary, remark] = print_lead(page);
         let mut below_rows = print_rest(page, &rest, limits.rest_room());
         below_rows.extend(print_remark(&page.worse, limits));
         let mut printed = Self {
             frame: frame.clone(),
-            title: page.title(),
+            // A sentence that needs a second line shares it with the next one.
+            title: if longest > TITLE_LINES[1] { title.replace('\n', " ") } else { title },
+            has_long_title: longest > TITLE_LINES[0],
             summary,
             remark,
             decision: print_decision(&page.decision),

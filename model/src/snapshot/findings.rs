@@ -51,8 +51,8 @@ pub struct ListedFinding {
     pub shortfall: Option<OptionId>,
     /// The latest check of its first question.
     pub check: Option<Check>,
-    /// Whether that check found a gap.
-    pub has_failed_check: bool,
+    /// The severity of the gap that this check found, if it found one.
+    pub checked_gap: Option<Severity>,
     /// Its record without the later changes of its fields.
     pub(crate) stored: FindingRecord,
     pub(crate) current: FindingRecord,
@@ -81,7 +81,7 @@ impl ListedFinding {
             is_proposed: false,
             shortfall: None,
             check: None,
-            has_failed_check: false,
+            checked_gap: None,
             stored,
             current,
         }
@@ -123,11 +123,16 @@ impl ListedFinding {
         [&self.title, &self.observation, &self.consequence].iter().all(|it| it.is_empty())
     }
 
+    /// Returns whether its latest check found a gap.
+    pub fn has_failed_check(&self) -> bool {
+        self.checked_gap.is_some()
+    }
+
     /// Returns whether a check showed the fault.
     pub fn is_from_check(&self) -> bool {
         let opened_by_check =
             self.opened.check.as_ref().is_some_and(|it| Some(&it.level) == self.level.as_ref());
-        self.has_failed_check
+        self.has_failed_check()
             || (opened_by_check && self.check.is_some() && self.shortfall.is_none())
     }
 
@@ -184,7 +189,7 @@ pub struct FindingList<'a> {
     /// The questions that have a rating or a later check.
     known_subjects: BTreeMap<NodeId, Priority>,
     /// The questions whose latest check found a gap.
-    failed_checks: BTreeSet<NodeId>,
+    failed_checks: BTreeMap<NodeId, Severity>,
 }
 
 impl Workspace {
@@ -206,7 +211,7 @@ impl Workspace {
             checks: self.latest_checks(assessment),
             shortfalls: Vec::new(),
             known_subjects: BTreeMap::new(),
-            failed_checks: BTreeSet::new(),
+            failed_checks: BTreeMap::new(),
         };
         list.separate_numbers();
         list.add_proposals(self);
@@ -368,7 +373,7 @@ impl FindingList<'_> {
         let Some(question) = finding.questions.first().cloned() else { return };
         finding.shortfall = self.shortfall_of(&question).map(|it| it.level.clone());
         finding.check = self.checks.get(&question).map(|it| it.check.clone());
-        finding.has_failed_check = self.failed_checks.contains(&question);
+        finding.checked_gap = self.failed_checks.get(&question).copied();
         if finding.state() == FindingState::Fixed {
             return;
         }
@@ -418,7 +423,7 @@ impl FindingList<'_> {
         let check = finding
             .check
             .as_ref()
-            .filter(|_| !finding.has_failed_check && finding.shortfall.is_none())?;
+            .filter(|_| !finding.has_failed_check() && finding.shortfall.is_none())?;
         let outcome = Some(CheckOutcome::from(check));
         let others = self
             .findings

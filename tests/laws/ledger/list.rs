@@ -79,13 +79,14 @@ impl Ledger {
             };
         }
         if state == FindingState::Fixed {
-            self.note_closing(id, true);
+            // The ratings that are still to come will show whether the fix has worked.
+            self.note_closing(id, self.round - usize::from(self.is_collecting));
         }
     }
 
     /// Deletes a finding, or only the proposal to open or reopen it.
     pub(crate) fn delete_finding(&mut self, id: &Name) {
-        self.note_closing(id, false);
+        self.note_closing(id, self.round);
         self.removed.extend(self.listed()[id].questions.clone());
         if self.proposals.remove(id).is_none() {
             self.findings.remove(id);
@@ -93,9 +94,7 @@ impl Ledger {
         }
     }
 
-    fn note_closing(&mut self, id: &Name, is_fix: bool) {
-        // The ratings that are still to come will show whether a fix has worked.
-        let round = self.round - usize::from(is_fix && self.is_collecting);
+    fn note_closing(&mut self, id: &Name, round: usize) {
         for question in &self.listed()[id].questions {
             let check = self.latest_checks.get(question).map(|it| it.value.clone());
             let closing = Closing { round, day: self.day, check };

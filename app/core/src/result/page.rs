@@ -206,18 +206,10 @@ impl BoardSummary {
         };
         let previous = source.previous_name();
         let written_on = workspace.written_summary(review).map(|it| it.day);
-        // The fix of a reopened finding isn't both suggested and done, unless its cost is part of the total.
-        let is_suggested = |action: &PlanAction| {
-            plan.findings.iter().flat_map(|it| &it.suggestion).any(|it| it.title == action.title)
-        };
-        let done = plan
-            .other_actions
-            .iter()
-            .filter(|it| it.progress == Progress::Done && (it.cost.is_some() || !is_suggested(it)));
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
-        let rated_on = local_time::judged_on(review);
-        let rated_in = (!review.can_be_amended() && is_in_later_month(today, rated_on))
-            .then(|| format_month(rated_on, today));
+        let judged_on = local_time::judged_on(review);
+        let rated_in = (!review.can_be_amended() && is_in_later_month(today, judged_on))
+            .then(|| format_month(judged_on, today));
         let gaps = FurtherGaps::new(&source);
         let status = match source.count_open(&gaps) {
             // An earlier version of a review has the list of its own time.
@@ -253,13 +245,7 @@ impl BoardSummary {
             strengths: source.strengths(),
             worse: PageList::new(tr!("board-worse"), source.moved(|it| it.is_worse)),
             better: PageList::new(tr!("why-better"), source.moved(|it| it.is_better)),
-            done: PageList::new(
-                tr!("board-also-done"),
-                done.map(|it| PageEntry {
-                    cost: PlanTotal::new([it]).describe(),
-                    ..PageEntry::plain(it.title.clone())
-                }),
-            ),
+            done: list_other_work(plan),
             measured: PageList::new(tr!("board-measured"), latest_figures(plan)),
             overdue_routines: PageList::new(
                 tr!("board-overdue-routines"),
@@ -383,7 +369,8 @@ impl PageSource<'_> {
                 // A tick in view of a rating that has risen only confirms that rating.
                 let is_in_review = occasion.review == review.id && !occasion.is_after_review;
                 let was_before = self.workspace.ordinal_of(occasion.review) < Some(review.ordinal);
-                !was_before && !(is_in_review && shows_rise(finding) == Some(true))
+                let is_confirmation = is_in_review && shows_rise(finding) == Some(true);
+                !was_before && !is_confirmation
             })
         };
         let listed = self.plan.findings.iter().map(|it| &it.listed);
@@ -391,14 +378,13 @@ impl PageSource<'_> {
         own.peek().is_some() && own.all(is_later_fix)
     }
 
-    /// Returns whether `question` failed a check that its rating doesn't count yet.
-    fn has_failed_since(&self, question: &NodeId) -> bool {
-        let mut findings = self.plan.findings.iter().map(|it| &it.listed);
-        findings.any(|it| {
-            it.questions.first() == Some(question)
-                && it.has_failed_check
-                && it.check.as_ref() != self.review.check_of(question)
-        })
+    /// Returns the severity of the gap that a check of `question` has found since it was rated.
+    fn gap_found_since(&self, question: &NodeId) -> Option<Severity> {
+        let known = [self.review.check_of(question), self.review.earlier_check(question)];
+        let findings = self.plan.findings.iter().map(|it| &it.listed);
+        findings
+            .filter(|it| it.questions.first() == Some(question))
+            .find_map(|it| it.checked_gap.filter(|_| !known.contains(&it.check.as_ref())))
     }
 
     fn other_measure(&self) -> Option<String> {
@@ -417,16 +403,15 @@ impl PageSource<'_> {
             Some(false) if self.is_fixed_since(&it.question) => {
                 PageEntry::plain(tr!("board-fixed-later", title = &it.title))
             }
-            Some(was_met) if self.has_failed_since(&it.question) => {
+            Some(was_met) if self.gap_found_since(&it.question).is_some() => {
                 let text = if was_met {
                     tr!("board-failed-later", title = &it.title)
                 } else {
                     it.title.clone()
                 };
-                let gap = self.plan.shortfalls.iter().find(|gap| gap.question == it.question);
                 PageEntry {
                     is_met: Some(false),
-                    severity: gap.map(|it| it.severity),
+                    severity: self.gap_found_since(&it.question),
                     ..PageEntry::plain(text)
                 }
             }
@@ -569,6 +554,23 @@ fn is_in_later_month(day: Date, other: Date) -> bool {
         (year, month)
     });
     month > other
+}
+
+/// Lists the finished actions that belong to no finding.
+fn list_other_work(plan: &PlanView) -> PageList {
+    // The fix of a reopened finding isn't both suggested and done, unless its cost is part of the total.
+    let is_suggested = |action: &PlanAction| {
+        plan.findings.iter().flat_map(|it| &it.suggestion).any(|it| it.title == action.title)
+    };
+    let done = plan
+        .other_actions
+        .iter()
+        .filter(|it| it.progress == Progress::Done && (it.cost.is_some() || !is_suggested(it)));
+    let entries = done.map(|it| PageEntry {
+        cost: PlanTotal::new([it]).describe(),
+        ..PageEntry::plain(it.title.clone())
+    });
+    PageList::new(tr!("board-also-done"), entries)
 }
 
 /// Returns the latest figure of each routine with the one before it, newest first.

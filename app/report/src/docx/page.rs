@@ -27,6 +27,7 @@ struct LineStyle {
 }
 
 const TITLE: LineStyle = LineStyle { size: 36, above: 6 };
+const LONG_TITLE: LineStyle = LineStyle { size: 33, above: 6 };
 const LEAD: LineStyle = LineStyle { size: 22, above: 4 };
 const HEADING: LineStyle = LineStyle { size: 22, above: 11 };
 const BODY: LineStyle = LineStyle { size: 19, above: 0 };
@@ -37,7 +38,8 @@ const FOOTNOTE: LineStyle = LineStyle { size: 16, above: 14 };
 impl DocxWriter {
     pub(super) fn page(&mut self, page: &PrintedPage) -> Result<(), PdfError> {
         self.push_line(SMALL, &page.frame.head.join(" · "), muted);
-        let title = self.line(TITLE, [text_run(&page.title)]).style("Headline");
+        let style = if page.has_long_title { LONG_TITLE } else { TITLE };
+        let title = self.line(style, [text_run(&page.title)]).style("Headline");
         self.push_paragraph(title);
         self.push_line(LEAD, &page.summary, text_run);
         self.push_line(ENTRY, &page.remark, muted);

@@ -19,10 +19,11 @@ pub(super) fn fits(page: &PrintedPage) -> bool {
     let [subject, day] = &page.frame.head;
     let chart = page.chart.as_ref().map_or(0.0, |it| it.height * 0.75);
     let chart_width = page.chart.as_ref().map_or(WIDTH, |it| it.width * 0.75);
+    let text_width = if page.has_costs() { 248.0 } else { 324.0 };
     let parts = [
         if page.frame.has_logo { 36.0 } else { 0.0 },
         regular(subject, 9.0, 280.0).max(regular(day, 9.0, 190.0)) + 8.0,
-        bold(&page.title, 19.0, WIDTH),
+        bold(&page.title, if page.has_long_title { 16.5 } else { 19.0 }, WIDTH),
         regular(&page.summary, 11.0, WIDTH) + 6.0,
         if page.remark.is_empty() { 0.0 } else { regular(&page.remark, 9.5, WIDTH) + 3.0 },
         page.decision.as_ref().map_or(0.0, |[_, first, rest]| {
@@ -33,7 +34,7 @@ pub(super) fn fits(page: &PrintedPage) -> bool {
             + regular(&page.scores.more, 9.0, WIDTH))
         .max(list_height(&page.essentials, 144.0)),
         if page.rows.is_empty() { 0.0 } else { HEADING },
-        page.rows.iter().map(|it| row_height(it, page.has_costs())).sum(),
+        page.rows.iter().map(|it| row_height(it, text_width)).sum(),
         page.below_rows.iter().map(|it| bold(&it.join(" "), 9.5, WIDTH) + 6.0).sum(),
         page.lists.iter().map(|it| list_height(it, WIDTH - 14.0)).sum(),
         page.remarks.iter().map(|it| bold(&it.join(" "), 9.5, WIDTH) + 6.0).sum(),
@@ -53,8 +54,7 @@ fn list_height(list: &PrintedList, width: f32) -> f32 {
         + lines.map(|it| regular(it, 9.5, width) + 3.0).sum::<f32>()
 }
 
-fn row_height(row: &PrintedRow, has_costs: bool) -> f32 {
-    let width = if has_costs { 248.0 } else { 324.0 };
+fn row_height(row: &PrintedRow, width: f32) -> f32 {
     let text = bold(&row.title, 9.5, width)
         + regular(&row.detail, 9.5, width)
         + row.work.iter().map(|it| regular(it, 9.5, width)).sum::<f32>();

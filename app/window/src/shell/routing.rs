@@ -106,7 +106,7 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         Screen::Result => {
             let (mut page, rows) = cx.split(|it| (&mut it.result, &mut it.plan));
             result::ui(ui, &mut page, |ui, cx, gaps| {
-                plan::draw_findings(ui, &mut cx.with(rows), gaps)
+                plan::draw_findings(ui, &mut cx.with(rows), gaps);
             });
         }
         Screen::Plan => draw_plan(ui, cx),

@@ -26,8 +26,10 @@ use crate::{
 /// Maximum number of questions that are searched. The time grows with its square.
 const MAX_QUESTIONS: usize = 500;
 
-/// Returns changes of answers with which the first ladder at each of `places` reaches the rung at `rank`. A place is a
-/// node, or `None` for the whole framework. `ranked` are the rated questions of `inputs`, and give the changes their order.
+/// Returns changes of answers with which the first ladder at each of `places` reaches the rung at `rank`.
+///
+/// A place is a node, or `None` for the whole framework. `ranked` are the rated questions of `inputs`, and give the changes
+/// their order.
 ///
 /// Returns `None` if no answers reach the rung, for example because it needs a fact, if there are too many questions, or
 /// if groups are rated as a whole.

@@ -113,11 +113,11 @@ mod tests {
             {
                 let mut measures = framework.pack().measures.iter();
                 let measure = measures.find(|it| it.id.as_str() == measure).unwrap();
-                let measured = measure.filter.iter().flat_map(|it| &it.ids);
+                let included = measure.filter.iter().flat_map(|it| &it.ids);
                 let mut listed = framework.questions();
                 listed.retain(|it| framework.priority(it) == priority);
                 let listed: BTreeSet<_> = listed.into_iter().map(|it| &it.id).collect();
-                assert_eq!(measured.collect::<BTreeSet<_>>(), listed, "{id}");
+                assert_eq!(included.collect::<BTreeSet<_>>(), listed, "{id}");
             }
         }
     }

@@ -201,8 +201,8 @@ impl FindingList<'_> {
             let outcome = score_review(framework, &inputs);
             for standing in advice::rank_questions(framework, &inputs, &outcome) {
                 let question = &standing.question.id;
-                if standing.is_gap() {
-                    self.failed_checks.insert(question.clone());
+                if let Some(severity) = standing.severity().filter(|_| standing.is_gap()) {
+                    self.failed_checks.insert(question.clone(), severity);
                 }
                 if is_later(question) {
                     self.known_subjects.insert(question.clone(), standing.priority);

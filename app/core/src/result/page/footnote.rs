@@ -34,7 +34,8 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
         (n, earlier) => tr!("board-checked-earlier", n = n, earlier = earlier),
     };
     // A later check may have found just what the doubt is about.
-    let is_current = !source.plan.shortfalls.iter().any(|it| source.has_failed_since(&it.question));
+    let is_current =
+        source.plan.shortfalls.iter().all(|it| source.gap_found_since(&it.question).is_none());
     let doubt = brief.firmness.iter().find(|it| is_current && could_change_tier(it));
     let doubt = doubt.map(ToString::to_string);
     let extent = format!("{}.", join_filled(&[&rated, &unrated], "; "));

@@ -57,10 +57,10 @@ impl FurtherGaps {
 
     /// Returns the count, and the rest of its line with up to `most` names; `None` if there are no gaps.
     pub fn to_line(&self, most: usize) -> Option<[String; 2]> {
-        let named = self.worst.get(..most.min(self.worst.len())).filter(|_| self.count > 0)?;
+        let shown = self.worst.get(..most.min(self.worst.len())).filter(|_| self.count > 0)?;
         let count = labels::capitalize(&self.counted);
-        let names = name_some(named);
-        Some(if named.len() < self.count {
+        let names = name_some(shown);
+        Some(if shown.len() < self.count {
             [format!("{count}."), tr!("board-most-serious", names = names)]
         } else {
             [format!("{count}:"), format!("{names}.")]

@@ -152,7 +152,7 @@ impl OpenItem {
             has_stock_detail: is_stock && row.listed.is_unworded(),
             has_stock_action: row.suggestion.is_some() && row.listed.advice.is_empty(),
             is_untouched: row.is_untouched(),
-            has_failed_check: row.listed.has_failed_check,
+            has_failed_check: row.listed.has_failed_check(),
             detail: finding.consequence.clone(),
             ..Self::of_actions(&row.work().collect::<Vec<_>>(), today)
         };
@@ -165,26 +165,8 @@ impl OpenItem {
         if finding.next_step.is_empty() && row.work().all(|it| it.title == finding.fix) {
             item.action.clear();
         }
-        let lacks_plan = finding.state.is_open() && !row.has_plan();
-        if lacks_plan && finding.has_recovered && row.listed.is_unworded() {
-            item.due = tr!("board-recovered", level = &finding.level);
-        } else if lacks_plan {
-            tr!("board-no-plan").clone_into(&mut item.due);
-            let opened = row.listed.change.as_ref().map_or(&row.listed.opened, |it| &it.occasion);
-            let mut better = source.brief.moved.iter().filter(|it| it.is_better);
-            // The suggested fix may have been done, and the rest is a new task.
-            if row.is_untouched()
-                && better.any(|it| finding.questions.first() == Some(&it.question))
-            {
-                let credit = tr!("board-better-than", last = source.previous_name());
-                item.action = join_filled(&[&credit, &item.action], " ");
-            } else if !finding.is_proposed
-                && today.days_since_epoch() - opened.day.days_since_epoch() > 31
-            {
-                item.age = tr!("board-open-for", span = format_span(opened.day, today));
-            } else if !source.was_by_then(&row.listed.opened) && !source.review.is_imported() {
-                tr!("board-new").clone_into(&mut item.age);
-            }
+        if finding.state.is_open() && !row.has_plan() {
+            item.note_missing_plan(source, row);
         }
         if finding.state == FindingState::Accepted {
             item.action = finding.describe_acceptance(today);
@@ -197,6 +179,30 @@ impl OpenItem {
             tr!("board-accepted").clone_into(&mut item.due);
         }
         item
+    }
+
+    /// Says why an open finding has no date, and what has happened to it so far.
+    fn note_missing_plan(&mut self, source: &PageSource<'_>, row: &PlanFinding) {
+        let PlanFinding { finding, listed, .. } = row;
+        if finding.has_recovered && listed.is_unworded() {
+            self.due = tr!("board-recovered", level = &finding.level);
+            return;
+        }
+        tr!("board-no-plan").clone_into(&mut self.due);
+        let today = source.plan.day;
+        let opened = listed.change.as_ref().map_or(&listed.opened, |it| &it.occasion);
+        let mut better = source.brief.moved.iter().filter(|it| it.is_better);
+        // The suggested fix may have been done, and the rest is a new task.
+        if row.is_untouched() && better.any(|it| finding.questions.first() == Some(&it.question)) {
+            let credit = tr!("board-better-than", last = source.previous_name());
+            self.action = join_filled(&[&credit, &self.action], " ");
+        } else if !finding.is_proposed
+            && today.days_since_epoch() - opened.day.days_since_epoch() > 31
+        {
+            self.age = tr!("board-open-for", span = format_span(opened.day, today));
+        } else if !source.was_by_then(&listed.opened) && !source.review.is_imported() {
+            tr!("board-new").clone_into(&mut self.age);
+        }
     }
 }
 

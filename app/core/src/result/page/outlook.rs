@@ -70,7 +70,7 @@ fn name_forgotten_gaps(source: &PageSource<'_>) -> Option<String> {
 /// After a fix or a retest, only the next review can tell how far the next tier is.
 fn are_steps_current(source: &PageSource<'_>) -> bool {
     let is_outdated = |step: &Step| {
-        source.is_fixed_since(&step.question) || source.has_failed_since(&step.question)
+        source.is_fixed_since(&step.question) || source.gap_found_since(&step.question).is_some()
     };
     !source.brief.explanation.steps.iter().any(is_outdated)
 }
