@@ -192,7 +192,7 @@ def one_review(lead, respondents, route):
 
 def rate(device, usual, exceptions):
     """Answers every scored question of the running review at level `usual`, apart from the `exceptions`."""
-    questions = [it["ref"] for it in device.json("questions")["questions"] if it["levels"]]
+    questions = [it["reference"] for it in device.json("questions")["questions"] if it["levels"]]
     Path("sheet.csv").write_text("question,level\n" + "".join(f"{it},{exceptions.get(it, usual)}\n" for it in questions))
     device.run("import", "sheet.csv", "--yes")
     device.attempt("send", "--yes")
