@@ -118,7 +118,8 @@ pub struct FindingRecord {
     /// `None` if it has always been open.
     pub change: Option<StateChange>,
     pub deleted: Option<Occasion>,
-    /// Actions that format 3 tied to it by their question or origin.
+    /// Actions that belong to it without a link: those that were planned for its gap before it was opened, and those that
+    /// format 3 tied to it by their question or origin.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unlinked_actions: Vec<ActionId>,
 }

@@ -524,6 +524,17 @@ impl FindingList<'_> {
         if let Some(shortfall) = first.and_then(|it| self.shortfall_of(it)) {
             record.level = Some(shortfall.level.clone());
             record.severity = shortfall.severity;
+            // Work that was planned for the gap before it had a finding is that finding's plan.
+            let is_planned_for_gap = |action: &&Action| {
+                action.finding.is_none()
+                    && !action.is_closed()
+                    && action.node.as_ref() == Some(&shortfall.question)
+                    && self
+                        .finding_of(action)
+                        .is_none_or(|it| it.is_proposed && it.change.is_none())
+            };
+            record.unlinked_actions =
+                self.plan.work().filter(is_planned_for_gap).map(|it| it.id).collect();
         }
         record
     }

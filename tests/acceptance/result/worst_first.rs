@@ -286,3 +286,22 @@ fn a_retest_that_leaves_a_gap_is_one_step_and_no_success() {
     assert_says(&page, &["- ✓ Backup and restore: one step done", "backup and restore (high)"]);
     assert!(!page.contains("lost a week"), "{page}");
 }
+
+#[test]
+fn work_that_was_planned_for_a_gap_belongs_to_its_later_finding() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[("P4 P6 T5 T6 T8", 1), ("T7", 2)]);
+    ana.ok(&["action", "add", "Separate the plant", "--about", "T7", "--due", "in 2 months"]);
+    assert!(findings(&ana).iter().all(|it| !it.starts_with("T7")));
+    next_review(&ana, "H2");
+    answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T7", 2)]));
+    let work = || {
+        let listed = ana.json(&["finding", "list"]);
+        let mut all = listed["findings"].as_array().unwrap().iter();
+        let finding = all.find(|it| it["subjects"][0].as_str().unwrap().starts_with("T7"));
+        finding.unwrap()["actions"][0]["title"].clone()
+    };
+    assert_eq!(work(), "Separate the plant");
+    ana.ok(&["review", "finish", "--yes"]);
+    assert_eq!(work(), "Separate the plant");
+    assert!(!page(&ana).contains("No plan yet"));
+}

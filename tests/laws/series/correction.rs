@@ -12,6 +12,7 @@ impl Series {
     /// Adds a check to the review of `round`. Returns the round of the corrected version.
     pub(super) fn correct_review(&mut self, round: &Round) -> Round {
         let review = round.review;
+        let proposed = self.ledger.proposals.clone();
         self.note_event("correct");
         self.commit(&CorrectReview { review, reason: REASON.to_owned() });
         laws::ratings_are_those_of_the_ledger(&self.snapshot(), round, "law 7: a later check");
@@ -27,6 +28,12 @@ impl Series {
         self.read_list(review);
         self.finish_review(review);
         if round.ledger.round == self.ledger.round {
+            // A gap that the correction has moved among the worst is a finding of that review.
+            for (id, proposal) in &mut self.ledger.proposals {
+                if !proposed.contains_key(id) && !self.ledger.findings.contains_key(id) {
+                    proposal.opened_after = round.ledger.round;
+                }
+            }
             self.take_proposals();
         }
         self.read_list(review);

@@ -150,11 +150,14 @@ impl FindingList<'_> {
             {
                 continue;
             }
+            // A review that is being corrected doesn't count the checks that were made since its signature.
+            let is_later_check = self.rated.is_some()
+                && shortfall.check != review.check_of(&shortfall.question).map(CheckOutcome::from);
             let occasion = Occasion {
                 day: shortfall.check.as_ref().map_or(review.as_of, |it| it.date),
                 by: None,
                 review: review.id,
-                is_after_review: !review.can_be_amended(),
+                is_after_review: !review.can_be_amended() || is_later_check,
                 check: shortfall.check.clone(),
             };
             if !self.propose_reopening(framework, &shortfall, &occasion)
