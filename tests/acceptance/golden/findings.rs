@@ -47,7 +47,8 @@ fn move_on(device: &Device) {
     assert!(device.snapshot().workspace.reviews[&last].is_unread());
 }
 
-/// Returns the list without the findings that today's reviews add for their worst gaps. None may repeat a subject.
+/// Returns the list without the findings that today's reviews add for their worst gaps. None may repeat a subject, or
+/// take an action from another finding.
 fn describe_old_list(device: &Device, expected: &[&str]) -> Vec<String> {
     let findings = device.findings();
     let mut lines = describe_list(device);
@@ -55,10 +56,12 @@ fn describe_old_list(device: &Device, expected: &[&str]) -> Vec<String> {
         let number = format!("{} ", finding["number"]);
         if expected.iter().all(|it| !it.starts_with(&number)) {
             let same = findings.iter().filter(|it| it["questions"] == finding["questions"]);
-            assert!(same.count() == 1 && finding["actions"] == json!([]), "{finding}");
-            lines.retain(|it| !it.starts_with(&number));
+            assert_eq!(same.count(), 1, "{finding}");
+            let line = lines.remove(lines.iter().position(|it| it.starts_with(&number)).unwrap());
+            lines.extend(line.split(" · ").skip(1).map(str::to_owned));
         }
     }
+    lines.sort();
     lines
 }
 
@@ -212,9 +215,14 @@ fn an_overrun_stays_in_the_total_when_its_finding_is_fixed() {
         &ana,
         &["finding", "edit", "1", "--state", "fixed", "--retest", "3", "--seen", "It works."],
     );
-    for command in [["finding", "list"], ["action", "list"], ["report", "-"]] {
+    // The board summary has the overrun in the line of the fix.
+    for (command, overrun) in [
+        (["finding", "list"], "was €10,000"),
+        (["action", "list"], "was €10,000"),
+        (["report", "-"], "€15,000, was €9,000"),
+    ] {
         let text = ana.ok(&[&["--offline", "--review", "First"], &command[..]].concat());
-        assert_says(&text, &["€16,000", "was €10,000"]);
+        assert_says(&text, &["€16,000", overrun]);
     }
 }
 
