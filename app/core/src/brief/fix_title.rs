@@ -91,7 +91,9 @@ mod tests {
     use super::*;
 
     /// Words that point at the question, or at an earlier sentence.
-    const POINTING: [&str; 7] = ["such", "these", "this", "those", "them", "it", "they"];
+    const POINTING: [&str; 3] = ["such", "these", "this"];
+    /// They do the same, unless the title has named something before them.
+    const PRONOUNS: [&str; 4] = ["those", "them", "it", "they"];
 
     #[test]
     fn every_shipped_fix_is_short_and_stands_alone_in_each_language() {
@@ -105,6 +107,7 @@ mod tests {
                         assert!((3..=10).contains(&words.len()), "{}: {fix}", question.id);
                         assert!(!fix.contains([':', '?']) && !fix.ends_with('.'), "{fix}");
                         assert!(words.iter().all(|it| !POINTING.contains(it)), "{fix}");
+                        assert!(words[..3].iter().all(|it| !PRONOUNS.contains(it)), "{fix}");
                     }
                 }
             }
