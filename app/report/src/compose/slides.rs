@@ -178,7 +178,9 @@ fn finding_slides(brief: &Brief, page: &BoardSummary, room: usize) -> Vec<Slide>
         notes: Vec::new(),
     };
     let open: Vec<&OpenItem> = page.open.iter().filter(|it| it.finding.is_some()).collect();
-    if open.is_empty() && !page.steps.entries.is_empty() && !page.status.is_empty() {
+    // At the top tier there are no steps, but a later check may have found a gap.
+    let has_advice = !page.steps.entries.is_empty() || page.gaps.count > 0;
+    if open.is_empty() && has_advice && !page.status.is_empty() {
         let steps = PrintedList::new(&page.steps, MAX_LINES, MAX_LINE);
         let steps = PrintedList { more: page.gaps.describe(), ..steps };
         return vec![new_slide(SlideContent::Lists(vec![steps]))];
