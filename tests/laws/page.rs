@@ -107,16 +107,12 @@ fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Co
         let entry = page.essentials.iter().find(|it| texts.contains(&it.text)).unwrap();
         let is_met = now.level(id).map(|it| it >= ledger.sufficient(id));
         let today = covered.today;
-        let is_first_question =
-            covered.findings.values().any(|it| it.questions.first() == Some(id));
         // The answers may have fallen below a check that was made before them.
         let known = ledger.checks.get(id).or_else(|| ledger.latest_checks.get(id));
         let is_checked_since =
             today.latest_checks.get(id).map(|it| &it.value) != known.map(|it| &it.value);
-        let is_refuted = is_first_question
-            && is_checked_since
-            && today.latest_checks.contains_key(id)
-            && today.has_failed_check(id);
+        let is_refuted =
+            is_checked_since && today.latest_checks.contains_key(id) && today.has_failed_check(id);
         let mut own = covered.findings.values().filter(|it| it.questions.contains(id)).peekable();
         let is_ticked = own.peek().is_some()
             && own.clone().all(|it| it.state == FindingState::Fixed && it.changed_on >= ledger.day);

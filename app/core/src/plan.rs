@@ -30,6 +30,7 @@ use muster_model::{
     plan::ChangeActions,
     snapshot::{Review, Workspace, findings::Shortfall},
 };
+use muster_scoring::answer::judgement::{Check, Severity};
 use muster_system::local_time;
 use serde::{Serialize, Serializer};
 
@@ -62,6 +63,9 @@ pub struct PlanView {
     /// The subjects that fall short, with or without a finding, the worst first.
     #[serde(skip)]
     pub shortfalls: Vec<Shortfall>,
+    /// The latest checks that failed, with or without a finding, each with the severity of its gap.
+    #[serde(skip)]
+    pub checked_gaps: BTreeMap<NodeId, (Check, Severity)>,
     /// Actions that belong to no finding.
     pub other_actions: Vec<PlanAction>,
     /// Findings that were fixed before the time that it covers.
@@ -207,6 +211,7 @@ impl PlanView {
             review: rated.map(|it| it.id),
             findings,
             shortfalls: list.shortfalls.clone(),
+            checked_gaps: list.checked_gaps(),
             other_actions,
             earlier_findings,
             earlier_actions,

@@ -51,8 +51,8 @@ pub struct ListedFinding {
     pub shortfall: Option<OptionId>,
     /// The latest check of its first question.
     pub check: Option<Check>,
-    /// The severity of the gap that this check found, if it found one.
-    pub checked_gap: Option<Severity>,
+    /// Whether that check found a gap.
+    pub has_failed_check: bool,
     /// Its record without the later changes of its fields.
     pub(crate) stored: FindingRecord,
     pub(crate) current: FindingRecord,
@@ -81,7 +81,7 @@ impl ListedFinding {
             is_proposed: false,
             shortfall: None,
             check: None,
-            checked_gap: None,
+            has_failed_check: false,
             stored,
             current,
         }
@@ -123,16 +123,11 @@ impl ListedFinding {
         [&self.title, &self.observation, &self.consequence].iter().all(|it| it.is_empty())
     }
 
-    /// Returns whether its latest check found a gap.
-    pub fn has_failed_check(&self) -> bool {
-        self.checked_gap.is_some()
-    }
-
     /// Returns whether a check showed the fault.
     pub fn is_from_check(&self) -> bool {
         let opened_by_check =
             self.opened.check.as_ref().is_some_and(|it| Some(&it.level) == self.level.as_ref());
-        self.has_failed_check()
+        self.has_failed_check
             || (opened_by_check && self.check.is_some() && self.shortfall.is_none())
     }
 
@@ -373,7 +368,7 @@ impl FindingList<'_> {
         let Some(question) = finding.questions.first().cloned() else { return };
         finding.shortfall = self.shortfall_of(&question).map(|it| it.level.clone());
         finding.check = self.checks.get(&question).map(|it| it.check.clone());
-        finding.checked_gap = self.failed_checks.get(&question).copied();
+        finding.has_failed_check = self.failed_checks.contains_key(&question);
         if finding.state() == FindingState::Fixed {
             return;
         }
@@ -423,7 +418,7 @@ impl FindingList<'_> {
         let check = finding
             .check
             .as_ref()
-            .filter(|_| !finding.has_failed_check() && finding.shortfall.is_none())?;
+            .filter(|_| !finding.has_failed_check && finding.shortfall.is_none())?;
         let outcome = Some(CheckOutcome::from(check));
         let others = self
             .findings
@@ -505,6 +500,14 @@ impl FindingList<'_> {
     pub(crate) fn without_proposal(&self, finding: &ListedFinding) -> FindingRecord {
         let stored = FindingRecord { number: finding.number, ..finding.stored.clone() };
         ListedFinding::new(finding.id.clone(), stored, &self.plan).current
+    }
+
+    /// Returns the latest checks that found a gap, each with the severity of that gap.
+    pub fn checked_gaps(&self) -> BTreeMap<NodeId, (Check, Severity)> {
+        let with_check = |(question, severity): (&NodeId, &Severity)| {
+            Some((question.clone(), (self.checks.get(question)?.check.clone(), *severity)))
+        };
+        self.failed_checks.iter().filter_map(with_check).collect()
     }
 
     /// Returns whether the rating or the latest check of `question` is below its goal.

@@ -305,3 +305,12 @@ fn work_that_was_planned_for_a_gap_belongs_to_its_later_finding() {
     assert_eq!(work(), "Separate the plant");
     assert!(!page(&ana).contains("No plan yet"));
 }
+
+#[test]
+fn a_failed_later_check_takes_the_tick_also_if_its_finding_is_deleted() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["check", "T5", "1", "--tested", "The restore failed."]);
+    ana.ok(&["finding", "delete", "T5"]);
+    assert_says(&page(&ana), &["Backup and restore: failed a later check"]);
+}

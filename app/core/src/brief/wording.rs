@@ -239,7 +239,7 @@ impl Wording<'_> {
         is_known
             && finding.level.is_some()
             && finding.shortfall.is_none()
-            && !finding.has_failed_check()
+            && !finding.has_failed_check
     }
 
     /// Names a finding after its question. A requirement alone would read as a statement of fact, so its rating comes first.
@@ -282,8 +282,7 @@ impl Wording<'_> {
                 (own, ObservationSource::Facilitator)
             };
         }
-        let latest =
-            finding.check.as_ref().filter(|_| finding.has_failed_check()).map(|it| &it.seen);
+        let latest = finding.check.as_ref().filter(|_| finding.has_failed_check).map(|it| &it.seen);
         let seen = latest.or(finding.opened.check.as_ref().map(|it| &it.seen));
         let text = if own.is_empty() { seen.cloned().unwrap_or_default() } else { own };
         (
@@ -309,7 +308,7 @@ impl Wording<'_> {
         };
         let chosen = self.chosen_positions();
         let higher = chosen.iter().filter(|it| Some(**it) > standing.position_of(&check.level));
-        self.finding.has_failed_check()
+        self.finding.has_failed_check
             && rated.review.has_new_check(&standing.question.id)
             && 2 * higher.count() > chosen.len()
     }

@@ -381,10 +381,8 @@ impl PageSource<'_> {
     /// Returns the severity of the gap that a check of `question` has found since it was rated.
     fn gap_found_since(&self, question: &NodeId) -> Option<Severity> {
         let known = [self.review.check_of(question), self.review.earlier_check(question)];
-        let findings = self.plan.findings.iter().map(|it| &it.listed);
-        findings
-            .filter(|it| it.questions.first() == Some(question))
-            .find_map(|it| it.checked_gap.filter(|_| !known.contains(&it.check.as_ref())))
+        let (check, severity) = self.plan.checked_gaps.get(question)?;
+        (!known.contains(&Some(check))).then_some(*severity)
     }
 
     fn other_measure(&self) -> Option<String> {

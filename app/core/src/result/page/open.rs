@@ -152,7 +152,7 @@ impl OpenItem {
             has_stock_detail: is_stock && row.listed.is_unworded(),
             has_stock_action: row.suggestion.is_some() && row.listed.advice.is_empty(),
             is_untouched: row.is_untouched(),
-            has_failed_check: row.listed.has_failed_check(),
+            has_failed_check: row.listed.has_failed_check,
             detail: finding.consequence.clone(),
             ..Self::of_actions(&row.work().collect::<Vec<_>>(), today)
         };
