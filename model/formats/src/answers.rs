@@ -142,6 +142,23 @@ impl TableFile {
         self.export.is_some() || self.rows(0).first().is_some_and(has_own_headings)
     }
 
+    /// Returns whether the file needs a mapping, given the `reading` of the proposed one. Only a sheet of one person with
+    /// Muster's own headings, ids and levels needs none.
+    pub fn is_foreign(&self, mapping: &TableMapping, reading: &TableReading) -> bool {
+        if self.is_json || self.is_own_sheet() {
+            return false;
+        }
+        let layout = &mapping.layout;
+        let is_one_sheet = layout.kind == TableKind::Ratings
+            && !layout.tabs_are_people
+            && !layout.rates_groups
+            && reading.people.len() < 2;
+        !is_one_sheet
+            || !sheet::has_own_headings(&reading.table.headings)
+            || reading.has_other_scale()
+            || SkipReason::DOUBTFUL.iter().any(|it| reading.skipped.contains_key(it))
+    }
+
     /// Returns whether the file isn't UTF-8, so that characters may be wrong.
     pub fn is_encoding_guessed(&self) -> bool {
         self.sheets.iter().any(|it| it.name.is_empty() && !it.notes.is_empty())
@@ -289,52 +306,6 @@ impl<'a> TableReader<'a> {
 
     fn index(&self, layout: &TableLayout) -> &IdIndex<'a> {
         if layout.rates_groups { &self.groups } else { &self.questions }
-    }
-
-    /// Returns whether the file, whose content is `bytes`, is from another tool: Muster's own reader of sheets would
-    /// refuse it, or miss levels or people that the proposed `mapping` has found.
-    pub fn is_foreign(&self, bytes: &[u8], mapping: &TableMapping, reading: &TableReading) -> bool {
-        if self.file.is_json || self.file.is_own_sheet() {
-            return false;
-        }
-        if mapping.layout.kind != TableKind::Ratings {
-            return true;
-        }
-        let Ok((own, problems)) = sheet::read_valid_rows(bytes, self.framework) else {
-            return true;
-        };
-        let misses = |(column, meaning): (&usize, &ColumnMeaning)| {
-            let is_unread = own
-                .unread_columns
-                .iter()
-                .any(|it| single_line(it) == reading.table.heading(*column));
-            let has_no_levels = own.entries.iter().all(|(_, it)| it.value.is_none());
-            matches!(
-                meaning,
-                ColumnMeaning::Action(_)
-                    | ColumnMeaning::Mark
-                    | ColumnMeaning::Level(Some(_))
-                    | ColumnMeaning::AnswerTo(_)
-            ) || is_unread
-                && (*meaning == ColumnMeaning::Name || meaning.has_answers() && has_no_levels)
-        };
-        let has_rival = reading
-            .rival_columns
-            .iter()
-            .any(|it| columns::may_name_answer(reading.table.heading(*it)));
-        // A single value that isn't a level is more likely a slip than another scale.
-        let has_other_scale = problems.len() > own.entries.len().max(2)
-            && (reading.is_scale_open()
-                || reading.doubts.contains(&TableDoubt::Numbers)
-                || reading.answers() >= problems.len());
-        mapping.columns.iter().any(misses)
-            || mapping.layout.tabs_are_people
-            || mapping.layout.rates_groups
-            || reading.people.len() > 1
-            || has_rival && !own.unread_columns.is_empty()
-            || has_other_scale
-            || !own.unread_columns.is_empty() && own.entries.is_empty()
-            || SkipReason::DOUBTFUL.iter().any(|it| reading.skipped.contains_key(it))
     }
 }
 

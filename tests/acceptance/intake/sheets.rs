@@ -118,12 +118,14 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
 }
 
 #[test]
-fn unknown_columns_are_reported() {
+fn a_sheet_with_a_further_column_gets_the_preview_of_a_table() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
     fs::write(file("own.csv"), "ID,Level,My remarks\nS3,3,ask Tom\n").unwrap();
-    let output = ana.run(&["import", &file("own.csv"), "--for", "me"]);
-    assert!(output.code == 0 && output.err.contains("no column “My remarks”"), "{output:?}");
+    assert!(
+        ana.ok(&["import", &file("own.csv"), "--for", "me", "--accept"]).contains("My remarks")
+    );
+    assert!(ana.ok(&["answer", "S3"]).contains("ask Tom"));
 }
 
 #[test]

@@ -198,3 +198,51 @@ fn an_export_that_still_has_a_removed_guest_is_asked_about() {
     let done = ana.ok(&["import", &path, "--map", "Tom Berg=skip", "--yes"]);
     assert!(done.contains("1 answer from Ben Adler"), "{done}");
 }
+
+#[test]
+fn two_columns_with_different_results_need_a_choice() {
+    let (folder, ana) = start_review("nist-csf-2.0");
+    let path = folder.path().join("audit.csv").display().to_string();
+    let mut table = "ref_id;compliance_result;score\n".to_owned();
+    for question in ana.json(&["questions", "nist-csf-2.0"])["questions"].as_array().unwrap() {
+        table += &format!("{};compliant;3\n", question["reference"].as_str().unwrap());
+    }
+    fs::write(&path, table).unwrap();
+    let import = ["review", "import", &path, "--date", "2020-07-01", "--scale", "1-4", "--accept"];
+    let refused = ana.run(&import);
+    assert!(
+        refused.code == 3 && refused.out.contains("“C · score” | “B · compliance_result”"),
+        "{refused:?}"
+    );
+    assert!(ana.ok(&[&import[..], &["--map", "score"]].concat()).contains("Repeatable"));
+}
+
+#[test]
+fn an_unknown_answer_to_a_tables_own_question_is_not_scored() {
+    let (_folder, ana, path) = start();
+    let table = "ID,Question,Status\nQ1,Are doors locked?,Met\nQ2,Are keys counted?,Met\nQ3,Are visitors met?,Met\n\
+        Q4,Is the gate oiled?,Not met\nQ5,Is the fence whole?,Don't know\nQ6,Is the moat full?,N/A\n";
+    fs::write(&path, table).unwrap();
+    ana.ok(&["review", "import", &path, "--date", "2020-06-01", "--title", "Old", "--accept"]);
+    let result = ana.ok(&["result", "--review", "Old"]);
+    assert!(result.contains("75 %"), "{result}");
+}
+
+#[test]
+fn the_user_can_say_that_a_table_holds_actions_or_answers() {
+    let (_folder, ana, path) = start();
+    fs::write(&path, "Question,Title,Status\nS1,Write down who does what,Done\n").unwrap();
+    ana.ok(&["import", &path, "--map", "Import as=Actions", "--accept"]);
+    assert!(ana.ok(&["action", "list", "--all"]).contains("Write down who does what"));
+    fs::write(&path, "Task,Question,Status\nWrite down who does what,S1,Done\n").unwrap();
+    ana.ok(&[
+        "import",
+        &path,
+        "--map",
+        "Import as=Answers,Status=level,Done=3",
+        "--for",
+        "Ben",
+        "--accept",
+    ]);
+    assert_eq!(level(&ana, "Ben"), "level3");
+}

@@ -385,9 +385,9 @@ impl TableImport {
         &self.mapping
     }
 
-    /// Returns whether the file, whose content is `bytes`, needs a mapping, unlike Muster's own sheets.
-    pub fn is_foreign(&self, bytes: &[u8]) -> bool {
-        self.reader().is_foreign(bytes, &self.mapping, &self.reading)
+    /// Returns whether the file needs a mapping, unlike Muster's own sheets.
+    pub fn is_foreign(&self) -> bool {
+        self.file.is_foreign(&self.mapping, &self.reading)
     }
 
     /// Returns whether the table seems to be about other questions than the framework's.

@@ -82,7 +82,7 @@ fn table_reader(
     cx: &mut PageContext<'_, Drafts>,
     purpose: Option<TableUse>,
     chosen: Option<FrameworkHash>,
-) -> impl FnOnce(&Path) -> Result<(TableImport, bool), String> + use<> {
+) -> impl FnOnce(&Path) -> Result<TableImport, String> + use<> {
     let workspace: Option<Arc<Workspace>> =
         cx.synced_workspace().map(|it| Arc::clone(&it.workspace));
     let (review, assessment) = cx.review().map(|it| (it.id, it.assessment)).unzip();
@@ -104,10 +104,8 @@ fn table_reader(
         let history =
             history.map(Task::wait).transpose().map_err(|it| it.headline)?.unwrap_or_default();
         let context = TableContext { workspace, assessment, requests, history, review, data_dir };
-        let table = TableImport::open(&source, frameworks, context, purpose)
-            .map_err(|it| format!("{}. {}", it.headline, it.remedy))?;
-        let is_foreign = table.is_foreign(&bytes);
-        Ok((table, is_foreign))
+        TableImport::open(&source, frameworks, context, purpose)
+            .map_err(|it| format!("{}. {}", it.headline, it.remedy))
     }
 }
 
@@ -119,22 +117,21 @@ fn with_page(path: &Path, table: TableImport) -> (PathBuf, Option<MappingPage>) 
 pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>, chosen: Option<FrameworkHash>) {
     let read = table_reader(cx, Some(TableUse::EarlierReview), chosen);
     cx.drafts.answer_table.reading =
-        files::open_with(ctx, tr!("tables-title"), |path| Ok(with_page(path, read(path)?.0)));
+        files::open_with(ctx, tr!("tables-title"), |path| Ok(with_page(path, read(path)?)));
 }
 
 /// Lets the user choose a table with actions, and shows it.
 pub fn choose_actions(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let read = table_reader(cx, Some(TableUse::Actions), None);
     cx.drafts.answer_table.reading =
-        files::open_with(ctx, tr!("plan-import-title"), |path| Ok(with_page(path, read(path)?.0)));
+        files::open_with(ctx, tr!("plan-import-title"), |path| Ok(with_page(path, read(path)?)));
 }
 
 /// Shows a table as a list of questions.
 pub fn read_questions(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     let read = table_reader(cx, Some(TableUse::Questions), None);
-    cx.drafts.answer_table.reading = Task::spawn(ctx.clone(), move || {
-        Some(read(&path).map(|(table, _)| with_page(&path, table)))
-    });
+    cx.drafts.answer_table.reading =
+        Task::spawn(ctx.clone(), move || Some(read(&path).map(|table| with_page(&path, table))));
 }
 
 /// Shows a dropped table; on Plan, its actions. Muster's own sheet of answers is passed on as a reply.
@@ -146,8 +143,8 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathB
         if response::is_reply(&path) {
             return Some(Ok((path, None)));
         }
-        Some(read(&path).map(|(table, is_foreign)| {
-            if is_foreign || !has_review || !table.reading.actions.is_empty() {
+        Some(read(&path).map(|table| {
+            if table.is_foreign() || !has_review || !table.reading.actions.is_empty() {
                 with_page(&path, table)
             } else {
                 (path, None)

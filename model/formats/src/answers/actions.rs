@@ -37,7 +37,7 @@ const MAX_HEADING_WORDS: usize = 6;
 /// Words above the titles of actions.
 const ACTION: &str = "action actions task recommendation recommendations recommended remediation mitigation step steps empfehlung handlungsbedarf aufgabe aufgabenname";
 /// Further headings above the titles in a plan. Beside ratings, they name the question.
-const TITLE: &str = "title summary measure initiative what was maßnahme zusammenfassung";
+const TITLE: &str = "title summary name measure initiative what was maßnahme zusammenfassung";
 const SUBJECT: &str = "node control controls question requirement practice frage anforderung";
 /// Cells which say that nothing is to be done.
 const NOTHING: &str = " none na no nil tbd nonerequired noneneeded notrequired notapplicable noaction noactionrequired noactionneeded maintain keine";
@@ -146,7 +146,9 @@ fn read_heading(heading: &str) -> Option<ActionColumn> {
         (
             ActionColumn::Due,
             is_planned_day
-                || has("due deadline timeline timeframe when termin frist wann fälligkeitsdatum"),
+                || has(
+                    "due eta deadline timeline timeframe when termin frist wann fälligkeitsdatum",
+                ),
         ),
         (
             ActionColumn::Owner,
@@ -179,8 +181,15 @@ impl AnswerTable {
         headings.retain(|&(_, heading)| {
             words(heading).nth(MAX_HEADING_WORDS).is_none() && !heading.starts_with('[')
         });
-        // “Remediation owner” comes before “Owner”.
-        headings.sort_by_key(|&(_, heading)| !has_word(heading, ACTION));
+        // “Remediation owner” comes before “Owner”, and “Description” before “Project description”. A name is only the
+        // title if nothing else is.
+        let all = headings.clone();
+        headings.sort_by_cached_key(|&(column, heading)| {
+            let is_qualified = all.iter().any(|&(other, exact)| {
+                self.qualifies(column, other) && read_heading(exact) == read_heading(heading)
+            });
+            (!has_word(heading, ACTION), is_qualified || is_one_of(heading, "name"))
+        });
         for &(column, heading) in &headings {
             let Some(part) = read_heading(heading)
                 .or((is_plan && is_one_of(heading, TITLE)).then_some(ActionColumn::Title))
@@ -230,9 +239,16 @@ impl AnswerTable {
         let find =
             |part| columns.iter().find(|&&(_, found)| found == part).map(|&(column, _)| column);
         let is_titled = find(ActionColumn::Title).is_some_and(|title| {
-            has_word(self.heading(title), ACTION)
-                || !self.headings.iter().any(|it| it != "node" && has_word(it, SUBJECT))
-                    && find(ActionColumn::Status).or(find(ActionColumn::Due)).is_some()
+            let has_dates = find(ActionColumn::Due).is_some();
+            let subject = self.headings.iter().position(|it| it != "node" && has_word(it, SUBJECT));
+            let is_work = match subject {
+                // A list of requirements begins with them. A plan names those that its dated work covers.
+                Some(subject) => has_dates && title < subject,
+                // Any list has names.
+                None if is_one_of(self.heading(title), "name") => has_dates,
+                None => has_dates || find(ActionColumn::Status).is_some(),
+            };
+            has_word(self.heading(title), ACTION) || is_work
         });
         find(ActionColumn::Id).is_some()
             || is_titled && self.rating_columns().all(|it| self.is_progress(it))

@@ -21,6 +21,8 @@ const LEVEL: [&str; 4] = [
 const TARGET: &str = "next nächste nächster target goal desired ziel soll zielwert zielreifegrad";
 const NOT_LEVEL: &str = "gap weight priority risk date applicable excluded scope id owner description evidence notes justification nr gewicht gewichtung priorität lücke datum \
     applicability anwendbar impact likelihood severity criticality confidence effort required requires assurance max remediation action weighted";
+/// Other things for which a table may set targets.
+const NOT_TARGET: &str = "priority priorität weight gewicht owner cost effort";
 const NOTE: [&str; 4] = [
     "note notes comment comments observation observations remark remarks notiz kommentar bemerkung anmerkung",
     "justification rationale finding findings current begründung feststellung",
@@ -95,6 +97,14 @@ impl AnswerTable {
             heading_rank(self.heading(*it)) > Some(0)
                 && most(self.cells(*it), |cell| !levels::is_sentence(cell))
         })
+    }
+
+    /// Returns whether the heading of `column` is that of `other` with further words, as “Project description” is beside
+    /// “Description”. The exact heading is then the one that is meant.
+    pub(super) fn qualifies(&self, column: usize, other: usize) -> bool {
+        let [own, exact] = [column, other]
+            .map(|it| words(without_legend(self.heading(it))).collect::<BTreeSet<_>>());
+        !exact.is_empty() && exact.len() < own.len() && exact.is_subset(&own)
     }
 
     /// Returns the part of a heading that may name a person: “Ben” of “Ben’s level” and of “Comment (Ben)”.
@@ -258,6 +268,7 @@ impl<'a> ColumnProposer<'a> {
         let start = level.unwrap_or_default();
         self.assign(ColumnMeaning::Target, start, |this, heading, column| {
             is_about(heading, TARGET)
+                && !has_word(without_legend(heading), NOT_TARGET)
                 && !has_word(heading, "quarter completion timeline review step steps")
                 && this.has_short_cells(column)
         });
@@ -290,7 +301,11 @@ impl<'a> ColumnProposer<'a> {
         let fitting = self.unused().filter(|it| {
             self.cells(*it).next().is_some() && fits(self, self.table.heading(*it), *it)
         });
-        let found = fitting.min_by_key(|it| *it < start);
+        let fitting: Vec<usize> = fitting.collect();
+        let found = fitting.iter().copied().min_by_key(|column| {
+            let is_qualified = fitting.iter().any(|it| self.table.qualifies(*column, *it));
+            (*column < start, is_qualified)
+        });
         if self.meanings.values().all(|it| *it != meaning) {
             self.meanings.extend(found.map(|it| (it, meaning)));
         }
@@ -428,7 +443,47 @@ impl<'a> ColumnProposer<'a> {
                         && !most(self.cells(column), levels::is_sentence)))
             .then_some((column, fit))
         };
-        self.unused().rev().filter_map(fit).max_by_key(|(_, fit)| *fit)
+        let candidates: Vec<(usize, usize)> = self.unused().rev().filter_map(fit).collect();
+        let is_outranked =
+            |column: usize| candidates.iter().any(|&(other, _)| self.outranks(other, column));
+        let best = candidates.iter().filter(|&&(column, _)| !is_outranked(column));
+        best.max_by_key(|(_, fit)| *fit).or(candidates.last()).copied()
+    }
+
+    /// Returns whether `column` has the answers rather than `other`, however well the cells of that fit.
+    fn outranks(&self, column: usize, other: usize) -> bool {
+        let [rank, other_rank] = [column, other].map(|it| heading_rank(self.table.heading(it)));
+        let [count, other_count] = [column, other].map(|it| self.cells(it).count());
+        // A column that is mostly empty doesn't replace a full one, and “Level” may be that of the question.
+        if count.saturating_mul(2) < other_count || rank <= Some(1) {
+            return false;
+        }
+        // “Compliant” would be read as the highest level, although the table's own score is lower.
+        if self.has_verdicts(other) && self.has_scores(column) {
+            return true;
+        }
+        rank == other_rank && self.table.qualifies(other, column) && self.has_levels(column)
+    }
+
+    /// Returns whether a column has numbers that are those of the levels.
+    fn has_scores(&self, column: usize) -> bool {
+        let cells = self.rows.iter().map(|(row, scale)| (row.cell(column).trim(), *scale));
+        most(cells.filter(|(cell, _)| !cell.is_empty()), |(cell, scale)| {
+            let range = SourceScale::of_levels(scale).filter(|_| !levels::has_states(scale));
+            range
+                .zip(levels::leading_number(cell))
+                .is_some_and(|(range, it)| range.share(&it).is_some())
+        })
+    }
+
+    /// Returns whether a column has words for pass and fail, instead of the names of the levels.
+    fn has_verdicts(&self, column: usize) -> bool {
+        let cells = self.rows.iter().map(|(row, scale)| (row.cell(column).trim(), *scale));
+        most(cells.filter(|(cell, _)| !cell.is_empty()), |(cell, scale)| {
+            levels::leading_number(cell).is_none()
+                && levels::named_level(scale, cell).is_none()
+                && levels::by_word(scale, cell).is_some()
+        })
     }
 }
 
@@ -444,13 +499,15 @@ fn is_remark(heading: &str) -> bool {
         && !has_word(heading, "guidance example examples owner priority")
 }
 
+/// Removes a legend such as “(3 = Risk informed)”, which says nothing about the purpose of a column.
+fn without_legend(heading: &str) -> &str {
+    let parts = heading.split_once('(').filter(|(_, legend)| legend.contains(['=', '/']));
+    parts.map_or(heading, |(before, _)| before)
+}
+
 /// Returns a higher figure the more clearly a heading names the answer; `None` if it names something else.
 pub(super) fn heading_rank(heading: &str) -> Option<usize> {
-    // A legend, such as “(3 = Risk informed)”, says nothing about the purpose.
-    let heading = heading
-        .split_once('(')
-        .filter(|(_, legend)| legend.contains(['=', '/']))
-        .map_or(heading, |(before, _)| before);
+    let heading = without_legend(heading);
     if is_one_of(heading, "gapstatus gapassessment") {
         return Some(3);
     }

@@ -120,6 +120,8 @@ pub struct TableReading {
     pub skipped: BTreeMap<SkipReason, Vec<RowPlace>>,
     /// Unused columns that could have answers.
     pub rival_columns: Vec<usize>,
+    /// Whether one of them gives other levels than the column that is read, so that only the user can choose.
+    pub is_contradicted: bool,
     /// All tabs that have the columns of the table.
     pub similar_tabs: Vec<usize>,
     pub doubts: BTreeSet<TableDoubt>,
@@ -136,6 +138,18 @@ impl TableReading {
     /// Returns whether the numbers can't be read until the user names their scale.
     pub fn is_scale_open(&self) -> bool {
         self.scale.is_none() && self.doubts.contains(&TableDoubt::Scale)
+    }
+
+    /// Returns whether most answers aren't given as the framework's own levels. One or two such cells are rather slips.
+    pub(super) fn has_other_scale(&self) -> bool {
+        let has_other_numbers =
+            self.scale != self.own_scale || self.doubts.contains(&TableDoubt::Numbers);
+        let (own, other): (Vec<_>, Vec<_>) = self
+            .values
+            .iter()
+            .partition(|it| if it.number.is_some() { !has_other_numbers } else { it.is_certain });
+        let [own, other] = [own, other].map(|all| all.iter().map(|it| it.count).sum::<usize>());
+        other > own.max(2)
     }
 
     /// Returns the cells whose words give no answer.

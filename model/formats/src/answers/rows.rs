@@ -12,7 +12,7 @@ use super::{
     AnswerKey, AnswerTable, ColumnMeaning, LevelChoice, MappedValue, QuestionsIn, SkipReason,
     SourceScale, TableAnswer, TableDoubt, TableKind, TableLayout, TableMapping, TableReader,
     TableReading,
-    columns::ColumnProposer,
+    columns::{self, ColumnProposer},
     entries::Entry,
     expected::ExpectedAnswer,
     levels::NumberRule,
@@ -40,6 +40,30 @@ struct ReadEntry<'a> {
 impl TableReader<'_> {
     /// Reads a table. `layouts` are those of [`Self::find_layouts`].
     pub fn read(&self, mapping: &TableMapping, layouts: &[TableLayout]) -> TableReading {
+        let mut reading = self.read_mapped(mapping, layouts);
+        reading.is_contradicted =
+            reading.rival_columns.iter().any(|it| self.contradicts(mapping, &reading, *it));
+        reading
+    }
+
+    /// Returns whether the unused column `rival` would give other levels than the one that `mapping` reads.
+    fn contradicts(&self, mapping: &TableMapping, reading: &TableReading, rival: usize) -> bool {
+        let Some(level) = mapping.column_of(&ColumnMeaning::Level(None)) else { return false };
+        let names_rating = |column| columns::heading_rank(reading.table.heading(column)) > Some(0);
+        // Beside “Score”, other numbers under a heading that names no rating are hardly a second result.
+        if names_rating(level) && !names_rating(rival) {
+            return false;
+        }
+        let mut other = mapping.clone();
+        other.set_column(rival, Some(ColumnMeaning::Level(None)));
+        self.read_mapped(&other, &[]).cells.iter().any(|(key, cell)| {
+            let own = reading.cells.get(key).and_then(|it| it.value.as_ref()?.option());
+            own.zip(cell.value.as_ref().and_then(AnswerValue::option))
+                .is_some_and(|(own, other)| own != other)
+        })
+    }
+
+    fn read_mapped(&self, mapping: &TableMapping, layouts: &[TableLayout]) -> TableReading {
         let mut table = self.table(&mapping.layout);
         let mut reading = TableReading::default();
         if mapping.layout.kind != TableKind::Ratings {

@@ -29,6 +29,7 @@ use muster_scoring::{
     framework::{Framework, Node, OpenAnswerKind, Scale, ScaleOption},
 };
 
+pub(super) use self::header::has_own_headings;
 pub use self::{
     answer_workbook::write_workbook,
     entry::{AnswerEntry, AnswerSheet, BasisEntry},

@@ -618,3 +618,65 @@ fn the_numbers_of_a_form_are_not_taken_for_those_that_muster_made_up() {
         columns.iter().filter(|(_, meaning)| meaning.has_answers()).map(|(column, _)| *column);
     assert_eq!(answered.collect::<Vec<_>>(), [2, 3]);
 }
+
+/// Returns the position of the column that is proposed for `meaning`.
+fn proposed_column(framework: &str, text: &str, meaning: &ColumnMeaning) -> Option<usize> {
+    let column = std::cell::Cell::new(None);
+    read_with(framework, text.as_bytes(), |it| column.set(it.column_of(meaning)));
+    column.get()
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(24))]
+
+    #[test]
+    fn scores_outrank_verdicts_and_a_difference_needs_a_choice(
+        scores in proptest::collection::vec(1..=4_usize, 12),
+        verdict_heading in prop::sample::select(vec!["compliance_result", "Status", "Answer", "Met"]),
+        score_heading in prop::sample::select(vec!["score", "Maturity", "Rating", "Tier"]),
+        verdicts in prop::sample::select(vec![["non_compliant", "compliant"], ["Fail", "Pass"], ["No", "Yes"]]),
+        is_score_first: bool,
+    ) {
+        let framework = shipped_framework("nist-csf-2.0").unwrap();
+        let row = |id: &str, verdict: &str, score: &str| {
+            if is_score_first { format!("{id};{score};{verdict}\n") } else { format!("{id};{verdict};{score}\n") }
+        };
+        let mut text = row("ref_id", verdict_heading, score_heading);
+        for (question, score) in framework.questions().iter().zip(&scores) {
+            text += &row(question.id.as_str(), verdicts[usize::from(*score >= 3)], &score.to_string());
+        }
+        let level = proposed_column("nist-csf-2.0", &text, &ColumnMeaning::Level(None));
+        prop_assert_eq!(level, Some(if is_score_first { 1 } else { 2 }));
+        let reading = read_with("nist-csf-2.0", text.as_bytes(), |mapping| {
+            mapping.scale = Some(SourceScale { worst: 1, best: 4 });
+        });
+        // A verdict stands for the lowest or the highest level.
+        prop_assert_eq!(reading.is_contradicted, scores.iter().any(|it| (2..=3).contains(it)));
+    }
+}
+
+#[test]
+fn an_exact_heading_beats_one_that_contains_it() {
+    let text = "ID;Previous score;Score;Reviewer notes;Notes\nL1;1;2;Fine;Written down\nL2;2;3;Vague;Agreed in May\n";
+    assert_eq!(proposed_column("five-dimensions", text, &ColumnMeaning::Level(None)), Some(2));
+    assert_eq!(proposed_column("five-dimensions", text, &ColumnMeaning::Note(None)), Some(4));
+}
+
+#[test]
+fn a_priority_is_no_target() {
+    let text =
+        "ID;Current CSF Tier;Target Priority;Target CSF Tier\nGV.OC-01;1;2;3\nGV.OC-02;2;1;4\n";
+    assert_eq!(proposed_column("nist-csf-2.0", text, &ColumnMeaning::Target), Some(3));
+}
+
+#[test]
+fn short_titles_under_any_heading_tell_clauses_from_controls() {
+    for heading in ["Topic", "Subject", "Thema", "Title"] {
+        let text = format!(
+            "Clause;{heading};Status\n5.1;Leadership;Partial\n6.2;Objectives;Partial\n7.2;Competence;Partial\n7.4;Communication;Partial\n8.1;Planning;Partial\n"
+        );
+        assert_eq!(describe(&read("iso-27001-2022", &text)), "OtherTitle[2, 3, 4, 5, 6]");
+    }
+    let owners = "Control;Owner;Status\n5.1;Hanna;Partial\n6.2;Jonas;Partial\n7.2;Maria;Partial\n";
+    assert_eq!(read("iso-27001-2022", owners).answers(), 3);
+}

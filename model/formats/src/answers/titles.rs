@@ -9,7 +9,7 @@ use super::{
     entries::Entry,
     has_word,
     ids::{self, IdMatch},
-    most,
+    most, people,
     rows::EntryReader,
 };
 
@@ -59,7 +59,7 @@ impl<'a> EntryReader<'a> {
         }
     }
 
-    /// Returns the unused column whose heading announces titles, or else the one after the ids if it has sentences.
+    /// Returns the unused column whose heading announces titles, or else the one after the ids if it may have titles.
     fn title_column(&self) -> Option<usize> {
         let table = self.table;
         if self.mapping.layout.questions_in == QuestionsIn::Headings {
@@ -71,14 +71,16 @@ impl<'a> EntryReader<'a> {
                 && table.has_words(*it)
                 && table.cells(*it).collect::<BTreeSet<_>>().len() > table.questions / 2
         });
-        let has_sentences = |column: &usize| {
+        let may_have_titles = |column: &usize| {
+            let heading = table.heading(*column);
+            let is_other = columns::has_heading_word(heading) || people::is_about_others(heading);
             *column == table.id_column.saturating_add(1)
-                && most(table.cells(*column), |it| ids::stems(it).nth(2).is_some())
+                && (!is_other || most(table.cells(*column), |it| ids::stems(it).nth(2).is_some()))
         };
         unused
             .clone()
             .find(|it| has_word(table.heading(*it), columns::TITLE))
-            .or_else(|| unused.find(has_sentences))
+            .or_else(|| unused.find(may_have_titles))
     }
 
     fn title(&self, entry: &Entry<'a>, column: Option<usize>) -> Option<&'a str> {

@@ -520,7 +520,8 @@ pub(crate) fn new_measure(id: &'static str, place: RulePlace, rule: ScoringRule)
             WeightSource::Item
         }),
         count: is_share.then_some(CountCriterion::Credit),
-        blank: Some(if is_share { BlankPolicy::Worst } else { BlankPolicy::Skip }),
+        // “Don't know” and an empty cell aren't a “no”.
+        blank: Some(BlankPolicy::Skip),
         na: Some(NaPolicy::Exclude),
         normalise: false,
         denormalise: false,

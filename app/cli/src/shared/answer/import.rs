@@ -68,7 +68,7 @@ pub(crate) async fn import_answers(
     if import.purpose() != TableUse::Actions {
         context.require_answering()?;
     }
-    if is_mapped || !is_selected && import.is_foreign(&bytes) {
+    if is_mapped || !is_selected && import.is_foreign() {
         choose_respondent(context, &mut import, source.respondent, &options)?;
         return record_table(session, import, &options, out).await;
     }

@@ -224,6 +224,8 @@ pub(crate) fn show(
     let remedy =
         if is_running && (import.mapping().layout.rates_groups || import.has_own_questions()) {
             "`muster review import` if it isn't about this review's questions, or else --map"
+        } else if import.needs_column() {
+            "--map with one of the columns above"
         } else if import.reading.is_scale_open() {
             "--scale WORST-BEST, such as --scale 0-10"
         } else if import.reading.doubts.contains(&TableDoubt::Numbers) {

@@ -60,6 +60,8 @@ impl TableImport {
             return self.reading.actions.is_empty().then(|| tr!("plan-import-no-title").to_owned());
         } else if self.lacks_questions() {
             tr!("tables-needs-questions")
+        } else if self.needs_column() {
+            tr!("tables-needs-column")
         } else if self.reading.is_scale_open() && self.wording.is_none() {
             tr!("tables-needs-scale")
         } else if self.purpose == TableUse::Questions {
@@ -78,6 +80,11 @@ impl TableImport {
             return None;
         };
         Some(sentence.to_owned())
+    }
+
+    /// Returns whether two columns give different results, and the user hasn't chosen one.
+    pub fn needs_column(&self) -> bool {
+        self.reading.is_contradicted && self.has_doubt(TableDoubt::Columns)
     }
 
     /// Returns the mistakes that have to be corrected in the file.
@@ -296,6 +303,7 @@ impl TableImport {
         let right = [Offer::new(tr!("tables-right"), TableChoice::Confirm(TableDoubt::Columns))];
         let level = self.mapping.column_of(&ColumnMeaning::Level(None));
         let text = match level {
+            Some(_) if self.reading.is_contradicted => tr!("tables-doubt-results").to_owned(),
             Some(it) => tr!("tables-doubt-column", name = self.column_name(it), others = others),
             None => tr!("tables-doubt-unused", others = others),
         };

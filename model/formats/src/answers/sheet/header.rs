@@ -94,6 +94,19 @@ pub(super) fn is_header(cells: &[String]) -> bool {
         && columns.iter().any(|it| *it != "question" && !ORIGIN_COLUMNS.contains(it))
 }
 
+/// Returns whether `headings` name questions and levels, and nothing that a sheet of answers doesn't have.
+pub(in crate::answers) fn has_own_headings(headings: &[String]) -> bool {
+    let is_known = |heading: &String| {
+        let plain = plain_header(heading);
+        plain.is_empty() || is_ignored(&plain) || find_column(heading).is_some()
+    };
+    // Below “Answer” alone, a table of another tool has its levels, and a sheet has texts.
+    let has_levels = headings
+        .iter()
+        .any(|it| find_column(it) == Some("level") || COLUMNS.iter().skip(1).any(|own| own == it));
+    is_header(headings) && has_levels && headings.iter().all(is_known)
+}
+
 impl SheetHeader {
     /// Reads the header of a table.
     pub(super) fn new(table: &SourceTable) -> Result<Self, Vec<SheetProblem>> {

@@ -138,3 +138,42 @@ fn a_status_after_an_action_is_its_own_unless_it_rates_the_question() {
         assert!(action.unread.is_empty(), "{text}");
     }
 }
+
+#[test]
+fn the_exact_heading_of_a_field_is_read_wherever_it_stands() {
+    for (headings, cells) in [
+        (
+            "Project description;Original due date;Description;Due date",
+            "All work;2040-01-01;Use the spare server;2040-05-06",
+        ),
+        (
+            "Description;Due date;Project description;Original due date",
+            "Use the spare server;2040-05-06;All work;2040-01-01",
+        ),
+    ] {
+        let row = read_plan(format!("Summary;Status;{headings}\nTest a restore;To Do;{cells}\n"))
+            .actions
+            .remove(0);
+        let description = ActionEntry::Description("Use the spare server".to_owned());
+        let due = ActionEntry::Due("2040-05-06".parse().ok());
+        assert_eq!(row.entries, [title("Test a restore"), description, due]);
+    }
+}
+
+#[test]
+fn dated_work_that_names_the_requirements_it_covers_is_a_plan() {
+    let text =
+        "Name;Status;ETA;Covered requirements\nRun a restore test;In progress;2040-01-10;T5\n";
+    let reading = read_plan(text);
+    assert!(reading.table.is_plan());
+    assert_eq!(
+        reading.actions[0].entries[..2],
+        [title("Run a restore test"), ActionEntry::Due("2040-01-10".parse().ok())]
+    );
+    for ratings in [
+        "Requirement;Name;Status;ETA\nT5;Backup and restore;In progress;2040-01-10\n",
+        "ID;Name;Status\nT5;Backup and restore;In progress\n",
+    ] {
+        assert!(!read("five-dimensions", ratings).table.is_plan(), "{ratings}");
+    }
+}
