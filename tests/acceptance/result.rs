@@ -5,6 +5,7 @@ mod closed_reviews;
 mod consistency;
 mod crosswalks;
 pub(crate) mod export;
+mod judgements;
 mod report_templates;
 pub(crate) mod reports;
 mod sign_off;

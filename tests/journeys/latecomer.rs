@@ -21,7 +21,7 @@ fn go_on_alone(mut mara: User, level: usize) -> usize {
 
 fn count_undecided(mara: &User) -> usize {
     let review = mara.workspace().current_review().unwrap();
-    agenda(review).iter().filter(|(_, state)| state.is_pending()).count()
+    agenda(mara.workspace(), review).iter().filter(|(_, state)| state.is_pending()).count()
 }
 
 /// Ben opens his invitation after Mara has rated his questions at level 3. Returns her window once she has accepted him,

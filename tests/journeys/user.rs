@@ -339,7 +339,8 @@ impl User {
             matches!(it.state().state().screen, Screen::Discuss | Screen::Result)
         });
         let review = self.workspace().current_review().unwrap();
-        let pending = agenda(review).iter().filter(|(_, state)| state.is_pending()).count();
+        let pending =
+            agenda(self.workspace(), review).iter().filter(|(_, state)| state.is_pending()).count();
         for _ in 0..pending {
             self.choose_level(level);
             self.window.key_press(Key::Enter);

@@ -292,7 +292,11 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
             continue;
         };
         let is_like_with_like = if let Statement::ScoreChange { now: new, before: old, .. } = it {
-            printed(&Cause::is_progress).cmp(&Exact::zero()) == number(new).cmp(&number(old))
+            let progress = printed(&Cause::is_progress);
+            let rest = printed(&|it| !it.is_progress());
+            // A rise must be the organisation's own for the most part.
+            let is_minor = progress > Exact::zero() && rest > progress;
+            !is_minor && progress.cmp(&Exact::zero()) == number(new).cmp(&number(old))
         } else {
             causes.of_tier.iter().all(|it| it.is_progress())
         };

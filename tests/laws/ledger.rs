@@ -114,6 +114,12 @@ pub(crate) struct Ledger {
     /// Questions whose answers have evidence, with its date.
     pub(crate) evidence: BTreeMap<NodeId, Date>,
     pub(crate) decisions: BTreeMap<NodeId, Judged<usize>>,
+    /// The questions whose decision no answer supports.
+    pub(crate) unsupported: BTreeSet<NodeId>,
+    /// The facilitator, if they answer too.
+    pub(crate) lead: Option<MemberId>,
+    /// Number of people who were asked, if they got assignments.
+    pub(crate) asked: Option<usize>,
     /// Checks that count.
     pub(crate) checks: BTreeMap<NodeId, Judged<Check>>,
     pub(crate) latest_checks: BTreeMap<NodeId, Judged<Check>>,
@@ -157,6 +163,9 @@ impl Ledger {
             last_answers: BTreeMap::new(),
             evidence: BTreeMap::new(),
             decisions: BTreeMap::new(),
+            unsupported: BTreeSet::new(),
+            lead: None,
+            asked: None,
             checks: BTreeMap::new(),
             latest_checks: BTreeMap::new(),
             seen: BTreeMap::new(),
@@ -306,6 +315,12 @@ impl Round {
 
     pub(crate) fn level(&self, question: &NodeId) -> Option<usize> {
         self.ratings.get(question).map(|&(level, _)| level)
+    }
+
+    /// Returns the questions whose ratings are the lead's judgement.
+    pub(crate) fn judgements(&self) -> BTreeSet<NodeId> {
+        let unsupported = self.ledger.unsupported.iter();
+        unsupported.filter(|it| self.outcome.questions[*it].how.is_agreed()).cloned().collect()
     }
 
     pub(crate) fn score(&self) -> Option<&Exact> {

@@ -1,4 +1,4 @@
-//! The twelve laws of a true result, held against random series of reviews.
+//! The laws of a true result, held against random series of reviews.
 //!
 //! 1. If nothing changed, no change is reported. Time alone never raises a rating.
 //! 2. A direction needs like with like.
@@ -12,6 +12,7 @@
 //! 10. No finding changes its state without a click, and no state of a finding changes a rating.
 //! 11. The worst is on the page.
 //! 12. A lower rating never gives a better page.
+//! 13. No judgement of the lead or missing answer is a strength or progress.
 //!
 //! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the outputs with
 //! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number of a
@@ -26,6 +27,7 @@ mod continuation;
 mod engagement;
 mod files;
 mod imports;
+mod judgement;
 mod laws;
 mod ledger;
 mod list;

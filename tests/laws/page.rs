@@ -102,8 +102,14 @@ fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Co
     for question in ledger.scored_questions().into_iter().filter(|it| it.essential) {
         let id = &question.id;
         let title = ledger.framework.short_title(question);
-        let texts = ["", ": not rated", ": since fixed", ": failed a later check"]
-            .map(|it| format!("{title}{it}"));
+        let texts = [
+            "",
+            ": not rated",
+            ": since fixed",
+            ": failed a later check",
+            " (the lead's judgement)",
+        ]
+        .map(|it| format!("{title}{it}"));
         let entry = page.essentials.iter().find(|it| texts.contains(&it.text)).unwrap();
         let is_met = now.level(id).map(|it| it >= ledger.sufficient(id));
         let today = covered.today;

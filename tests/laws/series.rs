@@ -39,7 +39,7 @@ pub(crate) use self::findings::ACCEPTANCE;
 use crate::{
     continuation,
     files::Files,
-    laws,
+    judgement, laws,
     ledger::{Covered, Judged, Ledger, Round, SECRET, Said},
     list, page, paper, statements, worst,
 };
@@ -66,8 +66,8 @@ pub(crate) struct Series {
     now: Timestamp,
     assessment: AssessmentId,
     people: Vec<MemberId>,
-    /// The facilitator, once they have imported a review. All other people are guests.
-    importer: Option<MemberId>,
+    /// A guest who is asked in every review, and never answers. Without one, nobody has an assignment.
+    silent: Option<MemberId>,
     /// Typical height of the answers, from 0 to 4.
     maturity: usize,
     /// Whether another member has Muster. Otherwise there is no one to hide answers from.
@@ -97,6 +97,12 @@ impl Series {
         };
         let assessment =
             AssessmentId::of_op(world.edit(FACILITATOR, create).unwrap().pop().unwrap());
+        let silent = (seed % 3 == 0).then(|| {
+            let name = format!("{RESPONDENT} Still");
+            let add = GuestEdit::Add { name: name.clone(), dimensions: Vec::new() };
+            world.edit(FACILITATOR, Edit::Guest(add)).unwrap();
+            world.snapshot(FACILITATOR).members.values().find(|it| it.name == name).unwrap().id
+        });
         Self {
             maturity: rng.below(5),
             rng,
@@ -104,7 +110,7 @@ impl Series {
             world,
             assessment,
             people: Vec::new(),
-            importer: None,
+            silent,
             is_blind,
             ledger: Ledger::new(framework, NOW.date()),
             serial: 0,
@@ -153,6 +159,7 @@ impl Series {
         let brief = Brief::new(&workspace, &workspace.reviews[&review]).unwrap();
         let round = Round::new(review, self.ledger.clone(), brief);
         laws::check_review(&workspace, &round, before);
+        judgement::check_review(&workspace, &round, before);
         worst::proposals_are_the_failures_and_the_worst_gaps(&self.ledger, &round);
         self.kinds.extend(statements::check_all(&round, before));
         self.ledger.finished += 1;
@@ -255,13 +262,14 @@ impl Series {
 
     fn opening(&self, secrecy: Secrecy) -> Edit {
         let title = format!("R{}", self.ledger.round);
-        Edit::OpenReview {
-            assessment: self.assessment,
-            title,
-            secrecy,
-            due: None,
-            assignments: Vec::new(),
+        let mut assignments = Vec::new();
+        if let Some(silent) = self.silent.filter(|_| secrecy == Secrecy::Blind) {
+            for person in self.people.iter().chain([&silent]) {
+                let dimensions = self.ledger.framework.dimensions().iter();
+                assignments.extend(dimensions.map(|it| (*person, it.id.clone())));
+            }
         }
+        Edit::OpenReview { assessment: self.assessment, title, secrecy, due: None, assignments }
     }
 
     /// Draws up to `most` questions. Half of them are essential or were judged before, so that causes meet.
@@ -312,7 +320,7 @@ impl Series {
         self.draw_answers(me);
         // The importer goes on to answer, so the file could be mistaken for their earlier answers.
         self.people.push(me);
-        self.importer = Some(me);
+        self.ledger.lead = Some(me);
         let content = ImportedContent {
             answers: [(None, self.answers_of(me))].into(),
             file: FILE.to_owned(),
@@ -329,7 +337,7 @@ impl Series {
         let [early_work, decisions, checks, late_work] =
             [2; 4].map(|odds| period == Period::Eventful && self.rng.once_in(odds));
         // The facilitator's own answers are no secret to them.
-        let is_blind = self.is_blind && self.people.iter().any(|it| Some(*it) != self.importer);
+        let is_blind = self.is_blind && self.people.iter().any(|it| Some(*it) != self.ledger.lead);
         if is_blind {
             let proposed = self.ledger.proposals.clone();
             self.collect_answers(review);
@@ -399,6 +407,7 @@ impl Series {
             self.ledger.evidence.extend(questions.into_iter().map(|it| (it, day)));
         }
         let review = self.write([self.opening(Secrecy::Blind)]).unwrap();
+        self.ledger.asked = self.silent.map(|_| self.people.len() + 1);
         if form {
             let baseline = self.ledger.framework.pack().baselines.keys().next().cloned();
             self.ledger.baselines =
@@ -525,7 +534,7 @@ impl Series {
             }
             let route = AnswerRoute::Interview;
             let date = self.ledger.day;
-            self.write([if self.importer == Some(guest) {
+            self.write([if self.ledger.lead == Some(guest) {
                 Edit::Answer { review, answers }
             } else {
                 Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date })

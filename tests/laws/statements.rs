@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Number of kinds of [`Statement`] that a series can have. It never changes its edition or workspace.
-pub(crate) const KINDS: usize = 19;
+pub(crate) const KINDS: usize = 21;
 
 /// Reads the number with which a printed figure begins.
 pub(crate) fn number(text: &str) -> Exact {
@@ -54,7 +54,9 @@ pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String>
     let it = &now.brief;
     let lists = [&it.change, &it.coverage, &it.since, &it.firmness];
     let mut kinds = BTreeSet::new();
-    for statement in lists.into_iter().flatten().chain([&it.headline, &it.basis]) {
+    for statement in
+        lists.into_iter().flatten().chain([&it.headline, &it.basis]).chain(&it.reliance)
+    {
         assert!(is_true(statement, now, before), "law 4: {statement} {statement:?}");
         kinds.insert(kind_of(statement));
     }
@@ -147,7 +149,15 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             left_out.map(|it| ledger.framework.short_title(it)).eq(titles)
         }
         Statement::Imported { file, .. } => ledger.is_imported && file.as_deref() == Some(FILE),
-        Statement::Basis { checkers, tested, documents, earlier, people, counts: stated } => {
+        Statement::Basis {
+            checkers,
+            tested,
+            documents,
+            earlier,
+            people,
+            asked,
+            counts: stated,
+        } => {
             let checked = [CheckMethod::Tested, CheckMethod::Document].map(|method| {
                 count(&|id| {
                     ledger
@@ -160,8 +170,12 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                 && *earlier
                     == count(&|id| ledger.checks.get(id).is_some_and(|it| it.round < ledger.round))
                 && *people == (!ledger.is_imported).then_some(now.outcome.coverage.people)
+                && ledger.asked.is_none_or(|it| it == *asked)
                 && checkers.iter().eq((tested + documents > 0).then_some(FACILITATOR))
         }
+        Statement::Judgements(n) => *n == now.judgements().len(),
+        // `judgement` scores the review without them.
+        Statement::RestsOnJudgements(_) => !now.judgements().is_empty(),
         Statement::MissingAnswers { n, tier: other } => {
             let range = now.outcome.provisional.as_ref().unwrap();
             *n == counts.unanswered

@@ -109,6 +109,19 @@ fn a_click_on_a_level_and_enter_record_it() {
 }
 
 #[test]
+fn a_level_above_every_answer_is_called_a_judgement_at_the_click() {
+    let (mut window, _) = open_page(disagreement());
+    for (level, is_judgement) in [("4 · Managed", false), ("5 · Optimizing", true)] {
+        window.get_by_label_contains(level).click();
+        window.run();
+        assert_eq!(shows_text(&window, "as your judgement"), is_judgement, "{level}");
+    }
+    press(&mut window, "Check it instead");
+    window.run_steps(2);
+    assert!(shows(&window, "Save check"));
+}
+
+#[test]
 fn people_and_their_words_stand_on_the_levels() {
     let (mut window, _) = open_page(TestReview::with_disagreements());
     let words = "“The mandate was never signed”";

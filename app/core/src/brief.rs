@@ -27,8 +27,9 @@ mod statement;
 mod subject;
 mod wording;
 
-use std::{borrow::Cow, sync::Arc};
+use std::{borrow::Cow, collections::BTreeSet, sync::Arc};
 
+use muster_base::ids::NodeId;
 use muster_model::{
     content::{action::ActionPlan, retrospect::Retrospect},
     snapshot::{Review, Workspace, basis::QuestionCounts, visible::Seal},
@@ -84,10 +85,15 @@ pub struct Brief {
     pub headline: Statement,
     /// The change since last time, that of the tier first.
     pub change: Vec<Statement>,
-    /// The origin of imported ratings, and the questions without a rating.
+    /// The origin of imported ratings, the questions without a rating, and the number of judgements.
     pub coverage: Vec<Statement>,
     /// The kind of assessment and its extent, without a full stop.
     pub basis: Statement,
+    /// The questions whose ratings are the lead's judgement.
+    pub judgements: BTreeSet<NodeId>,
+    /// Set if the tier rests on them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reliance: Option<Statement>,
     /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score
     /// suggests.
     pub note: String,
@@ -173,6 +179,8 @@ struct BriefSource<'a> {
     /// `None` in the first review of a series.
     before: Option<Arc<Retrospect>>,
     plan: Arc<ActionPlan>,
+    /// The questions whose ratings are the lead's judgement.
+    judgements: BTreeSet<NodeId>,
 }
 
 impl BriefSource<'_> {
@@ -215,7 +223,8 @@ impl Brief {
             Some(_) => workspace.retrospect(review),
             None => workspace.current_retrospect(review).map(Arc::new),
         };
-        let source = BriefSource { workspace, now, before, plan };
+        let judgements = workspace.lead_judgements(review);
+        let source = BriefSource { workspace, now, before, plan, judgements };
         let framework = now.framework;
         let ranked = review.standings_for_findings(framework);
         let (scores, details) = scores::score_tables(&source);
@@ -226,8 +235,9 @@ impl Brief {
             selection: subject::name_selection(now),
             headline: headline::qualified_headline(now),
             change: change::describe_change(&source),
-            coverage: examination::describe_coverage(now),
+            coverage: examination::describe_coverage(&source),
             basis: examination::describe_basis(&source),
+            reliance: examination::describe_reliance(&source),
             note: write_note(now, &explanation),
             missed_tier: missed_tier(now, &explanation).map(str::to_owned),
             new_rule: edition::describe_new_rule(&source).unwrap_or_default(),
@@ -239,7 +249,7 @@ impl Brief {
             scores,
             details,
 
-            strengths: findings::find_strengths(now, &ranked, &findings),
+            strengths: findings::find_strengths(&source, &ranked, &findings),
             since: change::describe_since(&source),
 
             moved: change::moved_subjects(&source),
@@ -254,6 +264,7 @@ impl Brief {
             gaps: findings::describe_gaps(&source, &review.ranked_questions(framework)),
             calculation: Calculation::new(now),
             findings,
+            judgements: source.judgements,
         })
     }
 
@@ -264,12 +275,32 @@ impl Brief {
 
     /// Returns the sentences that qualify the headline as one paragraph.
     pub fn lead(&self) -> String {
-        let mut sentences = to_lines(self.change.iter().chain(&self.coverage));
+        let mut sentences =
+            to_lines(self.reliance.iter().chain(&self.change).chain(&self.coverage));
         if !self.recalculation.is_empty() {
             sentences.push(format!("{}.", self.recalculation));
         }
         sentences.push(join_filled(&[&self.note, &self.new_rule, &self.unrated_beside_top], " "));
         sentences.join(" ").trim().to_owned()
+    }
+
+    /// Counts the people who answered, if some didn't, and the lead's judgements. Empty if there is nothing to count.
+    pub fn describe_grounds(&self) -> String {
+        let people = match self.basis {
+            Statement::Basis { people: Some(n), asked, .. } if n < asked => {
+                tr!("brief-some-answered", n = n, of = asked)
+            }
+            _ => String::new(),
+        };
+        join_filled(&[&people, &self.count_judgements()], " ")
+    }
+
+    /// Counts the lead's judgements in a sentence; empty if there are none.
+    pub fn count_judgements(&self) -> String {
+        match self.judgements.len() {
+            0 => String::new(),
+            n => Statement::Judgements(n).to_string(),
+        }
     }
 
     /// Returns a remark on unrated essentials, or else on other missing answers.

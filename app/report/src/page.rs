@@ -113,7 +113,8 @@ impl PrintedPage {
 
     fn new(page: &BoardSummary, frame: &PageFrame, limits: Limits) -> Self {
         let (listed, rest) = choose_rows(&page.open, limits);
-        let unmet = page.essentials.iter().filter(|it| it.is_met != Some(true)).count();
+        let needs_line = |it: &&PageEntry| it.is_met != Some(true) || it.is_judged;
+        let unmet = page.essentials.iter().filter(needs_line).count();
         let (scores, chart) = print_scores(page, limits);
         let essentials =
             print_essentials(&page.essentials, limits.essentials.min(unmet + limits.passed));
@@ -157,7 +158,7 @@ impl PrintedPage {
             below_rows,
             lists,
             remarks: remarks.into_iter().filter_map(|it| print_remark(it, limits)).collect(),
-            footnote: shorten(&page.footnote, 400),
+            footnote: shorten(&page.footnote, 600),
         };
         if listed.is_empty() && !page.total.is_empty() {
             printed.total.clear();

@@ -189,8 +189,8 @@ fn cached_agenda(
     let question = cx.state.question.as_ref().filter(|it| Some(*it) != left_over.as_ref());
     let agenda = agenda.get_or_compute(synced, (review.id, question.cloned()), || {
         let kept = order.take().filter(|&(id, _)| id == review.id).map(|(_, questions)| questions);
-        let kept = kept.unwrap_or_else(|| Agenda::order(review));
-        let agenda = Agenda::new(review, framework, question, &kept);
+        let kept = kept.unwrap_or_else(|| Agenda::order(&synced.workspace, review));
+        let agenda = Agenda::new(&synced.workspace, review, framework, question, &kept);
         *order = Some((review.id, kept));
         agenda
     });

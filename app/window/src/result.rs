@@ -239,7 +239,7 @@ fn draw_actions(
     let latecomer = next_latecomer(workspace, review);
     let may_discuss = review.state == ReviewState::Revealed
         && navigation::rating_page(workspace, review) == Some(Screen::Discuss);
-    let undecided = if may_discuss { undecided_count(review) } else { 0 };
+    let undecided = if may_discuss { undecided_count(workspace, review) } else { 0 };
     let is_ready = !needs_answers && latecomer.is_none() && undecided == 0;
     let needs_review = review.is_imported() && more::may_start_next(cx, shown);
     let style = if may_finish || needs_answers || needs_review {

@@ -19,6 +19,7 @@ board-score-down = gesunken von { $before }
 board-essentials = Kernthemen
 board-essentials-met = Kernthemen: { $n } von { $of } erfüllt
 board-unrated = { $title }: nicht bewertet
+board-judged = { $title } (Einschätzung der Leitung)
 board-open = Offen
 board-total = Gesamt
 board-was = zuvor { $value }
@@ -35,9 +36,15 @@ board-measured = Gemessen
 board-figure = { $figure } im { $month }
 board-routines = Routinen
 board-overdue-routines = Überfällige Routinen
-board-rated-by = { $people ->
-    [one] Eine Person hat
-   *[other] { $people } Personen haben
+board-rated-by = { $asked ->
+    [0] { $people ->
+        [one] Eine Person
+       *[other] { $people } Personen
+    }
+   *[other] { $people } von { $asked } Personen
+} { $people ->
+    [one] hat
+   *[other] haben
 } im { $month } geantwortet; { $n ->
     [one] eine Frage ist
    *[other] { $n } Fragen sind
@@ -56,6 +63,8 @@ board-checked-none = Antworten sind Selbstauskünfte.
 board-checked = Wir haben { $n } geprüft.
 board-checked-before = { $n } haben wir vor diesem Durchgang geprüft.
 board-checked-earlier = Wir haben { $n } geprüft, davon { $earlier } vor diesem Durchgang.
+board-not-compared = Kein Vergleich mit { $last }: { $names }.
+board-not-compared-people = Kein Vergleich mit { $last }, weil andere Personen geantwortet haben: { $names }.
 board-signed-by = Bewertung freigegeben von { $names }
 board-corrected = Korrigiert am { $day }
 board-finding-titled = Feststellung { $n }: { $title }
@@ -81,6 +90,7 @@ board-share-options = Optionen
 board-fixed-later = { $title }: inzwischen behoben
 board-was-imported = zuvor { $value } laut importierter Datei
 board-was-other-questions = zuvor { $value } bei anderen Fragen
+board-was-other-people = zuvor { $value }, als andere Personen antworteten
 board-was-in = zuvor { $value } ({ $last })
 board-contradicted = Schlechter als selbst eingeschätzt.
 board-also-done = Außerdem erledigt

@@ -27,10 +27,7 @@ brief-score-fell = Der Gesamtwert ist seit { $last } von { $before } auf { $now 
 brief-late-answers = Das Ergebnis enthält spätere Antworten, die letzte vom { $day }.
 brief-prepared-by = Erstellt von
 brief-prepared-by-name = Erstellt von { $name }
-brief-basis = Selbsteinschätzung durch { $n } { $n ->
-    [one] Person
-   *[other] Personen
-}
+brief-basis = Selbsteinschätzung durch { $people }
 brief-fingerprint = Fingerabdruck { $code }
 brief-level-of = Reifegrad { $n } von { $of }
 brief-marking = Vermerk
@@ -136,16 +133,29 @@ brief-n-tested = { $n } { $n ->
    *[other] Fragen
 } getestet
 brief-n-documents = { $n } anhand von Dokumenten
-brief-n-people = Antworten von { $n } { $n ->
+brief-n-people = Antworten von { $people }
+brief-people = { $n } { $n ->
     [one] Person
    *[other] Personen
 }
+brief-people-of = { $n } von { $of } Personen
+brief-some-answered = { $n } von { $of } Personen { $n ->
+    [one] hat
+   *[other] haben
+} geantwortet.
+brief-judgements = { $n ->
+    [one] Eine Bewertung ist eine eigene Einschätzung
+   *[other] { $n } Bewertungen sind eigene Einschätzungen
+} der Leitung.
+brief-rests-on-judgement = Diese Stufe beruht auf der eigenen Einschätzung der Leitung. Ohne sie wäre die Stufe { $tier }.
+brief-rests-on-judgement-alone = Diese Stufe beruht auf der eigenen Einschätzung der Leitung. Ohne sie wäre zu wenig bekannt, um eine Stufe zu nennen.
 
 # The change since last time.
 brief-tier-rose = Die Stufe ist seit { $last } von { $before } auf { $now } gestiegen.
 brief-tier-fell = Die Stufe ist seit { $last } von { $before } auf { $now } gesunken.
 brief-tier-other = Die Stufe ist { $now }; in { $last } war es { $before }.
 brief-score-other = Der Gesamtwert beträgt { $now }; in { $last } lag er bei { $before }. Beide sind nicht direkt vergleichbar.
+brief-score-other-people = Der Wert ist { $now }; in { $last }, als andere Personen antworteten, war er { $before }.
 brief-other-edition = In { $last } galt eine andere Ausgabe des Rahmenwerks.
 brief-follows-copy = Verglichen wird mit einer Kopie von { $last }.
 brief-fewer-people = Weniger Personen haben geantwortet: { $now } statt { $before }.

@@ -68,6 +68,8 @@ why-answers-at = { $n ->
 }: { $level }
 why-answers-between = { $n } Antworten, von { $low } bis { $high }
 why-agreed = Auf diese Bewertung hat sich das Team geeinigt.
+why-judged = Diese Bewertung ist die eigene Einschätzung der Leitung. Weder eine Prüfung noch eine Antwort aus dem Team stützt sie.
+why-judged-earlier = Diese Bewertung ist die eigene Einschätzung der Leitung aus { $review }. Weder eine Prüfung noch eine Antwort aus dem Team stützt sie.
 why-barrier = Hindernis
 why-figures = { $n ->
     [one] Veröffentlichte Zahl

@@ -19,6 +19,7 @@ board-score-down = down from { $before }
 board-essentials = Essentials
 board-essentials-met = Essentials: { $n } of { $of } met
 board-unrated = { $title }: not rated
+board-judged = { $title } (the lead's judgement)
 board-open = Open
 board-total = Total
 board-was = was { $value }
@@ -35,9 +36,12 @@ board-measured = Measured
 board-figure = { $figure } in { $month }
 board-routines = Routines
 board-overdue-routines = Overdue routines
-board-rated-by = { $people ->
-    [one] One person
-   *[other] { $people } people
+board-rated-by = { $asked ->
+    [0] { $people ->
+        [one] One person
+       *[other] { $people } people
+    }
+   *[other] { $people } of { $asked } people
 } answered in { $month }; { $n ->
     [one] one question is
    *[other] { $n } questions are
@@ -56,6 +60,8 @@ board-checked-none = Answers are self-reported.
 board-checked = We checked { $n }.
 board-checked-before = We checked { $n } before this review.
 board-checked-earlier = We checked { $n }, including { $earlier } before this review.
+board-not-compared = Not compared with { $last }: { $names }.
+board-not-compared-people = Not compared with { $last }, because other people answered: { $names }.
 board-signed-by = Review signed by { $names }
 board-corrected = Corrected on { $day }
 board-finding-titled = Finding { $n }: { $title }
@@ -81,6 +87,7 @@ board-share-options = Options
 board-fixed-later = { $title }: since fixed
 board-was-imported = was { $value } in an earlier spreadsheet
 board-was-other-questions = was { $value } on different questions
+board-was-other-people = was { $value } when other people answered
 board-was-in = was { $value } in { $last }
 board-contradicted = Worse than self-reported.
 board-also-done = Also done

@@ -27,10 +27,7 @@ brief-score-fell = The score has fallen from { $before } to { $now } since { $la
 brief-late-answers = The result includes later answers, the last from { $day }.
 brief-prepared-by = Prepared by
 brief-prepared-by-name = Prepared by { $name }
-brief-basis = Self-assessment by { $n } { $n ->
-    [one] person
-   *[other] people
-}
+brief-basis = Self-assessment by { $people }
 brief-fingerprint = fingerprint { $code }
 brief-level-of = level { $n } of { $of }
 brief-marking = Marking
@@ -139,16 +136,26 @@ brief-n-tested = { $n } { $n ->
    *[other] questions
 } tested
 brief-n-documents = { $n } checked against documents
-brief-n-people = answers from { $n } { $n ->
+brief-n-people = answers from { $people }
+brief-people = { $n } { $n ->
     [one] person
    *[other] people
 }
+brief-people-of = { $n } of { $of } people
+brief-some-answered = { $n } of { $of } people answered.
+brief-judgements = { $n ->
+    [one] One rating is
+   *[other] { $n } ratings are
+} the lead's own judgement.
+brief-rests-on-judgement = This tier rests on the lead's own judgement. Without it, the tier would be { $tier }.
+brief-rests-on-judgement-alone = This tier rests on the lead's own judgement. Without it, too little would be known to give a tier.
 
 # The change since last time.
 brief-tier-rose = The tier has risen from { $before } to { $now } since { $last }.
 brief-tier-fell = The tier has fallen from { $before } to { $now } since { $last }.
 brief-tier-other = The tier is { $now }; in { $last } it was { $before }.
 brief-score-other = The score is { $now }; in { $last } it was { $before }. The two aren't directly comparable.
+brief-score-other-people = The score is { $now }; in { $last }, when other people answered, it was { $before }.
 brief-other-edition = { $last } used another edition of the framework.
 brief-follows-copy = The comparison is with a copy of { $last }.
 brief-fewer-people = Fewer people answered: { $now }, down from { $before }.

@@ -68,6 +68,8 @@ why-answers-at = { $n ->
 }: { $level }
 why-answers-between = { $n } answers, from { $low } to { $high }
 why-agreed = The team agreed on this rating.
+why-judged = This rating is the lead's own judgement. No check or colleague's answer supports it.
+why-judged-earlier = This rating is the lead's own judgement from { $review }. No check or colleague's answer supports it.
 why-barrier = Barrier
 why-figures = { $n ->
     [one] Published figure

@@ -36,6 +36,8 @@ pub struct DossierView {
     pub late: Vec<LateDecision>,
     /// Questions that were decided in this review, also if that was taken back. Other agreed answers are carried over.
     pub decided: BTreeSet<NodeId>,
+    /// Questions that were left undecided in this review, so that the agreement of an earlier one stands.
+    pub left_standing: BTreeSet<NodeId>,
     /// The comparison that was stored for the latest signature.
     pub retrospect: Option<Arc<Retrospect>>,
 }

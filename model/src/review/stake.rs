@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use crate::{
     control::ReviewState,
-    snapshot::{Review, findings::WORST_GAPS},
+    snapshot::{Review, Workspace, findings::WORST_GAPS},
 };
 
 /// Number of levels between two answers from which they are always worth a talk.
@@ -39,6 +39,8 @@ pub enum Stake {
     EarlierCheck,
     /// Changed answers contradict the agreement of an earlier review.
     EarlierAgreement,
+    /// The rating is still the lead's judgement of an earlier review.
+    EarlierJudgement,
     WideGap,
 }
 
@@ -49,9 +51,32 @@ impl Stake {
     }
 }
 
-impl Review {
+impl Workspace {
     /// Returns the questions for the group to decide, the weightiest first. Those that it has decided stay listed.
-    pub fn stakes(&self) -> Vec<(&NodeId, Stake)> {
+    pub fn stakes<'a>(&self, review: &'a Review) -> Vec<(&'a NodeId, Stake)> {
+        let mut all = review.stakes();
+        for question in review.dossier.agreed.keys() {
+            if self.is_lasting_judgement(review, question)
+                && all.iter().all(|&(listed, _)| listed != question)
+            {
+                all.push((question, Stake::EarlierJudgement));
+            }
+        }
+        all.sort_by_key(|(_, stake)| *stake);
+        all
+    }
+
+    /// Returns whether collecting has ended, and `question` is still rated by the lead's judgement of an earlier review.
+    pub fn is_lasting_judgement(&self, review: &Review, question: &NodeId) -> bool {
+        review.state != ReviewState::Open
+            && review.earlier_agreement(question).is_some()
+            && self.is_lead_judgement(review, question)
+    }
+}
+
+impl Review {
+    /// Returns the stakes that follow from this review alone, the weightiest first.
+    pub(crate) fn stakes(&self) -> Vec<(&NodeId, Stake)> {
         let questions = self.result.iter().flat_map(|it| &it.questions);
         let mut all: Vec<_> = questions
             .filter_map(|(id, outcome)| Some((id, self.missing_rating(id, outcome)?)))

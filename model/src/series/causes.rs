@@ -41,11 +41,17 @@ pub struct ComparedAnswers<'a> {
     /// The result by today's rules, if `outcome` was signed with other figures.
     pub recalculated: Option<&'a ReviewOutcome>,
     pub is_imported: bool,
+    /// The questions whose ratings are the lead's judgement.
+    pub judgements: &'a BTreeSet<NodeId>,
 }
 
 impl<'a> ComparedAnswers<'a> {
     /// Returns `None` if `review` has no result here.
-    pub fn of(workspace: &'a Workspace, review: &'a Review) -> Option<Self> {
+    pub fn of(
+        workspace: &'a Workspace,
+        review: &'a Review,
+        judgements: &'a BTreeSet<NodeId>,
+    ) -> Option<Self> {
         let inputs = review.inputs.as_ref()?;
         let outcome = review.result.as_ref()?;
         Some(Self {
@@ -54,6 +60,7 @@ impl<'a> ComparedAnswers<'a> {
             outcome,
             recalculated: review.differing_result(),
             is_imported: review.is_imported(),
+            judgements,
         })
     }
 
@@ -365,6 +372,10 @@ impl<'a> Transition<'a> {
     /// Returns whether people's answers moved in the direction of the rating, and one of them at least as much and as far.
     fn follows_answers(&self, it: &SharedQuestion<'_>) -> bool {
         let Some(rating) = level_number(it.scale, self.after.outcome, &it.id) else { return false };
+        // The lead's own answer can rise with her judgement, and doesn't make it progress.
+        if rating > it.level && self.after.judgements.contains(&it.id) {
+            return false;
+        }
         // For a fall all differences are reversed, so that the same comparisons apply.
         let ahead =
             |one: &Exact, other: &Exact| if rating < it.level { other - one } else { one - other };

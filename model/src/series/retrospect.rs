@@ -59,7 +59,9 @@ impl Workspace {
 
     fn look_back(&self, review: &Review, earlier: &[&Review]) -> Option<Retrospect> {
         let (previous, older) = earlier.split_last()?;
-        let before = ComparedAnswers::of(self, previous)?;
+        let earlier_judgements = &self.lead_judgements(previous);
+        let judgements = &self.lead_judgements(review);
+        let before = ComparedAnswers::of(self, previous, earlier_judgements)?;
         // In reverse, so that the first measure of each node remains.
         let measures = before.outcome.measures.iter().rev();
         let scores = measures
@@ -77,7 +79,7 @@ impl Workspace {
             previous: self.past_result(previous)?,
             scores: scores.collect(),
             figures: before.framework.pack().featured.iter().filter_map(figure).collect(),
-            causes: Causes::new(before, ComparedAnswers::of(self, review)?),
+            causes: Causes::new(before, ComparedAnswers::of(self, review, judgements)?),
             has_other_edition: before.framework.hash() != self.framework_of(review)?.hash(),
             people: if previous.is_imported() { 0 } else { before.outcome.coverage.people },
             follows_copy: previous.origin().is_some() && review.origin().is_none(),

@@ -183,6 +183,8 @@ pub struct FindingList<'a> {
     pub shortfalls: Vec<Shortfall>,
     /// The questions that have a rating or a later check.
     known_subjects: BTreeMap<NodeId, Priority>,
+    /// Those of them whose rating is the lead's judgement.
+    judged_subjects: BTreeSet<NodeId>,
     /// The questions whose latest check found a gap.
     failed_checks: BTreeMap<NodeId, Severity>,
 }
@@ -206,6 +208,7 @@ impl Workspace {
             checks: self.latest_checks(assessment),
             shortfalls: Vec::new(),
             known_subjects: BTreeMap::new(),
+            judged_subjects: BTreeSet::new(),
             failed_checks: BTreeMap::new(),
         };
         list.separate_numbers();
@@ -513,6 +516,11 @@ impl FindingList<'_> {
     /// Returns whether the rating or the latest check of `question` is below its goal.
     pub fn falls_short(&self, question: &NodeId) -> bool {
         self.shortfall_of(question).is_some()
+    }
+
+    /// Returns whether all that is known of `question` is the lead's judgement. That is no sign of a fix.
+    pub fn is_judged(&self, question: &NodeId) -> bool {
+        self.judged_subjects.contains(question)
     }
 
     fn shortfall_of(&self, question: &NodeId) -> Option<&Shortfall> {

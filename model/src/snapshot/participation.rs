@@ -3,14 +3,21 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::ids::{MemberId, NodeId};
+use muster_base::{
+    ids::{DeviceId, MemberId, NodeId},
+    names::is_same_name,
+};
 use muster_scoring::{
     answer::AnswerState,
     framework::{Framework, Node},
 };
 
 use super::{LaneAccess, LaneView, Review, Workspace, progress::Progress};
-use crate::control::{Invite, ReviewAlarm};
+use crate::control::{
+    Invite, ReviewAlarm,
+    history_event::{EventKind, HistoryLine, InviteDescription},
+    op::{AuthoredOperation, Role},
+};
 
 /// Answers of one member in a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -74,6 +81,51 @@ impl Workspace {
         };
         let unsubmitted = review.lanes.values().filter(|it| it.submitted.is_none());
         unsubmitted.filter(|it| !has_nothing_to_submit(it)).map(|it| it.member).collect()
+    }
+
+    /// Counts the people who were asked in `review`, with those who never took up their invitation.
+    pub fn count_asked(&self, review: &Review) -> usize {
+        let Some(framework) = self.framework_of(review) else { return 0 };
+        let has_questions = |lane: &&LaneView| {
+            count_answers(&lane.counted) > 0
+                || lane.access == LaneAccess::Sealed
+                || !review.questions_of(framework, lane.member).is_empty()
+        };
+        let members = review.lanes.values().filter(has_questions).map(|it| it.member);
+        let mut names: Vec<&str> =
+            members.map(|it| self.members.get(&it).map_or("", |it| &it.name)).collect();
+        for invite in self.invites.values() {
+            if self.was_invited_in_vain(review, invite)
+                && !review.questions_for_invited(framework, invite).is_empty()
+                && !names.iter().any(|it| is_same_name(it, &invite.name))
+            {
+                names.push(&invite.name);
+            }
+        }
+        names.len()
+    }
+
+    /// Returns whether `invite` asked a new person to `review`, and was still unused when collecting ended. Nothing that
+    /// happens to it afterwards changes that, so a signed page keeps its count.
+    fn was_invited_in_vain(&self, review: &Review, invite: &Invite) -> bool {
+        let end = review.revealed.unwrap_or(Invite::WHILE_COLLECTING);
+        let is_late_withdrawal = |line: &HistoryLine| {
+            line.at > end
+                && matches!(
+                    &line.what.kind,
+                    EventKind::RevokedInvite(InviteDescription::Noted(name)) if *name == invite.name
+                )
+        };
+        let joined_late = |(device, admission): &(DeviceId, AuthoredOperation)| {
+            let member = self.device_of_member(*device).map(|(member, _)| member.id);
+            admission.at > end && member.is_none_or(|it| !review.lanes.contains_key(&it))
+        };
+        invite.member.is_none()
+            && invite.role >= Role::Respondent
+            && review.opened < invite.expires
+            && invite.expires <= end
+            && invite.joined.iter().all(joined_late)
+            && (!invite.revoked || self.events.iter().any(is_late_withdrawal))
     }
 
     /// Returns whether the founder answered all their questions in `lane` before the first colleague was admitted.

@@ -52,7 +52,9 @@ impl Review {
                 && (earlier.is_format_3 || !self.has_changed_answers(inputs, question))
             {
                 inputs.agreed.insert(question.clone(), value);
-                self.dossier.decided.remove(question);
+                if self.dossier.decided.remove(question) {
+                    self.dossier.left_standing.insert(question.clone());
+                }
                 self.dossier.agreed.insert(question.clone(), vec![(agreement, by, at)]);
             }
         }
@@ -260,7 +262,7 @@ fn height<'a>(scale: &Scale, rating: &'a Rating) -> Option<(usize, Option<&'a Ex
 }
 
 /// Returns the answers to `question` other than “don't know”.
-fn given_answers<'a>(
+pub(super) fn given_answers<'a>(
     inputs: &'a ScoringInputs,
     question: &NodeId,
 ) -> impl Iterator<Item = (MemberId, &'a AnswerValue)> {

@@ -157,7 +157,8 @@ fn discuss_lists_the_unknown_then_what_contradicts_the_last_review_then_wide_gap
         ana.ok(&["answer", question, "5", "--for", "Ida"]);
     }
     ana.ok(&["review", "end", "--yes"]);
-    let mut stakes: Vec<Stake> = ana.review().stakes().into_iter().map(|(_, it)| it).collect();
+    let mut stakes: Vec<Stake> =
+        ana.snapshot().workspace.stakes(&ana.review()).into_iter().map(|(_, it)| it).collect();
     stakes.retain(|it| *it != Stake::Unanswered);
     assert_eq!(
         stakes,

@@ -7,10 +7,10 @@ use tempfile::TempDir;
 use super::{brief::assert_says, reports::deliverables::export};
 use crate::support::devices::{Device, start_review};
 
-const DEFAULT: &str = "five-dimensions";
+pub(super) const DEFAULT: &str = "five-dimensions";
 
 /// Records the answers of `who`. `level_of` gets each question's reference, and returns a level from 1, or 0 for no answer.
-fn answer(ana: &Device, framework: &str, who: &str, level_of: impl Fn(&str) -> usize) {
+pub(super) fn answer(ana: &Device, framework: &str, who: &str, level_of: impl Fn(&str) -> usize) {
     let mut sheet = "question,level\n".to_owned();
     for question in ana.json(&["questions", framework])["questions"].as_array().unwrap() {
         let position = level_of(question["reference"].as_str().unwrap()).checked_sub(1);
@@ -29,34 +29,38 @@ fn answer(ana: &Device, framework: &str, who: &str, level_of: impl Fn(&str) -> u
 }
 
 /// Returns a review in which every question has the `usual` level, apart from the `exceptions`.
-fn rated(framework: &str, usual: usize, exceptions: &[(&str, usize)]) -> (TempDir, Device) {
+pub(super) fn rated(
+    framework: &str,
+    usual: usize,
+    exceptions: &[(&str, usize)],
+) -> (TempDir, Device) {
     let (temp_dir, ana) = start_review(framework);
     answer(&ana, framework, "me", |it| level_among(it, usual, exceptions));
     (temp_dir, ana)
 }
 
 /// Each exception has references with spaces between them.
-fn level_among(reference: &str, usual: usize, exceptions: &[(&str, usize)]) -> usize {
+pub(super) fn level_among(reference: &str, usual: usize, exceptions: &[(&str, usize)]) -> usize {
     let mut matching =
         exceptions.iter().filter(|(all, _)| all.split(' ').any(|it| it == reference));
     matching.next().map_or(usual, |(_, level)| *level)
 }
 
-fn next_review(ana: &Device, title: &str) {
+pub(super) fn next_review(ana: &Device, title: &str) {
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", title]);
 }
 
-fn page(ana: &Device) -> String {
+pub(super) fn page(ana: &Device) -> String {
     ana.ok(&["report", "-"])
 }
 
-fn tier(ana: &Device) -> String {
+pub(super) fn tier(ana: &Device) -> String {
     ana.json(&["result"])["tier"].as_str().unwrap_or("none").to_owned()
 }
 
 /// Lists the findings with their first subject, severity and state.
-fn findings(ana: &Device) -> Vec<String> {
+pub(super) fn findings(ana: &Device) -> Vec<String> {
     let all = ana.json(&["finding", "list"]);
     let describe = |finding: &serde_json::Value| {
         let subject = finding["subjects"][0].as_str().unwrap().split(' ').next().unwrap();

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::score::{Rating, ScoringInputs, rate_questions};
 
-use super::{Answers, Ledger, Said};
+use super::{Answers, Judged, Ledger, Said};
 
 impl Ledger {
     /// Returns whether a person answers for the first time, or otherwise than they last did.
@@ -21,12 +21,28 @@ impl Ledger {
         let mut decisions = std::mem::take(&mut self.decisions);
         decisions.retain(|id, it| it.round == self.round || !self.has_changed(id));
         self.decisions = decisions;
+        let unsupported = self.decisions.iter().filter(|(id, it)| self.is_unsupported(id, it));
+        self.unsupported = unsupported.map(|(id, _)| id.clone()).collect();
         self.checks = self.latest_checks.clone();
         self.kept_ratings = BTreeMap::new();
         for (id, check) in self.latest_checks.clone() {
             if check.round < self.round {
                 self.settle_earlier_check(&id);
             }
+        }
+    }
+
+    fn is_unsupported(&self, id: &NodeId, decision: &Judged<usize>) -> bool {
+        let mut answers = self.answers[id].clone();
+        answers.retain(|_, said| *said != Said::DontKnow);
+        let own = self.lead.and_then(|it| answers.remove(&it));
+        let reaches = |said: &Said| said.level() >= Some(decision.value);
+        if answers.values().any(reaches) {
+            false
+        } else if decision.round < self.round {
+            self.unsupported.contains(id)
+        } else {
+            answers.len() >= 2 || !own.as_ref().is_some_and(reaches)
         }
     }
 

@@ -2,7 +2,11 @@
 
 use clap::ValueEnum;
 use muster_base::ids::MemberId;
-use muster_core::{brief, discuss::discussion::decision_with_dissent, text::labels};
+use muster_core::{
+    brief,
+    discuss::discussion::{decision_with_dissent, describe_judgement},
+    text::labels,
+};
 use muster_model::{
     review::{Agree, WithdrawAgreement},
     rights::Permission,
@@ -113,7 +117,11 @@ pub(super) async fn run(
         out.note(format!(
             "{name} has a check, which counts instead. `muster check {name}` shows it."
         ))?;
-    } else if agreed.as_ref().is_some_and(|it| it.value.is_none()) {
+    } else if let Some(value) = agreed.as_ref().and_then(|it| it.value.as_ref()) {
+        if let Some(remark) = describe_judgement(workspace, &context.review, &question.id, value) {
+            out.note(format!("{remark} If you have seen it, `muster check {name}` records that."))?;
+        }
+    } else if agreed.is_some() {
         let standing = brief::describe_standing_judgement(
             &session.context()?.review,
             &context.framework,

@@ -51,7 +51,7 @@ pub(super) async fn run(
     for question in &questions {
         print_question(question, out)?;
     }
-    let unlisted = describe_unlisted(review);
+    let unlisted = describe_unlisted(workspace, review);
     if !args.all && !unlisted.is_empty() {
         out.line(format!("{unlisted} See `muster discuss --all`."))?;
     }

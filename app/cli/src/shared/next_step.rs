@@ -6,7 +6,9 @@
 use std::path::Path;
 
 use muster_base::ids::MemberId;
-use muster_core::{discuss::discussion::agenda, setup::folder::shared_folder, text::labels};
+use muster_core::{
+    brief::Brief, discuss::discussion::agenda, setup::folder::shared_folder, text::labels,
+};
 use muster_model::{
     control::ReviewState,
     rights::Permission,
@@ -202,11 +204,18 @@ fn next_question(context: &ReviewContext, member: MemberId) -> Option<NextStep> 
 fn after_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
     let review = &context.review;
     let leads = context.workspace().may(Permission::OpenReview).is_ok();
-    let first = agenda(review).into_iter().find(|(_, state)| leads && state.is_pending());
+    let first = agenda(context.workspace(), review)
+        .into_iter()
+        .find(|(_, state)| leads && state.is_pending());
     let pending = first.and_then(|(id, _)| context.framework.node(id));
     let is_estimate = context.workspace().is_first_estimate(review);
+    let has_result = || Brief::new(context.workspace(), review).is_some_and(|it| it.has_result());
     Some(match (last, pending) {
         (LastStep::SawResult | LastStep::Reported, _) if !leads => return None,
+        // Signing would finish a review without a result.
+        (LastStep::SawResult | LastStep::Reported, Some(_)) if !has_result() => {
+            step("discuss", "lists the questions that still need a rating")
+        }
         (LastStep::SawResult, _) if is_estimate => {
             step("report FILE.pdf", "writes the board summary; FILE.pptx writes slides")
         }

@@ -9,7 +9,7 @@ use muster_model::{
 };
 use muster_scoring::{
     framework::{Framework, Node, RulePlace},
-    score::{ReviewOutcome, Tier},
+    score::{QuestionValue, ReviewOutcome, Tier},
 };
 use serde::Serialize;
 
@@ -17,7 +17,10 @@ use super::{
     BriefSource, EarlierSource, ScoredReview, Statement, Trend, headline,
     scores::{ScoreFormat, with_sign},
 };
-use crate::text::{i18n::tr, labels};
+use crate::{
+    setup::framework::questions_below,
+    text::{i18n::tr, labels},
+};
 
 /// A question that is rated otherwise than last time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -112,6 +115,9 @@ fn find_trend(
         _ if of_questions.is_some_and(|it| !it.is_zero()) => {
             Trend::Neutral(EarlierSource::OtherQuestions)
         }
+        _ if before.causes.parts.contains_key(&Cause::People) => {
+            Trend::Neutral(EarlierSource::OtherPeople)
+        }
         _ => Trend::Neutral(EarlierSource::Review),
     }
 }
@@ -162,10 +168,45 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
             .filter(|(cause, _)| cause.is_progress())
             .map(|(_, amount)| amount)
             .sum();
-        let trend = find_trend(source, direction, progress.cmp(&Exact::zero()), before);
+        // “Up from 2.3” would credit the organisation with a rise that is mostly due to something else.
+        let rest = &shown.iter().sum::<Exact>() - &progress;
+        let like_with_like = match progress.cmp(&Exact::zero()) {
+            Ordering::Greater if rest > progress => Ordering::Equal,
+            like_with_like => like_with_like,
+        };
+        let trend = find_trend(source, direction, like_with_like, before);
         statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
     }
     statements
+}
+
+/// Returns whether a rise in the score of `node` is mostly due to who answered, or to the lead's judgements.
+pub(super) fn is_rise_borrowed(source: &BriefSource<'_>, node: &Node) -> bool {
+    let Some(before) = source.before.as_ref().filter(|it| it.imported.is_none()) else {
+        return false;
+    };
+    let mut borrowed = Exact::zero();
+    let mut rest = Exact::zero();
+    let mut has_unanswered = false;
+    for id in questions_below(node).into_iter().map(|it| &it.id) {
+        let outcome = source.now.outcome.questions.get(id);
+        has_unanswered |= outcome.is_some_and(|it| it.value == QuestionValue::Blank);
+        let parts = before.causes.questions.get(id).into_iter().flat_map(|it| &it.parts);
+        for (cause, amount) in parts {
+            let is_judged = *cause == Cause::Judgement && source.judgements.contains(id);
+            let sum = if is_judged || *cause == Cause::People { &mut borrowed } else { &mut rest };
+            *sum = &*sum + amount;
+        }
+    }
+    let is_unexplained = rest <= Exact::zero();
+    if is_unexplained {
+        // No rating has risen, so the score did because a weak subject has lost its answers, or one was guessed.
+        let has_judgement =
+            questions_below(node).iter().any(|it| source.judgements.contains(&it.id));
+        borrowed > Exact::zero() || has_unanswered || has_judgement
+    } else {
+        borrowed > rest
+    }
 }
 
 /// States each of `causes` with its part of the change from `before` to `outcome`. The printed parts add up to the
@@ -255,7 +296,8 @@ pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
             subject: labels::question_subject(framework, question),
             title: framework.short_title(question).to_owned(),
             is_worse: moved.direction().is_lt(),
-            is_better: moved.direction().is_gt(),
+            // An older program may have signed a judgement as progress.
+            is_better: moved.direction().is_gt() && !source.judgements.contains(&question.id),
             before: labels::format_level(framework, question, &moved.before),
             after: labels::format_level(framework, question, &moved.after),
             causes: name_causes(moved),

@@ -224,7 +224,14 @@ impl<'a> Describer<'a> {
         if let Some(check) = self.brief.checks.iter().find(|it| it.question == *id) {
             return check.describe();
         }
-        if let Some(earlier) = self.now.review.earlier_agreement(id) {
+        let earlier = self.now.review.earlier_agreement(id);
+        if self.brief.judgements.contains(id) {
+            return match earlier {
+                Some(earlier) => tr!("why-judged-earlier", review = &earlier.since),
+                None => tr!("why-judged").to_owned(),
+            };
+        }
+        if let Some(earlier) = earlier {
             return tr!("why-agreed-earlier", review = &earlier.since);
         }
         let is_agreed = self.now.outcome.questions.get(id).is_some_and(|it| it.how.is_agreed());

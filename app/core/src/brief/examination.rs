@@ -170,7 +170,20 @@ pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
         documents,
         earlier: earlier.len(),
         people: (!review.is_imported()).then_some(outcome.coverage.people),
+        asked: source.workspace.count_asked(review).max(outcome.coverage.people),
         counts: source.now.counts(),
+    }
+}
+
+/// States that the tier would be lower or undetermined without the lead's judgements, if it would.
+pub(super) fn describe_reliance(source: &BriefSource<'_>) -> Option<Statement> {
+    let ScoredReview { review, framework, outcome, .. } = source.now;
+    let tier = outcome.tier.as_ref().filter(|_| headline::has_result(source.now))?;
+    let without = source.workspace.result_without_judgements(review)?;
+    let has_result = headline::fill_headline(framework, &without).is_some();
+    match without.tier.filter(|_| has_result) {
+        Some(other) if other.rank >= tier.rank => None,
+        other => Some(Statement::RestsOnJudgements(other.map(|it| it.name))),
     }
 }
 
@@ -237,7 +250,8 @@ pub(super) fn name_unrated_beside_top(now: ScoredReview<'_>) -> Option<String> {
     (!names.is_empty()).then(|| tr!("brief-unrated-beside-top", names = name_some(&names)))
 }
 
-pub(super) fn describe_coverage(now: ScoredReview<'_>) -> Vec<Statement> {
+pub(super) fn describe_coverage(source: &BriefSource<'_>) -> Vec<Statement> {
+    let now = source.now;
     let counts = now.counts();
     let mut statements = Vec::new();
     if now.review.is_imported() {
@@ -258,6 +272,9 @@ pub(super) fn describe_coverage(now: ScoredReview<'_>) -> Vec<Statement> {
     let titles: Vec<String> = left_out.map(|it| now.framework.short_title(it).to_owned()).collect();
     if !titles.is_empty() {
         statements.push(Statement::LeftOut(titles));
+    }
+    if !source.judgements.is_empty() {
+        statements.push(Statement::Judgements(source.judgements.len()));
     }
     statements
 }

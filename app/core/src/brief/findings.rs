@@ -202,10 +202,11 @@ pub(super) fn describe_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -
 
 /// Returns the best subjects that nothing on the page contradicts.
 pub(super) fn find_strengths(
-    now: ScoredReview<'_>,
+    source: &BriefSource<'_>,
     ranked: &[QuestionStanding<'_>],
     findings: &[BriefFinding],
 ) -> Vec<Strength> {
+    let now = source.now;
     let unresolved = findings.iter().filter(|it| it.state != FindingState::Fixed);
     let weak = unresolved.clone().filter(|it| !it.has_recovered);
     let subjects = weak.flat_map(|it| &it.questions).filter_map(|it| find_standing(ranked, it));
@@ -214,7 +215,7 @@ pub(super) fn find_strengths(
     let describe = |it: &QuestionStanding<'_>| {
         let id = &it.question.id;
         let outcome = now.outcome.questions.get(id)?;
-        if now.review.is_mostly_unknown(id) {
+        if now.review.is_mostly_unknown(id) || source.judgements.contains(id) {
             return None;
         }
         let is_unproven = outcome.how.notes.contains(&ValueNote::Unproven);

@@ -14,7 +14,7 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, headline};
+use super::{BriefSource, ScoredReview, change, headline};
 use crate::{
     brief::source_numbers,
     charts::scores::{ScoreChart, ScoreChartRow},
@@ -55,6 +55,10 @@ pub struct ScoreRow {
     pub texts: [String; 3],
     /// Difference between the first two texts, with its sign.
     pub change: String,
+    /// Whether the score has risen mostly because of who answered, or by the lead's judgements. It then has no `change`,
+    /// and charts leave the earlier score out.
+    #[serde(skip)]
+    pub is_rise_borrowed: bool,
     /// Name of the tier, if it says more than the score.
     pub tier: String,
     #[serde(skip)]
@@ -242,7 +246,7 @@ impl ScoreRow {
         ScoreChartRow {
             title: self.title.clone(),
             now,
-            before,
+            before: before.filter(|_| !self.is_rise_borrowed),
             target,
             value_label: self.label(),
 
@@ -314,8 +318,11 @@ impl ScoreReader<'_> {
             .filter(|(measure, _)| *measure == main.measure)
             .and_then(|(_, score)| score.clone());
         let format = ScoreFormat::new(framework, &main.measure, main.range.as_ref());
-        let change =
-            before.as_ref().zip(main.value.as_ref()).map(|(old, new)| format.change(old, new));
+        let both = before.as_ref().zip(main.value.as_ref());
+        let is_rise_borrowed = both
+            .is_some_and(|(old, new)| format.rounded(new) > format.rounded(old))
+            && change::is_rise_borrowed(self.source, node);
+        let change = both.filter(|_| !is_rise_borrowed).map(|(old, new)| format.change(old, new));
         let values = [main.value.clone(), before, target];
         let tier = outcome.ladder_of(&node.id).and_then(|it| it.reached.as_ref());
         let tier = tier.filter(|_| headline::has_field(self.source.now, HeadlineField::Levels));
@@ -328,6 +335,7 @@ impl ScoreReader<'_> {
             shown: values.each_ref().map(|it| it.as_ref().map(|it| format.rounded(it))),
             values,
             change: change.unwrap_or_default(),
+            is_rise_borrowed,
             tier: tier.map(|it| it.name.clone()).unwrap_or_default(),
             range: main.range.clone(),
         })

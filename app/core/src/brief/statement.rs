@@ -32,6 +32,8 @@ pub enum EarlierSource {
     Import,
     /// A review of other questions, such as the short form.
     OtherQuestions,
+    /// A review that other people answered.
+    OtherPeople,
     /// Any other review.
     Review,
 }
@@ -110,8 +112,14 @@ pub enum Statement {
         /// Number of checks that were made in an earlier review.
         earlier: usize,
         people: Option<usize>,
+        /// Number of people who were asked, at least as many as answered.
+        asked: usize,
         counts: QuestionCounts,
     },
+    /// Number of ratings that are the lead's judgement.
+    Judgements(usize),
+    /// Without those, the tier would be this lower one, or undetermined.
+    RestsOnJudgements(Option<String>),
     /// Missing answers could lead to another tier.
     MissingAnswers {
         n: usize,
@@ -223,13 +231,16 @@ impl fmt::Display for Statement {
                 tr!("brief-imported-file", file = file)
             }
             Self::Imported { file: None, .. } => tr!("brief-imported").to_owned(),
-            Self::Basis { checkers, tested, documents, earlier, people, counts } => {
+            Self::Basis { checkers, tested, documents, earlier, people, asked, counts } => {
                 format!(
                     "{} · {}",
-                    describe_assessors(checkers, [*tested, *documents, *earlier], *people),
+                    describe_assessors(checkers, [*tested, *documents, *earlier], *people, *asked),
                     describe_counts(*counts)
                 )
             }
+            Self::Judgements(n) => tr!("brief-judgements", n = *n),
+            Self::RestsOnJudgements(Some(tier)) => tr!("brief-rests-on-judgement", tier = tier),
+            Self::RestsOnJudgements(None) => tr!("brief-rests-on-judgement-alone").to_owned(),
             Self::MissingAnswers { n, tier } => tr!("brief-firm-missing", n = *n, tier = tier),
             Self::AboveLimit { by, tier } if by.is_empty() => {
                 tr!("brief-firm-at-limit", tier = tier)
@@ -272,6 +283,9 @@ fn score_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
         Trend::Same => tr!("brief-score-same", now = now, last = last),
         Trend::Risen => tr!("brief-score-rose", now = now, before = before, last = last),
         Trend::Fallen => tr!("brief-score-fell", now = now, before = before, last = last),
+        Trend::Neutral(EarlierSource::OtherPeople) => {
+            tr!("brief-score-other-people", now = now, before = before, last = last)
+        }
         Trend::Neutral(_) => tr!("brief-score-other", now = now, before = before, last = last),
     }
 }
@@ -289,21 +303,27 @@ fn describe_counts(it: QuestionCounts) -> String {
     ])
 }
 
+/// Counts the `n` people who answered: “6 people”, or “6 of 7 people”.
+fn count_people(n: usize, asked: usize) -> String {
+    if asked > n { tr!("brief-people-of", n = n, of = asked) } else { tr!("brief-people", n = n) }
+}
+
 fn describe_assessors(
     checkers: &[String],
     [tested, documents, earlier]: [usize; 3],
     people: Option<usize>,
+    asked: usize,
 ) -> String {
     let basis = match (checkers, people) {
         (_, None) => tr!("brief-basis-imported").to_owned(),
         ([], Some(0)) => tr!("brief-basis-no-answers").to_owned(),
-        ([], Some(n)) => tr!("brief-basis", n = n),
+        ([], Some(n)) => tr!("brief-basis", people = count_people(n, asked)),
         (_, Some(n)) => {
             let names: Vec<&str> = checkers.iter().map(String::as_str).collect();
             let parts = join_counts([
                 (tested, tr!("brief-n-tested", n = tested)),
                 (documents, tr!("brief-n-documents", n = documents)),
-                (n, tr!("brief-n-people", n = n)),
+                (n, tr!("brief-n-people", people = count_people(n, asked))),
             ]);
             tr!("brief-basis-assessed", names = labels::join_names(&names), parts = parts)
         }

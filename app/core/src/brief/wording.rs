@@ -237,6 +237,7 @@ impl Wording<'_> {
         let finding = self.finding;
         let is_known = self.rating.is_some() || finding.check.is_some();
         is_known
+            && !self.question.is_some_and(|it| self.list.is_judged(&it.id))
             && finding.level.is_some()
             && finding.shortfall.is_none()
             && !finding.has_failed_check

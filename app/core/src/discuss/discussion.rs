@@ -58,17 +58,23 @@ impl AgreementState {
 }
 
 /// Returns the state of the agreed answer to `question`.
-pub fn agreement_state(review: &Review, question: &Node) -> AgreementState {
-    state_of(review, &question.id)
-}
-
-fn state_of(review: &Review, question: &NodeId) -> AgreementState {
+pub fn agreement_state(
+    workspace: &Workspace,
+    review: &Review,
+    question: &NodeId,
+) -> AgreementState {
     let agreements = review.dossier.agreed.get(question).map_or(&[][..], Vec::as_slice);
     match agreements {
         [] if review.contradicts_earlier_check(question) => AgreementState::Open,
         _ if review.check_of(question).is_some() => AgreementState::Checked,
         [] => AgreementState::Open,
         [(agreed, _, _)] => match review.changed_since_agreement(question, agreed).len() {
+            // The lead is asked again in each review, in case somebody knows by now.
+            0 if workspace.is_lasting_judgement(review, question)
+                && !review.dossier.left_standing.contains(question) =>
+            {
+                AgreementState::Open
+            }
             0 if review.earlier_agreement(question).is_some() => AgreementState::Carried,
             0 => AgreementState::Settled(agreed.decision),
             n => AgreementState::Outdated(n),
@@ -79,11 +85,14 @@ fn state_of(review: &Review, question: &NodeId) -> AgreementState {
 
 /// Returns the questions for the group to decide, the most important first: those with a [`Stake`], then others whose
 /// agreed answer is outdated or conflicting.
-pub fn agenda(review: &Review) -> Vec<(&NodeId, AgreementState)> {
-    let mut all: Vec<_> =
-        review.stakes().into_iter().map(|(id, _)| (id, state_of(review, id))).collect();
+pub fn agenda<'a>(workspace: &Workspace, review: &'a Review) -> Vec<(&'a NodeId, AgreementState)> {
+    let mut all: Vec<_> = workspace
+        .stakes(review)
+        .into_iter()
+        .map(|(id, _)| (id, agreement_state(workspace, review, id)))
+        .collect();
     for question in review.dossier.agreed.keys() {
-        let state = state_of(review, question);
+        let state = agreement_state(workspace, review, question);
         if state.is_pending() && all.iter().all(|&(listed, _)| listed != question) {
             all.push((question, state));
         }
@@ -118,6 +127,7 @@ pub fn describe_stake(stake: Stake) -> &'static str {
         Stake::Unanswered => tr!("agree-stake-unanswered"),
         Stake::EarlierCheck => tr!("agree-stake-check"),
         Stake::EarlierAgreement => tr!("agree-stake-agreement"),
+        Stake::EarlierJudgement => tr!("agree-stake-judgement"),
         Stake::WideGap => tr!("agree-stake-gap"),
         Stake::Tier => tr!("compare-splits"),
         Stake::Essential => tr!("agree-stake-essential"),
@@ -126,6 +136,27 @@ pub fn describe_stake(stake: Stake) -> &'static str {
         Stake::Score => tr!("agree-stake-score"),
         Stake::Exclusion => tr!("agree-stake-exclusion"),
     }
+}
+
+/// Tells the user that `value` will be shown as their judgement, if it will.
+pub fn describe_judgement(
+    workspace: &Workspace,
+    review: &Review,
+    question: &NodeId,
+    value: &AnswerValue,
+) -> Option<&'static str> {
+    let framework = workspace.framework_of(review)?;
+    if !review.would_be_judgement(framework, question, value, workspace.me) {
+        return None;
+    }
+    // An earlier check outranks a higher agreement, so no reader would see it.
+    let scale = framework.scale_of(framework.node(question)?)?;
+    let checked = review.earlier_check(question).and_then(|it| scale.level_number(&it.level));
+    let agreed = value.option().and_then(|it| scale.level_number(it));
+    if checked.is_some() && agreed.is_none_or(|it| Some(it) >= checked) {
+        return None;
+    }
+    Some(tr!("agree-is-judgement"))
 }
 
 /// Returns the answers to the closing question, sorted and without their authors. Only facilitators get them.
@@ -156,10 +187,10 @@ pub fn others_to_ask(
     question: &NodeId,
 ) -> Vec<Assign> {
     let dimension = |id: &NodeId| labels::dimension_of(framework, id).map(|(position, _)| position);
-    let mut unrated = review.stakes();
+    let mut unrated = workspace.stakes(review);
     unrated.retain(|(id, stake)| {
-        stake.is_unrated()
-            && state_of(review, id).is_pending()
+        (stake.is_unrated() || *stake == Stake::EarlierJudgement)
+            && agreement_state(workspace, review, id).is_pending()
             && dimension(id) == dimension(question)
     });
     let mut members: Vec<_> = workspace.members.values().collect();
@@ -181,11 +212,14 @@ pub fn others_to_ask(
 }
 
 /// Counts the disagreements that need no decision, in a sentence; empty if there are none.
-pub fn describe_unlisted(review: &Review) -> String {
-    let stakes = BTreeMap::from_iter(review.stakes());
+pub fn describe_unlisted(workspace: &Workspace, review: &Review) -> String {
+    let stakes = BTreeMap::from_iter(workspace.stakes(review));
     let minor =
         review.disagreements.iter().filter(|it| it.is_any() && !stakes.contains_key(&it.question));
-    match minor.filter(|it| state_of(review, &it.question) == AgreementState::Open).count() {
+    match minor
+        .filter(|it| agreement_state(workspace, review, &it.question) == AgreementState::Open)
+        .count()
+    {
         0 => String::new(),
         n => tr!("agree-unlisted", n = n),
     }

@@ -51,10 +51,10 @@ impl<'a> DisputedQuestion<'a> {
     /// Lists the agenda and the questions with several answers. Pending ones come first, each part
     /// with the most important on top.
     pub fn list(workspace: &Workspace, framework: &Framework, review: &'a Review) -> Vec<Self> {
-        let agenda = discussion::agenda(review);
+        let agenda = discussion::agenda(workspace, review);
         let place = |id: &NodeId| agenda.iter().position(|&(listed, _)| listed == id);
         let mut all = Vec::new();
-        let stakes = BTreeMap::from_iter(review.stakes());
+        let stakes = BTreeMap::from_iter(workspace.stakes(review));
         let several =
             review.disagreements.iter().filter(|it| it.choices.len() + it.without_level() > 1);
         let others = several.map(|it| &it.question).filter(|it| place(it).is_none());
@@ -76,10 +76,15 @@ impl<'a> DisputedQuestion<'a> {
         id: &'a NodeId,
     ) -> Option<Self> {
         let question = framework.node(id)?;
-        let state = discussion::agreement_state(review, question);
+        let state = discussion::agreement_state(workspace, review, id);
         let agreed = review.dossier.agreed.get(id).and_then(|it| it.first());
         let outcome = match (state, agreed) {
-            (AgreementState::Open, _) => None,
+            (AgreementState::Open, None) => None,
+            // Only the judgement of an earlier review is both recorded and open.
+            (AgreementState::Open, Some((agreed, ..))) => agreed.value.as_ref().map(|value| {
+                let stake = labels::capitalize(discussion::describe_stake(Stake::EarlierJudgement));
+                format!("{stake}: {}", labels::describe_value(framework, Some(question), value))
+            }),
             (AgreementState::Settled(_) | AgreementState::Carried, Some((agreed, ..))) => {
                 Some(labels::describe_agreement(workspace, framework, Some(question), Some(agreed)))
             }

@@ -57,6 +57,8 @@ pub struct BoardSummary {
     pub status: String,
     /// The facilitator's own words.
     pub summary: String,
+    /// Says that the tier rests on the lead's judgements, if it does.
+    pub reliance: String,
     /// Names what holds back a tier that the score would reach.
     pub held_back: String,
     /// Without a summary, what the tier means and how far the next one is. In any case, the remarks that qualify the tier.
@@ -96,6 +98,9 @@ pub struct BoardSummary {
     /// The latest figure of each routine.
     pub measured: PageList,
     pub overdue_routines: PageList,
+    /// The part of the footnote that every view needs: who didn't answer, the judgements, and what isn't compared.
+    #[serde(skip)]
+    pub grounds: String,
     /// The basis of the rating, and a doubt that could change the tier.
     pub footnote: String,
 }
@@ -117,6 +122,9 @@ pub struct PageEntry {
     pub severity: Option<Severity>,
     /// Whether it rests on answers alone, while other subjects were checked.
     pub is_unchecked: bool,
+    /// Whether an essential's rating is the lead's judgement. Its text says so.
+    #[serde(skip)]
+    pub is_judged: bool,
     /// The cost of finished work, with its first value.
     pub cost: String,
     /// The question of an essential, or of a subject that moved.
@@ -221,6 +229,7 @@ impl BoardSummary {
             headline: standing::state_headline(&source, rated_in.as_deref()),
             status,
             summary: brief.summary.clone(),
+            reliance: brief.reliance.as_ref().map(ToString::to_string).unwrap_or_default(),
             held_back: outlook::describe_held_back(&source),
             outlook: outlook::write_outlook(&source),
             written_in: written_on
@@ -251,6 +260,10 @@ impl BoardSummary {
                 tr!("board-overdue-routines"),
                 overdue.map(|it| PageEntry::plain(it.title.clone())),
             ),
+            grounds: join_filled(
+                &[&brief.describe_grounds(), &footnote::name_uncompared(&source)],
+                " ",
+            ),
             footnote: footnote::write_footnote(&source),
         }
     }
@@ -266,7 +279,7 @@ impl BoardSummary {
 
     /// Returns Muster's sentences about the tier, which follow the summary.
     pub fn explain_tier(&self) -> String {
-        join_filled(&[&self.held_back, &self.outlook], " ")
+        join_filled(&[&self.reliance, &self.held_back, &self.outlook], " ")
     }
 
     /// Puts the summary's month, if that is an earlier one, before `text`: the summary or its beginning.
@@ -413,6 +426,12 @@ impl PageSource<'_> {
                     ..PageEntry::plain(text)
                 }
             }
+            Some(_) if self.brief.judgements.contains(&it.question) => PageEntry {
+                is_met: it.is_met,
+                severity: it.severity,
+                is_judged: true,
+                ..PageEntry::plain(tr!("board-judged", title = &it.title))
+            },
             Some(_) => PageEntry {
                 severity: it.severity,
                 ..self.entry(&it.title, it.is_met, self.review.check_of(&it.question))
@@ -423,7 +442,8 @@ impl PageSource<'_> {
         let mut entries: Vec<_> = essentials
             .map(|it| PageEntry { question: Some(it.question.clone()), ..describe(it) })
             .collect();
-        entries.sort_by_key(PageEntry::mark);
+        // A page that lacks room leaves out the last ticks, and must not hide a judgement among them.
+        entries.sort_by_key(|it| (it.mark(), !it.is_judged));
         entries
     }
 

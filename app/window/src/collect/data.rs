@@ -253,8 +253,8 @@ pub fn ending_label(review: &Review) -> &'static str {
 }
 
 /// Returns the step after collecting: the discussion, or the result if nothing is left to discuss.
-pub fn step_after_collecting(review: &Review) -> (String, Screen) {
-    let n = undecided_count(review);
+pub fn step_after_collecting(workspace: &Workspace, review: &Review) -> (String, Screen) {
+    let n = undecided_count(workspace, review);
     if n == 0 {
         (tr!("overview-result").to_owned(), Screen::Result)
     } else {
@@ -302,7 +302,7 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
         return Some(Offer::new(label, CollectAction::Accept(subject)));
     }
     if !context.is_collecting() {
-        let (label, screen) = step_after_collecting(context.review);
+        let (label, screen) = step_after_collecting(context.workspace, context.review);
         return first_request(rows).or_else(|| Some(Offer::new(label, CollectAction::Go(screen))));
     }
     let own = own_step(context, rows);

@@ -145,7 +145,7 @@ fn leave_when_written(
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(_)) => {
             if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
-                let (_, next) = data::step_after_collecting(review);
+                let (_, next) = data::step_after_collecting(workspace, review);
                 let screen = if discussion::concerns(workspace, review).is_empty() {
                     next
                 } else {

@@ -129,7 +129,8 @@ fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &Curre
     let agenda = question.agenda;
     let Some((_, row)) = agenda.current_row() else { return };
     ui.horizontal(|ui| {
-        let left = tr!("agree-to-decide", n = undecided_count(question.review));
+        let n = cx.workspace().map_or(0, |it| undecided_count(it, question.review));
+        let left = tr!("agree-to-decide", n = n);
         let mut parts = Vec::from_iter(cx.state.is_full_screen().then_some(left.as_str()));
         parts.push(&question.card.context);
         parts.extend(row.stake.map(describe_stake));

@@ -71,6 +71,11 @@ impl CurrentQuestion<'_> {
         self.agenda.current_row().is_some_and(|(_, row)| row.stake.is_some_and(Stake::is_unrated))
     }
 
+    /// Returns whether its rating is a judgement of an earlier review.
+    fn is_judged(&self) -> bool {
+        self.agenda.current_row().is_some_and(|(_, row)| row.stake == Some(Stake::EarlierJudgement))
+    }
+
     /// Returns whether the group has yet to decide it, and the user can record that.
     fn awaits_decision(&self) -> bool {
         self.why_not.is_none()
@@ -135,6 +140,7 @@ pub(super) fn ui(
     if question.why_not.is_some() {
         draw_unrecorded_reason(ui, cx, &question.place);
     } else if question.awaits_decision() || form.is_begun() {
+        draw_judgement_remark(ui, cx, question, &form);
         draw_fields(ui, cx, card, &mut form);
     }
     answers::draw_recorded_agreements(ui, card);
@@ -159,6 +165,27 @@ pub(super) fn ui(
     }
     question.store(cx, form);
     ui.add_space(theme::S);
+}
+
+/// Says that the choice will be shown as the user's judgement, if it will, and offers a check instead.
+fn draw_judgement_remark(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    question: &CurrentQuestion<'_>,
+    form: &AgreementForm,
+) {
+    let id = &question.card.id;
+    let Some((workspace, value)) = cx.workspace().zip(form.value()) else { return };
+    let Some(remark) = discussion::describe_judgement(workspace, question.review, id, &value)
+    else {
+        return;
+    };
+    ui.horizontal_wrapped(|ui| {
+        text::body(ui, remark);
+        if Button::ghost(tr!("agree-check-instead")).ui(ui).clicked() {
+            super::checks::begin(cx, id);
+        }
+    });
 }
 
 /// Draws the fields for the reason and for the words of those who disagree.
@@ -265,7 +292,7 @@ pub(super) fn draw_footer(
         if question.awaits_decision() && leave.key("L").ui(ui).clicked() {
             leave_undecided(cx, question);
         }
-        if question.awaits_decision() && question.is_unrated() {
+        if question.awaits_decision() && (question.is_unrated() || question.is_judged()) {
             draw_ask_menu(ui, cx, &question.card.id);
         }
         let primary = Button::primary(&label).key(tr!("help-key-enter"));

@@ -65,7 +65,7 @@ impl DiscussPage {
         Self {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
-            undecided: undecided_count(review),
+            undecided: undecided_count(workspace, review),
             concerns: discussion::concerns(workspace, review).len(),
             has_checks: review
                 .questions(framework)
@@ -103,8 +103,8 @@ pub struct Agenda {
 
 impl Agenda {
     /// Returns the questions in the order of their importance now, the undecided ones first.
-    pub fn order(review: &Review) -> Vec<NodeId> {
-        let mut agenda = discussion::agenda(review);
+    pub fn order(workspace: &Workspace, review: &Review) -> Vec<NodeId> {
+        let mut agenda = discussion::agenda(workspace, review);
         agenda.sort_by_key(|(_, state)| !state.is_pending());
         agenda.into_iter().map(|(id, _)| id.clone()).collect()
     }
@@ -112,6 +112,7 @@ impl Agenda {
     /// Lists the questions in `order`; those that are not in it come last. The current one is `requested` if that has
     /// answers, and else the first undecided one.
     pub fn new(
+        workspace: &Workspace,
         review: &Review,
         framework: &Framework,
         requested: Option<&NodeId>,
@@ -119,7 +120,7 @@ impl Agenda {
     ) -> Self {
         let mut on_agenda = Vec::new();
         if !review.is_secret() {
-            on_agenda.extend(discussion::agenda(review).into_iter().map(|(id, _)| id));
+            on_agenda.extend(discussion::agenda(workspace, review).into_iter().map(|(id, _)| id));
         }
         let is_agreed = |id: &NodeId| review.dossier.agreed.contains_key(id);
         let requested = requested.filter(|id| {
@@ -135,14 +136,14 @@ impl Agenda {
         }
         listed.sort_by_cached_key(|id| order.iter().position(|it| it == *id).unwrap_or(usize::MAX));
 
-        let stakes = BTreeMap::from_iter(review.stakes());
+        let stakes = BTreeMap::from_iter(workspace.stakes(review));
         let can_decide = review.state != ReviewState::Closed;
         let mut rows = Vec::new();
         for id in listed {
             let Some(question) = framework.node(id).filter(|it| it.scale.is_some()) else {
                 continue;
             };
-            let state = agreement_state(review, question);
+            let state = agreement_state(workspace, review, id);
             rows.push(AgendaRow {
                 id: id.clone(),
                 title: framework.short_title(question).to_owned(),
@@ -159,7 +160,7 @@ impl Agenda {
             .or_else(|| rows.iter().find(|it| it.is_undecided))
             .or(rows.first())
             .map(|it| it.id.clone());
-        Self { current, rows, unlisted: discussion::describe_unlisted(review) }
+        Self { current, rows, unlisted: discussion::describe_unlisted(workspace, review) }
     }
 
     /// Returns the row of the current question, with its index.

@@ -125,7 +125,11 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
     if !remark.is_empty() {
         label(ui, remark, FontId::proportional(15.5), Color32::WHITE);
     }
-    if let Some(caveat) = brief.caveat() {
+    if !view.reliance.is_empty() {
+        label(ui, &view.reliance, FontId::proportional(15.5), Color32::WHITE);
+    }
+    let caveat = labels::join_filled(&[&view.grounds, &brief.caveat().unwrap_or_default()], " ");
+    if !caveat.is_empty() {
         label(ui, &caveat, FontId::proportional(14.0), STEP.ink);
     }
 }

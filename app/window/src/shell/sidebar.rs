@@ -156,7 +156,7 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
     } else if screen == Screen::Collect && review.can_be_amended() {
         left(review.late_submissions.len() + workspace.invited_people(review).len())
     } else if screen == Screen::Discuss && review.state == ReviewState::Revealed {
-        left(undecided_count(review))
+        left(undecided_count(workspace, review))
     } else if screen == Screen::Result {
         let tier = settled_tier(workspace, review)?;
         (tier.chars().count() <= MAX_BADGE).then(|| tier.to_owned())

@@ -224,6 +224,9 @@ impl FindingList<'_> {
                 let question = &standing.question.id;
                 if !is_later(question) {
                     self.known_subjects.insert(question.clone(), standing.priority);
+                    if workspace.is_lead_judgement(rated, question) {
+                        self.judged_subjects.insert(question.clone());
+                    }
                     let shortfall = Shortfall::new(&standing, rated.check_of(question));
                     self.shortfalls.extend(shortfall.map(|it| Shortfall { is_settled, ..it }));
                 }
@@ -303,6 +306,7 @@ impl FindingList<'_> {
     fn severity_by_first_question(&self, finding: &ListedFinding, question: &NodeId) -> Severity {
         let gap = self.shortfall_of(question).filter(|it| it.is_gap());
         let priority = self.known_subjects.get(question).copied();
+        let priority = priority.filter(|_| !self.is_judged(question));
         match (gap, priority.map(Priority::severity_above_lowest_level)) {
             // It was opened on a subject that was fine, so its fault isn't the gap, and is no milder for it.
             (Some(gap), _) if finding.level.is_none() => finding.severity.max(gap.severity),
@@ -311,7 +315,7 @@ impl FindingList<'_> {
             (None, Some(_)) if finding.level.is_some() && finding.is_unworded() => Severity::Low,
             // A fault that a person described may outlast the gap, but isn't worse than its last level.
             (None, Some(mildest)) if finding.level.is_some() => finding.severity.min(mildest),
-            // A missing rating is no progress.
+            // Neither a missing rating nor the lead's judgement is progress.
             (None, _) => finding.severity,
         }
     }

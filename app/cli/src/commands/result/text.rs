@@ -1,7 +1,7 @@
 //! A result as text: one screen of 80 × 30 characters, and the explanation behind it.
 
 use muster_core::{
-    brief::{Brief, Figure, Step, TierRules, holds_label, to_lines},
+    brief::{Brief, Figure, Statement, Step, TierRules, holds_label, to_lines},
     charts::scores::ScoreChartRow,
     collect::late,
     result::{
@@ -67,17 +67,21 @@ pub(super) fn print_screen(
     let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
     let gaps = wrap(&page.gaps.describe());
-    let lines = LIST_LINES.saturating_sub(note.lines().count() + gaps.lines().count());
+    let grounds = wrap(&page.grounds);
+    let used: usize = [&note, &gaps, &grounds].map(|it| it.lines().count()).iter().sum();
+    let lines = LIST_LINES.saturating_sub(used);
     let dimensions = lines.saturating_sub(MIN_FINDINGS).max(MIN_DIMENSIONS);
     print_some(&rows, dimensions, out)?;
     print_findings(page, lines.saturating_sub(rows.len().min(dimensions)).max(MIN_FINDINGS), out)?;
     out.lines(gaps.lines())?;
     out.line("")?;
-    view.brief
-        .coverage
-        .iter()
-        .take(1)
-        .try_for_each(|it| out.line(shorten(&it.to_string(), COLUMNS)))?;
+    // The grounds count the judgements.
+    if let Some(extent) =
+        brief.coverage.first().filter(|it| !matches!(it, Statement::Judgements(_)))
+    {
+        out.line(shorten(&extent.to_string(), COLUMNS))?;
+    }
+    out.lines(grounds.lines())?;
     view.remarks.iter().try_for_each(|it| out.line(it))?;
     if view.sealed { Ok(()) } else { out.line(format!("Fingerprint: {}", view.fingerprint)) }
 }

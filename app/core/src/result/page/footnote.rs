@@ -4,14 +4,14 @@ use muster_system::local_time;
 
 use super::PageSource;
 use crate::{
-    brief::{Statement, join_counts},
+    brief::{Statement, join_counts, name_some},
     text::{day::format_month, i18n::tr, labels::join_filled},
 };
 
-/// Says how many people answered and when, how much is rated, what was checked, and what could change the tier.
+/// Says how many people answered and when, how much is rated, what was checked or judged, and what could change the tier.
 pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let brief = source.brief;
-    let Statement::Basis { earlier, people, counts, .. } = brief.basis else {
+    let Statement::Basis { earlier, people, asked, counts, .. } = brief.basis else {
         return String::new();
     };
     let month = format_month(local_time::judged_on(source.review), source.plan.day);
@@ -20,7 +20,10 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
         None if counts.in_groups > 0 => tr!("board-rated-groups", month = month),
         None => tr!("board-rated-imported", n = n, month = month),
         Some(0) => tr!("board-rated", n = n, month = month),
-        Some(people) => tr!("board-rated-by", people = people, n = n, month = month),
+        Some(people) => {
+            let asked = if asked > people { asked } else { 0 };
+            tr!("board-rated-by", people = people, asked = asked, n = n, month = month)
+        }
     };
     let unrated = join_counts([
         (counts.not_applicable, tr!("brief-n-not-applicable", n = counts.not_applicable)),
@@ -41,10 +44,32 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let extent = format!("{}.", join_filled(&[&rated, &unrated], "; "));
     let reservation =
         source.framework.and_then(|it| Some(it.localized(&it.pack().headline.as_ref()?.note)));
-    join_filled(
-        &[&extent, &checked, &doubt.unwrap_or_default(), reservation.unwrap_or_default()],
-        " ",
-    )
+    let sentences: [&str; 6] = [
+        &extent,
+        &checked,
+        &brief.count_judgements(),
+        &name_uncompared(source),
+        &doubt.unwrap_or_default(),
+        reservation.unwrap_or_default(),
+    ];
+    join_filled(&sentences, " ")
+}
+
+/// Names the dimensions whose earlier scores the chart leaves out; empty if there are none.
+pub(super) fn name_uncompared(source: &PageSource<'_>) -> String {
+    let rows = source.brief.scores.rows.iter().filter(|it| it.is_rise_borrowed);
+    let titles: Vec<&str> = rows.map(|it| it.title.as_str()).collect();
+    if titles.is_empty() {
+        return String::new();
+    }
+    let names = name_some(&titles);
+    let last = source.previous_name();
+    let retrospect = source.workspace.retrospect(source.review);
+    if retrospect.is_some_and(|it| it.causes.other_people > 0) {
+        tr!("board-not-compared-people", last = last, names = names)
+    } else {
+        tr!("board-not-compared", last = last, names = names)
+    }
 }
 
 fn could_change_tier(doubt: &Statement) -> bool {

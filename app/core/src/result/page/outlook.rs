@@ -23,8 +23,9 @@ pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
     if !brief.summary.is_empty() {
         return join_filled(&[&describe_needed_score(source).unwrap_or_default(), &remarks], " ");
     }
-    // The description of the tier would be untrue of an organisation that scores higher.
-    let meaning = describe_tier(source, framework).filter(|_| brief.missed_tier.is_none());
+    // The description of the tier would be untrue of an organisation that scores higher, or that has it by the lead's word.
+    let is_typical = brief.missed_tier.is_none() && brief.reliance.is_none();
+    let meaning = describe_tier(source, framework).filter(|_| is_typical);
     let distance = describe_distance(source, framework).filter(|_| are_steps_current(source));
     join_filled(&[&meaning.unwrap_or_default(), &distance.unwrap_or_default(), &remarks], " ")
 }

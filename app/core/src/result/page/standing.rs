@@ -27,7 +27,7 @@ pub struct Standing {
 pub struct TierStep {
     pub name: String,
     pub is_reached: bool,
-    /// Whether the previous review reached it.
+    /// Whether the previous review reached it, unless the climb from there isn't the organisation's own.
     pub was_reached: bool,
 }
 
@@ -36,10 +36,20 @@ impl Standing {
     pub(super) fn new(brief: &Brief, previous: &str) -> Self {
         let overall = &brief.overall;
         let earlier = brief.trend.iter().rev().nth(1).and_then(|it| it.tier.as_ref());
+        let rank_before = overall.tiers.iter().position(|(name, _)| Some(name) == earlier);
+        // A mark on a lower step would show a climb.
+        let is_borrowed = rank_before < overall.rank
+            && matches!(
+                brief.change.first(),
+                Some(Statement::TierChange {
+                    trend: Trend::Neutral(EarlierSource::OtherPeople | EarlierSource::Review),
+                    ..
+                })
+            );
         let tiers = overall.tiers.iter().enumerate().map(|(rank, (name, _))| TierStep {
             name: name.clone(),
             is_reached: overall.rank == Some(rank),
-            was_reached: earlier == Some(name),
+            was_reached: rank_before == Some(rank) && !is_borrowed,
         });
         let tiers: Vec<_> = tiers.collect();
         Self {
@@ -63,6 +73,7 @@ impl Standing {
                     EarlierSource::OtherQuestions => {
                         tr!("board-was-other-questions", value = before)
                     }
+                    EarlierSource::OtherPeople => tr!("board-was-other-people", value = before),
                     EarlierSource::Review => tr!("board-was-in", value = before, last = previous),
                 },
             },

@@ -7,6 +7,7 @@ use muster_base::{
 };
 use muster_core::{
     brief::BriefCheck,
+    discuss::discussion::{AgreementState, agreement_state},
     text::{
         i18n::tr,
         labels::{self, PersonLabel},
@@ -47,8 +48,8 @@ pub struct AgreeCard {
     /// Recorded agreed answers; the first one counts.
     pub recorded_agreements: Vec<RecordedAgreement>,
     pub check: Option<BriefCheck>,
-    /// The level of an earlier check that still counts although the answers contradict it, until an answer is agreed.
-    pub contradicted_level: Option<OptionId>,
+    /// The level of an earlier check or judgement that counts until an answer is agreed, although the answers don't confirm it.
+    pub standing_level: Option<OptionId>,
     /// Agreed answer of the last review.
     pub last_agreement: Option<String>,
     /// Respondents with an answer, and the level that they chose, if any. Holds the names even while they are hidden.
@@ -110,10 +111,10 @@ impl AgreeCard {
                 Some(_) | None => None,
             },
             exclusion_reason: exclusion_reason(review, question),
-            contradicted_level: review
-                .check_of(question)
-                .filter(|_| agreed.is_none() && review.contradicts_earlier_check(question))
-                .map(|it| it.level.clone()),
+            standing_level: review
+                .standing_level(question)
+                .filter(|_| agreement_state(workspace, review, question) == AgreementState::Open)
+                .cloned(),
             na_why_not: denied.then_some(tr!("agree-no-na")),
             recorded_agreements: recorded_agreements(workspace, review, framework, node),
             last_agreement: last_agreement(workspace, review, framework, node),

@@ -38,12 +38,12 @@ pub struct AgreementForm {
 }
 
 impl AgreementForm {
-    /// Returns the form before any input: empty, with the level of a check that outranks any higher one, or with the
+    /// Returns the form before any input: empty, with the level that stands from an earlier review, or with the
     /// reason that was given for an exclusion.
     pub fn proposed(card: &AgreeCard) -> Self {
         let Some(reason) = card.exclusion_reason.clone() else {
             return Self {
-                choice: card.contradicted_level.clone().map(AgreementChoice::Level),
+                choice: card.standing_level.clone().map(AgreementChoice::Level),
                 ..Self::default()
             };
         };
@@ -60,15 +60,20 @@ impl AgreementForm {
         self.choice = choice;
     }
 
-    /// Returns the intent that records the form. The kind of decision follows from the dissent. Without a choice, it
-    /// leaves the question undecided.
-    pub fn intent(&self, review: &Review, card: &AgreeCard) -> Agree {
-        let value = self.choice.clone().map(|it| match it {
+    /// Returns the chosen answer.
+    pub fn value(&self) -> Option<AnswerValue> {
+        self.choice.clone().map(|it| match it {
             AgreementChoice::Level(option) => AnswerValue::Option(option),
             AgreementChoice::NotApplicable => {
                 AnswerValue::NotApplicable { reason: self.reason.clone() }
             }
-        });
+        })
+    }
+
+    /// Returns the intent that records the form. The kind of decision follows from the dissent. Without a choice, it
+    /// leaves the question undecided.
+    pub fn intent(&self, review: &Review, card: &AgreeCard) -> Agree {
+        let value = self.value();
         // Dissent that was ticked for another level is no longer shown, so it isn't recorded either.
         let shown = self.choice.as_ref().map(|it| card.dissenters(it)).unwrap_or_default();
         let dissent: Vec<_> = shown

@@ -193,8 +193,8 @@ fn sort_questions(shown: &mut [&Disagreement], order: RowOrder<GridColumn>, fram
 }
 
 /// Returns the decision of the group about `question`, if no answer has changed since.
-fn agreement(review: &Review, question: &Node) -> Option<Decision> {
-    match agreement_state(review, question) {
+fn agreement(workspace: &Workspace, review: &Review, question: &Node) -> Option<Decision> {
+    match agreement_state(workspace, review, &question.id) {
         AgreementState::Settled(decision) => Some(decision),
         AgreementState::Carried => {
             Some(review.dossier.agreed.get(&question.id)?.first()?.0.decision)
@@ -267,7 +267,7 @@ impl GridRow {
                 .map_or_else(|| "–".to_owned(), labels::format_figure),
             range,
             splits_tier: disagreement.splits_tier,
-            agreement: agreement(review, node),
+            agreement: agreement(source.workspace, review, node),
             check: review.check_of(&node.id).map(|it| {
                 let number = labels::level_number(framework, node, &it.level);
                 number.map_or_else(

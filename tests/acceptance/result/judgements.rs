@@ -1,0 +1,127 @@
+//! Results that once hid what they rest on. `tests/laws` checks their rules on random series.
+
+use tempfile::TempDir;
+
+use super::{
+    brief::assert_says,
+    reports::deliverables::export,
+    worst_first::{DEFAULT, answer, findings, level_among, next_review, page, rated, tier},
+};
+use crate::support::devices::{Device, start_review};
+
+const COLLEAGUES: [&str; 3] = ["Ben", "Cem", "Dag"];
+
+/// Three colleagues answer 3, but give the backups these `levels`. Collecting has ended.
+fn with_backups_at(levels: [usize; 3]) -> (TempDir, Device) {
+    let (temp_dir, ana) = start_review(DEFAULT);
+    for (name, level) in COLLEAGUES.into_iter().zip(levels) {
+        ana.ok(&["member", "add", name, "--dimensions", "all"]);
+        answer(&ana, DEFAULT, name, |it| level_among(it, 3, &[("T5", level)]));
+    }
+    ana.ok(&["review", "end", "--yes"]);
+    (temp_dir, ana)
+}
+
+/// Returns the board summary, the slides and the terminal's result.
+fn outputs(ana: &Device) -> [String; 3] {
+    [page(ana), export(ana, "pptx", &[]), ana.ok(&["result"]).replace('\n', " ")]
+}
+
+#[test]
+fn a_tier_that_the_lead_raised_against_every_answer_says_so() {
+    let (_temp_dir, ana) = with_backups_at([1, 1, 1]);
+    assert_says(&ana.run(&["agree", "T5", "3"]).err, &["as your judgement", "muster check T5"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    assert_eq!(tier(&ana), "Strategic");
+    let words = [
+        "This tier rests on the lead's own judgement. Without it, the tier would be Early-Stage.",
+        "One rating is the lead's own judgement.",
+    ];
+    for text in outputs(&ana) {
+        assert_says(&text, &words);
+    }
+    assert_says(&page(&ana), &["Backup and restore (the lead's judgement)"]);
+}
+
+#[test]
+fn an_agreement_between_differing_answers_and_a_check_get_no_remark() {
+    let (_temp_dir, ana) = with_backups_at([1, 1, 3]);
+    assert!(!ana.run(&["agree", "T5", "3"]).err.contains("judgement"));
+    ana.ok(&["agree", "T6", "4"]);
+    ana.ok(&["check", "T6", "4", "--tested", "All laptops had last week's updates."]);
+    ana.ok(&["review", "finish", "--yes"]);
+    for text in outputs(&ana) {
+        assert!(!text.contains("judgement"), "{text}");
+    }
+}
+
+#[test]
+fn a_guess_for_a_silent_colleague_is_no_strength_and_is_asked_about_again() {
+    let (_temp_dir, ana) = start_review(DEFAULT);
+    ana.ok(&["member", "add", "Jonas, Facilities"]);
+    let own = |it: &str| level_among(it, 3, &[("T9", 0), ("T5", 2)]);
+    answer(&ana, DEFAULT, "me", own);
+    ana.ok(&["review", "end", "--yes"]);
+    ana.ok(&["agree", "T9", "5"]);
+    for title in ["H2", "H3"] {
+        for text in outputs(&ana) {
+            assert_says(&text, &["1 of 2 people answered", "One rating is the lead's own"]);
+            assert!(!text.contains("Physical access") && !text.contains("rests on"), "{text}");
+        }
+        next_review(&ana, title);
+        answer(&ana, DEFAULT, "me", own);
+        ana.ok(&["review", "end", "--yes"]);
+        assert_says(&ana.ok(&["discuss"]), &["T9 ", "Still the lead's judgement: level 5"]);
+    }
+    // Left undecided, it stands and isn't asked about again in this review.
+    ana.ok(&["agree", "T9", "--kind", "left-open"]);
+    assert!(!ana.run(&["discuss"]).err.contains("agree T9"));
+    assert_says(&page(&ana), &["One rating is the lead's own"]);
+}
+
+#[test]
+fn a_colleague_who_never_joined_stays_counted_after_the_signature() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
+    ana.invite(&["Ben", "--dimensions", "technology"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    assert_says(&page(&ana), &["1 of 2 people answered"]);
+    ana.ok(&["review", "open", "H2"]);
+    ana.invite(&["Cem", "--dimensions", "technology"]);
+    let first = ana.json(&["review", "list"])["reviews"][0]["title"].as_str().unwrap().to_owned();
+    assert_says(&ana.ok(&["report", "-", "--review", &first]), &["1 of 2 people answered"]);
+}
+
+#[test]
+fn a_judgement_fixes_no_finding_and_is_no_rise() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[("T5 T6 T7 T8", 1)]);
+    next_review(&ana, "H2");
+    answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T5 T6 T7 T8", 1)]));
+    ana.ok(&["review", "end", "--yes"]);
+    for question in ["T5", "T6", "T7", "T8"] {
+        ana.ok(&["agree", question, "4"]);
+    }
+    assert!(findings(&ana).contains(&"T5 critical open".to_owned()), "{:?}", findings(&ana));
+    let text = page(&ana);
+    assert_says(&text, &["Not compared with", ": Technology."]);
+    for praise in ["up from", "improved", "Better than", "Now level", "Confirm"] {
+        assert!(!text.contains(praise), "{text}");
+    }
+}
+
+#[test]
+fn a_rise_because_the_critic_was_replaced_says_that_other_people_answered() {
+    let (_temp_dir, ana) = start_review(DEFAULT);
+    ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);
+    answer(&ana, DEFAULT, "Ben", |_| 2);
+    next_review(&ana, "H2");
+    ana.ok(&["member", "add", "Cem", "--dimensions", "all"]);
+    answer(&ana, DEFAULT, "Cem", |_| 3);
+    ana.ok(&["review", "finish", "--yes"]);
+    for text in outputs(&ana) {
+        assert_says(
+            &text,
+            &["was 2.0 when other people answered", "because other people answered"],
+        );
+        assert!(!text.contains("improved") && !text.contains("up from"), "{text}");
+    }
+}

@@ -1,0 +1,136 @@
+//! Law 13: the reader is told what a rating rests on, and the lead's judgement is neither a strength nor progress.
+
+use std::collections::BTreeSet;
+
+use muster_base::ids::NodeId;
+use muster_core::{
+    brief::{Statement, Trend},
+    discuss::discussion::agenda,
+    result::page::BoardSummary,
+};
+use muster_model::snapshot::Workspace;
+
+use crate::ledger::Round;
+
+/// Holds the law against a review that has just been signed.
+pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&Round>) {
+    let review = &workspace.reviews[&now.review];
+    let page = BoardSummary::new(workspace, review, &now.brief, now.ledger.day);
+    let judgements = now.judgements();
+    assert_eq!(now.brief.judgements, judgements, "law 13");
+    judgements_and_silent_people_are_counted(&page, now, &judgements);
+    a_tier_that_rests_on_judgements_says_so(&page, now, &judgements);
+    a_judgement_is_no_strength_or_progress(now, &judgements);
+    if let Some(before) = before.filter(|it| !it.ledger.is_imported) {
+        a_rise_by_other_people_is_no_change(&page, now, before);
+    }
+    let listed = agenda(workspace, review);
+    for id in judgements.iter().filter(|it| now.ledger.decisions[*it].round < now.ledger.round) {
+        assert!(listed.iter().any(|(it, state)| *it == id && state.is_pending()), "law 13: {id}");
+    }
+}
+
+fn judgements_and_silent_people_are_counted(
+    page: &BoardSummary,
+    now: &Round,
+    judgements: &BTreeSet<NodeId>,
+) {
+    let count = match judgements.len() {
+        1 => "One rating is".to_owned(),
+        n => format!("{n} ratings are"),
+    };
+    let people = now.outcome.coverage.people;
+    for text in [&page.footnote, &page.grounds] {
+        assert_eq!(text.contains("judgement"), !judgements.is_empty(), "law 13: {text}");
+        assert!(judgements.is_empty() || text.contains(&count), "law 13: {text}");
+        if let Some(asked) = now.ledger.asked.filter(|_| people > 0) {
+            assert!(text.contains(&format!("{people} of {asked} people answered")), "{text}");
+        }
+    }
+    for entry in &page.essentials {
+        let is_judged = judgements.contains(entry.question.as_ref().unwrap());
+        // A fix or a check since then has replaced the rating.
+        let is_replaced =
+            entry.text.ends_with("since fixed") || entry.text.ends_with("later check");
+        assert!(is_replaced || entry.text.contains("judgement") == is_judged, "law 13: {entry:?}");
+    }
+}
+
+fn a_tier_that_rests_on_judgements_says_so(
+    page: &BoardSummary,
+    now: &Round,
+    judgements: &BTreeSet<NodeId>,
+) {
+    let mut without = now.ledger.clone();
+    without.decisions.retain(|id, _| !judgements.contains(id));
+    let rank = now.outcome.tier.as_ref().filter(|_| now.brief.has_result()).map(|it| it.rank);
+    let lower = without.score().tier;
+    if lower.as_ref().map(|it| it.rank) < rank {
+        assert!(page.explain_tier().starts_with("This tier rests on"), "law 13");
+    }
+    match &now.brief.reliance {
+        None => assert!(page.reliance.is_empty()),
+        Some(Statement::RestsOnJudgements(Some(tier))) => {
+            assert!(lower.is_some_and(|it| it.name == *tier && Some(it.rank) < rank), "law 13");
+        }
+        Some(_) => {
+            let is_unanswered = |id| now.ledger.chosen(id).is_empty();
+            assert!(judgements.iter().any(is_unanswered), "law 13: enough is known without them");
+        }
+    }
+}
+
+fn a_judgement_is_no_strength_or_progress(now: &Round, judgements: &BTreeSet<NodeId>) {
+    let brief = &now.brief;
+    let strengths = brief.strengths.iter().map(|it| &it.question);
+    let better = brief.moved.iter().filter(|it| it.is_better).map(|it| &it.question);
+    let recovered = brief.findings.iter().filter(|it| it.has_recovered);
+    for id in strengths.chain(better) {
+        assert!(!judgements.contains(id) && now.level(id).is_some(), "law 13: {id}");
+    }
+    for finding in recovered {
+        assert!(!judgements.contains(&finding.questions[0]), "law 13: {finding:?}");
+    }
+}
+
+/// Only a better answer of the same person, an agreement among colleagues, a check or evidence may show as a rise.
+fn a_rise_by_other_people_is_no_change(page: &BoardSummary, now: &Round, before: &Round) {
+    let [new, old] = [now, before].map(|it| &it.ledger);
+    let judgements = now.judgements();
+    let has_own_cause = |id: &NodeId| {
+        let is_better = new.answers[id].iter().any(|(person, said)| {
+            let earlier = old.answers[id].get(person).and_then(|it| it.level());
+            earlier.is_some() && said.level() > earlier
+        });
+        let is_decided_otherwise = new.decisions.get(id) != old.decisions.get(id);
+        let applies =
+            |it: &Round| it.outcome.questions[id].not_applicable == 0 && it.ledger.asks(id);
+        !judgements.contains(id) && (is_better || is_decided_otherwise)
+            || new.checks.get(id) != old.checks.get(id)
+            || applies(now) != applies(before)
+            || now.level(id).is_some() && before.level(id).is_none() && !judgements.contains(id)
+    };
+    if new.evidence != old.evidence {
+        return;
+    }
+    for (row, drawn) in page.scores.rows.iter().zip(page.chart().rows) {
+        let questions = new.framework.assigned_questions(&[row.id.clone()].into());
+        let mut scored = questions.iter().filter(|it| it.scale.is_some());
+        let has_risen = row.shown[1].is_some() && row.shown[0] > row.shown[1];
+        if has_risen && !scored.any(|it| has_own_cause(&it.id)) {
+            assert!(drawn.before.is_none() && row.change.is_empty(), "law 13: {row:?}");
+            assert!(page.footnote.contains("Not compared with"), "law 13: {}", page.footnote);
+        }
+        assert!(has_risen || drawn.before.is_some() == row.values[1].is_some(), "a fall shows");
+    }
+    if !new.answers.keys().any(has_own_cause) {
+        let is_rise = |it: &Statement| {
+            matches!(
+                it,
+                Statement::ScoreChange { trend: Trend::Risen, .. }
+                    | Statement::TierChange { trend: Trend::Risen, .. }
+            )
+        };
+        assert!(!now.brief.change.iter().any(is_rise), "law 13: {:?}", now.brief.change);
+    }
+}
