@@ -116,9 +116,7 @@ fn a_level_above_every_answer_is_called_a_judgement_at_the_click() {
         window.run();
         assert_eq!(shows_text(&window, "as your judgement"), is_judgement, "{level}");
     }
-    press(&mut window, "Check it instead");
-    window.run_steps(2);
-    assert!(shows(&window, "Save check"));
+    assert!(shows(&window, "Add a check"));
 }
 
 #[test]

@@ -118,10 +118,8 @@ fn a_rise_because_the_critic_was_replaced_says_that_other_people_answered() {
     answer(&ana, DEFAULT, "Cem", |_| 3);
     ana.ok(&["review", "finish", "--yes"]);
     for text in outputs(&ana) {
-        assert_says(
-            &text,
-            &["was 2.0 when other people answered", "because other people answered"],
-        );
+        assert_says(&text, &["was 2.0 when other people answered"]);
         assert!(!text.contains("improved") && !text.contains("up from"), "{text}");
     }
+    assert_says(&page(&ana), &["Not compared with", "because other people answered"]);
 }

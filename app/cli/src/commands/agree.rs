@@ -119,7 +119,7 @@ pub(super) async fn run(
         ))?;
     } else if let Some(value) = agreed.as_ref().and_then(|it| it.value.as_ref()) {
         if let Some(remark) = describe_judgement(workspace, &context.review, &question.id, value) {
-            out.note(format!("{remark} If you have seen it, `muster check {name}` records that."))?;
+            out.note(format!("{remark} `muster check {name}` adds one."))?;
         }
     } else if agreed.is_some() {
         let standing = brief::describe_standing_judgement(

@@ -98,9 +98,12 @@ pub struct BoardSummary {
     /// The latest figure of each routine.
     pub measured: PageList,
     pub overdue_routines: PageList,
-    /// The part of the footnote that every view needs: who didn't answer, the judgements, and what isn't compared.
+    /// The part of the footnote that every view needs: the number of people if some didn't answer, and of the judgements.
     #[serde(skip)]
     pub grounds: String,
+    /// The part that belongs to the chart: the dimensions whose earlier scores it leaves out.
+    #[serde(skip)]
+    pub uncompared: String,
     /// The basis of the rating, and a doubt that could change the tier.
     pub footnote: String,
 }
@@ -260,10 +263,8 @@ impl BoardSummary {
                 tr!("board-overdue-routines"),
                 overdue.map(|it| PageEntry::plain(it.title.clone())),
             ),
-            grounds: join_filled(
-                &[&brief.describe_grounds(), &footnote::name_uncompared(&source)],
-                " ",
-            ),
+            grounds: brief.describe_grounds(),
+            uncompared: footnote::name_uncompared(&source),
             footnote: footnote::write_footnote(&source),
         }
     }

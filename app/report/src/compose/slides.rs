@@ -140,7 +140,13 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
             essentials,
         })),
         footnote: join_filled(
-            &[&sealed.unwrap_or_default(), &page.grounds, &asterisk, &cut.unwrap_or_default()],
+            &[
+                &sealed.unwrap_or_default(),
+                &page.grounds,
+                &page.uncompared,
+                &asterisk,
+                &cut.unwrap_or_default(),
+            ],
             " ",
         ),
         notes,

@@ -167,25 +167,19 @@ pub(super) fn ui(
     ui.add_space(theme::S);
 }
 
-/// Says that the choice will be shown as the user's judgement, if it will, and offers a check instead.
+/// Says that the choice will be shown as the user's judgement, if it will.
 fn draw_judgement_remark(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &PageContext<'_, Drafts>,
     question: &CurrentQuestion<'_>,
     form: &AgreementForm,
 ) {
-    let id = &question.card.id;
-    let Some((workspace, value)) = cx.workspace().zip(form.value()) else { return };
-    let Some(remark) = discussion::describe_judgement(workspace, question.review, id, &value)
-    else {
-        return;
-    };
-    ui.horizontal_wrapped(|ui| {
+    if let Some((workspace, value)) = cx.workspace().zip(form.value())
+        && let Some(remark) =
+            discussion::describe_judgement(workspace, question.review, &question.card.id, &value)
+    {
         text::body(ui, remark);
-        if Button::ghost(tr!("agree-check-instead")).ui(ui).clicked() {
-            super::checks::begin(cx, id);
-        }
-    });
+    }
 }
 
 /// Draws the fields for the reason and for the words of those who disagree.

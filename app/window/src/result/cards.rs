@@ -115,6 +115,7 @@ fn draw_chart(ui: &mut Ui, cards: &mut Cards<'_>) {
             cards.unfolded.toggle(&row.id);
         }
     }
+    text::optional(ui, text::small, &cards.view.uncompared);
 }
 
 fn draw_essentials(ui: &mut Ui, cards: &mut Cards<'_>) {

@@ -15,7 +15,7 @@ use muster_core::{
 };
 use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::{
-    answer::{AnswerValue, judgement::Decision},
+    answer::AnswerValue,
     framework::{Framework, Node, Permission},
     score::QuestionValue,
 };
@@ -198,12 +198,18 @@ fn recorded_agreements(
 ) -> Vec<RecordedAgreement> {
     let name = |member: MemberId| labels::member_label(workspace, member).name;
     let all = review.dossier.agreed.get(&node.id).map_or(&[][..], Vec::as_slice);
+    let is_judgement = all.len() == 1 && workspace.is_lead_judgement(review, &node.id);
     let agreements = all.iter().map(|(agreed, by, at)| {
+        let kind = if is_judgement {
+            tr!("agree-kind-judgement")
+        } else {
+            labels::decision(agreed.decision)
+        };
         let changed_since: Vec<String> =
             review.changed_since_agreement(&node.id, agreed).into_iter().map(name).collect();
         let changed_since: Vec<&str> = changed_since.iter().map(String::as_str).collect();
         RecordedAgreement {
-            agreement: describe_agreement(framework, node, agreed.value.as_ref(), agreed.decision),
+            agreement: describe_agreement(framework, node, agreed.value.as_ref(), kind),
             reason: agreed.reason.clone(),
             by: author_and_date(workspace, *by, *at),
             dissent: agreed.dissent.iter().map(|(who, it)| (name(*who), it.clone())).collect(),
@@ -229,9 +235,8 @@ fn describe_agreement(
     framework: &Framework,
     node: &Node,
     value: Option<&AnswerValue>,
-    decision: Decision,
+    kind: &str,
 ) -> String {
-    let kind = labels::decision(decision);
     match value {
         Some(value) => format!(
             "{} · {kind}",
@@ -249,7 +254,8 @@ fn last_agreement(
 ) -> Option<String> {
     let previous_review = workspace.review_before(review)?;
     let (agreed, _, _) = previous_review.dossier.agreed.get(&node.id)?.first()?;
-    let agreement = describe_agreement(framework, node, agreed.value.as_ref(), agreed.decision);
+    let kind = labels::decision(agreed.decision);
+    let agreement = describe_agreement(framework, node, agreed.value.as_ref(), kind);
     Some(format!("{}: {agreement}", previous_review.title))
 }
 
