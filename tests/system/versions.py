@@ -79,7 +79,10 @@ class Device:
         }
 
     def count(self, what):
-        return self.json("verify")["report"].get(what, 0)
+        done = self.attempt("verify", "--json")
+        verdict = json.loads(done.stdout)
+        expect(done.returncode, 3 if verdict.get("other_tiers") else 0)
+        return verdict["report"].get(what, 0)
 
     @contextmanager
     def online(self):
@@ -346,7 +349,9 @@ def changed_rules(signer, reader):
     expect(ana.count("signatures"), 1)
     tiers = ["Strategic", "Early-Stage"] if signer == THIS else ["Early-Stage", "Strategic"]
     for command in (["result"], ["verify"], ["report", "-"], ["export", "--record", "-"]):
-        expect_text(ana.run(*command), "Signed as {}, .* calculates {}".format(*tiers))
+        done = ana.attempt(*command)
+        expect(done.returncode, 3 if command == ["verify"] else 0)
+        expect_text(done.stdout, "Signed as {}, .* calculates {}".format(*tiers))
     if reader == THIS:
         # It doesn't know the signer's new kind of entry, so it can't sign another review.
         return

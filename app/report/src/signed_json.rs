@@ -38,7 +38,7 @@ pub struct CheckedApproval {
     pub device: DeviceId,
     /// Fingerprint of the signed result.
     pub fingerprint: String,
-    /// Whether the signed fingerprint is the one that the file states. The figures aren't compared.
+    /// Whether the signed fingerprint and tier are those that the file states. The other figures aren't compared.
     pub is_current: bool,
     /// Note of the member.
     pub note: String,
@@ -140,10 +140,11 @@ fn check_approval(body: &Value, person: &Value, name: &str) -> Option<CheckedApp
         return None;
     }
     let stored_fingerprint = body.pointer("/review/fingerprint").and_then(Value::as_str);
+    let stored_tier = body.pointer("/result/tier_id").and_then(Value::as_str);
     Some(CheckedApproval {
         name: name.to_owned(),
         device,
-        is_current: stored_fingerprint == Some(&fingerprint),
+        is_current: stored_fingerprint == Some(&fingerprint) && stored_tier == text("tier"),
         fingerprint,
         note: claim.note,
     })

@@ -83,6 +83,13 @@ impl ReviewContent {
         (self.result.as_ref() != Some(calculated)).then_some(calculated)
     }
 
+    /// Returns whether this version calculates another tier than the signed one.
+    pub fn has_other_tier(&self) -> bool {
+        let tier = |it: &ReviewOutcome| it.tier.as_ref().map(|tier| tier.id.clone());
+        let both = self.differing_result().zip(self.result.as_deref());
+        both.is_some_and(|(calculated, signed)| tier(calculated) != tier(signed))
+    }
+
     /// Returns whether `other` has the same inputs and figures. Equal fingerprints don't prove that, as signers state them.
     pub(super) fn has_same_result(&self, other: &Self, framework: &Framework) -> bool {
         let figures = |it: &Self| Some(StoredResult::new(framework, it.result.as_ref()?));

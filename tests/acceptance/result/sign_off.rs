@@ -1,6 +1,18 @@
 //! Signatures of reviews: later edits can neither forge nor invalidate them, all devices show the same signatures, and
 //! a JSON report is enough to verify them.
 
+use muster_model::{
+    control::op::{ControlOp, Endorsement},
+    snapshot::signing::SignatureClaim,
+};
+use muster_sync::{
+    format::{
+        envelope::SealedEnvelope,
+        keys::identity::{Identity, SignedStatement},
+    },
+    store::{EnvelopeStore as _, SqliteStore},
+};
+use muster_world::{insider::Insider, rng::SeededRng};
 use serde_json::{Value, json};
 
 use crate::support::devices::{Device, Team};
@@ -128,4 +140,43 @@ fn finishing_an_empty_review_says_that_answers_are_missing() {
     let (_folder, ana) = crate::support::devices::start_review("five-dimensions");
     let finished = ana.run(&["review", "finish", "--yes"]);
     assert!(finished.code == 1 && finished.err.contains("no answer counts"), "{finished:?}");
+}
+
+/// Signs the finished review of `device` again with `tier`, as a modified program can.
+fn sign_with_tier(device: &Device, tier: &str) {
+    let workspace = &device.snapshot().workspace;
+    let review = device.review().id;
+    let honest = &workspace.sign_offs[&review].signatures[0];
+    let mut state = honest.state.clone();
+    state.tier = Some(tier.parse().unwrap());
+    let identity = Identity::load(&device.log().with_file_name("key")).unwrap();
+    let claim = SignatureClaim::new(workspace.id, review, &state, "").signed_bytes();
+    let proof = SignedStatement::sign(identity.signer(), &claim).signature.to_vec();
+    let signature = Some(Endorsement { note: String::new(), proof });
+    let finish = ControlOp::Finish { review, state, replaces: [honest.op].into(), signature };
+
+    let mut log = SqliteStore::open(&device.log()).unwrap();
+    let stored = log.records_after(0, usize::MAX).unwrap();
+    let records: Vec<_> = stored.into_iter().map(|it| it.record).collect();
+    let forged =
+        Insider::new(&identity, workspace.id, &records, SeededRng::new(1)).forge_op(finish);
+    let envelope = SealedEnvelope::parse(&forged[0]).unwrap().verify(workspace.id).unwrap();
+    log.append_envelopes(&[envelope]).unwrap();
+}
+
+#[test]
+fn a_false_tier_fails_the_check_until_a_correction_is_signed() {
+    let (_folder, ana) = crate::support::devices::start_review("five-dimensions");
+    ana.ok(&["answer", QUESTION, "1"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    sign_with_tier(&ana, "optimized");
+    let failed = ana.run(&["verify"]);
+    assert!(failed.code == 3 && failed.err.contains("or the claim is false"), "{failed:?}");
+    assert_eq!(ana.json_undecided(&["verify"])["ok"], json!(false));
+
+    ana.ok(&["review", "correct", "--reason", "The tier was wrong"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let verdict = ana.json(&["verify"]);
+    assert_eq!(verdict["ok"], json!(true));
+    assert!(verdict["differences"][0].as_str().unwrap().contains("version 2: Signed as Optimized"));
 }

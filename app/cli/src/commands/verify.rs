@@ -23,7 +23,7 @@ use crate::{
 /// code from the person who saved the report, by phone or in person: a forger would send their own code with the file.
 ///
 /// Without FILE, it reads the whole log again, checks every signature and recalculates every result. It lists any figure
-/// that differs from the signed one, and needs no network.
+/// that differs from the signed one, and needs no network. If a review's tier differs, it exits with 3.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// A report in PDF or JSON, as Muster saved it
@@ -69,16 +69,27 @@ pub(crate) async fn run(
     for warning in warnings.iter().filter(|it| !alarms.contains(it) && !problems.contains(it)) {
         out.line(format!("note: {warning}"))?;
     }
-    let ok = problems.is_empty() && alarms.is_empty();
+    let is_intact = problems.is_empty() && alarms.is_empty();
+    let other_tiers = reviews_with_other_tier(&synced.workspace);
+    let ok = is_intact && other_tiers.is_empty();
     out.json(json!({
         "ok": ok, "workspace": workspace, "report": found, "problems": problems, "alarms": alarms, "warnings": warnings,
-        "differences": differences,
+        "differences": differences, "other_tiers": other_tiers,
     }))?;
     if !alarms.is_empty() {
         let n = labels::count(alarms.len(), "entry", "entries");
         let headline = format!("{n} from the end of collecting can't be what was sent");
         let remedy = "The answers still count as they were sent. Ask the person who ended collecting what happened";
         return Err(Failure::failed(headline, remedy));
+    }
+    if is_intact && !ok {
+        let titles: Vec<String> = other_tiers.iter().map(|it| format!("“{it}”")).collect();
+        let headline = format!(
+            "The signed tier of {} isn't the calculated one: either the rules changed, or the claim is false",
+            titles.join(", ")
+        );
+        let remedy = "A signed correction settles it: `muster review correct --reason TEXT`, then `muster review finish`";
+        return Err(Failure::decision(headline, remedy));
     }
     if ok {
         let verdict = if warnings.is_empty() && differences.is_empty() {
@@ -145,6 +156,13 @@ fn list_differences(workspace: &Workspace) -> Vec<String> {
         lines.extend(differences.iter().map(|it| format!("“{}”: {it}", review.title)));
     }
     lines
+}
+
+/// Returns the titles of the reviews whose current version has another tier than this version of Muster calculates.
+fn reviews_with_other_tier(workspace: &Workspace) -> Vec<&str> {
+    let mut reviews: Vec<_> = workspace.reviews.values().filter(|it| it.has_other_tier()).collect();
+    reviews.sort_by_key(|it| it.ordinal);
+    reviews.into_iter().map(|it| it.title.as_str()).collect()
 }
 
 /// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified program can write such an

@@ -164,6 +164,22 @@ fn a_change_of_the_record_is_located_and_cannot_be_hidden() {
 }
 
 #[test]
+fn a_record_that_is_issued_again_with_another_tier_has_no_current_signature() {
+    let (_folder, ana) = start_review("five-dimensions");
+    ana.ok(&["answer", "S2", "1"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let path = ana.dir.with_file_name("record.json");
+    ana.ok(&["export", path.to_str().unwrap(), "--record"]);
+    let mut record: Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
+    for is_honest in [true, false] {
+        let issued = Issued::signed_with(2, ReportFormat::Json, with_valid_digests(record.clone()));
+        let checked = check_report(&issued.file, Some(issued.code())).unwrap().record.unwrap();
+        assert_eq!(checked.sign_off[0].is_current, is_honest);
+        record["body"]["result"]["tier_id"] = json!("optimized");
+    }
+}
+
+#[test]
 fn every_digit_of_a_code_counts() {
     for key in 0..50 {
         let code = IssuerCode::of(Signer::from_secret(&[key; 32]).device_id());
