@@ -20,6 +20,7 @@ mod remove;
 mod rename;
 mod set_due;
 mod sign_off;
+pub mod size;
 pub mod stake;
 mod submit_answers;
 

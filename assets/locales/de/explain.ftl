@@ -278,6 +278,7 @@ explain-refusal-assigned-unknown = das Rahmenwerk hat kein „{ $node }“ zum Z
 explain-refusal-no-question = das Rahmenwerk hat keine Frage „{ $question }“
 explain-refusal-nothing-to-submit = es gibt noch nichts zu senden: beantworten Sie zuerst eine Frage
 explain-refusal-nothing-to-exclude = diese Person hat keine Antworten in einem Durchgang, der weder freigegeben noch abgeschlossen ist
+explain-refusal-too-many-people = ein Durchgang hat höchstens { $most } Personen: Verteilen Sie sie auf mehrere Standorte
 explain-refusal-pack-not-here = das Rahmenwerk ist noch nicht angekommen: bitte zuerst abgleichen
 explain-refusal-bad-pack = das Rahmenwerk hat { $problems } Fehler: { $first }
 explain-refusal-other-framework = ein Standort kann nur zu einer anderen Version seines Rahmenwerks wechseln

@@ -277,6 +277,7 @@ explain-refusal-assigned-unknown = the framework has no “{ $node }” to assig
 explain-refusal-no-question = the framework has no question “{ $question }”
 explain-refusal-nothing-to-submit = there is nothing to send yet: answer a question first
 explain-refusal-nothing-to-exclude = this member has no answers in a review that is neither signed nor finished
+explain-refusal-too-many-people = a review can have at most { $most } people: divide them among several sites
 explain-refusal-pack-not-here = the framework has not arrived yet: sync first
 explain-refusal-bad-pack = the framework has { $problems } problems: { $first }
 explain-refusal-other-framework = a site can only move to another version of its framework

@@ -1,5 +1,7 @@
 //! Adding guests, and the dimensions that any new person answers.
 
+use std::collections::BTreeSet;
+
 use muster_base::{
     ids::{InviteId, NodeId, ReviewId},
     names::is_same_name,
@@ -139,10 +141,12 @@ impl Intent for ImportGuest {
         let mut guest = AddGuest { name: person.name.clone(), dimensions: Vec::new() };
         for (question, answer) in &answers {
             check_answer(framework, question, answer, context.today)?;
-            // Without assignments all members are asked everything, and a first one would end that.
-            if !running.assignments.is_empty() {
-                guest.dimensions.push(question.clone());
-            }
+        }
+        // Without assignments all members are asked everything, and a first one would end that.
+        if !running.assignments.is_empty() {
+            let answered: BTreeSet<&NodeId> =
+                answers.iter().map(|(question, _)| question).collect();
+            guest.dimensions = framework.fewest_nodes(|it| answered.contains(it));
         }
         let answers = answers.into_iter().map(|(question, it)| (question, Some(it))).collect();
         let name = person.name.clone();

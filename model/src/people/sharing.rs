@@ -233,23 +233,6 @@ impl<'a> Sharing<'a> {
 
     /// Returns the fewest nodes whose questions are exactly `questions`.
     fn to_nodes(&self, questions: &Questions<'a>) -> Vec<NodeId> {
-        let mut nodes = Vec::new();
-        let mut to_visit: Vec<&Node> = self.framework.dimensions().iter().rev().collect();
-        while let Some(node) = to_visit.pop() {
-            if !has_any(node, &|it| questions.contains(it)) {
-                continue;
-            }
-            if has_any(node, &|it| self.all.contains(it) && !questions.contains(it)) {
-                to_visit.extend(node.children.iter().rev());
-            } else {
-                nodes.push(node.id.clone());
-            }
-        }
-        nodes
+        self.framework.fewest_nodes(|it| questions.contains(it))
     }
-}
-
-/// Returns whether `node` or one below it matches.
-fn has_any(node: &Node, matches: &dyn Fn(&NodeId) -> bool) -> bool {
-    matches(&node.id) || node.children.iter().any(|it| has_any(it, matches))
 }

@@ -150,6 +150,8 @@ pub enum Refusal {
     /// The user's role doesn't allow this.
     RoleTooLow(Permission),
     // Assessments and reviews.
+    /// A review would have more than [`MAX_PEOPLE`](crate::review::size::MAX_PEOPLE).
+    TooManyPeople,
     /// A framework without questions can't be assessed.
     NoQuestions,
     /// The target of a migration is the framework that the assessment uses.

@@ -39,6 +39,7 @@ mod guests;
 mod introduction;
 mod join_by_file;
 mod joining;
+mod large_reviews;
 mod quota;
 mod removal;
 mod several_devices;

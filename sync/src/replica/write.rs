@@ -15,6 +15,7 @@ mod guest_batches;
 mod guest_requests;
 pub(super) mod guests;
 mod judgement;
+mod large_reviews;
 mod migrate;
 pub(super) mod names;
 mod past_reviews;
@@ -142,6 +143,7 @@ impl Replica {
             let mut edits = edits.into_iter().peekable();
             let mut workspace = it.snapshot();
             let mut has_written_operations = false;
+            let overfull = it.overfull_reviews();
             while let Some(first) = edits.next() {
                 // Only operations change rights, and the fold checks those that follow them.
                 if has_written_operations && !workspace.permissions_for(&first).is_empty() {
@@ -155,6 +157,7 @@ impl Replica {
                     envelopes.extend(it.write_with_similar(first, similar, now)?);
                 }
             }
+            it.check_number_of_people(&overfull)?;
             // An edit that was sealed meanwhile precedes one of the other envelopes in its log.
             envelopes.retain(|id| it.is_unsent(id) || it.state.index.contains(id));
             Ok(envelopes)
@@ -461,7 +464,7 @@ impl Replica {
                 }
             }
         }
-        let opening = self.write_op(op, now)?;
+        let opening = self.write_opening_op(op, now)?;
         self.store_previous_ratings(ReviewId::of_op(opening), now)?;
         self.clear_foreign_author(ReviewId::of_op(opening), now)?;
         Ok(vec![opening])

@@ -7,6 +7,7 @@ use muster_model::{
         op::{RenameTarget, Role},
     },
     document::InvalidEdit,
+    review::size::MAX_PEOPLE,
     rights::{
         Permission,
         refusal::{LimitedText, NamedItem, Refusal},
@@ -59,6 +60,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         }
         Refusal::NothingToSubmit => tr!("explain-refusal-nothing-to-submit"),
         Refusal::NothingToExclude => tr!("explain-refusal-nothing-to-exclude"),
+        Refusal::TooManyPeople => return tr!("explain-refusal-too-many-people", most = MAX_PEOPLE),
         Refusal::Undecided => tr!("removals-refusal-undecided"),
         Refusal::LateWorkWaits => tr!("removals-refusal-late-work"),
         Refusal::NoSuchSide => tr!("removals-refusal-no-side"),

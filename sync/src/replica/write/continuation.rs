@@ -177,7 +177,7 @@ impl Copier<'_> {
             assignments,
             date: Some(ReviewDate { day: original.as_of, imported: original.is_imported() }),
         };
-        let review = ReviewId::of_op(self.replica.write_op(opening, self.now)?);
+        let review = ReviewId::of_op(self.replica.write_opening_op(opening, self.now)?);
         self.reviews.insert(original.id, review);
         self.copy_levels(original, review)?;
         self.replica.write_edit(Edit::Reveal(review), self.now)?;

@@ -15,6 +15,7 @@ use muster_base::{
 };
 use muster_model::{
     content::edit::{Contact, Edit, GuestEdit},
+    review::size::MAX_PEOPLE,
     rights::refusal::{NamedItem, Refusal},
 };
 
@@ -77,6 +78,10 @@ impl Replica {
                 GuestEdit::Add { ref name, .. } => {
                     if names.iter().any(|it| is_same_name(it, name)) {
                         return refuse_edit(Refusal::name_taken(NamedItem::Member, name));
+                    }
+                    // The transaction would refuse them too, but only after minutes of work.
+                    if names.len() >= MAX_PEOPLE {
+                        return refuse_edit(Refusal::TooManyPeople);
                     }
                     names.push(name.clone());
                     additions.push(edit);

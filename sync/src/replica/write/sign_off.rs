@@ -59,6 +59,8 @@ impl Replica {
             return refuse_edit(Refusal::ReviewClosed);
         }
         let replaces = folded.finishes.iter().map(|it| it.op).collect();
+        // The hash of the result includes the number of assigned questions, so this comes before anything is stored.
+        let mut ids = self.make_room_for_finish(review, now)?;
         if note.is_some() {
             self.store_findings(review, now)?;
             self.store_retrospect(review, now)?;
@@ -75,7 +77,8 @@ impl Replica {
         }
         let state = self.state.views.state_to_sign(shown).ok_or(Refusal::PackNotHere)?;
         let signature = note.map(|it| self.endorse(review, &state, it)).transpose()?;
-        self.write_one(ControlOp::Finish { review, state, replaces, signature }, now)
+        ids.push(self.write_op(ControlOp::Finish { review, state, replaces, signature }, now)?);
+        Ok(ids)
     }
 
     /// Signs the finished `review`, if its fingerprint is still the one that the signer was shown.

@@ -107,6 +107,29 @@ impl Framework {
         questions
     }
 
+    /// Returns the fewest nodes that assign the questions for which `is_wanted` holds, and no others but the closing
+    /// question, which all people get.
+    pub fn fewest_nodes(&self, is_wanted: impl Fn(&NodeId) -> bool) -> Vec<NodeId> {
+        fn has_any(node: &Node, matches: &dyn Fn(&Node) -> bool) -> bool {
+            matches(node) || node.children.iter().any(|it| has_any(it, matches))
+        }
+        let is_unwanted =
+            |it: &Node| it.is_question() && !is_wanted(&it.id) && !self.is_closing_question(&it.id);
+        let mut nodes = Vec::new();
+        let mut to_visit: Vec<&Node> = self.dimensions().iter().rev().collect();
+        while let Some(node) = to_visit.pop() {
+            if !has_any(node, &|it| is_wanted(&it.id)) {
+                continue;
+            }
+            if is_wanted(&node.id) || !has_any(node, &is_unwanted) {
+                nodes.push(node.id.clone());
+            } else {
+                to_visit.extend(node.children.iter().rev());
+            }
+        }
+        nodes
+    }
+
     /// Returns the names of the facts that conditions of this framework use, each once, in order of appearance.
     pub fn fact_names(&self) -> Vec<Name> {
         let rungs = self.pack().ladders.iter().flat_map(|it| &it.rungs);

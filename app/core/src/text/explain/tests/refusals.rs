@@ -172,6 +172,7 @@ fn refusals_exist_in_both_languages() {
         Refusal::DeviceRevoked,
         Refusal::AgreedBeforeReveal,
         Refusal::NothingToExclude,
+        Refusal::TooManyPeople,
         Refusal::FormerMember { name: text("Ben") },
         Refusal::ActionOwnerUnknown,
         Refusal::AssignedStranger,

@@ -1,0 +1,127 @@
+//! Reviews whose assignments don't fit into one envelope. Long ids make a few people enough.
+
+use muster_model::{
+    content::edit::GuestEdit,
+    review::size::{MAX_PEOPLE, encoded_size},
+    snapshot::signing::SignOffProgress,
+};
+use muster_scoring::answer::AnswerRoute;
+use serde_json::json;
+
+use super::*;
+use crate::format::envelope::MAX_PAYLOAD;
+
+const GUESTS: usize = 15;
+
+/// Returns a pack with two dimensions of 200 questions each.
+fn pack() -> Vec<u8> {
+    let dimension = |name: &str| {
+        let question = |number: usize| {
+            let id = format!("{name}.{number:0>55}");
+            json!({ "id": id, "text": { "en": "Is it done?" }, "assessable": true, "scale": "done" })
+        };
+        let children: Vec<_> = (0..200).map(question).collect();
+        json!({ "id": name, "kind": "dimension", "text": { "en": name }, "children": children })
+    };
+    let option = |id, value| json!({ "id": id, "label": { "en": id }, "value": value });
+    let pack = json!({
+        "muster_pack": 1, "id": "long", "version": "1", "title": { "en": "Long" }, "languages": ["en"],
+        "scales": { "done": { "options": [option("no", "0"), option("yes", "1")] } },
+        "nodes": [dimension("one"), dimension("two")],
+        "measures": [{ "id": "score", "at": "root", "of": "items", "op": "mean", "blank": "skip", "na": "exclude" }],
+    });
+    serde_json::to_vec(&pack).unwrap()
+}
+
+fn add_guests(count: usize, dimensions: impl Fn(usize) -> Vec<NodeId>) -> Vec<Edit> {
+    let add = |it| GuestEdit::Add { name: format!("Guest {it}"), dimensions: dimensions(it) };
+    (0..count).map(|it| Edit::Guest(add(it))).collect()
+}
+
+/// Returns a review as 0.4.0 imported it: each guest is assigned single questions, here four in five.
+fn stuck_review() -> (Replica, ReviewId) {
+    let mut ana = new_workspace();
+    let create =
+        Edit::CreateAssessment { pack: pack(), title: "Security".to_owned(), scope: String::new() };
+    ana.commit_edit(create, NOW).unwrap();
+    let workspace = ana.snapshot();
+    let assessment = *workspace.assessments.keys().next().unwrap();
+    let questions = workspace.frameworks.values().next().unwrap().questions();
+    let review = open(&mut ana, assessment, "First", Vec::new());
+    // No guest has the first question, so whole dimensions assign one more than the user saw.
+    let asked = |guest: usize| {
+        let asked =
+            questions.iter().enumerate().skip(1).filter(|(at, _)| !(at + guest).is_multiple_of(5));
+        asked.map(|(_, it)| it.id.clone()).collect()
+    };
+    let mut edits = add_guests(GUESTS, asked);
+    let answers = vec![(
+        questions[1].id.clone(),
+        Some(Answer::new(AnswerValue::Option("yes".parse().unwrap()))),
+    )];
+    let name = "Guest 0".to_owned();
+    edits.push(Edit::Guest(GuestEdit::AnswerByName {
+        name,
+        review,
+        answers,
+        route: AnswerRoute::Mail,
+        date: NOW.date(),
+    }));
+    ana.commit_edits(edits, NOW).unwrap();
+    assert!(encoded_size(&ana.snapshot().reviews[&review].assignments) > MAX_PAYLOAD);
+    (ana, review)
+}
+
+fn open(
+    ana: &mut Replica,
+    assessment: AssessmentId,
+    title: &str,
+    assignments: Vec<(MemberId, NodeId)>,
+) -> ReviewId {
+    let title = title.to_owned();
+    let edit =
+        Edit::OpenReview { assessment, title, secrecy: Secrecy::Blind, due: None, assignments };
+    ReviewId::of_op(ana.commit_edit(edit, NOW).unwrap()[0])
+}
+
+#[test]
+fn a_stuck_review_is_finished_in_one_step_with_the_result_that_was_shown() {
+    let (mut ana, review) = stuck_review();
+    let removed = ana.snapshot().members.values().find(|it| it.name == "Guest 0").unwrap().id;
+    ana.commit_edits(vec![Edit::Remove(removed), Edit::Reveal(review)], NOW).unwrap();
+    let before = ana.snapshot().reviews[&review].clone();
+    let fingerprint = before.fingerprint.clone();
+    ana.commit_edit(Edit::Finish { review, fingerprint, note: "ä".repeat(2_000) }, NOW).unwrap();
+
+    let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+    for replica in [&mut ana, &mut ben] {
+        let workspace = replica.snapshot();
+        let after = &workspace.reviews[&review];
+        assert_eq!(workspace.sign_offs[&review].progress(), SignOffProgress::Signed);
+        assert_eq!((&after.fingerprint, &after.recalculation), (&before.fingerprint, &None));
+        assert!(after.assignments.keys().eq(before.assignments.keys()));
+        let kept =
+            after.assignments.iter().filter(|(member, it)| before.assignments[member] == **it);
+        assert!((2..GUESTS).contains(&kept.count()), "only as many lists are widened as needed");
+        assert_eq!(workspace.warnings, []);
+    }
+}
+
+#[test]
+fn the_next_review_gets_all_assignments_however_long_they_are() {
+    let (mut ana, first) = stuck_review();
+    let first = ana.snapshot().reviews[&first].clone();
+    let lists = first.assignments.iter();
+    let pairs = lists.flat_map(|(member, nodes)| nodes.iter().map(|it| (*member, it.clone())));
+    let second = open(&mut ana, first.assessment, "Second", pairs.collect());
+    assert_eq!(ana.snapshot().reviews[&second].assignments, first.assignments);
+}
+
+#[test]
+fn a_table_with_too_many_people_is_refused_before_anything_is_written() {
+    let mut ana = new_workspace();
+    let before = ana.index().count();
+    let edits = add_guests(MAX_PEOPLE + 1, |_| Vec::new());
+    assert_eq!(refusal(ana.commit_edits(edits, NOW)), Refusal::TooManyPeople);
+    assert_eq!(ana.index().count(), before);
+}
