@@ -4,6 +4,7 @@
 //! pinned, signed or replaced is shown with the free text of its time.
 
 use std::{
+    cell::LazyCell,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
@@ -137,23 +138,39 @@ impl AnswerFreeText {
         replaced
     }
 
+    /// Returns `text` as the successor of all versions of its field. Otherwise, erasing the version in between would make
+    /// an older one current again.
+    pub fn replacing_all(&self, text: TextContent) -> TextContent {
+        let Subject::Answer(question, field) = &text.subject else { return text };
+        let replaces = self.versions(question, *field).iter().map(|it| it.id).collect();
+        TextContent { replaces, ..text }
+    }
+
     /// Returns a copy of each current text of `lane`, which replaces all versions of its field.
     pub fn copies_of_current(&self, lane: Lane<'_>) -> Vec<TextContent> {
         let outdated = self.replaced_texts(lane);
         let mut copies = Vec::new();
         for text in self.streams.iter().flat_map(|it| it.iter()).map(|it| &it.content) {
-            if let Subject::Answer(question, field) = &text.subject
-                && !outdated.contains(&text)
-            {
-                let replaces = self.versions(question, *field).iter().map(|it| it.id).collect();
-                copies.push(TextContent {
-                    number: text.number.saturating_add(1),
-                    replaces,
-                    ..text.clone()
-                });
+            if matches!(text.subject, Subject::Answer(..)) && !outdated.contains(&text) {
+                let number = text.number.saturating_add(1);
+                copies.push(self.replacing_all(TextContent { number, ..text.clone() }));
             }
         }
         copies
+    }
+
+    /// Returns whether `text` is part of an answer that `lane` has as of `heads`.
+    pub(crate) fn is_part_of_answer(&self, text: &Text, lane: Lane<'_>, heads: &[EditId]) -> bool {
+        let Subject::Answer(question, field) = &text.content.subject else { return false };
+        let Some(state) = lane.answer_at(question, Some(heads)) else { return false };
+        let concurrent = level_edits(&state);
+        let earlier = lane.edits_until(question, heads);
+        state.conflicting_values.iter().chain([&state.now]).any(|level| {
+            let fits =
+                |it| it == level.change || !concurrent.contains(&it) && earlier.contains(&it);
+            level.answer.as_deref().is_some_and(|it| has_field(it, *field))
+                && self.current(question, *field, &fits).iter().any(|it| it.id == text.id)
+        })
     }
 
     /// Returns the answer to `question` that counts in `lane`, with its free text.
@@ -190,11 +207,12 @@ impl AnswerFreeText {
         let mut answers = lane.answers_at(heads);
         for (question, state) in &mut answers {
             let levels = level_edits(state);
-            match current.get(question).filter(|it| level_edits(it) == levels) {
-                Some(same) => state.clone_from(same),
-                None => self.join_state(question, state, &|edit| {
-                    levels.iter().any(|it| is_up_to(edit, *it))
-                }),
+            if let Some(same) = current.get(question).filter(|it| level_edits(it) == levels) {
+                state.clone_from(same);
+            } else {
+                // A late edit from another device can have an earlier logical time, so only ancestors will do.
+                let earlier = LazyCell::new(|| lane.edits_until(question, heads));
+                self.join_state(question, state, &|it| earlier.contains(&it));
             }
         }
         answers
@@ -329,6 +347,15 @@ fn field_text(answer: &Answer, field: AnswerField) -> Option<String> {
             let pieces: Vec<&str> = answer.evidence.iter().map(Evidence::stored_text).collect();
             serde_json::to_string(&pieces).ok()
         }
+    }
+}
+
+/// Returns whether the stored `level` has a place for the text of `field`.
+fn has_field(level: &Answer, field: AnswerField) -> bool {
+    match field {
+        AnswerField::Note => true,
+        AnswerField::Value => level.value.clone().text_mut().is_some(),
+        AnswerField::Evidence => !level.evidence.is_empty(),
     }
 }
 

@@ -114,9 +114,19 @@ impl Lane<'_> {
 
     /// Returns the answer to `question`, like [`Self::answers`].
     pub fn answer(self, question: &NodeId) -> Option<AnswerState> {
-        let values = self.drop_replaced(question.as_str(), self.0.values(question.as_str(), None));
+        self.answer_at(question, None)
+    }
+
+    /// Returns the answer to `question` as it was after the edits `at`, or the current one for `None`.
+    pub(super) fn answer_at(self, question: &NodeId, at: Option<&[EditId]>) -> Option<AnswerState> {
+        let values = self.drop_replaced(question.as_str(), self.0.values(question.as_str(), at));
         let mut values = values.iter().map(read_value);
         Some(AnswerState { now: values.next()?, conflicting_values: values.collect() })
+    }
+
+    /// Returns those of `heads` and their ancestors that answer `question` or take it back.
+    pub(crate) fn edits_until(self, question: &NodeId, heads: &[EditId]) -> BTreeSet<EditId> {
+        self.0.history(question.as_str(), Some(heads)).iter().map(|it| it.written.edit).collect()
     }
 
     /// Returns every answer as it was after `edits`. Those that are not here are ignored.

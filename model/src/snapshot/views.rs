@@ -50,6 +50,7 @@ use self::{
 };
 pub use self::{
     documents::{DocumentSource, DocumentSummary},
+    free_text::replaced::ReplacedTexts,
     late_work::LateEnvelope,
     log_order::LogLink,
     unread::ReviewLoader,

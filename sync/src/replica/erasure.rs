@@ -12,6 +12,7 @@
 //! note by passing it on without its content, and the free text of an order that turns out void comes back.
 
 mod backups;
+mod replaced;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -91,7 +92,7 @@ impl IndexedText {
 pub(super) struct ErasureIndex {
     /// Content of all orders.
     ordered: ErasedContent,
-    /// Orders to which the user has agreed for their backups, as they were last read.
+    /// Orders to which the user has agreed for their backups, and texts that need no consent, as they were last read.
     confirmed: BTreeSet<EnvelopeId>,
     /// Number of operations from which `ordered` was computed.
     operations: usize,
@@ -247,19 +248,31 @@ impl Replica {
     /// and drafts with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
         self.read_all_reviews()?;
-        let mut files = self.read_set(ERASED_FILES)?;
+        let mut files: BTreeSet<FileId> = self.read_set(ERASED_FILES)?;
         let mut overtaken = self.read_set(OVERTAKEN_FILES)?;
+        // Erased text can't be read, so this is the last moment to tell whether it counts.
+        let without_consent = self.texts_without_need_of_consent();
         let key = self.identity.local_key();
         let erasures = &self.state.erasures;
-        let texts = self.state.views.received_texts();
-        let erased = texts
-            .filter(|(id, it)| erasures.is_hidden(id) || erasures.erases_stream(&it.stream.id()));
+        let (erased, kept): (Vec<_>, Vec<_>) =
+            self.state.views.received_texts().partition(|(id, it)| {
+                erasures.is_hidden(id) || erasures.erases_stream(&it.stream.id())
+            });
+        // Another version of the same evidence may count in an earlier finish, or be a late answer that can still count.
+        let still_named: BTreeSet<_> = kept
+            .iter()
+            .flat_map(|(_, text)| {
+                text.files().into_iter().map(|it| (text.stream, &text.subject, it))
+            })
+            .collect();
         for (id, text) in erased {
-            files.extend(text.files());
+            let mut named = text.files();
+            named.retain(|it| !still_named.contains(&(text.stream, &text.subject, *it)));
+            files.extend(&named);
             if let Some(author) = erasures.find(&id).map(|it| it.entry.author)
                 && self.awaits_answers_of(author)
             {
-                overtaken.extend(text.files().into_iter().map(|it| (author, it)));
+                overtaken.extend(named.into_iter().map(|it| (author, it)));
             }
         }
         let overtaken = postcard::to_stdvec(&overtaken).unwrap_or_default();
@@ -277,6 +290,7 @@ impl Replica {
         self.store.begin()?;
         let mut done = self.store.replace_envelopes(&bare);
         done = done.and_then(|()| self.store.remove_unsent(&unsent));
+        done = done.and_then(|()| self.note_confirmed(&without_consent));
         done = done.and_then(|()| self.store.set_local_value(WIPE_PENDING, &[1]));
         done = done.and_then(|()| self.store.set_local_value(ERASED_FILES, &files));
         done = done.and_then(|()| self.store.set_local_value(OVERTAKEN_FILES, &overtaken));

@@ -236,7 +236,7 @@ fn evidence_can_be_added_listed_and_removed_and_invalid_commands_change_nothing(
 }
 
 #[test]
-fn after_the_reveal_added_evidence_is_marked_as_late_and_removed_evidence_is_erased() {
+fn after_the_reveal_added_evidence_is_marked_as_late_and_removed_evidence_still_counts() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     ben.ok(&["--offline", "answer", QUESTION, "4", "--evidence", "list of December"]);
@@ -250,7 +250,7 @@ fn after_the_reveal_added_evidence_is_marked_as_late_and_removed_evidence_is_era
     ben.sync_with(ana);
     for device in [ana, ben] {
         let listing = device.ok(&["discuss", QUESTION]);
-        assert!(listing.contains("stands") && !listing.contains("list of December"), "{listing}");
+        assert!(listing.contains("stands\n    Evidence: list of December"), "{listing}");
         assert!(listing.contains("too late to count\n    Evidence: https:"), "{listing}");
     }
 }

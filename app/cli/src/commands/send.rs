@@ -18,8 +18,9 @@ use crate::{
 
 /// Send your answers as they are now
 ///
-/// In a review with hidden answers, a respondent's answers stay on this device until then. So do later changes: send again,
-/// which erases the notes that you replaced. Answers sent after collecting has ended count only if a facilitator accepts them.
+/// In a review with hidden answers, a respondent's answers stay on this device until then. So do later changes: send again.
+/// The notes that you replace are hidden at once, and erased once collecting has ended and this device has synced. Answers sent
+/// after collecting has ended count only if a facilitator accepts them.
 ///
 /// You are done once a facilitator has your answers. This command and `muster status` say where they are.
 #[derive(Debug, clap::Args)]

@@ -1,5 +1,7 @@
 //! The decrypted [free text](crate::content::free_text) of a workspace, and the part that counts and may be shown on this device.
 
+pub(super) mod replaced;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
@@ -102,10 +104,7 @@ impl FreeTextStore {
                     keys.extend(it.key);
                 }
             }
-            texts.sort_by(|a, b| {
-                (&a.content.subject, a.order()).cmp(&(&b.content.subject, b.order()))
-            });
-            texts.dedup_by_key(|it| it.id);
+            sort_texts(&mut texts);
             self.keys.insert(stream, keys);
             self.void.insert(stream, void);
             if *self.shown.texts(stream) != texts {
@@ -113,6 +112,12 @@ impl FreeTextStore {
             }
         }
     }
+}
+
+/// Brings `texts` into the order of [`Texts`], each once.
+fn sort_texts(texts: &mut Vec<Arc<Text>>) {
+    texts.sort_by(|a, b| (&a.content.subject, a.order()).cmp(&(&b.content.subject, b.order())));
+    texts.dedup_by_key(|it| it.id);
 }
 
 impl ShownFreeText {

@@ -60,6 +60,12 @@ impl LogOrder {
         })
     }
 
+    /// Returns the first `length` envelopes of `device`, as far as they are here.
+    pub(super) fn log_start(&self, device: DeviceId, length: u32) -> BTreeSet<EnvelopeId> {
+        let trunk = self.logs.get(&device).into_iter().flat_map(|it| &it.trunk);
+        trunk.copied().take(usize::try_from(length).unwrap_or(usize::MAX)).collect()
+    }
+
     /// Returns the log of `device` up to `heads`, as far as it is here.
     pub(super) fn log_until(&self, device: DeviceId, heads: &[EnvelopeId]) -> BTreeSet<EnvelopeId> {
         let Some(log) = self.logs.get(&device) else { return BTreeSet::new() };

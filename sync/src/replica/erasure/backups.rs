@@ -1,27 +1,30 @@
 //! The user's consent to erasing free text from their backups, which are the only way back after a thief's order.
 //!
+//! No consent is needed where a respondent's device erases text that it wrote itself, and that doesn't count. Otherwise every
+//! corrected typo would raise an alarm, and tell a facilitator who took words back.
+//!
 //! **Invariant:** only a local value counts as consent. A signature of this device doesn't, because a thief may have a
 //! copy of its key.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{ids::EnvelopeId, time::Timestamp};
-use muster_model::control::op::ControlOp;
+use muster_model::control::{fold::ErasureOrder, op::ControlOp};
 
 use super::ErasedContent;
 use crate::{
-    format::encoding::decode_exact,
     replica::{Replica, WriteError},
     store::StoreError,
 };
 
-/// Name of the local value with the orders that the user gave or confirmed on this device.
+/// Name of the local value with the orders that the user gave or confirmed on this device, and the envelopes of the
+/// texts that need no consent.
 const CONFIRMED: &str = "confirmed-erasures";
 
 impl Replica {
     /// Lets each backup erase the free text of `orders` at its next turn.
     pub fn confirm_erasures(&mut self, orders: &[EnvelopeId]) -> Result<(), WriteError> {
-        self.in_transaction(|it| it.note_confirmed(orders))
+        self.in_transaction(|it| Ok(it.note_confirmed(orders)?))
     }
 
     /// Writes the user's own order to erase, which needs no confirmation on this device.
@@ -35,22 +38,36 @@ impl Replica {
         Ok(id)
     }
 
-    fn note_confirmed(&mut self, orders: &[EnvelopeId]) -> Result<(), WriteError> {
-        let mut confirmed = self.stored_confirmations()?;
-        confirmed.extend(orders);
-        let bytes = postcard::to_stdvec(&confirmed).unwrap_or_default();
-        Ok(self.store.set_local_value(CONFIRMED, &bytes)?)
+    pub(super) fn note_confirmed(&mut self, ids: &[EnvelopeId]) -> Result<(), StoreError> {
+        let mut confirmed: BTreeSet<EnvelopeId> = self.read_set(CONFIRMED)?;
+        confirmed.extend(ids);
+        self.store.set_local_value(CONFIRMED, &postcard::to_stdvec(&confirmed).unwrap_or_default())
     }
 
-    fn stored_confirmations(&mut self) -> Result<BTreeSet<EnvelopeId>, StoreError> {
-        let bytes = self.store.read_local_value(CONFIRMED)?;
-        Ok(bytes.and_then(|it| decode_exact(&it)).unwrap_or_default())
+    /// Returns the texts that are about to be erased, and that backups erase without asking.
+    pub(super) fn texts_without_need_of_consent(&self) -> Vec<EnvelopeId> {
+        let control = self.control();
+        let hidden = &self.state.erasures.hidden;
+        let mut texts = Vec::new();
+        for line in &control.log {
+            let Some(ErasureOrder::Texts(order)) = control.erasure_orders.get(&line.op) else {
+                continue;
+            };
+            // Devices are compared, not members: the thief of an owner's laptop can admit a device for any member.
+            let named = order.named().filter_map(|it| hidden.get(&it));
+            let own = named.filter(|it| it.entry.author == line.device);
+            let own: Vec<_> = own.map(|it| (it.entry.id, it.stream)).collect();
+            if !own.is_empty() {
+                texts.extend(self.state.views.uncounted_texts(line.device, &own));
+            }
+        }
+        texts
     }
 
     /// Applies the stored confirmations, which another process may have changed.
     pub(in crate::replica) fn read_confirmed_erasures(&mut self) -> Result<(), StoreError> {
         if !self.control().erasure_orders.is_empty() {
-            self.state.erasures.confirmed = self.stored_confirmations()?;
+            self.state.erasures.confirmed = self.read_set(CONFIRMED)?;
         }
         Ok(())
     }
@@ -71,9 +88,10 @@ impl Replica {
         }
         for content in unconfirmed.values_mut() {
             content.streams.retain(|it| !confirmed.streams.contains(it));
-            content
-                .withdrawn
-                .retain(|id| !erasures.find(&id).is_some_and(|it| confirmed.covers(it)));
+            content.withdrawn.retain(|id| {
+                !erasures.confirmed.contains(&id)
+                    && !erasures.find(&id).is_some_and(|it| confirmed.covers(it))
+            });
         }
         unconfirmed
     }

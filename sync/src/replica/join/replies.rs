@@ -334,14 +334,10 @@ impl Replica {
         let member = reply.claim.member;
         self.write_op(reply.to_op(), now)?;
         self.announce_key(review, member, &ContentKey::from_bytes(reply.lane_key), now)?;
-        // The keys of earlier replies are in the log, so their text has to be found and erased.
+        // The text of an earlier reply may count. Otherwise it has to be read, so that its files are erased with it.
         let kept = self.replies_of(reply.card.device).filter(|it| it.claim.review == review);
         for key in kept.map(|it| it.text_key).collect::<BTreeSet<_>>() {
             self.share_personal_key(Personal::Notes(member), &ContentKey::from_bytes(key), now)?;
-        }
-        // Otherwise its author gives the order, on learning of the admission.
-        if self.my_role() == Some(Role::Owner) {
-            self.erase_replaced_text(review, member, now)?;
         }
         Ok(())
     }

@@ -425,6 +425,9 @@ impl Replica {
             return Ok(());
         }
         let stored: Option<Box<Sitting>> = self.read_sealed_value(SITTING)?;
+        if stored.is_none() && self.state.sitting.is_none() {
+            return self.read_replaced_reply_keys();
+        }
         if stored == self.state.sitting {
             return Ok(());
         }
@@ -444,12 +447,7 @@ impl Replica {
         if let Some(asked) = &sitting.questionnaire {
             self.state.keys.keyring.insert(self.identity.reply_lane_key(asked.review));
             self.state.reply_generation = self.read_sealed_value(REPLY_GENERATION)?;
-            for generation in 0..=self.state.reply_generation {
-                self.state
-                    .keys
-                    .keyring
-                    .insert(self.identity.reply_text_key(asked.review, generation));
-            }
+            self.add_reply_text_keys(asked.review, self.state.reply_generation);
             // The pack's envelopes may arrive after the admission.
             let views = &mut self.state.views;
             if let Some(framework) =
@@ -468,6 +466,24 @@ impl Replica {
             self.state.views.add_operation(entry);
         }
         Ok(())
+    }
+
+    /// Adds the keys of a sitting that has ended. No other device may have the replaced ones, and this one has to read
+    /// their text to erase it.
+    fn read_replaced_reply_keys(&mut self) -> Result<(), StoreError> {
+        let last: u32 = self.read_sealed_value(REPLY_GENERATION)?;
+        if last > 0
+            && let Some(asked) = self.read_sealed_value::<Option<Questionnaire>>(INVITATION_PACK)?
+        {
+            self.add_reply_text_keys(asked.review, last);
+        }
+        Ok(())
+    }
+
+    fn add_reply_text_keys(&mut self, review: ReviewId, last: u32) {
+        for generation in 0..=last {
+            self.state.keys.keyring.insert(self.identity.reply_text_key(review, generation));
+        }
     }
 
     /// Adds the pack of the invitation if the log lacks one. The admission arrives before the packs do.
@@ -581,7 +597,7 @@ impl Replica {
             return Ok(());
         }
         self.announce_key(review, me, &self.identity.reply_lane_key(review), now)?;
-        self.erase_replaced_text(review, me, now)?;
+        self.expect_replaced_text(review)?;
         if let Some(claim) = sitting.submissions.last()
             && !self.control().is_reply_settled(sitting.request.invite, device, claim)
         {

@@ -59,7 +59,8 @@ impl Replica {
         wrote |= self.write_complaint()?;
         wrote |= self.deliver_replies(now)?;
         wrote |= self.count_missed_recordings(now)?;
-        Ok(self.finish_sitting(now)? || wrote)
+        wrote |= self.finish_sitting(now)?;
+        Ok(self.erase_replaced_text(now)? || wrote)
     }
 
     /// Reports to all members, once for each key, that this device can open no copy of it. A member who has the key

@@ -24,6 +24,7 @@ fn revealed_review() -> (Replica, Replica, ReviewId) {
     for it in [&mut ana, &mut ben] {
         free_text::write(it, id, free_text::answer(1, "said:note"));
     }
+    sync(&mut ana, &mut ben);
     ana.commit_edit(Edit::Reveal(id), NOW).unwrap();
     sync(&mut ana, &mut ben);
     (ana, ben, id)

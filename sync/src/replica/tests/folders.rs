@@ -1,6 +1,6 @@
 //! Exchange through a folder in memory. The simulation in `tests/world` plays folders that misbehave.
 
-mod backups;
+pub(super) mod backups;
 
 use std::collections::BTreeMap;
 
@@ -50,7 +50,16 @@ impl Client {
 
     /// Takes a turn `after_ms` from the beginning. Returns the number of files that it wrote.
     fn turn(&mut self, files: &mut Files, urgency: Urgency, after_ms: u64) -> usize {
-        let Self { replica, folder } = self;
+        Self::turn_of(&mut self.replica, &mut self.folder, files, urgency, after_ms)
+    }
+
+    fn turn_of(
+        replica: &mut Replica,
+        folder: &mut FolderSync,
+        files: &mut Files,
+        urgency: Urgency,
+        after_ms: u64,
+    ) -> usize {
         let now = Timestamp(NOW.0 + after_ms);
         let none = Attachments::default();
         let listing: FolderListing =

@@ -138,9 +138,15 @@ pub(super) fn shown(replica: &mut Replica) -> String {
 
 /// Returns the free text that any key of `replica` finds in its log, whether it would show it or not.
 pub(super) fn decryptable(replica: &mut Replica) -> String {
+    let records = all_records(replica);
+    decryptable_in(replica, &records)
+}
+
+/// Returns the free text that any key of `replica` finds in `records`.
+pub(super) fn decryptable_in(replica: &Replica, records: &[Vec<u8>]) -> String {
     let mut text = String::new();
-    for record in all_records(replica) {
-        let envelope = SealedEnvelope::parse(&record).unwrap().verify(replica.workspace).unwrap();
+    for record in records {
+        let envelope = SealedEnvelope::parse(record).unwrap().verify(replica.workspace).unwrap();
         let key = replica.state.keys.keyring.get(&envelope.header().key);
         let payload = key.and_then(|it| envelope.open_payload(it).ok()).unwrap_or_default();
         text.push_str(&String::from_utf8_lossy(&decompress(&payload).unwrap_or_default()));

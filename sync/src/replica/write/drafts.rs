@@ -1,14 +1,14 @@
 //! Saving and sending [drafts](muster_model::snapshot::drafts).
 //!
-//! Each question has one record, which the next change replaces. A submission writes the drafts to the lane, erases the free
-//! text that they replace, and deletes them, all in one transaction.
+//! Each question has one record, which the next change replaces. A submission writes the drafts to the lane and deletes
+//! them, in one transaction. The free text that they replace is erased later, once they count.
 //!
 //! **Invariant:** only [`Replica::send_drafts`] puts the content of a draft into an envelope.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use muster_base::{
-    ids::{EnvelopeId, NodeId, ReviewId},
+    ids::{EnvelopeId, MemberId, NodeId, ReviewId},
     time::Timestamp,
 };
 use muster_model::{
@@ -195,8 +195,30 @@ impl Replica {
             .filter(|(question, draft)| lane.is_changed_by(question, draft));
         let changed = changed.map(|(question, draft)| (question.clone(), draft.clone())).collect();
         self.write_drafted(review, changed, now)?;
-        self.erase_replaced_text(review, lane.member, now)?;
+        self.expect_replaced_text(review)?;
+        self.keep_replaced_text_from_reply(review, lane.member)?;
         self.store_draft(DraftRecord { review, question: None, draft: None, base: None, at: now })
+    }
+
+    /// Before the admission, moves the current free text to a new key, so that the next reply opens no replaced one.
+    fn keep_replaced_text_from_reply(
+        &mut self,
+        review: ReviewId,
+        me: MemberId,
+    ) -> Result<(), WriteError> {
+        if !self.is_provisional() {
+            return Ok(());
+        }
+        let views = &mut self.state.views;
+        views.process_pending();
+        let free_text = views.answer_free_text(review, me);
+        let Some(lane) = views.lane(review, me) else { return Ok(()) };
+        if free_text.replaced_texts(lane).is_empty() {
+            return Ok(());
+        }
+        let copies = free_text.copies_of_current(lane);
+        self.replace_reply_key(review)?;
+        copies.iter().try_for_each(|it| self.write_text(it).map(drop))
     }
 
     /// Takes the free text of `question` out of the draft in `review`, and out of those that repeat one of `wordings`.

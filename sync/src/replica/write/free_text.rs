@@ -11,7 +11,7 @@ use muster_model::{
     control::{
         FreeTextScope, FreeTextStream,
         fold::{FoldedReview, RejectReason},
-        op::{ControlOp, Secrecy},
+        op::ControlOp,
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
     intent::check_answer,
@@ -24,7 +24,7 @@ use super::{WriteResult, refuse_edit, unsent::EditTarget};
 use crate::replica::{Replica, WriteError};
 
 /// Most envelopes that one operation names, so that it fits into an envelope itself.
-const MAX_ERASED_AT_ONCE: usize = 4_096;
+pub(in crate::replica) const MAX_ERASED_AT_ONCE: usize = 4_096;
 /// Most drafts in one edit, for the same reason.
 const MAX_SENT_AT_ONCE: usize = 100;
 
@@ -33,8 +33,16 @@ struct AnswerChange {
     question: NodeId,
     answer: Option<Answer>,
     note: Option<String>,
-    /// Whether only the note changes.
-    is_note: bool,
+    kind: ChangeKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ChangeKind {
+    Answer,
+    /// Only the note changes.
+    Note,
+    /// A draft is sent.
+    Draft,
 }
 
 /// Changes of answers, in the form in which they are stored.
@@ -76,8 +84,12 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.check_answers(review, answers, now)?;
-        let to_change =
-            |(question, answer)| AnswerChange { question, answer, note: None, is_note: false };
+        let to_change = |(question, answer)| AnswerChange {
+            question,
+            answer,
+            note: None,
+            kind: ChangeKind::Answer,
+        };
         self.write_and_renew(review, answers.iter().cloned().map(to_change).collect(), now)
     }
 
@@ -128,48 +140,11 @@ impl Replica {
                 question,
                 answer: draft.answer().cloned(),
                 note: Some(draft.note().to_owned()),
-                is_note: false,
+                kind: ChangeKind::Draft,
             })
             .peekable();
         while changes.peek().is_some() {
             self.write_changes(review, changes.by_ref().take(MAX_SENT_AT_ONCE).collect(), now)?;
-        }
-        Ok(())
-    }
-
-    /// Orders the erasure of the free text that `member` has replaced in a blind review. Before the admission, no order can be
-    /// written. The current text then moves to a new key, so that the next reply opens nothing else.
-    pub(in crate::replica) fn erase_replaced_text(
-        &mut self,
-        review: ReviewId,
-        member: MemberId,
-        now: Timestamp,
-    ) -> Result<(), WriteError> {
-        if self.control().review(review).is_none_or(|it| it.secrecy != Secrecy::Blind) {
-            return Ok(());
-        }
-        // An order names envelopes.
-        self.write_unsent_edits()?;
-        self.state.views.process_pending();
-        let views = &self.state.views;
-        let free_text = views.answer_free_text(review, member);
-        let Some(lane) = views.lane(review, member) else { return Ok(()) };
-        let replaced = free_text.replaced_texts(lane);
-        if self.is_provisional() && !replaced.is_empty() {
-            let copies = free_text.copies_of_current(lane);
-            self.replace_reply_key(review)?;
-            return copies.iter().try_for_each(|it| self.write_text(it).map(drop));
-        }
-        let envelopes: Vec<_> = views
-            .received_texts()
-            .filter(|(_, it)| replaced.contains(it))
-            .map(|(id, _)| id)
-            .collect();
-        for some in envelopes.chunks(MAX_ERASED_AT_ONCE) {
-            self.write_erasure_order(
-                ControlOp::WithdrawFreeText { review, member, envelopes: some.to_vec() },
-                now,
-            )?;
         }
         Ok(())
     }
@@ -188,7 +163,7 @@ impl Replica {
         let answer = views
             .lane(review, me)
             .and_then(|it| views.answer_free_text(review, me).answer(it, &question));
-        let change = AnswerChange { question, answer, note: Some(note), is_note: true };
+        let change = AnswerChange { question, answer, note: Some(note), kind: ChangeKind::Note };
         self.write_and_renew(review, vec![change], now)
     }
 
@@ -248,7 +223,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Separates levels and free text. A changed note leaves the level alone, so it never undoes a concurrent one.
+    /// Separates levels and free text. Until the lane is submitted, a changed note leaves the level alone, so it never
+    /// undoes a concurrent one.
     fn split_answers(
         &self,
         review: ReviewId,
@@ -262,8 +238,10 @@ impl Replica {
         let free_text = views.answer_free_text(review, me);
         let is_guest = self.identity.guest_invite().is_some();
         let is_pinned = self.control().review(review).is_some_and(FoldedReview::is_pinned);
+        let has_submitted = !is_guest && self.needs_renewal(review, me);
         let mut split = SplitAnswers::default();
-        for AnswerChange { question, answer, note, is_note } in changes {
+        for AnswerChange { question, answer, note, kind } in changes {
+            let is_note = kind == ChangeKind::Note;
             let stored = lane.and_then(|it| it.answer(&question));
             let stored_level = stored.as_ref().and_then(|it| it.now.answer.as_deref());
 
@@ -282,7 +260,10 @@ impl Replica {
             } else {
                 FreeTextScope::Answers(review)
             };
-            let texts = free_text.changed_texts(scope.of(me), &question, &new, now);
+            let mut texts = free_text.changed_texts(scope.of(me), &question, &new, now);
+            if kind == ChangeKind::Draft {
+                texts = texts.into_iter().map(|it| free_text.replacing_all(it)).collect();
+            }
             let mut level = answer.map(|_| new.to_level(&framework, &question));
             // The reason may have been withdrawn. It still counts as given.
             if let (true, Some(level), Some(stored)) = (is_note, &mut level, stored_level) {
@@ -293,9 +274,12 @@ impl Replica {
                     texts.as_slice(),
                     [TextContent { subject: Subject::Answer(_, AnswerField::Note), .. }]
                 ) && stored.as_ref().is_none_or(|it| it.conflicting_values.is_empty());
-            // A respondent's note that is changed after the reveal makes a late answer, like a changed level.
-            let is_late = is_pinned && !is_interview && stored_level.is_some();
-            if level.as_ref() == stored_level && (is_note || changes_only_note) && !is_late {
+            // Collecting may have ended, even if this device doesn't know. A new version of the level then makes the
+            // note a late answer, and leaves the counted one as it is.
+            let may_be_late = (is_pinned || has_submitted || kind == ChangeKind::Draft)
+                && !is_interview
+                && stored_level.is_some();
+            if level.as_ref() == stored_level && (is_note || changes_only_note) && !may_be_late {
                 let level = stored.as_ref().map(|it| it.now.change);
                 split.notes.extend(texts.into_iter().map(|it| TextContent { level, ..it }));
             } else {

@@ -265,7 +265,10 @@ impl Replica {
     }
 
     /// Stores and applies a piece of free text. Returns its envelope, or the id that it has while it is unsent.
-    pub(super) fn write_text(&mut self, text: &TextContent) -> Result<EnvelopeId, WriteError> {
+    pub(in crate::replica) fn write_text(
+        &mut self,
+        text: &TextContent,
+    ) -> Result<EnvelopeId, WriteError> {
         if self.control().erasure.erased.contains(&text.stream.member) {
             return Err(Refusal::MemberErased.into());
         }
@@ -304,7 +307,7 @@ impl Replica {
     }
 
     /// Seals the unsent edits within the open transaction.
-    pub(super) fn write_unsent_edits(&mut self) -> Result<(), WriteError> {
+    pub(in crate::replica) fn write_unsent_edits(&mut self) -> Result<(), WriteError> {
         // They are taken out first, because announcing a key for them is an operation, which calls this again.
         let mut rest = std::mem::take(&mut self.state.unsent.edits);
         while let Some(first) = rest.first() {

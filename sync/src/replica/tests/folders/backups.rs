@@ -13,6 +13,31 @@ use crate::{
     transport::folder::{TrialRestore, pending_erasures},
 };
 
+/// The backup folder of one device.
+pub(in crate::replica::tests) struct Backup {
+    folder: FolderSync,
+    files: Files,
+}
+
+impl Backup {
+    pub(in crate::replica::tests) fn new() -> Self {
+        Self { folder: FolderSync::new(FolderKind::Backup), files: Files::new() }
+    }
+
+    /// Takes a turn, and returns whether the user is asked to agree to an erasure.
+    pub(in crate::replica::tests) fn asks(&mut self, replica: &mut Replica) -> bool {
+        Client::turn_of(replica, &mut self.folder, &mut self.files, Urgency::Now, 0);
+        !pending_erasures(replica, &[&self.folder]).is_empty()
+    }
+
+    /// Returns the free text in it that the keys of `replica` open.
+    pub(in crate::replica::tests) fn words(&self, replica: &Replica) -> String {
+        let records =
+            self.files.values().flat_map(|it| replica.open_bundle(it, None).unwrap().records);
+        free_text::decryptable_in(replica, &records.collect::<Vec<_>>())
+    }
+}
+
 /// Returns the number of different records in `files` that have content which could be erased.
 fn backed_up_content(replica: &Replica, files: &Files) -> usize {
     let records = files.values().flat_map(|it| replica.open_bundle(it, None).unwrap().records);
