@@ -37,7 +37,7 @@ pub use self::{
     leave_out::LeaveOut,
     notes::{WithdrawFreeText, WriteNote},
     open::{Assign, OpenReview, ReviewedAssessment},
-    record_answers::{AddEvidence, AnswersToConfirm, ClearAnswers, GuestSource, RecordAnswers},
+    record_answers::{AddEvidence, ClearAnswers, GuestSource, RecordAnswers},
     remove::{RemoveReview, RestoreReview},
     rename::{Corrections, Rename},
     set_due::SetDue,

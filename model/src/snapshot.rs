@@ -19,6 +19,7 @@ pub mod estimate;
 pub mod findings;
 pub mod fixed_names;
 mod format_3;
+pub mod last_answers;
 mod lead_judgement;
 pub mod marked_devices;
 pub mod naming;

@@ -1,6 +1,7 @@
 //! Asking by mail, sheet or form, and importing replies and tables.
 
 mod asking;
+mod confirmed_answers;
 mod hostile_replies;
 mod mapped_tables;
 mod merging;

@@ -127,6 +127,7 @@ fn the_next_review_asks_again_about_what_was_fixed() {
     let mut mara = mara.return_after(190);
     mara.click_each(&["Start the review: Next security review"]);
     mara.sees("since fixed");
+    mara.sees("0 changed, 45 as in");
     mara.follow_blue(&["Next open question"]);
     mara.choose_level(3);
     mara.follow_blue(&["See the result", "Finish review", "Sign and finish"]);

@@ -105,7 +105,7 @@ fn write_reply(folder: &Path, person: usize, request: &str, references: &[String
     for (nth, reference) in references.iter().enumerate() {
         let (level, reason) = answer(person, nth);
         lines.push(format!("{reference}: {level}{reason}"));
-        let prompt = request.lines().find(|it| it.starts_with(&format!("{reference} "))).unwrap();
+        let prompt = request.lines().rfind(|it| it.starts_with(&format!("{reference} "))).unwrap();
         filled = filled.replacen(prompt, &format!("{prompt} {level}{reason}"), 1);
     }
     let (kind, body) = if person.is_multiple_of(2) {

@@ -88,7 +88,7 @@ fn review_again(mut mara: User) {
     for name in PEOPLE {
         mara.click(&format!("Interview {name}"));
         if name == PEOPLE[3] {
-            mara.click("Keep the rest as last time");
+            mara.click("Nothing else changed");
             continue;
         }
         mara.answer_all(4);

@@ -101,11 +101,14 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.sees("Done · ");
     mara.drop_file(replies.path());
     if is_second {
-        mara.follow_blue(&["Keep the rest as last time"]);
-        mara.sees("Nothing new here.");
-        mara.follow_blue(&["Keep the rest as last time"]);
+        for name in BY_MAIL {
+            mara.sees(&format!("{name}@example.com"));
+            mara.click("Nothing else changed");
+        }
+    } else {
+        mara.follow_blue(&["Record 47 answers"]);
     }
-    mara.follow_blue(&["Record 47 answers", "Start answering"]);
+    mara.follow_blue(&["Start answering"]);
     mara.answer_all(level);
     mara.click("Finish");
     mara.click("End collecting");
@@ -210,7 +213,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 51);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 53);
     finish_with_fixes(&mut mara);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");

@@ -19,6 +19,7 @@ mod founder_leaves;
 mod invited_colleague;
 mod laptops;
 mod latecomer;
+mod later_replies;
 mod leader;
 mod lost_laptop;
 mod many_guests;

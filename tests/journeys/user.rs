@@ -158,20 +158,19 @@ impl User {
 
     /// Clicks each button, which must be the blue one.
     pub(super) fn follow_blue(&mut self, names: &[&str]) {
-        let colors = theme::ThemeColors::new(self.window.ctx.theme(), theme::Contrast::default());
         for name in names {
             self.wait(name, |it| find_control(it, name).is_some());
-            let center = find_control(&self.window, name).unwrap().rect().center();
-            let is_blue = |shape: &Shape| {
-                let Shape::Rect(it) = shape else { return false };
-                it.rect.contains(center) && [colors.accent, colors.accent_hover].contains(&it.fill)
-            };
-            assert!(
-                self.window.output().shapes.iter().any(|it| is_blue(&it.shape)),
-                "“{name}” isn't blue"
-            );
+            let control = find_control(&self.window, name).unwrap();
+            assert!(is_blue(&self.window, &control), "“{name}” isn't blue");
             self.click(name);
         }
+    }
+
+    /// Returns the name of the blue button, if the page has one.
+    pub(super) fn blue_button(&mut self) -> Option<String> {
+        self.wait("the page", |_| true);
+        let mut buttons = enabled_controls(&self.window, By::new().role(Role::Button));
+        buttons.rfind(|it| is_blue(&self.window, it))?.accesskit_node().label()
     }
 
     pub(super) fn click_each(&mut self, names: &[&str]) {
@@ -474,6 +473,15 @@ fn enabled_controls<'a>(
 ) -> impl DoubleEndedIterator<Item = Node<'a>> {
     let roles = [Role::Button, Role::CheckBox, Role::RadioButton, Role::ComboBox, Role::Tab];
     window.query_all(by.predicate(move |it| roles.contains(&it.role()) && !it.is_disabled()))
+}
+
+fn is_blue(window: &Harness<'_, App>, control: &Node<'_>) -> bool {
+    let colors = theme::ThemeColors::new(window.ctx.theme(), theme::Contrast::default());
+    window.output().shapes.iter().any(|clipped| {
+        let Shape::Rect(it) = &clipped.shape else { return false };
+        it.rect.contains(control.rect().center())
+            && [colors.accent, colors.accent_hover].contains(&it.fill)
+    })
 }
 
 /// Returns the enabled control called `name`. Of several it returns the last, which is in the dialog if one is open.

@@ -14,6 +14,8 @@
 //! 12. A lower rating never gives a better page.
 //! 13. No judgement of the lead or missing answer is a strength or progress.
 //!
+//! Law 14, that no answer is recorded unless its person gave or confirmed it, is in `acceptance/intake/confirmed_answers.rs`.
+//!
 //! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the outputs with
 //! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number of a
 //! finding. `climb` plays teams that follow Muster's advice.

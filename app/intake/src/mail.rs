@@ -58,6 +58,8 @@ pub(crate) struct ReceivedMail {
     pub has_several_senders: bool,
     /// Reason why the mail as a whole has no answers to read.
     pub unread: Option<UnreadReason>,
+    /// Whether it has a header by which Exchange marks absence notices, but also the mails that a rule passes on.
+    pub may_be_automatic: bool,
     pub subject: String,
     /// Time of sending, in milliseconds since 1970.
     pub sent_ms: Option<u64>,
@@ -291,6 +293,8 @@ fn read_headers(headers: &[MailHeader<'_>]) -> ReceivedMail {
         has_failed_dmarc: has_failed_dmarc(headers),
         has_several_senders: has_several_senders(headers),
         unread: find_unread_reason(headers, &address),
+        may_be_automatic: raw_value(headers, "Auto-Submitted").starts_with("auto-")
+            || raw_value(headers, "X-Auto-Response-Suppress") == "all",
         address,
         subject: value("Subject"),
         sent_ms: parse_date(&value("Date")),
@@ -298,12 +302,15 @@ fn read_headers(headers: &[MailHeader<'_>]) -> ReceivedMail {
     }
 }
 
+/// Returns the value of a header in lower case, without decoding it; empty if there is none.
+fn raw_value(headers: &[MailHeader<'_>], name: &str) -> String {
+    let raw = headers.get_first_header(name).map(MailHeader::get_value_raw).unwrap_or_default();
+    String::from_utf8_lossy(raw).trim().to_lowercase()
+}
+
 /// Returns the reason why a mail with these headers, sent from `address`, has no answers to read.
 fn find_unread_reason(headers: &[MailHeader<'_>], address: &str) -> Option<UnreadReason> {
-    let value = |name: &str| {
-        let raw = headers.get_first_header(name).map(MailHeader::get_value_raw).unwrap_or_default();
-        String::from_utf8_lossy(raw).trim().to_lowercase()
-    };
+    let value = |name: &str| raw_value(headers, name);
     let kind = value("Content-Type");
     let address = address.to_lowercase();
     let is_server = ["mailer-daemon@", "postmaster@"].iter().any(|it| address.starts_with(it));
@@ -313,6 +320,7 @@ fn find_unread_reason(headers: &[MailHeader<'_>], address: &str) -> Option<Unrea
         Some(UnreadReason::ReadReceipt)
     } else if value("Auto-Submitted").starts_with("auto-replied")
         || !value("X-Autoreply").is_empty()
+        || !value("X-Autorespond").is_empty()
         || value("Precedence") == "auto_reply"
     {
         Some(UnreadReason::AutomaticReply)

@@ -12,7 +12,7 @@ pub mod record;
 pub mod sender;
 pub mod waiting;
 
-use std::sync::Arc;
+use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::{
     ids::{MemberId, NodeId, ReviewId},
@@ -85,6 +85,8 @@ pub struct ResponseContext {
     pub remarks: Vec<String>,
     /// Number of remarks above the first answer.
     pub remarks_above: usize,
+    /// The sender's lines that contain the name or the whole title of a question. They may report a change.
+    pub mentions: BTreeMap<NodeId, String>,
     /// The whole text of a mail.
     pub text: String,
     /// Attachments that weren't read, for the user to open.
@@ -157,6 +159,11 @@ impl ReceivedResponse {
         }
 
         self.answers.push(answer);
+    }
+
+    /// Returns the respondent and the review, once the respondent is known.
+    fn lane(&self) -> Option<(MemberId, ReviewId)> {
+        Some((self.respondent?, self.review))
     }
 
     /// Returns whether both were read from the same mail, text or file.

@@ -165,6 +165,5 @@ answer-changes-was = vorher { $answer }
 answer-changes-fold = Frage zuklappen
 answer-changes-next = Nächste offene Frage
 answer-changes-count = { $changed } geändert, { $same } wie im { $month }
-answer-changes-keep = Rest wie beim letzten Mal
 answer-badge-unsent = offen
 answer-changes-fixed = behoben

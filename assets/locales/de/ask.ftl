@@ -14,9 +14,8 @@ ask-due = Bitte antworten Sie bis { $day }.
 ask-overdue = Übrigens ist laut unserem Plan bei Ihnen Folgendes überfällig. Bitte sagen Sie mir, wie es darum steht.
 ask-overdue-line = Maßnahme „{ $title }“
 ask-how =
-    Antworten Sie einfach auf diese E-Mail und schreiben Sie hinter jeden Doppelpunkt die Nummer eines Reifegrads, gern mit Komma und
-    Begründung. Die vollständigen Fragen stehen weiter unten, mit einer Beschreibung jedes Reifegrads.
-ask-legend = Die Reifegrade: { $levels }
+    Antworten Sie einfach auf diese E-Mail. Schreiben Sie unter den Reifegraden jeder Frage die passende Nummer hinter den Doppelpunkt,
+    gern mit Komma und Begründung. Am Handy geht es auch ganz oben: je Frage eine Zeile mit ihrem Kürzel und Ihrer Nummer.
 ask-else =
     Wenn Sie es nicht wissen, schreiben Sie „weiß nicht“. Wenn eine Frage auf Sie nicht zutrifft, schreiben Sie „entfällt“
     und den Grund.
@@ -33,13 +32,21 @@ ask-in-words = in Worten
 ask-optional = optional
 ask-last-time = Letztes Mal: { $answer }
 ask-member = Öffnen Sie die angehängte Datei mit Muster, dann erscheinen Ihre Fragen. Lässt sie sich nicht öffnen, installieren Sie das neueste Muster.
-ask-promise-open = Ihre Notizen lesen nur Moderation und Leitung; alle heutigen und künftigen Mitglieder sehen Ihre Reifegrade mit Namen.
-ask-promise-blind = Ihre Notizen lesen nur Moderation und Leitung; nach dem Sammeln sehen alle heutigen und künftigen Mitglieder Ihre Reifegrade mit Namen.
-ask-promise-interview = Meine Notizen lesen nur Moderation und Leitung; alle heutigen und künftigen Mitglieder in Muster sehen Ihre Reifegrade mit Namen.
+ask-promise-open = Ihre Notizen lesen nur Moderation und Leitung; wer jetzt oder später Zugang zu den Durchgängen hat, sieht Ihre Reifegrade mit Namen.
+ask-promise-blind = Ihre Notizen lesen nur Moderation und Leitung; wer jetzt oder später Zugang zu den Durchgängen hat, sieht nach der Befragung Ihre Reifegrade mit Namen.
+ask-promise-interview = Meine Notizen lesen nur Moderation und Leitung; wer jetzt oder später Zugang zu den Durchgängen hat, sieht Ihre Reifegrade mit Namen.
 ask-promise-reports = Berichte können Sie zitieren, nennen aber nicht, wer was geantwortet hat; in kleinen Gruppen lässt es sich erraten.
 ask-promise-tell = Sagen Sie { $name } vorab: „{ $promise }“
 ask-thanks = Danke, dass Sie sich die Zeit nehmen
 ask-reference = Kennzeichen für Ihre Antwort:
+
+# Sentences of requests up to version 0.4. Replies quote them, so they must keep their words.
+ask-earlier-how =
+    Antworten Sie einfach auf diese E-Mail und schreiben Sie hinter jeden Doppelpunkt die Nummer eines Reifegrads, gern mit Komma und
+    Begründung. Die vollständigen Fragen stehen weiter unten, mit einer Beschreibung jedes Reifegrads.
+ask-earlier-legend = Die Reifegrade: { $levels }
+ask-earlier-promise-open = Ihre Notizen lesen nur Moderation und Leitung; alle heutigen und künftigen Mitglieder sehen Ihre Reifegrade mit Namen.
+ask-earlier-promise-blind = Ihre Notizen lesen nur Moderation und Leitung; nach dem Sammeln sehen alle heutigen und künftigen Mitglieder Ihre Reifegrade mit Namen.
 
 ask-answers = { $n ->
     [0] Keine Antworten von { $name }

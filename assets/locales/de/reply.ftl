@@ -60,6 +60,13 @@ reply-answers = Antworten
 reply-take = Übernehmen
 reply-leave-out = Auslassen
 reply-as-last-time = Wie letztes Mal
+reply-nothing-else = Sonst nichts geändert
+reply-wait = Auf mehr warten
+reply-unanswered = { $n ->
+    [one] 1 Frage vom letzten Mal ist unbeantwortet
+   *[other] { $n } Fragen vom letzten Mal sind unbeantwortet
+}
+reply-wrote-too = { $name } schrieb außerdem:
 reply-keep-rest = Rest wie letztes Mal übernehmen
 reply-rest = { $n ->
     [one] Zu 1 unbeantworteten Frage gibt es eine Antwort vom letzten Mal.

@@ -165,6 +165,5 @@ answer-changes-was = was { $answer }
 answer-changes-fold = Close the question
 answer-changes-next = Next open question
 answer-changes-count = { $changed } changed, { $same } as in { $month }
-answer-changes-keep = Keep the rest as last time
 answer-badge-unsent = Not sent
 answer-changes-fixed = since fixed

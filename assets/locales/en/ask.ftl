@@ -13,9 +13,8 @@ ask-due = Please answer by { $day }.
 ask-overdue = Our plan also lists this work of yours as overdue. Please send me an update.
 ask-overdue-line = Action “{ $title }”
 ask-how =
-    Just reply to this email and put the number of a level after each colon. You can add a comma and a reason. The full questions
-    follow below, with a description of each level.
-ask-legend = The levels: { $levels }
+    Just reply to this email. Below each question’s levels, put the number of the one that fits after the colon. You can add
+    a comma and a reason. On a phone, it may be easier to write at the top: one line for each question, with its code and your number.
 ask-else = If you don’t know, write “don’t know”. If a question doesn’t apply to you, write “n/a” and the reason.
 ask-sheet =
     The questions are in the attached Excel sheet. Choose a level for each, save the sheet, and reply with the sheet
@@ -30,13 +29,21 @@ ask-in-words = in words
 ask-optional = optional
 ask-last-time = Last time: { $answer }
 ask-member = Open the attached file with Muster, and your questions appear. If it doesn’t open, install the latest Muster.
-ask-promise-open = Only those who run reviews read your notes; all current and future members see your levels by name.
-ask-promise-blind = Only those who run reviews read your notes; after collecting, all current and future members see your levels by name.
-ask-promise-interview = Only those who run reviews read my notes; all current and future members in Muster see your levels by name.
+ask-promise-open = Only those who run reviews read your notes; anyone with access to the reviews, now or later, sees your levels with your name.
+ask-promise-blind = Only those who run reviews read your notes; once the answers are in, anyone with access to the reviews, now or later, sees your levels with your name.
+ask-promise-interview = Only those who run reviews read my notes; anyone with access to the reviews, now or later, sees your levels with your name.
 ask-promise-reports = Reports may quote you but don't say who answered what, though readers may guess in a small group.
 ask-promise-tell = Tell { $name } first: “{ $promise }”
 ask-thanks = Thank you for taking the time,
 ask-reference = Reference for your reply:
+
+# Sentences of requests up to version 0.4. Replies quote them, so they must keep their words.
+ask-earlier-how =
+    Just reply to this email and put the number of a level after each colon. You can add a comma and a reason. The full questions
+    follow below, with a description of each level.
+ask-earlier-legend = The levels: { $levels }
+ask-earlier-promise-open = Only those who run reviews read your notes; all current and future members see your levels by name.
+ask-earlier-promise-blind = Only those who run reviews read your notes; after collecting, all current and future members see your levels by name.
 
 ask-answers = { $n ->
     [0] No answers from { $name }

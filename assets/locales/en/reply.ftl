@@ -60,6 +60,13 @@ reply-answers = Answers
 reply-take = Accept
 reply-leave-out = Leave out
 reply-as-last-time = As last time
+reply-nothing-else = Nothing else changed
+reply-wait = Wait for more
+reply-unanswered = { $n ->
+    [one] 1 question from last time is unanswered
+   *[other] { $n } questions from last time are unanswered
+}
+reply-wrote-too = { $name } also wrote:
 reply-keep-rest = Keep the rest as last time
 reply-rest = { $n ->
     [one] 1 unanswered question has an answer from last time.

@@ -40,7 +40,7 @@ use muster_scoring::framework::Framework;
 pub use self::{
     actions::{ActionColumn, ActionRow, StatusWord, all_statuses},
     doubts::TableDoubt,
-    levels::{LevelChoice, MappedValue, SourceScale},
+    levels::{LevelChoice, MappedValue, SourceScale, means_dont_know},
     mapping::{
         CellEdit, CellPosition, ColumnMeaning, QuestionsIn, TabRange, TableKind, TableLayout,
         TableMapping,

@@ -15,10 +15,9 @@ use crate::{
         edit::{Edit, GuestEdit},
         free_text::{LineTopic, UnclearLine},
     },
-    editions::QuestionChange,
     intent::{Changeset, Intent, IntentContext, check_answer},
     rights::{Permission, refusal::Refusal},
-    snapshot::{Review, Workspace, succession::PreviousAnswer, visible::lacks_free_text},
+    snapshot::Workspace,
 };
 
 /// A guest whose answers are recorded, and the way in which they answered.
@@ -222,49 +221,6 @@ impl Intent for ClearAnswers {
             .collect();
         let settled = ImportReplies { unclear, ..ImportReplies::default() }.prepare(context)?;
         Ok(RecordAnswers { review, source, answers }.prepare(context)?.then(settled))
-    }
-}
-
-/// Unanswered questions, sorted by whether the answer from the previous review can be confirmed.
-#[derive(Debug, Clone, Default)]
-pub struct AnswersToConfirm<'a> {
-    /// Previous answers to questions that are still the same, for [`RecordAnswers`].
-    pub answers: Vec<(NodeId, Option<Answer>)>,
-    /// Questions that changed since, or whose answer was erased. They have to be answered again.
-    pub changed: Vec<&'a Node>,
-}
-
-impl Workspace {
-    /// Sorts those of `questions` that `member` has neither answered in `review` nor withdrawn.
-    pub fn answers_to_confirm<'a>(
-        &self,
-        review: &Review,
-        member: MemberId,
-        questions: &[&'a Node],
-    ) -> AnswersToConfirm<'a> {
-        let lane = review.lanes.get(&member);
-        let is_untouched = |it: &&Node| lane.is_none_or(|lane| !lane.answers.contains_key(&it.id));
-        let mut sorted = AnswersToConfirm::default();
-        for question in questions.iter().copied().filter(is_untouched) {
-            if let Some(answer) = self.repeatable_answer(review, member, &question.id) {
-                sorted.answers.push((question.id.clone(), Some(answer)));
-            } else if self.previous_answer(review, member, &question.id).is_some() {
-                sorted.changed.push(question);
-            }
-        }
-        sorted
-    }
-
-    /// Returns the previous answer of `member`, unless the question has changed or the answer's words are gone.
-    pub fn repeatable_answer(
-        &self,
-        review: &Review,
-        member: MemberId,
-        question: &NodeId,
-    ) -> Option<Answer> {
-        let PreviousAnswer { answer, change } = self.previous_answer(review, member, question)?;
-        (change == QuestionChange::Same && !lacks_free_text(&answer.value))
-            .then_some(Answer { recording: None, ..answer })
     }
 }
 

@@ -8,11 +8,13 @@ use muster_base::{
     names::is_same_name,
 };
 use muster_scoring::{
-    answer::AnswerState,
+    answer::{AnswerRoute, AnswerState},
     framework::{Framework, Node},
 };
 
-use super::{LaneAccess, LaneView, Review, Workspace, progress::Progress};
+use super::{
+    LaneAccess, LaneView, Review, Workspace, last_answers::LastAnswer, progress::Progress,
+};
 use crate::control::{
     Invite, ReviewAlarm,
     history_event::{EventKind, HistoryLine, InviteDescription},
@@ -72,10 +74,12 @@ impl Review {
 impl Workspace {
     /// Returns the members whose answers are still expected: those who haven't submitted, except guests who have
     /// answered, the user in a [private](super::ReviewContent::is_private) review, and a founder who finished while working alone.
-    /// None of these has anything to submit.
+    /// None of these has anything to submit. A guest whose email left last time's answers open is still awaited.
     pub fn awaited_members(&self, review: &Review) -> Vec<MemberId> {
         let has_nothing_to_submit = |lane: &LaneView| {
-            (self.is_guest(lane.member) && count_answers(&lane.answers) > 0)
+            (self.is_guest(lane.member)
+                && count_answers(&lane.answers) > 0
+                && !self.has_last_answers_open(review, lane))
                 || (review.is_private && self.me == Some(lane.member))
                 || self.was_completed_alone(review, lane)
         };
@@ -128,6 +132,19 @@ impl Workspace {
             && (!invite.revoked || self.events.iter().any(is_late_withdrawal))
     }
 
+    /// Returns whether the guest of `lane` has answered by email, and has yet to confirm some of last time's answers.
+    fn has_last_answers_open(&self, review: &Review, lane: &LaneView) -> bool {
+        let mut recordings =
+            lane.answers.values().filter_map(|it| it.now.answer.as_ref()?.recording);
+        if !recordings.any(|it| it.route == AnswerRoute::Mail) {
+            return false;
+        }
+        let Some(framework) = self.framework_of(review) else { return false };
+        let mut open = review.questions_asked_of(framework, lane.member);
+        open.retain(|it| review.answer_of(lane.member, &it.id).is_none());
+        self.last_answers(review, lane.member, &open).values().any(LastAnswer::is_offered)
+    }
+
     /// Returns whether the founder answered all their questions in `lane` before the first colleague was admitted.
     fn was_completed_alone(&self, review: &Review, lane: &LaneView) -> bool {
         let is_founder = self.members.get(&lane.member).is_some_and(|it| it.seniority == 0);
@@ -143,11 +160,7 @@ impl Workspace {
             return false;
         }
         let Some(framework) = self.framework_of(review) else { return false };
-        let questions = if review.assignments.is_empty() {
-            review.questions(framework)
-        } else {
-            review.questions_of(framework, lane.member)
-        };
+        let questions = review.questions_asked_of(framework, lane.member);
         Progress::count(framework, &questions, |it| review.answer_of(lane.member, it).is_some())
             .is_complete()
     }

@@ -70,6 +70,19 @@ pub fn estimate_seconds(framework: &Framework, asked: &[&Node]) -> usize {
 }
 
 impl Review {
+    /// Returns the questions that `member` is asked: those assigned, or all in a review without assignments.
+    pub fn questions_asked_of<'a>(
+        &self,
+        framework: &'a Framework,
+        member: MemberId,
+    ) -> Vec<&'a Node> {
+        if self.assignments.is_empty() {
+            self.questions(framework)
+        } else {
+            self.questions_of(framework, member)
+        }
+    }
+
     /// Returns the current answer of `member`, even if it came too late to count. Returns `None` in a sealed lane.
     pub fn answer_of(&self, member: MemberId, question: &NodeId) -> Option<&Answer> {
         self.lanes.get(&member)?.answers.get(question)?.now.answer.as_deref()

@@ -69,7 +69,7 @@ fn every_way_of_answering_gives_the_same_promise() {
             let shown = window.describe();
             check(
                 "interview in the window",
-                shown.split(" | ").find(|it| it.contains("Dora") && it.contains("Muster")).unwrap(),
+                shown.split(" | ").find(|it| it.contains("Dora") && it.contains(&spoken)).unwrap(),
             );
             window.close();
         }

@@ -79,7 +79,8 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     assert_eq!(draft.matches('\n').count(), draft.matches("\r\n").count());
     let request = decode_draft(&draft);
     assert!(
-        request.contains("Hello Jana Novak,") && request.contains("\n\nS1 Security roles:\nS2 "),
+        request.contains("Hello Jana Novak,")
+            && request.contains("3 and 4.\nS1 Security roles:\n\nS2 "),
         "{request}"
     );
     assert!(request.contains("a percentage from 0 to 100\n"), "{request}");

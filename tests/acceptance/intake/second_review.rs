@@ -52,13 +52,17 @@ fn a_quoted_request_records_nothing_until_the_user_keeps_last_times_answers() {
     let quoted = request.replace('\n', "\n> ");
     let away =
         reply(&ana, "", &format!("Auto-Submitted: auto-replied\n\nBack in May.\n\n> {quoted}"));
-    assert_eq!(ana.json(&["import", &away, "--keep-rest"])["changed"], 0);
+    assert_eq!(ana.json(&["import", &away, "--keep-rest", "--for", "Jana"])["changed"], 0);
 
     let unchanged = reply(&ana, "", &format!("\nNothing new here.\n\n> {quoted}"));
-    assert!(ana.run(&["import", &unchanged]).err.contains("--keep-rest"));
+    assert!(ana.run(&["import", &unchanged]).err.contains("--keep-rest --for \"Jana Novak\""));
+    assert_eq!(ana.json_undecided(&["import", &unchanged, "--keep-rest"])["changed"], 0);
     assert_eq!(answers(&ana, "Jana"), [""; 4]);
     for changed in [4, 0] {
-        assert_eq!(ana.json(&["import", &unchanged, "--keep-rest"])["changed"], changed);
+        assert_eq!(
+            ana.json(&["import", &unchanged, "--keep-rest", "--for", "Jana"])["changed"],
+            changed
+        );
     }
     assert_eq!(answers(&ana, "Jana"), LAST);
     assert_eq!(answers(&ana, "Ben"), [""]);
@@ -68,9 +72,15 @@ fn a_quoted_request_records_nothing_until_the_user_keeps_last_times_answers() {
 fn an_old_code_leads_to_the_unfinished_review_and_the_date_decides() {
     let (_folder, ana, code) = second_review();
     let old = "Date: 2 Mar 2020 12:00:00 +0000\n\nS5 1";
-    let shown = ana.ok(&["import", &reply(&ana, &code, old), "--keep-rest"]);
+    let shown = ana.ok(&["import", &reply(&ana, &code, old), "--keep-rest", "--for", "Jana"]);
     assert!(shown.contains("1 from before this review") && shown.contains("[ ] S5"), "{shown}");
-    ana.ok(&["import", &reply(&ana, &code, "\nS1: 4, was 3\nS2: 2, now 3"), "--keep-rest"]);
+    ana.ok(&[
+        "import",
+        &reply(&ana, &code, "\nS1: 4, was 3\nS2: 2, now 3"),
+        "--keep-rest",
+        "--for",
+        "Jana",
+    ]);
     assert_eq!(answers(&ana, "Jana"), ["4 was 3", "", "?", "n/a no staff", ""]);
     assert_eq!(ana.json(&["import", &reply(&ana, &code, old), "--yes"])["changed"], 1);
 }
@@ -186,7 +196,7 @@ fn a_level_from_last_time_never_replaces_a_change_in_either_order() {
             } else {
                 reply(&ana, &code, &format!("Date: {}\n\nNothing else.", mail_date(later)))
             };
-            ana.ok(&["import", &unchanged, "--keep-rest"]);
+            ana.ok(&["import", &unchanged, "--keep-rest", "--for", "Jana"]);
             if !change_comes_first {
                 change();
             }
@@ -209,20 +219,21 @@ fn a_change_in_a_sentence_or_in_the_bracket_is_not_kept_as_last_time() {
     let (_folder, ana, _) = second_review();
     let request = ana.ok(&["ask", "Jana", "--text"]).replace("(last time 3):", "(last time 4):");
     let text = format!("\nWe hired two, so S2 is a 3.\n\n> {}", request.replace('\n', "\n> "));
-    ana.ok(&["import", &reply(&ana, "", &text), "--keep-rest"]);
+    ana.ok(&["import", &reply(&ana, "", &text), "--keep-rest", "--for", "Jana"]);
     assert_eq!(answers(&ana, "Jana"), ["", "", "?"]);
 }
 
 #[test]
 fn a_concern_is_neither_sent_out_nor_kept() {
     let (folder, ana, code) = second_review();
-    ana.ok(&["import", &reply(&ana, &code, "\nL10: My manager"), "--keep-rest"]);
+    ana.ok(&["import", &reply(&ana, &code, "\nL10: My manager"), "--keep-rest", "--for", "Jana"]);
     assert!(ana.ok(&["answer", "L10", "--for", "Jana"]).contains("My manager"));
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "2027 H2"]);
     ana.ok(&["ask", "Jana", "--sheets", folder.path().to_str().unwrap()]);
     let sheet = folder.path().join("Jana Novak.xlsx");
-    let shown = ana.ok(&["import", sheet.to_str().unwrap(), "--yes", "--keep-rest"]);
+    let shown =
+        ana.ok(&["import", sheet.to_str().unwrap(), "--yes", "--keep-rest", "--for", "Jana"]);
     assert!(shown.contains("S1") && !shown.contains("My manager"), "{shown}");
 }
 
@@ -260,6 +271,48 @@ fn an_answer_from_before_a_fix_is_not_kept() {
         .unwrap()
         .number;
     ana.ok(&["finding", "edit", &number.to_string(), "--state", "fixed"]);
-    ana.ok(&["import", &reply(&ana, &code, "\nNothing new."), "--keep-rest"]);
+    ana.ok(&["import", &reply(&ana, &code, "\nNothing new."), "--keep-rest", "--for", "Jana"]);
     assert_eq!(answers(&ana, "Jana"), ["3", "", "?"]);
+    let shown = ana.ok(&["answer", "--confirm", "--for", "Jana"]);
+    assert!(shown.contains("A finding was fixed since, so please answer again: S2"), "{shown}");
+    assert_eq!(ana.run(&["answer", "S2", "--confirm", "--for", "Jana"]).code, 2);
+    assert_eq!(answers(&ana, "Jana"), ["3", "", "?"]);
+}
+
+#[test]
+fn a_guest_is_awaited_until_nothing_from_last_time_is_open() {
+    let (_folder, ana, code) = second_review();
+    let is_awaited = || {
+        let workspace = &ana.snapshot().workspace;
+        let awaited = workspace.awaited_members(&ana.review());
+        awaited.iter().any(|it| workspace.members[it].name == "Jana Novak")
+    };
+    let partial = reply(&ana, &code, "\nS1: 4\n\nThe others on Friday.");
+    ana.ok(&["import", &partial]);
+    assert!(is_awaited());
+    ana.ok(&["import", &reply(&ana, &code, "\nThe rest is fine."), "--keep-rest", "--for", "Jana"]);
+    assert!(!is_awaited());
+}
+
+#[test]
+fn the_words_that_come_with_an_unchanged_sheet_keep_their_question_open() {
+    let (folder, ana, code) = second_review();
+    ana.ok(&["ask", "Jana", "--sheets", folder.path().to_str().unwrap()]);
+    let sheet = fs::read(folder.path().join("Jana Novak.xlsx")).unwrap();
+    let parts = format!(
+        "From: jana@example.com\nSubject: Re: {code}\nContent-Type: multipart/mixed; boundary=b\n\n\
+        --b\n\nI can't edit it on my phone, but staffing levels got worse.\n\
+        --b\nContent-Type: application/octet-stream; name=back.xlsx\nContent-Transfer-Encoding: base64\n\n{}\n--b--\n",
+        data_encoding::BASE64.encode(&sheet)
+    );
+    ana.ok(&["import", &write(&ana, "reply.eml", parts)]);
+    assert_eq!(answers(&ana, "Jana"), ["3", "", "?", "n/a no staff"]);
+}
+
+#[test]
+fn a_reply_that_a_rule_passed_on_is_read_despite_the_headers_of_an_absence_notice() {
+    let (_folder, ana, code) = second_review();
+    let headers = "Auto-Submitted: auto-generated\nX-Auto-Response-Suppress: All\n";
+    ana.ok(&["import", &reply(&ana, &code, &format!("{headers}\nS1: 4"))]);
+    assert_eq!(answers(&ana, "Jana"), ["4", ""]);
 }

@@ -240,9 +240,9 @@ fn no_address_or_answer_stays_readable_after_the_mail_drafts_have_expired() {
         ana.ok(&["org", "list"]);
     };
     age_drafts(50);
-    assert!(["dora@example.com", "Last time: 3"].iter().all(|it| contains_text(&ana.dir, it)));
+    assert!(["dora@example.com", "(last time 3)"].iter().all(|it| contains_text(&ana.dir, it)));
     age_drafts(11);
-    for text in ["dora@example.com", "Last time: 3", "said by", "Dora"] {
+    for text in ["dora@example.com", "(last time 3)", "said by", "Dora"] {
         assert!(!contains_text(&ana.dir, text), "{text}");
     }
     assert!(

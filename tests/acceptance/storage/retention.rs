@@ -66,7 +66,7 @@ fn mail_drafts_with_earlier_answers_are_erased_on_every_device() {
     ben.sync_with(ana);
     let has_answer = |folder: &Path| {
         let mut files = read_files(folder).into_iter();
-        files.any(|(_, bytes)| String::from_utf8_lossy(&bytes).contains("Last time: 3"))
+        files.any(|(_, bytes)| String::from_utf8_lossy(&bytes).contains("(last time 3)"))
     };
     for device in [ana, ben] {
         device.ok(&["ask", "Dora"]);

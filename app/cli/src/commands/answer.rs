@@ -11,11 +11,9 @@ use muster_core::text::{labels, unfinished};
 use muster_formats::answers::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
     intent::check_answer,
-    review::{
-        AddEvidence, AnswersToConfirm, RecordAnswers, WithdrawFreeText, WriteNote,
-        answer_patch::AnswerPatch,
-    },
+    review::{AddEvidence, RecordAnswers, WithdrawFreeText, WriteNote, answer_patch::AnswerPatch},
     rights::refusal::Refusal,
+    snapshot::last_answers::LastAnswerStatus,
 };
 use muster_scoring::{
     answer::{
@@ -298,27 +296,52 @@ async fn confirm_all(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = context.workspace();
-    let questions = own_questions(context);
-    let AnswersToConfirm { answers, changed } =
-        workspace.answers_to_confirm(&context.review, respondent(context)?, &questions);
+    let review = &context.review;
+    let member = respondent(context)?;
+    let lane = review.lanes.get(&member);
+    let mut questions = own_questions(context);
+    // A withdrawn answer stays withdrawn.
+    questions.retain(|question| lane.is_none_or(|it| !it.answers.contains_key(&question.id)));
+    let last_answers = workspace.last_answers(review, member, &questions);
+    let mut answers = Vec::new();
+    let [mut changed, mut fixed, mut unclear] = [const { Vec::new() }; 3];
+    for question in questions {
+        let Some(last) = last_answers.get(&question.id) else { continue };
+        let name = labels::short_name(question);
+        match last.status {
+            LastAnswerStatus::Offered if review.has_unclear_line(member, &question.id) => {
+                unclear.push(name);
+            }
+            LastAnswerStatus::Offered => {
+                answers.push((question.id.clone(), Some(last.to_answer())));
+            }
+            LastAnswerStatus::Changed => changed.push(name),
+            LastAnswerStatus::Fixed => fixed.push(name),
+            LastAnswerStatus::Optional => {}
+        }
+    }
     let confirmed = answers.len();
     session.commit(workspace, &context.record(answers), UserConsent::Missing).await?;
     out.line(match confirmed {
-        0 => "No unanswered question has an answer from last time".to_owned(),
+        0 => "No unanswered question has an answer from last time to confirm".to_owned(),
         n => format!(
             "{} from last time confirmed. {}",
             labels::count(n, "answer", "answers"),
             context.saved_notice()
         ),
     })?;
-    let changed: Vec<String> = changed.into_iter().map(labels::short_name).collect();
-    if !changed.is_empty() {
-        out.line(format!(
-            "The question changed, so please answer it again: {}",
-            changed.join(", ")
-        ))?;
+    for (reason, names) in [
+        ("The question changed, so please answer it again", &changed),
+        ("A finding was fixed since, so please answer again", &fixed),
+        ("A reply may report a change, so please enter the level", &unclear),
+    ] {
+        if !names.is_empty() {
+            out.line(format!("{reason}: {}", names.join(", ")))?;
+        }
     }
-    out.json(json!({ "confirmed": confirmed, "changed": changed }))
+    out.json(
+        json!({ "confirmed": confirmed, "changed": changed, "fixed": fixed, "unclear": unclear }),
+    )
 }
 
 /// Erases the note, text and evidence of an answer.

@@ -48,7 +48,7 @@ pub(crate) struct Args {
     /// Take only this person's answers from a table of several
     #[arg(long, value_name = "NAME")]
     respondent: Option<String>,
-    /// Keep last time's answers to the questions that a guest's reply leaves out
+    /// Keep last time's answers to the questions that a form leaves out; for an email or sheet, add --for
     #[arg(long)]
     keep_rest: bool,
     /// Also take answers that may be outdated, and those of another review or person

@@ -85,7 +85,7 @@ impl<'a> AskedQuestion<'a> {
                 values.extend(state.conflicting_values.iter().map(|it| self.written(member, it)));
             }
         }
-        let previous = self.workspace.previous_answer(self.review, member, question);
+        let previous = self.workspace.answer_to_repeat(self.review, member, self.question);
         let missed = offer_late_answers(self.workspace, self.review)
             .filter(|_| self.workspace.me == Some(member));
         let missed =

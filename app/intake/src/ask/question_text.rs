@@ -26,13 +26,21 @@ const MAX_PROMPT_TITLE: usize = 48;
 /// The same for name and title together, if last time's level follows them.
 const MAX_BEFORE_LEVEL: usize = 50;
 
-/// Returns the title of a question in its answer line. One without levels says what to write instead.
-/// The `last` level stands before the colon, so that a reply which only quotes the line doesn't answer it.
-pub(crate) fn prompt_title(
+/// Returns the empty line for an answer, `S1 Budget:`. It ends without a space, after which mail programs would join it
+/// with the next line.
+pub(crate) fn answer_line(
     framework: &Framework,
     question: &Node,
+    name: &str,
     last: Option<&AnswerValue>,
 ) -> String {
+    let title = prompt_title(framework, question, last);
+    if title.is_empty() || title == name { format!("{name}:") } else { format!("{name} {title}:") }
+}
+
+/// Returns the title of a question in its answer line. One without levels says what to write instead.
+/// The `last` level stands before the colon, so that a reply which only quotes the line doesn't answer it.
+fn prompt_title(framework: &Framework, question: &Node, last: Option<&AnswerValue>) -> String {
     if let Some(AnswerValue::Option(level)) = last
         && let Some(number) = framework.scale_of(question).and_then(|it| it.level_number(level))
     {
@@ -69,11 +77,11 @@ fn shortened_title(framework: &Framework, question: &Node, length: usize) -> Str
     format!("{} …", beginning.rsplit_once(' ').map_or(beginning.as_str(), |(first, _)| first))
 }
 
-/// Returns the numbers and names of a question's levels in one line.
+/// Returns the numbers and names of a question's levels in one line, as requests had it up to version 0.4.
 pub(crate) fn legend(framework: &Framework, question: &Node) -> Option<String> {
     let levels = framework.scale_of(question)?.numbered_levels();
     let names: Vec<String> = levels.map(|(number, it)| level_name(framework, number, it)).collect();
-    Some(tr!("ask-legend", levels = names.join(", ")))
+    Some(tr!("ask-earlier-legend", levels = names.join(", ")))
 }
 
 /// Returns the names of questions in mails: the reference, or the id if several questions share a reference.
@@ -230,6 +238,7 @@ pub(crate) fn prepare_questions_with(
     let mut phrases = in_all_languages(|| {
         vec![
             tr!("ask-how"),
+            tr!("ask-earlier-how"),
             tr!("ask-else"),
             tr!("ask-overdue"),
             tr!("ask-thanks"),
@@ -246,6 +255,7 @@ pub(crate) fn prepare_questions_with(
         phrases.extend(with_locale(language, || {
             [Secrecy::Open, Secrecy::Blind].map(promise::describe)
         }));
+        phrases.extend(with_locale(language, earlier_promises));
     }
     let dimensions =
         translated.iter().flat_map(|it| it.dimensions().iter().map(|at| it.localized(&at.text)));
@@ -254,6 +264,12 @@ pub(crate) fn prepare_questions_with(
     phrases.extend(own_texts.iter().flat_map(|it| it.lines()).map(str::to_owned));
     phrases.extend(titles);
     AskedQuestions::new(asked, &phrases)
+}
+
+/// Returns the promises that requests gave up to version 0.4. Replies still quote them.
+pub(crate) fn earlier_promises() -> [String; 2] {
+    let readers = [tr!("ask-earlier-promise-open"), tr!("ask-earlier-promise-blind")];
+    readers.map(|it| format!("{it} {}", tr!("ask-promise-reports")))
 }
 
 /// Returns each title that a request may give `question`, once.

@@ -1,10 +1,6 @@
 //! Requests to the members who still have questions to answer: a mail for each, and a reminder for the due day.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    io,
-    sync::Arc,
-};
+use std::{collections::BTreeMap, io, sync::Arc};
 
 use muster_base::{
     ids::{MemberId, NodeId, ReviewId},
@@ -114,11 +110,7 @@ pub fn questions_for<'a>(
     framework: &'a Framework,
     member: MemberId,
 ) -> Vec<&'a Node> {
-    if review.assignments.is_empty() {
-        review.questions(framework)
-    } else {
-        review.questions_of(framework, member)
-    }
+    review.questions_asked_of(framework, member)
 }
 
 /// Subject and text of a request to one member.
@@ -198,25 +190,22 @@ impl RequestContext<'_> {
         }
         paragraphs.push(promise::describe(self.review.current_secrecy()));
 
-        let is_short = !self.attaches_sheet(respondent);
-        if is_short {
-            let lines = answer_lines(self.framework, &respondent.questions, &last);
-            paragraphs.extend(has_last.then(|| tr!("ask-repeat").to_owned()));
-            paragraphs.push(tr!("ask-how").to_owned());
-            paragraphs.extend([lines, tr!("ask-else").to_owned()]);
-        } else {
+        if self.attaches_sheet(respondent) {
             paragraphs.push(tr!("ask-sheet").to_owned());
             paragraphs.extend(has_last.then(|| tr!("ask-repeat-sheet").to_owned()));
-        }
-        paragraphs.push(closing);
-        if is_short {
+        } else {
+            paragraphs.push(tr!("ask-how").to_owned());
+            paragraphs.push(tr!("ask-else").to_owned());
+            paragraphs.extend(has_last.then(|| tr!("ask-repeat").to_owned()));
+            let standing_line = |it: &Node| self.standing_line(it, &last);
             paragraphs.extend(write_questions(
                 self.framework,
                 &respondent.questions,
                 &last,
-                &|it| self.standing_line(it, &last),
+                &standing_line,
             ));
         }
+        paragraphs.push(closing);
         paragraphs.push(format!("{} {code}", tr!("ask-reference")));
         RequestText { subject: format!("{subject} [{code}]"), body: paragraphs.join("\n\n") + "\n" }
     }
@@ -312,33 +301,7 @@ pub fn default_opening(workspace: &Workspace, review: &Review) -> String {
     format!("{}\n\n{}", tr!("ask-intro", title = title, review = &review.title), tr!("ask-purpose"))
 }
 
-/// Returns an empty line for each answer, `S1 Budget:`, below the names of the levels if all questions share them. The
-/// lines end without a space, after which mail programs would join them.
-pub(crate) fn answer_lines(
-    framework: &Framework,
-    questions: &[&Node],
-    last: &BTreeMap<NodeId, AnswerValue>,
-) -> String {
-    let names = question_text::question_names(framework);
-    let lines = questions.iter().filter_map(|question| {
-        let name = names.get(&question.id)?;
-        let title = question_text::prompt_title(framework, question, last.get(&question.id));
-        Some(if title.is_empty() || title == *name {
-            format!("{name}:")
-        } else {
-            format!("{name} {title}:")
-        })
-    });
-    let lines = lines.collect::<Vec<String>>().join("\n");
-    let legends: BTreeSet<String> =
-        questions.iter().filter_map(|it| question_text::legend(framework, it)).collect();
-    match legends.first() {
-        Some(legend) if legends.len() == 1 => format!("{legend}\n\n{lines}"),
-        Some(_) | None => lines,
-    }
-}
-
-/// Writes questions, each with its levels and the answer of the last review, below the titles of their dimensions.
+/// Writes questions below the titles of their dimensions, each with its levels, the last answer and its answer line.
 /// `framework` is in the language of the mail.
 pub(crate) fn write_questions(
     framework: &Framework,
@@ -352,7 +315,10 @@ pub(crate) fn write_questions(
     for question in questions {
         let question_dimension =
             labels::dimension_of(framework, &question.id).map(|(_, dimension)| dimension);
-        if question_dimension.map(|it| &it.id) != dimension {
+        // The closing question is about everything, whichever dimension lists it.
+        if question_dimension.map(|it| &it.id) != dimension
+            && !framework.is_closing_question(&question.id)
+        {
             paragraphs
                 .extend(question_dimension.map(|it| framework.localized(&it.text).to_owned()));
             dimension = question_dimension.map(|it| &it.id);
@@ -360,9 +326,14 @@ pub(crate) fn write_questions(
         let name = names.get(&question.id).copied().unwrap_or_default();
         let mut lines = question_text::question_lines(framework, question, name);
         let answer = last.get(&question.id);
-        lines
-            .extend(answer.and_then(|it| question_text::last_answer_line(framework, question, it)));
-        lines.extend(answer.and_then(|_| standing_line(question)));
+        let standing = answer.and_then(|_| standing_line(question));
+        // The answer line has last time's level, so it is only repeated for comparison with a decision.
+        let in_words = answer.filter(|it| it.option().is_none() || standing.is_some());
+        lines.extend(
+            in_words.and_then(|it| question_text::last_answer_line(framework, question, it)),
+        );
+        lines.extend(standing);
+        lines.push(question_text::answer_line(framework, question, name, answer));
         paragraphs.push(lines.join("\n"));
     }
     paragraphs

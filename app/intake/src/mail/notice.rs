@@ -68,6 +68,8 @@ pub(crate) fn add_notices(
         return;
     }
     let book = context.requests;
+    let is_automatic =
+        response.context.unread.iter().any(|it| it.reason == UnreadReason::AutomaticReply);
     let review = response.review;
     let members_in = |text: &str| -> BTreeSet<MemberId> {
         let words = text.split(|it: char| it.is_whitespace() || "<>,;:()[]\"".contains(it));
@@ -104,7 +106,7 @@ pub(crate) fn add_notices(
                 (ContactState::Bounced, named, is_certain)
             }
         }
-    } else if mail.unread == Some(UnreadReason::AutomaticReply) {
+    } else if is_automatic {
         (ContactState::Away, members_in(&mail.address), true)
     } else if mail.unread.is_none() {
         (ContactState::Declined, members_in(&mail.address), false)

@@ -20,6 +20,7 @@ const OBJECT: &str = "000D";
 const UTF_16_TEXT: &str = "001F";
 const WINDOWS_TEXT: &str = "001E";
 /// Property numbers of the MS-OXPROPS specification.
+const MESSAGE_CLASS: &str = "001A";
 const SUBJECT: &str = "0037";
 const HEADERS: &str = "007D";
 const SENDER_NAME: &str = "0C1A";
@@ -77,12 +78,15 @@ fn read_message(
         text.add_alternative(PartText::from_html(&decode_html(&html))?);
     }
     file.parts += text.length() / mail::TEXT_PER_PART;
+    // A colleague's absence notice has never left the company's server, so it may have no headers.
+    let class = file.text(folder, MESSAGE_CLASS).unwrap_or_default();
     let mut mail = ReceivedMail {
         sender: mail::clean_sender(if sender.is_empty() { &address } else { &sender }),
         address: mail::clean_sender(&address),
         has_failed_dmarc: headers.has_failed_dmarc,
         has_several_senders: headers.has_several_senders,
         unread: headers.unread,
+        may_be_automatic: headers.may_be_automatic || class.starts_with("IPM.Note.Rules."),
         subject: subject.unwrap_or(headers.subject),
         sent_ms: headers.sent_ms.or_else(|| file.delivered_ms(folder)),
         texts: text.into_versions(),

@@ -14,12 +14,14 @@ mod parser;
 mod reply_line;
 mod request_words;
 mod statement;
+mod subjects;
 
 use crate::response::AnswerDoubt;
 use line_text::{LineText, OwnedLineText, words_of};
 pub(crate) use reply_line::EMPHASIS;
 use request_words::RequestWords;
 pub(crate) use statement::Statement;
+use subjects::SubjectIndex;
 
 /// A question as a mail asked it.
 #[derive(Debug, Clone)]
@@ -63,6 +65,9 @@ pub(crate) struct AskedQuestions {
     questions: Vec<AskedQuestion>,
     /// Normalised names of the questions.
     names: Vec<String>,
+    /// The same names, as words of a sentence.
+    names_in_text: SubjectIndex,
+    titles: SubjectIndex,
     /// All texts of the mail.
     request_words: RequestWords,
 }
@@ -132,7 +137,9 @@ impl AskedQuestions {
         let texts = phrases.iter().chain(questions.iter().flat_map(|it| &it.texts)).chain(&titled);
         let request_words = RequestWords::new(texts.map(String::as_str));
         let names = questions.iter().map(|it| normalize(&it.name)).collect();
-        Self { questions, names, request_words }
+        let names_in_text = SubjectIndex::new(&questions, |it| std::slice::from_ref(&it.name));
+        let title_index = SubjectIndex::new(&questions, |it| &it.titles);
+        Self { questions, names, names_in_text, titles: title_index, request_words }
     }
 
     /// Returns the question with this index.
@@ -165,6 +172,14 @@ impl AskedQuestions {
         let comment = comment.to_owned();
         let words = text.typed().to_owned();
         Some(ReplyAnswer { question, statement, comment, words, doubt })
+    }
+
+    /// Returns whether the words of `answer` have the number of a level of its question.
+    fn has_level_number(&self, answer: &ReplyAnswer) -> bool {
+        let Some(AnswerForm::Levels(levels)) = self.get(answer.question).map(|it| &it.form) else {
+            return false;
+        };
+        words_of(&answer.words).split(' ').any(|word| levels.iter().any(|it| it.number == word))
     }
 
     /// Returns the words of an answer after the name of its question.

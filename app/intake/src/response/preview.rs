@@ -21,7 +21,7 @@ use muster_model::{
     review::{GuestSource, ImportReplies, RecordAnswers},
     snapshot::{GuestHistory, Workspace, progress::Progress},
 };
-use muster_scoring::answer::{Answer, AnswerVersion, Recording};
+use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use serde::Serialize;
 
@@ -57,7 +57,7 @@ pub struct PreviewedResponse {
     pub is_complete: bool,
     /// Number of answers that repeat those of the previous review.
     pub repeated: usize,
-    /// Number of answers that [`ReceivedResponse::keep_rest`] would add.
+    /// Number of answers that [`ReceivedResponse::keep_rest`] would add. Of several replies of one person, only the last has any.
     pub rest: usize,
     /// Parts that weren't read.
     pub unread: Vec<UnreadLine>,
@@ -150,16 +150,29 @@ impl IntakePreview {
         today: Date,
     ) -> Self {
         responses.sort_by(|a, b| (a.at, &a.source).cmp(&(b.at, &b.source)));
-        let mut mentioned = BTreeSet::new();
+        let mut answered = BTreeSet::new();
+        let mut mentions = BTreeMap::new();
         for response in responses.iter().filter(|it| it.is_current()) {
-            let key = |it: &ReceivedAnswer| {
-                Some((response.respondent?, response.review, it.question.clone()))
-            };
-            mentioned.extend(response.answers.iter().filter_map(key));
+            let Some((member, review)) = response.lane() else { continue };
+            answered
+                .extend(response.answers.iter().map(|it| (member, review, it.question.clone())));
+            for (question, words) in &response.context.mentions {
+                mentions.insert((member, review, question.clone()), words.clone());
+            }
         }
+        let changed = BTreeMap::new();
         let mut recorded =
-            RecordedAnswers { workspace, history, today, mentioned, changed: BTreeMap::new() };
-        Self { responses: responses.into_iter().map(|it| recorded.preview(it)).collect() }
+            RecordedAnswers { workspace, history, today, changed, answered, mentions };
+        let mut responses: Vec<_> = responses.into_iter().map(|it| recorded.preview(it)).collect();
+        // The user decides once for each person.
+        let mut lanes = BTreeSet::new();
+        for previewed in responses.iter_mut().rev() {
+            let has_rest = previewed.rest > 0 || previewed.response.context.keeps_rest;
+            if has_rest && !lanes.insert(previewed.response.lane()) {
+                previewed.rest = 0;
+            }
+        }
+        Self { responses }
     }
 
     /// Returns the number of answers that aren't imported, because a newer one is recorded.
@@ -186,10 +199,9 @@ impl IntakePreview {
     /// Returns the intent that records the changes of all responses, and submits the answers of those who are done.
     pub fn intent(&self) -> ImportReplies {
         let complete = self.responses.iter().filter(|it| it.is_complete);
-        let lane = |it: &PreviewedResponse| Some((it.response.respondent?, it.response.review));
         ImportReplies {
             replies: self.responses.iter().filter_map(PreviewedResponse::recording).collect(),
-            submissions: complete.filter_map(lane).collect(),
+            submissions: complete.filter_map(|it| it.response.lane()).collect(),
             unclear: self.responses.iter().flat_map(PreviewedResponse::unclear_lines).collect(),
         }
     }
@@ -270,11 +282,6 @@ impl PreviewedResponse {
         self.rows.iter().filter(|it| it.is_open()).count()
     }
 
-    /// Returns whether any answer was read from the response. Without one, it may be a refusal or an absence notice.
-    pub fn reports_changes(&self) -> bool {
-        self.changes.len() + self.same > 0
-    }
-
     /// Returns the number of answers that differ from earlier ones.
     pub fn differing(&self) -> usize {
         self.changes.iter().filter(|it| it.before.is_some()).count()
@@ -287,8 +294,10 @@ struct RecordedAnswers<'a> {
     history: &'a GuestHistory,
     today: Date,
     changed: BTreeMap<(MemberId, ReviewId, NodeId), Answer>,
-    /// The questions that any current reply of the import speaks about.
-    mentioned: BTreeSet<(MemberId, ReviewId, NodeId)>,
+    /// The questions for which any current reply of the import has a line, read or open.
+    answered: BTreeSet<(MemberId, ReviewId, NodeId)>,
+    /// The [mentions](super::ResponseContext::mentions) of all current replies of the import.
+    mentions: BTreeMap<(MemberId, ReviewId, NodeId), String>,
 }
 
 impl RecordedAnswers<'_> {
@@ -332,7 +341,7 @@ impl RecordedAnswers<'_> {
         let response = &preview.response;
         let mut rest = if preview.obstacle.is_none() { self.rest(response) } else { Vec::new() };
         if !response.context.keeps_rest {
-            preview.rest = std::mem::take(&mut rest).len();
+            preview.rest = rest.extract_if(.., |it| it.repeats_last).count();
         }
         let (answers, blank) = self.complete_answers(response, rest);
         let blank_row = |answer| PreviewRow { answer, before: None, state: RowState::LeftOut };
@@ -454,22 +463,27 @@ impl RecordedAnswers<'_> {
     }
 
     /// Returns last time's answers to the questions that are still unanswered after `response`, without their notes.
+    /// A question that the response mentions gets an open line instead.
     fn rest(&self, response: &ReceivedResponse) -> Vec<ReceivedAnswer> {
         let review = self.workspace.reviews.get(&response.review);
         let Some((review, member)) = review.zip(response.respondent) else { return Vec::new() };
         if !response.can_keep_rest() || self.is_own(response) {
             return Vec::new();
         }
-        let mut rest = unanswered_rest(self.workspace, review, member);
-        rest.retain(|id, _| {
-            !self.mentioned.contains(&(member, review.id, id.clone()))
-                && self.answer(response, id).is_none()
-        });
-        let repeat = |(question, value)| ReceivedAnswer {
-            repeats_last: true,
-            ..ReceivedAnswer::new(question, AnswerEntry::new(value, None))
-        };
-        rest.into_iter().map(repeat).collect()
+        let mut rest = Vec::new();
+        for (question, value) in unanswered_rest(self.workspace, review, member) {
+            let key = (member, review.id, question.clone());
+            if self.answered.contains(&key) || self.answer(response, &question).is_some() {
+                continue;
+            }
+            if let Some(words) = response.context.mentions.get(&question) {
+                rest.push(ReceivedAnswer::unclear(question, words));
+            } else if !self.mentions.contains_key(&key) {
+                let answer = ReceivedAnswer::new(question, AnswerEntry::new(value, None));
+                rest.push(ReceivedAnswer { repeats_last: true, ..answer });
+            }
+        }
+        rest
     }
 
     /// Returns the answers of a response together with `rest`, and blank answers for the respondent's other unanswered
@@ -488,14 +502,21 @@ impl RecordedAnswers<'_> {
             return (answers, Vec::new());
         };
         let last = last_answers(self.workspace, review, member);
-        for answer in answers.iter_mut().filter(|it| it.choice.is_none()) {
-            if let Some((value, question)) =
-                last.get(&answer.question).zip(framework.node(&answer.question))
-            {
-                answer.relate_to_last(value, framework.scale_of(question));
-            }
-        }
         answers.extend(rest);
+        for answer in answers.iter_mut().filter(|it| it.choice.is_none() && !it.repeats_last) {
+            let id = answer.question.clone();
+            let Some((value, question)) = last.get(&id).zip(framework.node(&id)) else { continue };
+            // Muster has filled in the sheet, so the words that came with it may be newer than the cell.
+            if response.route == AnswerRoute::Sheet
+                && answer.entry.value.as_ref() == Some(value)
+                && let Some(words) = self.mentions.get(&(member, review.id, id.clone()))
+            {
+                let note = answer.entry.note.take();
+                *answer = ReceivedAnswer::unclear(id, words);
+                answer.entry.note = note;
+            }
+            answer.relate_to_last(value, framework.scale_of(question));
+        }
 
         let given: BTreeSet<&NodeId> = answers.iter().map(|it| &it.question).collect();
         let mut unanswered = request::questions_for(review, framework, member);

@@ -363,12 +363,21 @@ impl ResponseReader<'_> {
         let is_armored = mail.texts.iter().any(|it| {
             it.contains("-----BEGIN PGP MESSAGE") || it.contains("-----BEGIN AGE ENCRYPTED")
         });
-        let reason = mail.unread.or(is_armored.then_some(UnreadReason::Encrypted));
+        let mut reason = mail.unread.or(is_armored.then_some(UnreadReason::Encrypted));
         let has_attached_answers = self.received.responses.len() > first;
-        let response = match reason {
+        let mut response = match reason {
             None => self.read_text_response(&origin, &mail.subject, &mail.texts),
             Some(_) => self.read_text_response(&origin, &mail.subject, &[]),
         };
+        if let Some(response) = &mut response
+            && mail.may_be_automatic
+            && !has_attached_answers
+            && response.answers.iter().all(|it| it.entry.value.is_none())
+        {
+            reason.get_or_insert(UnreadReason::AutomaticReply);
+            response.answers.clear();
+            response.context.mentions.clear();
+        }
         let rest = ResponseContext {
             unread: reason
                 .map(|reason| UnreadLine { text: String::new(), reason })
@@ -520,6 +529,7 @@ impl ResponseReader<'_> {
             }
         }
         response.is_foreign = request.is_none() && contains_code(subject);
+        let mentions = questions.find_mentions(&reply);
         response.answers = reply
             .answers
             .into_iter()
@@ -532,6 +542,7 @@ impl ResponseReader<'_> {
             unread: hidden.collect(),
             remarks: reply.remarks,
             remarks_above: reply.remarks_above,
+            mentions,
             text: shown_text(texts),
             ..response.context
         };
@@ -781,6 +792,15 @@ impl ResponseReader<'_> {
 }
 
 impl ReviewQuestions {
+    /// Returns the questions that the sender's words mention, each with those words.
+    fn find_mentions(&self, reply: &ParsedReply) -> BTreeMap<NodeId, String> {
+        let questions = self.framework.questions();
+        let mentions = self.asked.find_mentions(reply).into_iter();
+        mentions
+            .filter_map(|(index, words)| Some((questions.get(index)?.id.clone(), words)))
+            .collect()
+    }
+
     /// Reads `words`, which a sheet has in place of a level, like a line of a mail.
     fn read_cell(
         &self,
@@ -801,6 +821,7 @@ impl ResponseContext {
     fn append(&mut self, mut other: Self) {
         self.unread.append(&mut other.unread);
         self.remarks.append(&mut other.remarks);
+        self.mentions.append(&mut other.mentions);
         self.attachments.append(&mut other.attachments);
         if self.text.is_empty() {
             self.text = other.text;

@@ -110,6 +110,11 @@ impl ReceivedAnswer {
         )
     }
 
+    /// Creates an open line for `words`, which name no level that could be read.
+    pub(super) fn unclear(question: NodeId, words: &str) -> Self {
+        Self { words: words.to_owned(), doubt: Some(AnswerDoubt::Unclear), ..Self::blank(question) }
+    }
+
     /// Returns the note; empty if there is none.
     pub fn note(&self) -> &str {
         self.entry.note.as_deref().unwrap_or_default()

@@ -1,13 +1,18 @@
 //! The use case that records replies with answers.
 
+use std::collections::BTreeSet;
+
 use muster_base::{ids::EnvelopeId, time::Date};
 use muster_core::{
-    text::i18n::tr,
+    text::{i18n::tr, labels},
     use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview},
 };
 use muster_model::snapshot::{GuestHistory, Workspace};
 
-use super::{ReceivedResponse, preview::IntakePreview};
+use super::{
+    ReceivedResponse,
+    preview::{IntakePreview, PreviewedResponse},
+};
 
 /// Records the clear lines of replies, and keeps the unclear ones [waiting](super::waiting).
 #[derive(Debug, Clone)]
@@ -36,29 +41,51 @@ impl RecordReplies {
         answers.map(|it| &it.response).cloned().collect()
     }
 
-    /// Returns the replies without any answer that may mean “no changes”. Only the user can tell, so they stay in the
-    /// preview when other replies are recorded.
-    pub fn undecided(&self) -> Vec<ReceivedResponse> {
-        if self.answers.count_changes() == 0 {
-            return Vec::new();
-        }
-        let silent =
-            self.answers.responses.iter().filter(|it| it.rest > 0 && !it.reports_changes());
-        silent.map(|it| it.response.clone()).collect()
+    /// Returns whether `response` is one of these replies.
+    pub fn contains(&self, response: &ReceivedResponse) -> bool {
+        let mut all = self.answers.responses.iter().map(|it| &it.response);
+        all.any(|it| it.respondent == response.respondent && it.is_same_reply(response))
     }
 
-    /// Returns the replies that one button completes with last time's answers: those that report changes, and the one at
-    /// the position `shown`. Any other may be a refusal that the user hasn't read.
-    pub fn to_complete(&self, shown: usize) -> impl Iterator<Item = &ReceivedResponse> {
-        let all = self.answers.responses.iter().enumerate();
-        all.filter(move |(index, it)| it.rest > 0 && (it.reports_changes() || *index == shown))
-            .map(|(_, it)| &it.response)
+    /// Returns the number of last time's answers that the sender of `response` has left open. Only the user can tell
+    /// whether their words mean that these still hold.
+    pub fn count_rest(&self, response: &ReceivedResponse) -> usize {
+        let all = self.answers.responses.iter();
+        all.filter(|it| it.response.lane() == response.lane()).map(|it| it.rest).sum()
     }
 
-    /// Returns the position of the first reply that [`Self::to_complete`] leaves out.
-    pub fn next_to_read(&self, shown: usize) -> Option<usize> {
-        let mut all = self.answers.responses.iter().enumerate();
-        all.position(|(index, it)| it.rest > 0 && !it.reports_changes() && index != shown)
+    /// Returns the replies of the people who have left none of last time's answers open.
+    #[must_use]
+    pub fn without_undecided(&self) -> Self {
+        let undecided = self.answers.responses.iter().filter(|it| it.rest > 0);
+        let undecided: BTreeSet<_> = undecided.map(|it| it.response.lane()).collect();
+        self.select(|it| !undecided.contains(&it.lane()))
+    }
+
+    /// Returns all replies of the sender of `response`.
+    #[must_use]
+    pub fn of_sender(&self, response: &ReceivedResponse) -> Self {
+        self.select(|it| it.lane() == response.lane())
+    }
+
+    /// Returns these replies, completed with the answers from last time that they leave open.
+    #[must_use]
+    pub fn with_rest(&self, workspace: &Workspace, history: &GuestHistory, today: Date) -> Self {
+        let complete = |previewed: &PreviewedResponse| {
+            let mut response = previewed.response.clone();
+            if previewed.rest > 0 {
+                response.keep_rest();
+            }
+            response
+        };
+        let responses = self.answers.responses.iter().map(complete).collect();
+        Self { answers: IntakePreview::with_history(workspace, history, responses, today) }
+    }
+
+    /// Returns the replies of some people. Those of different people don't affect each other, so the comparison holds.
+    fn select(&self, is_selected: impl Fn(&ReceivedResponse) -> bool) -> Self {
+        let selected = self.answers.responses.iter().filter(|it| is_selected(&it.response));
+        Self { answers: IntakePreview { responses: selected.cloned().collect() } }
     }
 }
 
@@ -70,8 +97,14 @@ impl EditCase for RecordReplies {
         Ok(Preview { changeset, doubts: Vec::new() })
     }
 
-    fn conclude(&self, _workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<()> {
-        let headline = tr!("reply-were-recorded", n = self.answers.count_changes());
+    fn conclude(&self, workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<()> {
+        let mut headline = tr!("reply-were-recorded", n = self.answers.count_changes());
+        // The message may stand beside the next person's reply.
+        let senders: BTreeSet<_> =
+            self.answers.responses.iter().map(|it| it.response.respondent).collect();
+        if let (1, Some(Some(sender))) = (senders.len(), senders.first()) {
+            headline = format!("{}: {headline}", labels::member_name(workspace, *sender));
+        }
         Outcome {
             follow_up: (!saved.is_empty()).then_some(FollowUp::Undo),
             ..Outcome::new((), headline)

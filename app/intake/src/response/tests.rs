@@ -1,5 +1,6 @@
 //! Tests of the reply parser, with replies as mail programs write them and with random ones.
 
+mod answered_requests;
 mod hostile_replies;
 mod sample_replies;
 
@@ -26,8 +27,24 @@ use crate::{
     response::reader,
 };
 
+/// The order of a request's lines.
+#[derive(Debug, Clone, Copy)]
+enum Layout {
+    /// Each question has its levels, then its answer line.
+    OneList,
+    /// Version 0.4 put all answer lines first, and the questions below the signature.
+    AnswerLinesFirst,
+}
+
+const LAYOUTS: [Layout; 2] = [Layout::OneList, Layout::AnswerLinesFirst];
+
 /// Returns the text of a request, without greeting and code. It asks the questions `names`, or all if that is empty.
-fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) -> String {
+fn request_text(
+    framework: &Arc<Framework>,
+    layout: Layout,
+    language: Locale,
+    names: &[&str],
+) -> String {
     let framework = framework.in_language(language.code());
     let mut questions: Vec<&Node> = framework.questions();
     questions.retain(|it| names.is_empty() || names.contains(&it.reference.as_str()));
@@ -37,23 +54,38 @@ fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) ->
             Some((it.id.clone(), AnswerValue::Option(level.id.clone())))
         };
         let last = questions.iter().filter_map(second_level).collect();
-        let lines = request::answer_lines(&framework, &questions, &last);
-        let fixed = [
-            tr!("ask-purpose"),
-            &promise::describe(Secrecy::Blind),
-            tr!("ask-how"),
-            tr!("ask-repeat"),
-            &lines,
-            tr!("ask-else"),
-            tr!("ask-thanks"),
-        ];
-        let mut paragraphs: Vec<String> = fixed.map(str::to_owned).into();
         let decided = |it: &Node| {
             question_text::standing_line(&framework, it, &framework.scale_of(it)?.options[0].id)
         };
-        paragraphs.extend(request::write_questions(&framework, &questions, &last, &decided));
-        paragraphs.push(tr!("ask-reference").to_owned());
-        paragraphs.join("\n\n")
+        let blocks = request::write_questions(&framework, &questions, &last, &decided);
+        let paragraphs = match layout {
+            Layout::OneList => [
+                &promise::describe(Secrecy::Blind),
+                tr!("ask-how"),
+                tr!("ask-else"),
+                tr!("ask-repeat"),
+                &blocks.join("\n\n"),
+                tr!("ask-thanks"),
+            ]
+            .join("\n\n"),
+            Layout::AnswerLinesFirst => {
+                let parts = blocks.iter().map(|it| it.rsplit_once('\n').unwrap_or((it, "")));
+                let (sections, mut lines): (Vec<&str>, Vec<&str>) = parts.unzip();
+                lines.retain(|it| !it.is_empty());
+                [
+                    &question_text::earlier_promises()[1],
+                    tr!("ask-repeat"),
+                    tr!("ask-earlier-how"),
+                    &question_text::legend(&framework, questions[0]).unwrap_or_default(),
+                    &lines.join("\n"),
+                    tr!("ask-else"),
+                    tr!("ask-thanks"),
+                    &sections.join("\n\n"),
+                ]
+                .join("\n\n")
+            }
+        };
+        [tr!("ask-purpose"), &paragraphs, tr!("ask-reference")].join("\n\n")
     })
 }
 
@@ -108,12 +140,15 @@ fn a_quoted_request_contains_no_answers_and_no_remarks() {
     let check = |language: Locale| {
         for framework in framework::shipped_frameworks() {
             let asked = question_text::prepare_questions(&framework);
-            let text = request_text(&framework, language, &[]);
+            let texts = LAYOUTS.map(|it| request_text(&framework, it, language, &[]));
             let is_short = framework.questions().len() < 60;
             let narrow: &[(&str, usize)] =
                 if is_short { &[("> > ", 60), ("", 30), ("", 12)] } else { &[] };
-            for (mark, width) in [("> ", 76), ("", 1000)].iter().chain(narrow) {
-                let mut read = asked.parse_reply(&wrap_lines(&text, mark, *width));
+            let wrappings = [("> ", 76), ("", 1000)].iter().chain(narrow);
+            for (text, (mark, width)) in
+                wrappings.flat_map(|it| texts.iter().map(move |text| (text, it)))
+            {
+                let mut read = asked.parse_reply(&wrap_lines(text, mark, *width));
                 let name = &framework.pack().id;
                 // Lines of a word or two can't all be recognised. They may be shown, but nothing is ticked.
                 read.answers.retain(|it| *width >= 30 || it.doubt.is_none());
@@ -134,8 +169,10 @@ fn a_quoted_request_contains_no_answers_and_no_remarks() {
 fn a_quoted_request_has_no_answer_wherever_it_is_wrapped_or_cut_off() {
     let framework = framework::shipped_framework("five-dimensions").unwrap();
     let asked = question_text::prepare_questions(&framework);
-    for language in [Locale::English, Locale::German] {
-        let request = request_text(&framework, language, &["S1", "S9"]);
+    for (layout, language) in
+        LAYOUTS.into_iter().flat_map(|it| [(it, Locale::English), (it, Locale::German)])
+    {
+        let request = request_text(&framework, layout, language, &["S1", "S9"]);
         let start = request.find("\nS1 ").unwrap();
         let ends = (start..start + 1200).filter_map(|end| request.get(start..end));
         let cut = ends.map(|it| wrap_lines(it, "> ", 1000));
@@ -163,9 +200,11 @@ fn every_titled_answer_line_is_read_when_it_is_filled_in() {
             (it.id.clone(), AnswerValue::Option(german.scale_of(it).unwrap().options[0].id.clone()))
         });
         let lines = with_locale(Locale::German, || {
-            request::answer_lines(&german, &questions, &earlier.collect())
+            request::write_questions(&german, &questions, &earlier.collect(), &|_| None)
+                .join("\n\n")
         }) + "\n";
-        let filled = format!("{}\n\n{}", tr!("ask-how"), lines.replace(":\n", ": 1\n"));
+        let filled =
+            format!("{}\n\n{}", tr!("ask-how"), format!("{lines}\n").replace(":\n\n", ": 1\n\n"));
         let read = asked.parse_reply(&wrap_lines(&filled, "> ", 76));
         let clear = read.answers.iter().filter(|it| it.doubt.is_none() && it.words == "1");
         assert_eq!(clear.count(), questions.len(), "{}", summary(&asked, &read));
@@ -186,8 +225,9 @@ fn a_mail_without_a_date_has_no_time() {
 fn sample_replies_give_the_expected_answers() {
     let framework = framework::shipped_framework("five-dimensions").unwrap();
     let asked = question_text::prepare_questions(&framework);
-    let samples = sample_replies::sample_replies(&framework);
-    assert!(samples.len() >= 40, "{}", samples.len());
+    let samples: Vec<_> =
+        LAYOUTS.iter().flat_map(|it| sample_replies::sample_replies(&framework, *it)).collect();
+    assert!(samples.len() >= 80, "{}", samples.len());
     let mut wrong = Vec::new();
     for sample in samples {
         assert!(mail::is_mail(&sample.mail), "{}", sample.name);
@@ -454,7 +494,7 @@ fn the_answer_line_for_a_percentage_asks_for_one() {
     let asked = question_text::prepare_questions(&framework);
     let mut questions = framework.questions();
     questions.retain(|it| it.reference == "S10");
-    let line = request::answer_lines(&framework, &questions, &[].into());
+    let line = question_text::answer_line(&framework, questions[0], "S10", None);
     assert_eq!(line, "S10 Time spent preparing (in %, optional):");
     assert_eq!(summary(&asked, &asked.parse_reply(&format!("{line} 40"))), "S10=40");
 }

@@ -10,7 +10,7 @@ use muster_model::{
 use muster_scoring::answer::AnswerRoute;
 use muster_system::local_time;
 
-use super::{AnswerDoubt, ReceivedAnswer, ReceivedResponse, ResponseContext};
+use super::{ReceivedAnswer, ReceivedResponse, ResponseContext};
 
 /// Maximum length of a line that is kept, in characters.
 const MAX_LINE: usize = 2000;
@@ -31,9 +31,7 @@ pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedRe
         if given >= Some(line.sent) || !sender.is_some_and(|it| it.guest && it.removed.is_none()) {
             continue;
         }
-        let mut answer = ReceivedAnswer::blank(question.clone());
-        answer.words.clone_from(&line.text);
-        answer.doubt = Some(AnswerDoubt::Unclear);
+        let mut answer = ReceivedAnswer::unclear(question.clone(), &line.text);
         answer.entry.note = Some(line.text.clone());
         let reply = empty_reply(line, *route);
         match replies

@@ -135,9 +135,7 @@ fn draw_unfolded(
     question: &CurrentQuestion<'_>,
 ) {
     let mut card = question.card.clone();
-    if let Some(kept) = &row.kept
-        && !row.was_fixed
-    {
+    if let Some(kept) = &row.kept {
         card.chosen = (0..)
             .map_while(|it| card.level(it))
             .position(|it| Some(&it.option) == kept.value.option());
@@ -199,15 +197,15 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, changes: &Cha
     });
 }
 
-/// Draws the button that ends an interview with last time's answers, if any are left to keep.
+/// Draws the button that ends an interview with last time's answers, if any are left to keep. It is never blue: only the
+/// interviewer knows whether the guest has said so.
 pub(super) fn draw_keep_rest(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerDraft>,
     page: &AnswerPage,
-    style: fn(&'static str) -> Button<'static>,
 ) {
     if page.has_answers_to_keep()
-        && style(tr!("answer-changes-keep")).why_not(cx.read_only()).ui(ui).clicked()
+        && Button::secondary(tr!("reply-nothing-else")).why_not(cx.read_only()).ui(ui).clicked()
     {
         let now = ui.input(|it| it.time);
         super::save_typed(cx, now, |_, _| true);

@@ -151,9 +151,9 @@ impl<'a> AnswerContext<'a> {
             && !self.pending.contains_key(&self.place(question))
     }
 
-    /// Returns the respondent's answer to `question` in the previous review, if there was one.
-    pub fn previous_answer(&self, question: &NodeId) -> Option<PreviousAnswer> {
-        self.workspace.previous_answer(self.review, self.respondent()?, question)
+    /// Returns the respondent's answer to `question` in the previous review, if it may be repeated.
+    pub fn previous_answer(&self, question: &Node) -> Option<PreviousAnswer> {
+        self.workspace.answer_to_repeat(self.review, self.respondent()?, question)
     }
 
     /// Returns the reason why the user can't change the respondent's answers, if there is one.

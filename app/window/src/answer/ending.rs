@@ -282,11 +282,10 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     draw_message(ui, &tr!("answer-missing", n = n), tr!("answer-missing-means"));
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().interact_size.y = theme::FIELD;
-        super::changes::draw_keep_rest(ui, cx, page, Button::primary);
-        let style = if page.has_answers_to_keep() { Button::secondary } else { Button::primary };
-        if style(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
+        if Button::primary(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
             show_missing(cx, page);
         }
+        super::changes::draw_keep_rest(ui, cx, page);
         let label = tr!("answer-missing-skip", step = last_step_label(cx));
         let why_not = submission(cx, page).and_then(|it| cx.prepare(&it).err());
         if Button::secondary(&label).why_not(why_not.as_deref()).ui(ui).clicked() {

@@ -197,7 +197,7 @@ fn draw_aside(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Cur
         text::strong(ui, tr!("notes-last-note"));
         text::body(ui, &note);
     }
-    super::changes::draw_keep_rest(ui, cx, question.page, Button::secondary);
+    super::changes::draw_keep_rest(ui, cx, question.page);
     draw_others(ui, cx, shown, node);
     ui.add_space(theme::XS);
     layout::rule(ui);

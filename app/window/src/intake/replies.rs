@@ -1,9 +1,11 @@
 //! The page of replies: the senders, and one reply's text beside the answers that were read from it.
 //!
-//! One button records all of them. It takes the place of Collect.
+//! One button records all of them, except those that leave last time's answers open: the user reads each of these, and
+//! says what it means. The page takes the place of Collect.
 
 mod answer_row;
 mod reply;
+mod rest;
 mod split_row;
 
 use std::{path::PathBuf, sync::Arc};
@@ -37,6 +39,7 @@ use crate::{
     },
 };
 use reply::ShownReply;
+use rest::{RestChoice, RestQuestion};
 
 /// Width of the list of senders.
 const SENDERS: f32 = 230.0;
@@ -53,12 +56,14 @@ pub struct RepliesDraft {
     /// The comparison of `responses` with this snapshot.
     preview: Option<(Arc<Workspace>, Arc<RecordReplies>)>,
     selected: usize,
-    /// Number of times that replies were opened. It keys the scroll position, so that the page starts at its top.
+    /// Number of times that replies were opened or recorded. It keys the scroll position, so that the page starts at its top.
     times_opened: usize,
     shows_all_questions: bool,
     shows_whole_text: bool,
     attaches_originals: bool,
     recording: Task<Outcome<()>>,
+    /// The replies that `recording` writes.
+    recorded: Option<RecordReplies>,
     opening: Task<(TempDir, PathBuf), String>,
     /// Folders with copies of attachments that other programs show.
     open_copies: Vec<TempDir>,
@@ -121,11 +126,14 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
         None => {}
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(_)) => {
-            let Some((workspace, recorded)) = draft.preview.take() else { return };
-            draft.responses = [recorded.left_over(), recorded.undecided()].concat();
-            if draft.attaches_originals {
+            let Some(recorded) = draft.recorded.take() else { return };
+            draft.responses.retain(|it| !recorded.contains(it));
+            draft.responses.extend(recorded.left_over());
+            draft.preview = None;
+            draft.times_opened += 1;
+            if let Some(workspace) = cx.state.workspace.filter(|_| draft.attaches_originals) {
                 let originals = recorded.answers.originals().into_iter();
-                cx.effects.extend(originals.map(|it| Effect::Attach(workspace.id, it)));
+                cx.effects.extend(originals.map(|it| Effect::Attach(workspace, it)));
             }
             for response in recorded.answers.responses.iter().map(|it| &it.response) {
                 cx.route(Route::NoteStates(response.review, response.state_changes()));
@@ -171,7 +179,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         preview.answers.responses.iter().map(|previewed| ShownReply { previewed }).collect();
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         let page = cx.state.screen.title();
+        let why_not = cx.read_only();
         let draft = &mut cx.drafts.replies;
+        let mut choice = None;
         layout::column(ui, theme::WIDE, |ui| {
             let name = tr!("reply-back", page = page);
             if Button::link(page).icon(icon::ARROW_LEFT).name(&name).ui(ui).clicked() {
@@ -180,8 +190,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             text::title(ui, &tr!("reply-title", n = replies.len()));
             feedback::warnings(ui, draft.problems.iter().map(|it| Advice::new(it, "")));
             ui.add_space(theme::XS);
-            draw_replies(ui, draft, workspace, &replies);
+            draw_replies(ui, draft, workspace, &replies, |ui, response| {
+                let question = RestQuestion { workspace, preview: &preview, response, why_not };
+                choice = question.ui(ui).map(|it| (it, preview.of_sender(response)));
+            });
         });
+        if let Some((choice, replies)) = choice {
+            record_sender(cx, workspace, replies, choice);
+        }
     };
     layout::keyed(ui, cx.drafts.replies.times_opened, |ui| {
         layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, &preview));
@@ -191,11 +207,37 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
+/// Records the `replies` of one person, as the user has read them.
+fn record_sender(
+    cx: &mut PageContext<'_, Drafts>,
+    workspace: &Workspace,
+    replies: RecordReplies,
+    choice: RestChoice,
+) {
+    let Some(history) = cx.drafts.replies.history.value() else { return };
+    let replies = match choice {
+        RestChoice::WaitForMore => replies,
+        RestChoice::NothingElseChanged => {
+            replies.with_rest(workspace, history, local_time::local_day(cx.now))
+        }
+    };
+    record(cx, replies);
+}
+
+fn record(cx: &mut PageContext<'_, Drafts>, replies: RecordReplies) {
+    if !cx.drafts.replies.recording.is_running() {
+        cx.drafts.replies.recording = cx.run(replies.clone());
+        cx.drafts.replies.recorded = Some(replies);
+    }
+}
+
+/// Draws the list of senders, and the selected reply with `draw_below` under it.
 fn draw_replies(
     ui: &mut Ui,
     draft: &mut RepliesDraft,
     workspace: &Workspace,
     replies: &[ShownReply<'_>],
+    mut draw_below: impl FnMut(&mut Ui, &ReceivedResponse),
 ) {
     draft.selected = draft.selected.min(replies.len().saturating_sub(1));
     let width = ui.available_width();
@@ -220,7 +262,10 @@ fn draw_replies(
                 },
             );
         } else if let Some(reply) = replies.get(draft.selected) {
-            layout::keyed(ui, draft.selected, |ui| reply.ui(ui, draft, workspace));
+            layout::keyed(ui, draft.selected, |ui| {
+                reply.ui(ui, draft, workspace);
+                draw_below(ui, reply.response());
+            });
         }
     };
     if is_wide {
@@ -260,31 +305,25 @@ fn draw_sender(
     entry.clicked()
 }
 
+/// Draws the button that records the replies that need no decision.
 fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordReplies) {
-    let n = preview.answers.count_changes();
+    let decided = preview.without_undecided();
+    let n = decided.answers.count_changes();
     let waiting = preview.answers.count_waiting();
     let label = if n == 0 { tr!("reply-done").to_owned() } else { tr!("reply-record", n = n) };
-    let is_blocked = n == 0 && preview.left_over().len() == cx.drafts.replies.responses.len();
+    let is_blocked = n == 0 && decided.left_over().len() == decided.answers.responses.len();
     let why_not = cx.read_only().or(is_blocked.then_some(tr!("reply-not-recorded")));
+    let shown = preview.answers.responses.get(cx.drafts.replies.selected);
+    // Beside a reply that it doesn't record, the button would look like a third choice.
+    let records_shown = shown.is_some_and(|it| preview.count_rest(&it.response) == 0);
     layout::at_right(ui, |ui| {
         if waiting > 0 {
             text::muted(ui, &tr!("reply-can-wait", n = waiting));
         }
-        let shown = cx.drafts.replies.selected;
-        let has_rest = preview.to_complete(shown).next().is_some();
-        let record = if has_rest { Button::secondary(&label) } else { Button::primary(&label) };
-        if record.ignores_enter().why_not(why_not).ui(ui).clicked()
-            && !cx.drafts.replies.recording.is_running()
+        if records_shown
+            && Button::primary(&label).ignores_enter().why_not(why_not).ui(ui).clicked()
         {
-            cx.drafts.replies.recording = cx.run(preview.clone());
-        }
-        if has_rest && Button::primary(tr!("reply-keep-rest")).ignores_enter().ui(ui).clicked() {
-            cx.drafts.replies.selected = preview.next_to_read(shown).unwrap_or(shown);
-            for response in preview.to_complete(shown) {
-                let mut edited = response.clone();
-                edited.keep_rest();
-                cx.drafts.replies.replace(response, Some(edited));
-            }
+            record(cx, decided);
         }
     });
 }

@@ -9,11 +9,11 @@ use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::framework::Scale;
 use serde::{Deserialize, Serialize};
 
-pub use self::numbers::SourceScale;
 pub(super) use self::{
     numbers::NumberRule,
     status::{by_word, is_sentence, without_level, yes_or_no},
 };
+pub use self::{numbers::SourceScale, status::means_dont_know};
 use super::{TableFile, is_one_of, sheet, words};
 use crate::table::cell_values;
 

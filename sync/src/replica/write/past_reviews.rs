@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::{
-    ids::{MemberId, ReviewId},
+    ids::{MemberId, NodeId, ReviewId},
     names::is_same_name,
     time::{Date, Timestamp},
 };
@@ -14,8 +14,12 @@ use muster_model::{
     },
     control::op::ReviewDate,
     rights::refusal::Refusal,
+    snapshot::{Review, Workspace, last_answers::LastAnswerStatus},
 };
-use muster_scoring::answer::AnswerRoute;
+use muster_scoring::{
+    answer::{Answer, AnswerRoute},
+    framework::Framework,
+};
 
 use super::WriteResult;
 use crate::replica::{Replica, WriteError};
@@ -83,7 +87,7 @@ impl Replica {
         let review = opened.id;
         let assessment = opened.assessment;
         let framework = self.framework_of(opened.id)?;
-        let answers = workspace.answers_to_confirm(opened, me, &framework.questions()).answers;
+        let answers = continued_answers(&workspace, opened, me, &framework);
         if !answers.is_empty() {
             ids.extend(self.write_edit(Edit::Answer { review, answers }, now)?);
         }
@@ -119,7 +123,7 @@ impl Replica {
         let workspace = self.snapshot();
         let framework = self.framework_of(review)?;
         let opened = workspace.reviews.get(&review).ok_or(Refusal::NoReview)?;
-        let answers = workspace.answers_to_confirm(opened, guest, &framework.questions()).answers;
+        let answers = continued_answers(&workspace, opened, guest, &framework);
         let asked = opened.questions_of(&framework, guest);
         let is_complete = !answers.is_empty()
             && asked.iter().all(|question| answers.iter().any(|(id, _)| *id == question.id));
@@ -137,4 +141,18 @@ impl Replica {
         let submit = is_complete.then_some(GuestEdit::Submit { guest, review });
         Ok(by_source.into_iter().map(record).chain(submit).collect())
     }
+}
+
+/// Returns the answers of `member` with which `review` continues the previous one. Their optional answers belong to them.
+fn continued_answers(
+    workspace: &Workspace,
+    review: &Review,
+    member: MemberId,
+    framework: &Framework,
+) -> Vec<(NodeId, Option<Answer>)> {
+    let mut last = workspace.last_answers(review, member, &framework.questions());
+    last.retain(|_, it| {
+        matches!(it.status, LastAnswerStatus::Offered | LastAnswerStatus::Optional)
+    });
+    last.into_iter().map(|(question, it)| (question, Some(it.to_answer()))).collect()
 }

@@ -41,7 +41,7 @@ pub(crate) struct ReplyImport {
     pub(crate) consent: UserConsent,
     /// Whether sheets without a code are the user's own.
     pub(crate) is_for_me: bool,
-    /// Whether guests keep last time's answers to the questions that they left out.
+    /// Whether last time's answers fill the questions that a form leaves out, or the replies of the guest whom `--for` names.
     pub(crate) keeps_rest: bool,
 }
 
@@ -93,7 +93,9 @@ async fn record(
     let history = session.node().guest_history(workspace.id).await?;
     let compare = |it| IntakePreview::with_history(workspace, &history, it, local_time::today());
     let mut first = compare(responses);
-    for previewed in first.responses.iter_mut().filter(|it| keeps_rest && it.rest > 0) {
+    // The user vouches for one person's words at a time: a folder may also hold “I'll look at it next week”.
+    let is_confirmed = keeps_rest && context.guest.is_some();
+    for previewed in first.responses.iter_mut().filter(|it| is_confirmed && it.rest > 0) {
         previewed.response.keep_rest();
     }
     let preview = compare(rows.apply(&first));
@@ -120,11 +122,28 @@ async fn record(
     if preview.count_outdated() > 0 {
         out.note(OLDER_ANSWERS)?;
     }
-    if preview.responses.iter().any(|it| it.rest > 0) {
-        out.note("To keep the rest as last time, import again with --keep-rest.")?;
+    let with_rest: Vec<_> = preview.responses.iter().filter(|it| it.rest > 0).collect();
+    for previewed in &with_rest {
+        out.note(describe_rest(workspace, previewed))?;
     }
     out.json(serde_json::json!({ "responses": preview.responses, "problems": problems, "changed": changed }))?;
-    undecided.map_or(Ok(()), Err)
+    let needs_name = (keeps_rest && !with_rest.is_empty()).then(|| {
+        Failure::decision(
+            "Last time's answers weren't kept: only you can tell whose reply means that nothing else changed",
+            "Import that reply alone, with --keep-rest --for NAME",
+        )
+    });
+    undecided.or(needs_name).map_or(Ok(()), Err)
+}
+
+/// Says that a reply leaves last time's answers open, and how to keep them.
+fn describe_rest(workspace: &Workspace, previewed: &PreviewedResponse) -> String {
+    let name = describe::sender_name(workspace, &previewed.response);
+    format!(
+        "{name}: {}. If {} means that nothing else changed, import it with --keep-rest --for \"{name}\".",
+        tr!("reply-unanswered", n = previewed.rest),
+        previewed.response.source
+    )
 }
 
 /// Gives responses to the guest whom `--for` names, or sheets without a code to the user.

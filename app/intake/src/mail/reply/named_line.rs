@@ -25,6 +25,11 @@ impl NamedPart<'_> {
     pub(super) fn is_bare(&self) -> bool {
         self.rest.without_leading(SEPARATORS).is_empty()
     }
+
+    /// Returns whether a number follows name and title.
+    fn has_number(&self) -> bool {
+        self.rest.without_leading(SEPARATORS).normalized().starts_with(char::is_numeric)
+    }
 }
 
 /// A line, split at the names of questions.
@@ -42,6 +47,12 @@ impl NamedLine<'_> {
     pub(super) fn is_alone(&self) -> bool {
         self.parts.len() == 1 && !self.has_preamble
     }
+
+    /// Returns whether any names are only mentioned: none begins the line, and none has a colon or number after it.
+    pub(super) fn is_prose(&self) -> bool {
+        let is_answer = |it: &NamedPart<'_>| it.is_prompt || it.has_number();
+        !self.begins_with_name && !self.parts.iter().any(is_answer)
+    }
 }
 
 impl AskedQuestions {
@@ -54,11 +65,8 @@ impl AskedQuestions {
     ) -> NamedLine<'a> {
         let line = line.without_leading(BULLETS);
         let mut named = NamedLine::default();
-        let mut current = self.find_name(line).or_else(|| {
-            let (_, item) = split_item(line.normalized())?;
-            let item = line.after(line.normalized().len() - item.len());
-            self.find_name(item.without_leading(BULLETS))
-        });
+        let mut current =
+            self.find_name(line).or_else(|| self.find_name(without_item_marker(line)));
         named.begins_with_name = current.is_some();
         if let Some(first) = current
             && let Some(last) = self.find_range_end(first)
@@ -82,9 +90,7 @@ impl AskedQuestions {
             let follows_word =
                 before.is_some_and(|it| it.trim_end().ends_with(char::is_alphabetic));
             let is_part = |it: &NamedPart<'_>| {
-                let has_number =
-                    it.rest.without_leading(SEPARATORS).normalized().starts_with(char::is_numeric);
-                let is_mention = is_in_text || it.is_bare() || (follows_word && !has_number);
+                let is_mention = is_in_text || it.is_bare() || (follows_word && !it.has_number());
                 it.is_prompt || current.is_none() || !is_mention
             };
             let Some(next) = self.find_name(word).filter(is_part) else {
@@ -141,6 +147,13 @@ impl AskedQuestions {
         let is_prompt = rest.without_leading(&[' ', '*', '_']).normalized().starts_with(':');
         Some(NamedPart { question, rest, is_prompt, is_joined: joined.is_some() })
     }
+}
+
+/// Returns a line without the bullet or number of a list.
+pub(super) fn without_item_marker(line: LineText<'_>) -> LineText<'_> {
+    let line = line.without_leading(BULLETS);
+    let Some((_, item)) = split_item(line.normalized()) else { return line };
+    line.after(line.normalized().len() - item.len()).without_leading(BULLETS)
 }
 
 /// Returns whether the text after a name makes it a postcode, as in `M1 4BT`, and begins no sentence.

@@ -1,8 +1,8 @@
 //! Parser for the lines of a reply, one after the other.
 //!
-//! The *request* is the mail with the questions. It has an empty *prompt* for each question (`S1 Budget:`), and below them a
-//! *section* with the text and the levels of each. Words belong to a question if they follow its name, or stand below
-//! its prompt or in its section.
+//! The *request* is the mail with the questions. Each has a *section* with its text and levels, which ends with an empty
+//! *prompt* (`S1 Budget:`). Up to version 0.4, all prompts stood together above the sections. Words belong to a question if
+//! they follow its name or title, or stand below its prompt or in its section.
 //!
 //! Only two places are certainly the sender's: their own text, and the request to which they reply. Words in any other
 //! place stay open. Text between two answers is the first one's note. The sender's other lines are returned as *remarks*.
@@ -81,7 +81,8 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str) -> ParsedReply {
             .map(|it| it.source.depth)
             .collect(),
         last_request_line: lines.iter().rposition(|it| is_request(it) || it.is_prompt()),
-        last_section: lines.iter().rposition(|it| matches!(it.role, LineRole::Section(_))),
+        end_of_sections: find_end_of_sections(&lines),
+        last_section: None,
         place: None,
         wrapped: None,
         note: None,
@@ -103,6 +104,21 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str) -> ParsedReply {
         parser.take_line(line, LinePosition { index, precedes_prompt });
     }
     parser.finish()
+}
+
+/// Returns the index of the prompt that ends the last section, or else that of the section's first line.
+fn find_end_of_sections(lines: &[ClassifiedLine<'_>]) -> Option<usize> {
+    let start = lines.iter().rposition(|it| matches!(it.role, LineRole::Section(_)))?;
+    let section = lines.get(start)?;
+    let ends_section = |line: &ClassifiedLine<'_>| {
+        let (LineRole::Section(question), LineRole::Named(named)) = (&section.role, &line.role)
+        else {
+            return false;
+        };
+        line.source.depth == section.source.depth
+            && named.parts.first().is_some_and(|it| it.is_prompt && it.question == *question)
+    };
+    Some(start + lines.iter().skip(start).position(ends_section).unwrap_or(0))
 }
 
 /// Tells the lines of the request from the others.
@@ -139,6 +155,13 @@ fn classify<'a>(asked: &AskedQuestions, lines: &'a [ReplyLine]) -> Vec<Classifie
                 LineRole::Section(part.question)
             }
             _ if is_request => LineRole::Request,
+            // A wrapped line of the request may begin with a title, so only the sender's own lines are searched.
+            _ if is_own
+                && named.is_prose()
+                && let Some(titled) = asked.split_at_title(text) =>
+            {
+                LineRole::Named(titled)
+            }
             _ if named.parts.is_empty() => LineRole::Other,
             _ => LineRole::Named(named),
         };
@@ -163,7 +186,9 @@ struct ReplyParser<'a> {
     /// Depths at which the reply quotes the request.
     request_depths: BTreeSet<usize>,
     last_request_line: Option<usize>,
-    last_section: Option<usize>,
+    end_of_sections: Option<usize>,
+    /// Depth and question of the nearest section above the line.
+    last_section: Option<(usize, usize)>,
     /// The prompt or section that the line is below.
     place: Option<Place>,
     /// Number of `>` of the previous line, if it has an answer and may have been wrapped.
@@ -198,7 +223,7 @@ struct PendingNote {
 #[derive(Debug, Clone, Copy)]
 struct Place {
     question: usize,
-    is_prompt: bool,
+    kind: PlaceKind,
     marks: usize,
     depth: usize,
     /// Whether no empty line has followed yet.
@@ -207,10 +232,24 @@ struct Place {
     is_answered: bool,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum PlaceKind {
+    Section,
+    /// The prompt that ends the section of its question.
+    EndOfSection,
+    /// A prompt in a list of prompts, or one that the sender typed.
+    Prompt,
+}
+
 impl Place {
+    fn is_prompt(self) -> bool {
+        self.kind != PlaceKind::Section
+    }
+
     fn new(question: usize, line: &ReplyLine) -> Self {
         let ReplyLine { marks, depth, .. } = *line;
-        Self { question, is_prompt: false, marks, depth, is_adjacent: true, is_answered: false }
+        let kind = PlaceKind::Section;
+        Self { question, kind, marks, depth, is_adjacent: true, is_answered: false }
     }
 }
 
@@ -243,7 +282,7 @@ impl ReplyParser<'_> {
         if self.found.is_empty() {
             self.reply.remarks_above = self.reply.remarks.len();
         }
-        self.end_note(line);
+        self.end_note(line, position);
         let count = self.found.len();
         match &line.role {
             LineRole::Empty => {
@@ -252,7 +291,10 @@ impl ReplyParser<'_> {
                 }
             }
             LineRole::Heading => self.place = None,
-            LineRole::Section(question) => self.place = Some(Place::new(*question, line.source)),
+            LineRole::Section(question) => {
+                self.last_section = Some((line.source.depth, *question));
+                self.place = Some(Place::new(*question, line.source));
+            }
             LineRole::Request => self.take_request_line(line, position),
             LineRole::Named(named) => self.take_named(named, line),
             LineRole::Other if wrapped == Some(line.source.marks) && !line.may_be_signature() => {
@@ -267,13 +309,18 @@ impl ReplyParser<'_> {
     }
 
     /// Gives the last answer the text below it, if `line` continues the same list. A signature is followed by none.
-    fn end_note(&mut self, line: &ClassifiedLine<'_>) {
+    fn end_note(&mut self, line: &ClassifiedLine<'_>, position: LinePosition) {
         let continues_list = match &line.role {
             LineRole::Empty | LineRole::Other => return,
             LineRole::Heading => false,
             LineRole::Named(named) => named.begins_with_name,
             LineRole::Section(_) => true,
-            LineRole::Request => !line.is_own && self.place.is_some_and(|it| it.is_adjacent),
+            LineRole::Request => self.place.is_some_and(|place| {
+                // The title of a dimension stands between two sections.
+                let is_between_sections = place.kind == PlaceKind::EndOfSection
+                    && self.end_of_sections > Some(position.index);
+                !line.is_own && (place.is_adjacent || is_between_sections)
+            }),
         };
         if let Some(note) = self.note.take()
             && continues_list
@@ -292,7 +339,7 @@ impl ReplyParser<'_> {
     /// Notes the lines of levels, which the sender may have marked, deleted or copied below a prompt.
     fn take_request_line(&mut self, line: &ClassifiedLine<'_>, position: LinePosition) {
         let Some(place) = self.place else { return };
-        if place.is_prompt {
+        if place.is_prompt() {
             let is_copied = self.level_of(place, line.source).is_some()
                 && !place.is_answered
                 && (place.is_adjacent || line.source.marks < place.marks);
@@ -337,8 +384,8 @@ impl ReplyParser<'_> {
                         .certainly_contains(&words_of(part.rest.normalized()))
                     && !is_alone);
             if part.is_prompt || (is_empty && is_alone) {
-                let place = Place::new(part.question, source);
-                self.place = Some(Place { is_prompt: true, is_answered: !is_empty, ..place });
+                self.place =
+                    Some(Place { is_answered: !is_empty, ..self.prompt(part.question, source) });
                 if is_empty {
                     let position = self.empty_prompts.len();
                     self.empty_prompts.entry((source.depth, part.question)).or_insert(position);
@@ -353,7 +400,7 @@ impl ReplyParser<'_> {
             if named.has_preamble
                 && !part.is_prompt
                 && answer.statement.is_none()
-                && !self.has_level_number(&answer)
+                && !self.asked.has_level_number(&answer)
             {
                 continue;
             }
@@ -376,12 +423,11 @@ impl ReplyParser<'_> {
         }
     }
 
-    fn has_level_number(&self, answer: &ReplyAnswer) -> bool {
-        let Some(AnswerForm::Levels(levels)) = self.asked.get(answer.question).map(|it| &it.form)
-        else {
-            return false;
-        };
-        words_of(&answer.words).split(' ').any(|word| levels.iter().any(|it| it.number == word))
+    /// Returns the place below the prompt for `question` in `line`.
+    fn prompt(&self, question: usize, line: &ReplyLine) -> Place {
+        let ends_section = self.last_section == Some((line.depth, question));
+        let kind = if ends_section { PlaceKind::EndOfSection } else { PlaceKind::Prompt };
+        Place { kind, ..Place::new(question, line) }
     }
 
     /// Reads the words after the name of a question. Returns `None` for a mere mention in a quoted mail.
@@ -437,15 +483,15 @@ impl ReplyParser<'_> {
         let source = line.source;
         let is_above = |last: Option<usize>| last.is_some_and(|it| it > position.index);
         let place = self.place.filter(|place| {
-            let is_enclosed = if place.is_prompt {
-                position.precedes_prompt
-            } else {
-                is_above(self.last_section)
+            let is_enclosed = match place.kind {
+                PlaceKind::Section => is_above(self.end_of_sections),
+                PlaceKind::EndOfSection => is_above(self.last_request_line),
+                PlaceKind::Prompt => position.precedes_prompt,
             };
             let is_inserted = source.marks < place.marks && is_above(self.last_request_line);
             place.is_adjacent || is_enclosed || is_inserted
         });
-        if let Some(place) = place.filter(|it| !it.is_prompt)
+        if let Some(place) = place.filter(|it| !it.is_prompt())
             && let Some(level) = self.level_of(place, source)
         {
             return self
@@ -486,7 +532,7 @@ impl ReplyParser<'_> {
         // A quotation may be cut off in the middle of a line.
         let is_inside = self.last_request_line > Some(position.index);
         // Any line, such as a signature, reads like the answer to a question without levels.
-        if is_text || !(line.is_own || place.is_prompt || is_inside) {
+        if is_text || !(line.is_own || place.is_prompt() || is_inside) {
             answer.doubt.get_or_insert(AnswerDoubt::Unclear);
         }
         if !line.is_own && !self.is_replied_to(source.depth) {

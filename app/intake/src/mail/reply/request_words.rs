@@ -52,8 +52,10 @@ impl RequestWords {
     /// Returns whether a text of a request goes on with `words` after the words `above`.
     pub(super) fn continues(&self, above: &str, words: &str) -> bool {
         let above: Vec<&str> = above.split_whitespace().collect();
-        let last_two = above.get(above.len().saturating_sub(2)..).unwrap_or_default().join(" ");
-        !last_two.is_empty() && self.joined.contains(&format!(" {last_two}{words}"))
+        // With fewer words, an answer “2” below “Last time: 1 = Ad hoc” would continue a list of the levels.
+        let start = above.len().saturating_sub(SEQUENCE_LENGTH);
+        let ending = above.get(start..).unwrap_or_default().join(" ");
+        !ending.is_empty() && self.joined.contains(&format!(" {ending}{words}"))
     }
 
     /// Returns whether a line has enough words to be recognised, and is part of a request.

@@ -3,6 +3,8 @@
 //! A leading number is a level, and the words after it are a note. The line stays open if the number is part of a word,
 //! a date, a range or another scale, or if it may count the next word. A word inside a sentence is never a level.
 
+use muster_formats::answers::means_dont_know;
+
 use super::{
     AnswerForm, AskedLevel, AskedQuestion,
     line_text::{LineText, words_of},
@@ -48,6 +50,8 @@ pub(super) const SEPARATORS: &[char] =
 const MAX_HEDGE_WORDS: usize = 3;
 /// Maximum number of words in a tag before an answer.
 const MAX_TAG_WORDS: usize = 2;
+/// Maximum number of words in a phrase such as “I do not know”.
+const MAX_DONT_KNOW_WORDS: usize = 4;
 /// Maximum number of digits in a level or percentage. Years are longer.
 const MAX_DIGITS: usize = 3;
 
@@ -57,17 +61,6 @@ const MONTHS: &str = "january february march april june july august september oc
 
 /// The words for levels and for other answers that requests use.
 const LEVEL: &[&str] = &["level", "stufe", "reifegrad"];
-const DONT_KNOW: &[&str] = &[
-    "don't know",
-    "dont know",
-    "i don't know",
-    "no idea",
-    "dunno",
-    "keine ahnung",
-    "weiß nicht",
-    "weiss nicht",
-    "weiß ich nicht",
-];
 /// The numbers from 1 in words.
 const NUMERALS: [[&str; 2]; 5] =
     [["one", "eins"], ["two", "zwei"], ["three", "drei"], ["four", "vier"], ["five", "fünf"]];
@@ -111,7 +104,7 @@ pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<
             with_note(statement, rest)
         }
     };
-    if let Some(rest) = text.strip_any(DONT_KNOW).filter(is_answer) {
+    if let Some(rest) = strip_dont_know(text).filter(is_answer) {
         return without_level(Statement::DontKnow, rest);
     }
     if let Some(rest) = text.strip_any(NOT_APPLICABLE) {
@@ -128,12 +121,28 @@ pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<
     }
 }
 
+/// Returns the text after the longest beginning that a table would read as “don't know”.
+fn strip_dont_know(text: LineText<'_>) -> Option<LineText<'_>> {
+    let mut rest = text;
+    let mut longest = None;
+    for _ in 0..MAX_DONT_KNOW_WORDS {
+        rest = rest.without_leading(&[' ', '\'']).after_word();
+        let phrase = text.before(rest).normalized();
+        // Before an answer, “DK” is the sender's initials.
+        let may_be_initials = phrase.len() <= 2 && !rest.without_leading(SEPARATORS).is_empty();
+        if means_dont_know(phrase) && !may_be_initials {
+            longest = Some(rest);
+        }
+    }
+    longest
+}
+
 /// Returns the text after a tag such as `[BA]` or `Answer:`, if a number follows it.
 fn without_tag<'a>(text: LineText<'a>, question: &AskedQuestion) -> LineText<'a> {
     let Some((tag, _)) = text.normalized().split_once([']', ':']) else { return text };
     let rest = text.after(tag.len() + 1).without_leading(SEPARATORS);
     let is_answer = tag.contains(char::is_numeric)
-        || text.strip_any(DONT_KNOW).or(text.strip_any(NOT_APPLICABLE)).is_some()
+        || strip_dont_know(text).or(text.strip_any(NOT_APPLICABLE)).is_some()
         || matches!(&question.form, AnswerForm::Levels(levels) if strip_label(text, levels).is_some());
     let is_tag = !is_answer && tag.split_whitespace().count() <= MAX_TAG_WORDS;
     let has_number = split_number(rest).is_some_and(|(_, after)| is_set_off(after));

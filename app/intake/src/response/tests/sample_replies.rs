@@ -6,7 +6,7 @@ use data_encoding::BASE64;
 use muster_core::text::i18n::Locale;
 use muster_scoring::framework::Framework;
 
-use super::{request_text, wrap_lines};
+use super::{Layout, request_text, wrap_lines};
 
 /// A reply with its expected answers.
 pub(super) struct SampleReply {
@@ -90,11 +90,11 @@ fn plain_and_html_mail(text: &str, html: &str) -> Vec<u8> {
 }
 
 // Lines that mail programs write above the quoted mail.
-const INTRO: &str = "On Tue, 2 Mar 2027 at 10:14, Ana Sommer <ana@example.com> wrote:\n";
+pub(super) const INTRO: &str = "On Tue, 2 Mar 2027 at 10:14, Ana Sommer <ana@example.com> wrote:\n";
 const INTRO_WRAPPED: &str = "On Tue, Mar 2, 2027 at 10:14 AM Ana Sommer - Head of Security\n<ana.sommer@example.com> wrote:\n\n";
 const INTRO_GERMAN: &str = "Am 02.03.2027 um 10:14 schrieb Ana Sommer:\n";
 const INTRO_FRENCH: &str = "Le mar. 2 mars 2027 à 10:14, Ana Sommer <ana@example.com> a écrit :\n";
-const OUTLOOK_HEADER: &str = "From: Ana Sommer <ana@example.com>\nSent: Tuesday, 2 March 2027 10:14\nTo: Ben Adler \
+pub(super) const OUTLOOK_HEADER: &str = "From: Ana Sommer <ana@example.com>\nSent: Tuesday, 2 March 2027 10:14\nTo: Ben Adler \
     <ben@example.com>\nSubject: Security programme, 2026 H2\n\n";
 const OUTLOOK_HEADER_GERMAN: &str = "Von: Ana Sommer <ana@example.com>\nGesendet: Dienstag, 2. März 2027 10:14\nAn: Ben Adler\nCc: Tom \
     Kern; Mia Holm <mia@example.com>\nBetreff: Sicherheitsprogramm\n\n";
@@ -150,11 +150,11 @@ impl QuotedRequest {
     }
 }
 
-/// Returns every sample.
-pub(super) fn sample_replies(framework: &Arc<Framework>) -> Vec<SampleReply> {
+/// Returns every sample, for a request in `layout`.
+pub(super) fn sample_replies(framework: &Arc<Framework>, layout: Layout) -> Vec<SampleReply> {
     let asked = ["S1", "S2", "S3"];
-    let en = QuotedRequest(request_text(framework, Locale::English, &asked));
-    let de = QuotedRequest(request_text(framework, Locale::German, &asked));
+    let en = QuotedRequest(request_text(framework, layout, Locale::English, &asked));
+    let de = QuotedRequest(request_text(framework, layout, Locale::German, &asked));
     let mut all = without_quotation();
     all.extend(encoded_and_decorated());
     all.extend(with_quotation(&en, &de));

@@ -123,7 +123,7 @@ impl AnswerCard {
     pub fn new(context: &AnswerContext<'_>, question: &NodeId) -> Option<Self> {
         let node = context.framework.node(question).filter(|it| it.is_question())?;
         let answer = context.answer(question);
-        let previous = context.previous_answer(question);
+        let previous = context.previous_answer(node);
         let kind = question_kind(context, node, previous.as_ref().map(|it| &it.answer));
         let chosen = answer.and_then(|it| match &it.value {
             AnswerValue::Option(option) => {

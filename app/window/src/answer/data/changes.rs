@@ -2,7 +2,13 @@
 
 use muster_base::{ids::NodeId, time::Date};
 use muster_core::{navigation, text::labels};
-use muster_model::{control::ReviewState, snapshot::progress::required_questions};
+use muster_model::{
+    control::ReviewState,
+    snapshot::{
+        last_answers::{LastAnswer, LastAnswerStatus},
+        progress::required_questions,
+    },
+};
 use muster_scoring::{answer::Answer, framework::Node};
 
 use super::AnswerContext;
@@ -38,7 +44,7 @@ pub struct ChangeRow {
     pub is_unchanged: bool,
     /// The last answer, while it stands in for today's.
     pub kept: Option<Answer>,
-    /// Whether a finding about the question was fixed since `kept` was given.
+    /// Whether it needs a new answer, because a finding about it was fixed since the last one.
     pub was_fixed: bool,
 }
 
@@ -51,12 +57,13 @@ impl Changes {
         if !is_asked || context.refusal().is_some() || context.sealed_note().is_some() {
             return None;
         }
+        let last = workspace.last_answers(review, context.respondent()?, asked);
+        let new_row = |question: &Node| ChangeRow::new(context, question, last.get(&question.id));
         let required = required_questions(framework, asked);
-        let mut rows: Vec<ChangeRow> = required
-            .iter()
-            .map(|it| ChangeRow { is_required: true, ..ChangeRow::new(context, it) })
-            .collect();
-        if 2 * rows.iter().filter(|it| it.is_unchanged || it.was.is_some()).count() <= rows.len() {
+        let mut rows: Vec<ChangeRow> =
+            required.iter().map(|it| ChangeRow { is_required: true, ..new_row(it) }).collect();
+        let was_answered = |it: &&ChangeRow| it.is_unchanged || it.was.is_some() || it.was_fixed;
+        if 2 * rows.iter().filter(was_answered).count() <= rows.len() {
             return None;
         }
         if rows.len() > MAX_ROWS_WITHOUT_HEADINGS {
@@ -72,30 +79,25 @@ impl Changes {
         }
         let optional =
             asked.iter().filter(|question| required.iter().all(|it| it.id != question.id));
-        rows.extend(optional.map(|it| ChangeRow::new(context, it)));
-        let fixed = workspace.questions_fixed_since_last(review);
-        for row in &mut rows {
-            row.was_fixed = row.kept.is_some() && fixed.contains(&row.id);
-            // Only the respondent can say that a fix has changed nothing.
-            if row.was_fixed && context.guest.is_some() {
-                row.kept = None;
-            }
-        }
+        rows.extend(optional.map(|it| new_row(it)));
         Some(Self { since: before.as_of, rows })
     }
 
-    /// Returns the required questions without an answer, or whose last one is older than a fix.
+    /// Returns the required questions without an answer.
     pub fn open_rows(&self) -> impl Iterator<Item = &ChangeRow> {
-        self.rows.iter().filter(|it| it.is_required && (it.sentence.is_none() || it.was_fixed))
+        self.rows.iter().filter(|it| it.is_required && it.sentence.is_none())
     }
 }
 
 impl ChangeRow {
-    fn new(context: &AnswerContext<'_>, question: &Node) -> Self {
-        let AnswerContext { workspace, review, framework, .. } = *context;
-        let member = context.respondent().filter(|_| question.scale.is_some());
-        let last = member.and_then(|it| workspace.repeatable_answer(review, it, &question.id));
+    fn new(context: &AnswerContext<'_>, question: &Node, last: Option<&LastAnswer>) -> Self {
+        let framework = context.framework;
         let today = context.answer(&question.id);
+        let is_fixed = last.is_some_and(|it| it.status == LastAnswerStatus::Fixed);
+        // An answer from before a fix is only compared with today's.
+        let last = last
+            .filter(|it| it.is_offered() || (is_fixed && today.is_some()))
+            .map(LastAnswer::to_answer);
         let shown = today.or(last.as_ref());
         let number_of = |it: &Answer| {
             labels::level_number(framework, question, it.value.option()?)
@@ -128,7 +130,7 @@ impl ChangeRow {
                 .filter(|_| !is_unchanged)
                 .map(|it| number_of(it).map_or_else(|| in_words(it), |n| n.to_string())),
             is_unchanged,
-            was_fixed: false,
+            was_fixed: is_fixed && today.is_none(),
             kept: last.filter(|_| today.is_none()),
         }
     }

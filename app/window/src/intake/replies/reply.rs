@@ -201,8 +201,9 @@ impl<'a> ShownReply<'a> {
         let context = &self.response().context;
         let count = if context.remarks_above > MAX_LINES_ABOVE { 0 } else { context.remarks_above };
         let (above, below) = context.remarks.split_at(count.min(context.remarks.len()));
+        let [above, below] = [above, below].map(|it| self.lines_without_row(it));
         if !above.is_empty() {
-            split_row::draw(ui, RowKind::Plain, |ui| draw_lines(ui, above), |_| {});
+            split_row::draw(ui, RowKind::Plain, |ui| draw_lines(ui, &above), |_| {});
         }
         draw_answers(ui, draft, workspace, self.previewed, edited);
         let has_nothing_else =
@@ -210,7 +211,7 @@ impl<'a> ShownReply<'a> {
         let below = if draft.shows_whole_text || has_nothing_else {
             std::slice::from_ref(&context.text)
         } else {
-            below
+            &below
         };
         split_row::draw(
             ui,
@@ -226,6 +227,12 @@ impl<'a> ShownReply<'a> {
                 }
             },
         );
+    }
+
+    /// Returns `lines` without those that a row shows already, because they mention its question.
+    fn lines_without_row(self, lines: &[String]) -> Vec<String> {
+        let has_row = |line: &String| self.previewed.rows.iter().any(|it| it.answer.words == *line);
+        lines.iter().filter(|it| !has_row(it)).cloned().collect()
     }
 
     /// Names the parts that weren't read. Documents can be opened.
@@ -245,7 +252,7 @@ impl<'a> ShownReply<'a> {
     }
 }
 
-fn draw_lines(ui: &mut Ui, lines: &[String]) {
+pub(super) fn draw_lines(ui: &mut Ui, lines: &[String]) {
     ui.spacing_mut().item_spacing.y = 2.0;
     for line in lines.iter().take(MAX_LINES_BELOW) {
         text::optional(ui, text::body, line);

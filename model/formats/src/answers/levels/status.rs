@@ -130,9 +130,13 @@ pub(in crate::answers) fn without_level(text: &str) -> Option<LevelChoice> {
         | "nichtanwendbar" | "trifftnichtzu" | "entfällt" => Some(LevelChoice::NotApplicable),
         "unknown" | "dk" | "idontknow" | "weißichnicht" | "dontknow" | "unbekannt"
         | "weißnicht" | "idonotknow" | "donotknow" | "notknown" | "noidea" | "notsure"
-        | "iamnotsure" | "imnotsure" | "noopinion" | "ichweißnicht" | "ichweißesnicht" => {
-            Some(LevelChoice::DontKnow)
-        }
+        | "iamnotsure" | "imnotsure" | "noopinion" | "ichweißnicht" | "ichweißesnicht"
+        | "dunno" | "keineahnung" | "weissnicht" => Some(LevelChoice::DontKnow),
         _ => None,
     }
+}
+
+/// Returns whether the whole of `text` is one of the usual ways to say “don't know”.
+pub fn means_dont_know(text: &str) -> bool {
+    without_level(text) == Some(LevelChoice::DontKnow)
 }
