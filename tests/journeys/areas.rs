@@ -17,7 +17,8 @@ fn add_people(mara: &mut User, route: &str) {
     mara.paste(EXPORT);
     mara.give_names();
     mara.sees("Already added");
-    mara.click_each(&["Remove Sue Park from the list", "Area 2", "IT", route]);
+    mara.sees("Technician");
+    mara.click_each(&["Remove Sue Park from the list", "IT: Tom Hale", route]);
     mara.follow_blue(&["Add 2 people"]);
 }
 
@@ -154,4 +155,16 @@ fn undo_gives_back_exactly_the_questions_that_were_taken_away() {
         mara.window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
         assert_eq!(shares(&mut mara), before, "{dimension}");
     }
+}
+
+#[test]
+fn an_area_is_changed_later_and_the_lead_gets_what_is_left() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    add_people(&mut mara, "Email");
+    let before = shares(&mut mara);
+    mara.click_each(&["Questions for Tom Hale", "Other"]);
+    assert_eq!(shares(&mut mara), "Ida Berg 8, Mara Okonjo 38, Tom Hale 2");
+    mara.window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
+    assert_eq!(shares(&mut mara), before);
 }

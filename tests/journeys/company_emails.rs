@@ -153,6 +153,8 @@ fn ask_all(home: &Path) -> User {
     let list = PEOPLE.map(|(name, ..)| format!("{name} <{name}@example.com>"));
     mara.type_into("Paste names and addresses", &list.join("\n"));
     mara.give_names();
+    let areas = ["Management", "Finance", "HR", "IT", "Facilities"];
+    mara.choose_areas(&PEOPLE.map(|(name, ..)| name), &areas.repeat(2));
     mara.click_each(&["Email", "Add 10 people", "Ask 10 people"]);
     mara.sees("The drafts are ready");
     mara.click("In the browser");

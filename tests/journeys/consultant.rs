@@ -8,6 +8,8 @@ use muster_core::collect::interview::EarlierRating;
 use super::{User, assert_no_warnings, board};
 
 const PEOPLE: [&str; 8] = ["Ana", "Ben", "Cleo", "Dev", "Eli", "Fay", "Gus", "Hal"];
+const AREAS: [&str; 8] =
+    ["Management", "Finance", "HR", "IT", "IT", "Facilities", "Security", "Other"];
 const SUMMARY: &str = "Fund a night watch before the winter.";
 const RETEST: &str = "All five named the same owner";
 const NOTE: &str = "The director never listens";
@@ -30,6 +32,7 @@ fn hold_interviews(mut mara: User) -> User {
     mara.click("Add people");
     mara.type_into("Paste names and addresses", &PEOPLE.join("\n"));
     mara.give_names();
+    mara.choose_areas(&PEOPLE, &AREAS);
     mara.click("Interview");
     mara.sees("0 questions");
     mara.click("Add 8 people");
@@ -45,7 +48,7 @@ fn hold_interviews(mut mara: User) -> User {
             mara.click("Save check");
             mara.sees("A check is recorded");
         }
-        assert!((8..=10).contains(&mara.answer_all(2)));
+        assert!((2..=25).contains(&mara.answer_all(2)));
         mara.click("Finish the interview");
     }
     mara
@@ -143,7 +146,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.sees("Start the next review");
     let report = save_report(&mut mara);
     let clicks = mara.take_clicks();
-    assert!(clicks <= 43, "{clicks} clicks");
+    assert!(clicks <= 51, "{clicks} clicks");
     for text in
         [SUMMARY, "The gate stands open at night", "Early-Stage", "Northwind", "Hal", "2020 H1"]
     {

@@ -23,12 +23,13 @@ fn invite_colleagues(team: &Team) {
     mara.click("Add people");
     mara.type_into("Paste names and addresses", &COLLEAGUES.join("\n"));
     mara.give_names();
+    mara.choose_areas(&COLLEAGUES, &["Management", "IT", "HR", "Facilities", "Finance"]);
     mara.click("Add 5 people");
     mara.sync_through_folder(&team.shared_folder());
     mara.print_code();
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy: {it}")));
     mara.click("Done");
-    assert_eq!(mara.take_clicks(), 10 + COLLEAGUES.len());
+    assert_eq!(mara.take_clicks(), 10 + 2 * COLLEAGUES.len());
     drop(mara);
 
     for (name, invitation) in COLLEAGUES.into_iter().zip(invitations) {

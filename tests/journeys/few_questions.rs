@@ -15,11 +15,14 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     mara.give_names();
     mara.click("Email");
     mara.sees("7 questions · ");
-    mara.click("Add 5 people");
+    mara.sees("Uma needs an area");
+    mara.click_each(&["Choose Other for the rest", "Add 5 people"]);
     mara.sees("Measurement · 3 people");
     let workspace = mara.workspace();
     let framework = workspace.framework_of(workspace.current_review().unwrap()).unwrap();
-    for (name, area) in [("Omar", Area::It), ("Sue", Area::Hr), ("Tom", Area::Management)] {
+    for (name, area) in
+        [("Omar", Area::It), ("Sue", Area::Hr), ("Tom", Area::Management), ("Uma", Area::Other)]
+    {
         let nodes =
             &workspace.current_review().unwrap().assignments[&member_named(workspace, name).id];
         assert_eq!(*nodes, area.nodes(framework), "{name}");
@@ -36,7 +39,7 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     mara.click("Ask again: Security funding");
     let first = mara.workspace().current_review().unwrap().assignments.clone();
     mara.click("Answer: Mara Okonjo");
-    assert_eq!(mara.answer_all(3), 25);
+    assert_eq!(mara.answer_all(3), 26);
     mara.click_each(&["Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
 

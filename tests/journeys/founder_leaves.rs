@@ -51,6 +51,7 @@ fn start_with(mara: &mut User, name: &str) {
     mara.click("Add people");
     mara.type_into("Paste names and addresses", name);
     mara.give_names();
+    mara.choose_areas(&[name], &["Management"]);
 }
 
 /// Mara opens a review. Returns Ben's invitation.

@@ -106,7 +106,7 @@ fn the_letter_and_the_card_count_the_questions_of_a_job() {
     mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Paste names and addresses", "Ben, CFO\nCleo");
     mara.give_names();
-    mara.click("Add 2 people");
+    mara.click_each(&["IT: Cleo", "Add 2 people"]);
     mara.print_code();
 
     let letter = mara.copy("Copy: Ben");
@@ -162,7 +162,7 @@ fn a_person_who_is_accepted_with_a_colleagues_invitation_is_no_longer_awaited() 
     });
     mara.click("Add people");
     mara.type_into("Paste names and addresses", "Ben Ott");
-    mara.click_each(&["Add 1 person", "Done"]);
+    mara.click_each(&["IT: Ben Ott", "Add 1 person", "Done"]);
     drop(mara);
     reach_first_question(&mut team.start("Ott"), &invitation, " Ott");
     let mut mara = team.start("Mara");

@@ -79,6 +79,7 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
         mara.sees(&format!("Email to {name}"));
     }
     mara.sees("The drafts are ready");
+    assert_eq!(asked_about_network(&mara), ["Omar"]);
     let replies = write_replies(&mara, level);
     dissent_on_backups(&mara, &replies, level);
     let is_second = mara.workspace().reviews.len() > 1;
@@ -106,7 +107,7 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
             mara.click("Nothing else changed");
         }
     } else {
-        mara.follow_blue(&["Record 47 answers"]);
+        mara.follow_blue(&["Record 40 answers"]);
     }
     mara.follow_blue(&["Start answering"]);
     mara.answer_all(level);
@@ -130,13 +131,37 @@ fn correct_the_title(mara: &mut User) {
     });
 }
 
-/// Adds the person in the dialog, and returns his invitation.
-fn invite_ben(mara: &mut User) -> String {
-    mara.click("Add 1 person");
+/// Pastes the address line of an email, which has no job titles. Only Ben has Muster. Returns his invitation.
+fn add_people(mara: &mut User) -> String {
+    let names = ["Ben"].into_iter().chain(BY_MAIL);
+    let line: Vec<_> = names.map(|it| format!("{it} <{it}@example.com>")).collect();
+    mara.paste(&line.join("; "));
+    mara.give_names();
+    mara.sees("6 people need an area");
+    mara.choose_areas(
+        &["Ben", "Ida", "Omar", "Sue", "Uma"],
+        &["Facilities", "Management", "IT", "HR", "Finance"],
+    );
+    mara.click_each(&["Choose Other for the rest", "Email", "How Ben answers", "Muster"]);
+    mara.follow_blue(&["Add 6 people"]);
     mara.print_code();
     let invitation = mara.copy("Copy: Ben");
     mara.click("Done");
     invitation
+}
+
+/// Returns the names of those who are asked about the network in the current review.
+pub(super) fn asked_about_network(user: &User) -> Vec<String> {
+    let workspace = user.workspace();
+    let review = workspace.current_review().unwrap();
+    let framework = workspace.framework_of(review).unwrap();
+    let asked = workspace.members.values().filter(|member| {
+        let questions = review.questions_of(framework, member.id);
+        questions.iter().any(|it| it.id.as_str() == "technology.network")
+    });
+    let mut names: Vec<_> = asked.map(|it| it.name.clone()).collect();
+    names.sort();
+    names
 }
 
 /// Finishes the second review, in which the ratings of all five findings have recovered. Two other subjects are still gaps.
@@ -164,9 +189,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.click("Assess with others");
     mara.click("Start review");
     mara.click("Add people");
-    mara.type_into("Paste names and addresses", "Ben, Facilities");
-    mara.give_names();
-    let invitation = invite_ben(&mut mara);
+    let invitation = add_people(&mut mara);
     mara.agree_to_sync();
     let mut clicks = mara.take_clicks();
     drop(mara);
@@ -175,13 +198,6 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
 
     let mut mara = team.start("Mara");
     mara.sees("Remind: Ben");
-    mara.click("Add people");
-    let people = BY_MAIL.iter().zip(["CEO", "Head of IT", "Head of HR", "Head of Legal", "CFO"]);
-    let list: Vec<_> =
-        people.map(|(name, title)| format!("{name}, {title}, {name}@example.com")).collect();
-    mara.type_into("Paste names and addresses", &list.join("\n"));
-    mara.click("Email");
-    mara.click("Add 5 people");
     mara.click("Ask 5 people");
     let (mut mara, earlier) = collect(&team, mara, 2);
     mara.follow_blue(&["Finish review", "Sign and finish", "Share"]);
@@ -213,7 +229,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 53);
+    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 59);
     finish_with_fixes(&mut mara);
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");

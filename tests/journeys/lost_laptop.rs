@@ -34,7 +34,7 @@ fn lose_laptop(team: &Team) -> (String, String) {
     mara.type_into("Paste names and addresses", "Ben\nCleo");
     mara.give_names();
     mara.sees("can see all results");
-    mara.click("Add 2 people");
+    mara.click_each(&["Management: Ben", "IT: Cleo", "Add 2 people"]);
     let code = mara.print_code();
     let [for_ben, for_cleo] = ["Copy: Ben", "Copy: Cleo"].map(|it| mara.copy(it));
     mara.click("Done");

@@ -50,16 +50,19 @@ fn forgotten_people_are_asked_after_collecting_has_ended() {
     mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Paste names and addresses", "Pia <pia@example.com>");
     mara.give_names();
-    mara.click_each(&["Email", "Add 1 person", "End collecting", "End now"]);
+    mara.click_each(&["HR: Pia", "Email", "Add 1 person", "End collecting", "End now"]);
     mara.sees("To decide: 46");
     mara.click_each(&["Collect", "Add people"]);
     let list = BY_MAIL.map(|it| format!("{it} <{it}@example.com>")).join("\n");
     mara.type_into("Paste names and addresses", &list);
-    mara.click_each(&["Email", "Add 5 people", "Ask 6 people"]);
+    mara.click("Email");
+    mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Security"]);
+    mara.click_each(&["Add 5 people", "Ask 6 people"]);
     mara.sees("The drafts are ready");
+    assert_eq!(super::leader::asked_about_network(&mara), ["Mara Okonjo", "Omar"]);
     let replies = write_replies(&mara, 2);
     mara.click("Close");
     mara.drop_file(replies.path());
-    mara.click_each(&["Record 230 answers", "Result"]);
+    mara.click_each(&["Record 63 answers", "Result"]);
     mara.sees("2.0");
 }

@@ -141,7 +141,7 @@ fn an_interviewee_who_is_invited_later_stays_one_person() {
     mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Paste names and addresses", "Ben");
     mara.give_names();
-    mara.click_each(&["Interview", "Add 1 person"]);
+    mara.click_each(&["IT: Ben", "Interview", "Add 1 person"]);
     mara.sees("Interview Ben");
     mara.click("Add people");
     mara.type_into("Paste names and addresses", "Ben");

@@ -310,6 +310,14 @@ impl User {
         self.wait("an idle window", |_| true);
     }
 
+    /// Gives each of the listed people an area.
+    pub(super) fn choose_areas(&mut self, names: &[&str], areas: &[&str]) {
+        assert_eq!(names.len(), areas.len());
+        for (name, area) in names.iter().zip(areas) {
+            self.click(&format!("{area}: {name}"));
+        }
+    }
+
     /// Fills in the two names that Muster asks for once.
     pub(super) fn give_names(&mut self) {
         self.type_into("Organisation", "Northwind");

@@ -185,8 +185,7 @@ def first_review():
         type_into("Paste names and addresses", "Ben <ben@example.com>\nCleo <cleo@example.com>")
         type_into("Organisation", "Harbour")
         type_into("Your name", "Ana")
-        
-        click("Add 2 people")
+        click("IT: Ben", "HR: Cleo", "Add 2 people")
         sees("Keep syncing after I close the window")
         picture("consent")
         click("Continue")

@@ -418,7 +418,7 @@ def empty_home():
 
 def format_of(program):
     with empty_home():
-        return start(program, by_file).json("invite", "Ben")["ticket"][len("muster")]
+        return start(program, by_file).json("invite", "Ben", "--dimensions", "all")["ticket"][len("muster")]
 
 
 def check(function, *args):

@@ -53,8 +53,9 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
     open_review(&mut window, &["Mara"]);
     go_to(&mut window, Screen::Collect);
     enter_people(&mut window, "Ida Berg <ida@example.com>\nOmar Said <omar@example.com>");
-    press(&mut window, "Excel");
-    press(&mut window, "Add 2 people");
+    for control in ["Excel", "Finance: Ida Berg", "IT: Omar Said", "Add 2 people"] {
+        press(&mut window, control);
+    }
     wait_for(&mut window, "Ask 2 people");
     window.state_mut().state_mut().data_dir = Some(data_folder.path().to_owned());
     press(&mut window, "Ask 2 people");

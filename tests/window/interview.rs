@@ -48,8 +48,9 @@ fn a_conversation_is_noted_with_and_without_levels_and_leads_to_a_check() {
     open_review(&mut window, &["Mara"]);
     go_to(&mut window, Screen::Collect);
     enter_people(&mut window, "Sue Park");
-    press(&mut window, "Interview");
-    press(&mut window, "Add 1 person");
+    for control in ["Interview", "Management: Sue Park", "Add 1 person"] {
+        press(&mut window, control);
+    }
     wait_for(&mut window, "Interview: Sue Park");
     press(&mut window, "Interview: Sue Park");
     let ctrl = |key| chord(Modifiers::COMMAND, key);

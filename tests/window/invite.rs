@@ -88,6 +88,7 @@ fn invite(workspace: &Workspace, id: InviteId) -> Invite {
     }
 }
 
+const OTHER: &str = "Choose Other for the rest";
 const LIST: &str = "Paste names and addresses";
 
 /// Returns a workspace with a blind review.
@@ -113,10 +114,16 @@ pub(super) fn enter_people(window: &mut Harness<'_, App>, list: &str) {
     type_into(window, LIST, list);
 }
 
+/// Opens the dialog that adds people, and enters one person who works in IT.
+pub(super) fn enter_person(window: &mut Harness<'_, App>, name: &str, rest: &str) {
+    enter_people(window, &format!("{name}{rest}"));
+    press_anywhere(window, &format!("IT: {name}"));
+}
+
 /// Invites Tom, and lets the node reply with `ticket`.
 fn invite_tom(node_state: NodeState, ticket: Ticket) -> (Harness<'static, App>, FakeNode) {
     let (mut window, fake_node) = open_collect(without_invitations(node_state.clone()));
-    enter_people(&mut window, "Tom <tom@example.com>");
+    enter_person(&mut window, "Tom", " <tom@example.com>");
     press(&mut window, "Add 1 person");
     fake_node.set_node_state(node_state);
     reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket]));
@@ -146,14 +153,48 @@ pub(super) fn copy_with(window: &mut Harness<'_, App>, button: &str) -> String {
 fn each_person_of_a_pasted_list_is_invited_for_their_share() {
     let (mut window, fake_node) = open_collect(online(workspace()));
     enter_people(&mut window, "Tom Brandt <tom@example.com>; ana.ruiz@example.com");
+    assert!(shows(&window, "Tom Brandt and Ana Ruiz need an area"));
+    assert!(!shows(&window, OTHER), "one click must not give a whole team three questions");
+    press(&mut window, "IT: Tom Brandt");
+    assert!(window.get_by_label("Add 2 people").accesskit_node().is_disabled());
+    press(&mut window, OTHER);
     press(&mut window, "Add 2 people");
     let [request] = fake_node.requested().try_into().unwrap();
+    let other = r#"[Name("leadership.speaking-up"), Name("staffing.awareness")]"#;
+    assert!(request.contains("technology.network") && request.contains(other), "{request}");
+    assert!(request.contains("Ana Ruiz") && !request.contains('@'), "{request}");
+}
+
+#[test]
+fn guests_and_invitees_of_one_list_are_added_in_one_transaction() {
+    let (mut window, fake_node) = open_collect(online(workspace()));
+    enter_people(&mut window, "Ida, Chief Financial Officer\nOmar, Head of IT\nSue, Head of HR");
+    assert!(shows(&window, "Chief Financial Officer"));
+    for (name, route) in [("Ida", "Email"), ("Sue", "Form")] {
+        press(&mut window, &format!("How {name} answers"));
+        window.get_by_role_and_label(egui::accesskit::Role::Button, route).click();
+        window.run();
+    }
+    press(&mut window, "Add 3 people");
+    let [request] = fake_node.requested().try_into().unwrap();
+    for part in [
+        r#"route: Mail, guests: [Contact { name: "Ida""#,
+        r#"route: WebPage, guests: [Contact { name: "Sue""#,
+        r#"name: "Omar""#,
+    ] {
+        assert!(request.starts_with("MakeTickets") && request.contains(part), "{request}");
+    }
+    assert!(!request.contains(r#"Add { name: "Omar""#), "{request}");
+}
+
+#[test]
+fn another_area_replaces_an_invitation() {
+    let (mut window, fake_node) = open_collect(online(with_invitation(|_| {})));
+    press(&mut window, "Questions for Tom");
+    press(&mut window, "IT");
+    let [request] = fake_node.requested().try_into().unwrap();
     assert!(
-        request.contains(r#"[Name("processes")]"#) && request.contains(r#"[Name("technology")]"#),
-        "{request}"
-    );
-    assert!(
-        request.contains("measurement") && request.contains("Ana Ruiz") && !request.contains('@'),
+        request.contains("RevokeInvite(") && request.contains("technology.network"),
         "{request}"
     );
 }
@@ -173,7 +214,9 @@ fn the_button_stays_in_place_while_a_person_is_typed() {
 fn guests_are_added_with_their_addresses_in_one_transaction() {
     let (mut window, fake_node) = open_collect(online(workspace()));
     enter_people(&mut window, "Ida <ida@example.com>; Omar");
-    press(&mut window, "Excel");
+    for control in ["Excel", "Management: Ida", "Security: Omar"] {
+        press(&mut window, control);
+    }
     press(&mut window, "Add 2 people");
     assert_eq!(fake_node.state().changesets.len(), 1);
     let [ida, omar, route, own] = fake_node.requested().try_into().unwrap();
@@ -277,7 +320,7 @@ fn a_respondent_can_only_add_an_own_device_and_is_told_that_it_acts_for_them() {
 #[test]
 fn a_refused_invitation_is_explained_and_the_list_is_kept() {
     let (mut window, fake_node) = open_collect(online(workspace()));
-    enter_people(&mut window, "Tom");
+    enter_person(&mut window, "Tom", "");
     press(&mut window, "Add 1 person");
     let refused = CommandError::Refused("only facilitators invite".into());
     reply::<MakeTickets>(&mut window, &fake_node, Err(window_advice(&refused)));
@@ -334,6 +377,8 @@ fn an_invitation_is_made_by_keyboard_alone() {
     tab_to(&mut window, "Add people");
     press_key(&mut window, egui::Key::Space);
     window.event(egui::Event::Text("Tom".to_owned()));
+    tab_to(&mut window, "IT: Tom");
+    press_key(&mut window, egui::Key::Space);
     tab_to(&mut window, "Add 1 person");
     press_key(&mut window, egui::Key::Space);
     assert!(fake_node.requested()[0].contains(r#"name: "Tom""#));
@@ -344,7 +389,7 @@ fn inviting_fits_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, fake_node) = open_sized(online(workspace()), size);
         open_workspace_on(&mut window, Screen::Collect);
-        enter_people(&mut window, "Tom");
+        enter_person(&mut window, "Tom", "");
         assert_fits(&window);
         press(&mut window, "Add 1 person");
         fake_node.set_node_state(online(with_invitation(|_| {})));

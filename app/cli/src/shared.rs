@@ -1,6 +1,7 @@
 //! Steps that several commands take in a session, grouped by subject.
 
 pub(crate) mod answer;
+pub(crate) mod area;
 pub(crate) mod bundle;
 pub(crate) mod erasure;
 pub(crate) mod framework;

@@ -123,8 +123,8 @@ async fn invite_member(
 ) -> Result<Ticket, DemoError> {
     let snapshot = facilitator.workspace(workspace)?;
     let now = clock::now();
-    let suggested = CreateTicket::suggested(&snapshot, Invitee::DEFAULT);
-    let ticket = CreateTicket { name: person.name.to_owned(), ..suggested };
+    let name = person.name.to_owned();
+    let ticket = CreateTicket { invitee: Invitee::DEFAULT, dimensions: Vec::new(), name };
     let terms = ticket.prepare(&IntentContext { workspace: &snapshot, now, today: now.date() });
     let make = async |node: &NodeHandle| {
         node.make_ticket(workspace, terms.map_err(CommandError::Refused)?).await

@@ -11,6 +11,7 @@ collect-added-one = { $name } wurde hinzugefügt
 collect-added-several = { $n } Personen wurden hinzugefügt
 collect-added-again = { $name } ist wieder dabei, mit den früheren Antworten
 collect-add-way = Wie sie antworten
+collect-add-way-of = Wie { $name } antwortet
 collect-add-role = Rolle
 collect-add-now = { $n ->
     [one] 1 Person hinzufügen
@@ -99,11 +100,22 @@ collect-choose-files = Dateien wählen
 collect-add-sees-results = Wer Muster nutzt, sieht alle Ergebnisse, auch frühere.
 collect-add-name = Name
 collect-add-email = E-Mail
-collect-add-area = Bereich
 collect-add-known = Schon dabei
 collect-add-more = Weitere eintippen oder einfügen …
 collect-add-remove = { $name } aus der Liste entfernen
 collect-add-dimension = Nur { $title }
+collect-add-further = Mehr
+collect-add-choose = Fragen wählen
+collect-add-other = „Sonstige“ für die Übrigen wählen
+collect-add-needs-area = { $n ->
+    [one] { $names } braucht noch einen Bereich
+   *[other] { $names } brauchen noch einen Bereich
+}
+collect-add-needs-questions = { $n ->
+    [one] { $names } hat noch keine Fragen
+   *[other] { $names } haben noch keine Fragen
+}
+collect-questions-for = Fragen für { $name }
 collect-add-own = Eigener Anteil
 collect-add-own-area = { $area } und was sonst niemand hat
 collect-add-own-rest = Was sonst niemand hat

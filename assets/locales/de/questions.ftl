@@ -31,3 +31,4 @@ questions-area-hr = Personalwesen
 questions-area-it = IT
 questions-area-facilities = Gebäude
 questions-area-security = Sicherheit
+questions-area-other = Sonstige

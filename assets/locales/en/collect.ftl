@@ -11,6 +11,7 @@ collect-added-one = { $name } was added
 collect-added-several = { $n } people were added
 collect-added-again = { $name } is back, with the earlier answers
 collect-add-way = How they answer
+collect-add-way-of = How { $name } answers
 collect-add-role = Role
 collect-add-now = { $n ->
     [one] Add 1 person
@@ -99,11 +100,22 @@ collect-choose-files = Choose files
 collect-add-sees-results = People who use Muster can see all results, including earlier ones.
 collect-add-name = Name
 collect-add-email = Email
-collect-add-area = Area
 collect-add-known = Already added
 collect-add-more = Type or paste more…
 collect-add-remove = Remove { $name } from the list
 collect-add-dimension = Only { $title }
+collect-add-further = More
+collect-add-choose = Choose questions
+collect-add-other = Choose Other for the rest
+collect-add-needs-area = { $n ->
+    [one] { $names } needs an area
+   *[other] { $names } need an area
+}
+collect-add-needs-questions = { $n ->
+    [one] { $names } has no questions yet
+   *[other] { $names } have no questions yet
+}
+collect-questions-for = Questions for { $name }
 collect-add-own = Your share
 collect-add-own-area = { $area }, and what no one else has
 collect-add-own-rest = What no one else has

@@ -31,3 +31,4 @@ questions-area-hr = HR
 questions-area-it = IT
 questions-area-facilities = Facilities
 questions-area-security = Security
+questions-area-other = Other

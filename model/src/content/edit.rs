@@ -363,6 +363,8 @@ pub enum GuestEdit {
     },
     /// Undoes [`Self::Add`]: takes the dimensions away again, and removes the guest.
     Remove { name: String, dimensions: Vec<NodeId> },
+    /// Assigns questions to a guest whom the same changeset may add.
+    AssignByName { name: String, review: ReviewId, nodes: Vec<NodeId> },
     /// Keeps the way in which guests answer a review, and their addresses. Only facilitators and owners can read both.
     SetRoute {
         /// The review concerned.

@@ -60,8 +60,8 @@ pub struct AddGuests {
     pub people: Vec<Contact>,
     /// Their questions, and the change of the user's own.
     pub shares: Shares,
-    /// The way in which they answer a review; `None` leaves it open.
-    pub route: Option<(ReviewId, AnswerRoute)>,
+    /// A review, and the way in which each of them answers it; `None` leaves that open.
+    pub routes: Option<(ReviewId, Vec<AnswerRoute>)>,
     /// An invitation that is revoked, because its recipient becomes a guest instead.
     pub replaces: Option<InviteId>,
 }
@@ -71,18 +71,31 @@ impl Intent for AddGuests {
         let mut changeset = Changeset::default();
         let mut guests: Vec<Contact> = Vec::new();
         for (person, nodes) in self.people.iter().zip(&self.shares.newcomers) {
-            let guest = AddGuest { name: person.name.clone(), dimensions: nodes.clone() };
+            let dimensions = if self.shares.late.is_some() { Vec::new() } else { nodes.clone() };
+            let guest = AddGuest { name: person.name.clone(), dimensions };
             changeset = changeset.then(guest.prepare(context)?);
             let name = checked_name(&person.name, NamedItem::Member)?;
             if guests.iter().any(|it| is_same_name(&it.name, &name)) {
                 return Err(Refusal::name_taken(NamedItem::Member, &name));
             }
+            // An admission assigns questions only in open reviews.
+            if let Some(review) = self.shares.late.filter(|_| !nodes.is_empty()) {
+                context.workspace.may(Permission::Assign(review))?;
+                let edit =
+                    GuestEdit::AssignByName { name: name.clone(), review, nodes: nodes.clone() };
+                changeset = changeset.then(Changeset::new(context, vec![Edit::Guest(edit)]));
+            }
             guests.push(Contact { name, address: person.address.clone() });
         }
-        if let Some((review, route)) = self.route {
-            context.workspace.may(Permission::Ask(review))?;
-            let edit = Edit::Guest(GuestEdit::SetRoute { review, route, guests });
-            changeset = changeset.then(Changeset::new(context, vec![edit]));
+        if let Some((review, routes)) = &self.routes {
+            let routed: Vec<_> = routes.iter().zip(guests).collect();
+            for run in routed.chunk_by(|(one, _), (next, _)| one == next) {
+                let Some((route, _)) = run.first() else { continue };
+                context.workspace.may(Permission::Ask(*review))?;
+                let guests = run.iter().map(|(_, guest)| guest.clone()).collect();
+                let edit = GuestEdit::SetRoute { review: *review, route: **route, guests };
+                changeset = changeset.then(Changeset::new(context, vec![Edit::Guest(edit)]));
+            }
         }
         changeset = changeset.then(self.shares.own.prepare(context)?);
         Ok(changeset.then(Vec::from_iter(self.replaces.map(RevokeInvitation)).prepare(context)?))

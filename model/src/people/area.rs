@@ -33,11 +33,20 @@ pub enum Area {
     /// Buildings, plants and their operation.
     Facilities,
     Security,
+    /// Any other work. Its list has only what every employee sees, and no job title suggests it.
+    Other,
 }
 
 impl Area {
-    pub const ALL: [Self; 6] =
-        [Self::Management, Self::Finance, Self::Hr, Self::It, Self::Facilities, Self::Security];
+    pub const ALL: [Self; 7] = [
+        Self::Management,
+        Self::Finance,
+        Self::Hr,
+        Self::It,
+        Self::Facilities,
+        Self::Security,
+        Self::Other,
+    ];
 
     /// Returns the area that a title such as “Head of Finance” suggests.
     pub fn of_title(title: &str) -> Option<Self> {

@@ -10,7 +10,6 @@ use crate::{
     content::edit::Edit,
     control::{Invite, ReviewState, op::Role},
     intent::{Changeset, Intent, IntentContext},
-    people::sharing::{OwnShare, Share},
     rights::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
@@ -105,10 +104,9 @@ impl CreateTicket {
     /// Validity of a ticket that is for no review, in days.
     pub const DEFAULT_DAYS: u64 = 7;
 
-    /// Creates a ticket that works once, for [a share](Workspace::share_out) of the questions.
-    pub fn suggested(workspace: &Workspace, invitee: Invitee) -> Self {
-        let shares = workspace.share_out(&[Share::InTurn], OwnShare::Usual);
-        Self { invitee, dimensions: shares.newcomers.concat(), name: String::new() }
+    /// Creates a ticket for a further device of `member`.
+    pub fn for_device(member: MemberId) -> Self {
+        Self { invitee: Invitee::DeviceOf(member), dimensions: Vec::new(), name: String::new() }
     }
 
     /// Returns the invitation to write, or the reason why there is none.
@@ -233,8 +231,8 @@ mod tests {
         let mut workspace = it.with_review(Secrecy::Blind, ReviewState::Open).0;
         let review = Arc::make_mut(workspace.reviews.get_mut(&REVIEW).unwrap());
         review.assignments.insert(member(1), ["staffing".parse().unwrap()].into());
-        let ticket =
-            CreateTicket { name: name.to_owned(), ..CreateTicket::suggested(&workspace, invitee) };
+        let dimensions = vec!["processes".parse().unwrap()];
+        let ticket = CreateTicket { invitee, dimensions, name: name.to_owned() };
         ticket.prepare(&IntentContext { workspace: &workspace, now: NOW, today: *TODAY })
     }
 
@@ -283,7 +281,7 @@ mod tests {
             let mut workspace = it.with_review(Secrecy::Blind, ReviewState::Open).0;
             workspace.members.get_mut(&member(1)).unwrap().guest = is_guest;
             let context = IntentContext { workspace: &workspace, now: NOW, today: *TODAY };
-            let ticket = CreateTicket::suggested(&workspace, Invitee::DeviceOf(member(1)));
+            let ticket = CreateTicket::for_device(member(1));
             let terms = ticket.prepare(&context).unwrap();
             assert_eq!(terms.expires == Invite::WHILE_COLLECTING, is_guest);
         }

@@ -1,14 +1,17 @@
 //! Shares out the questions of a review among the people who are added to it.
 //!
-//! A person is asked the list of their [`Area`]. Without one, they get one dimension in turn. The user has an area too,
-//! and the questions that no other person has. The questions of earlier people never change.
+//! A person is asked the list of their [`Area`], or what the user chose for them. The user has an area too, and the
+//! questions that no other person has. The questions of earlier people never change.
 
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;
 
-use muster_base::ids::NodeId;
+use muster_base::{
+    ids::{MemberId, NodeId, ReviewId},
+    names::is_same_name,
+};
 use muster_scoring::framework::{Framework, Node};
 
 use super::area::Area;
@@ -18,13 +21,10 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// The source of a new person's questions.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+/// The source of a person's questions.
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Share {
-    /// The dimension that the fewest people have.
-    #[default]
-    InTurn,
-    /// The area's list. Where the review asks nothing from it, this is like [`Self::InTurn`].
+    /// The area's list. It gives no questions in a review that asks nothing from it.
     Area(Area),
     /// Dimensions or questions that the user chose.
     Chosen(Vec<NodeId>),
@@ -38,7 +38,7 @@ pub enum OwnShare {
     Usual,
     /// This area's list, and the questions that no other person has.
     Area(Area),
-    /// None. People without an area take further turns, until every question is asked.
+    /// None. Questions outside the areas of the others stay unassigned.
     OnlyInterviews,
 }
 
@@ -49,23 +49,62 @@ pub struct Shares {
     pub newcomers: Vec<Vec<NodeId>>,
     /// Changes of the user's own questions, to write together with the new people.
     pub own: Vec<Assign>,
+    /// The review that the nodes are for, if its collecting has ended. Otherwise they are for all open reviews.
+    pub late: Option<ReviewId>,
+}
+
+impl Review {
+    /// Returns whether a new person needs a [`Share`]. A review without assignments asks all members everything.
+    pub fn needs_shares(&self) -> bool {
+        self.state != ReviewState::Closed && !self.assignments.is_empty()
+    }
 }
 
 impl Workspace {
-    /// Shares out the questions of the open reviews. A review without assignments is skipped: it asks all members
-    /// everything.
-    pub fn share_out(&self, newcomers: &[Share], own_share: OwnShare) -> Shares {
+    /// Returns the open reviews that [need shares](Review::needs_shares) with their frameworks, the latest first.
+    pub fn reviews_to_share(&self) -> Vec<(&Review, &Framework)> {
+        let mut reviews: Vec<_> = self.reviews.values().collect();
+        reviews.retain(|it| it.state == ReviewState::Open && it.needs_shares());
+        reviews.sort_by_key(|it| it.opened);
+        let latest_first = reviews.into_iter().rev();
+        latest_first.filter_map(|it| Some((it.as_ref(), self.framework_of(it)?.as_ref()))).collect()
+    }
+
+    /// Shares out the questions of the open reviews. If the user adds people to a `review` whose collecting has ended,
+    /// they get questions only there, and the user's own stay.
+    pub fn share_out(
+        &self,
+        review: Option<&Review>,
+        newcomers: &[Share],
+        own_share: OwnShare,
+    ) -> Shares {
+        let late = review.filter(|it| it.state == ReviewState::Revealed && it.needs_shares());
+        let Some((review, framework)) = late.and_then(|it| Some((it, self.framework_of(it)?)))
+        else {
+            return self.share_out_replacing(None, newcomers, own_share);
+        };
+        let sharing = Sharing::new(self, review, framework, None);
+        let newcomers = newcomers.iter().map(|it| sharing.to_nodes(&sharing.questions_of(it)));
+        Shares { newcomers: newcomers.collect(), own: Vec::new(), late: Some(review.id) }
+    }
+
+    /// Returns the questions of an invitation for `name`. They replace those of an earlier invitation.
+    pub fn share_for_invitation(&self, name: &str, share: Share) -> Shares {
+        self.share_out_replacing(Some(Holder::Invited(name)), &[share], OwnShare::Usual)
+    }
+
+    fn share_out_replacing(
+        &self,
+        replaced: Option<Holder<'_>>,
+        newcomers: &[Share],
+        own_share: OwnShare,
+    ) -> Shares {
         let chosen =
             |it: &Share| if let Share::Chosen(nodes) = it { nodes.clone() } else { Vec::new() };
         let mut shares =
-            Shares { newcomers: newcomers.iter().map(chosen).collect(), own: Vec::new() };
-        let mut reviews: Vec<_> = self.reviews.values().collect();
-        reviews.retain(|it| it.state == ReviewState::Open && !it.assignments.is_empty());
-        reviews.sort_by_key(|it| it.opened);
-        for review in reviews.into_iter().rev() {
-            let Some(framework) = self.framework_of(review) else { continue };
-            let mut sharing = Sharing::new(self, review, framework);
-            let mut waiting = Vec::new();
+            Shares { newcomers: newcomers.iter().map(chosen).collect(), ..Shares::default() };
+        for (review, framework) in self.reviews_to_share() {
+            let mut sharing = Sharing::new(self, review, framework, replaced);
             for (share, nodes) in newcomers.iter().zip(&mut shares.newcomers) {
                 // A person's nodes apply to all open reviews, so the latest one with a framework decides.
                 if let Share::Area(area) = share
@@ -74,14 +113,8 @@ impl Workspace {
                 {
                     nodes.extend(sharing.to_nodes(&sharing.list_of(*area)));
                 }
-                let questions = sharing.below(&*nodes);
-                if questions.is_empty() && !matches!(share, Share::Chosen(_)) {
-                    waiting.push(nodes);
-                } else {
-                    sharing.others.push(questions);
-                }
+                sharing.others.push(sharing.below(&*nodes));
             }
-            sharing.deal(waiting, own_share);
             let own = sharing.own_questions(own_share);
             if shares.newcomers.iter().any(|it| !it.is_empty()) && own != sharing.own {
                 shares.own.extend(self.reassign_user(review, sharing.to_nodes(&own)));
@@ -90,9 +123,28 @@ impl Workspace {
         shares
     }
 
+    /// Returns the intents that give `member` another share. The user gets the questions that are left without a person,
+    /// unless they only interview or collecting has ended.
+    pub fn change_share(&self, review: &Review, member: MemberId, share: &Share) -> Vec<Assign> {
+        let Some(framework) = self.framework_of(review) else { return Vec::new() };
+        let mut sharing = Sharing::new(self, review, framework, Some(Holder::Member(member)));
+        let questions = sharing.questions_of(share);
+        if Some(member) == self.me {
+            let nodes = sharing.to_nodes(&sharing.with_rest(questions));
+            return vec![Assign::exactly(review, member, nodes)];
+        }
+        let mut changes = vec![Assign::exactly(review, member, sharing.to_nodes(&questions))];
+        sharing.others.push(questions);
+        let own = sharing.own_questions(OwnShare::Usual);
+        if review.state == ReviewState::Open && !sharing.own.is_empty() && own != sharing.own {
+            changes.extend(self.reassign_user(review, sharing.to_nodes(&own)));
+        }
+        changes
+    }
+
     /// Returns the user's share when they add people to interview. They go on answering only beside an existing team.
     pub fn interviewers_share(&self, review: &Review) -> OwnShare {
-        let sharing = self.framework_of(review).map(|it| Sharing::new(self, review, it));
+        let sharing = self.framework_of(review).map(|it| Sharing::new(self, review, it, None));
         if sharing.is_some_and(|it| it.own.is_empty() || it.taken().is_empty()) {
             OwnShare::OnlyInterviews
         } else {
@@ -109,6 +161,14 @@ impl Workspace {
 }
 
 type Questions<'a> = BTreeSet<&'a NodeId>;
+
+/// A person who has questions already.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Holder<'a> {
+    Member(MemberId),
+    /// The person of this name, who hasn't joined yet.
+    Invited(&'a str),
+}
 
 /// The state of sharing out one review.
 struct Sharing<'a> {
@@ -128,7 +188,13 @@ struct Sharing<'a> {
 }
 
 impl<'a> Sharing<'a> {
-    fn new(workspace: &Workspace, review: &Review, framework: &'a Framework) -> Self {
+    /// Collects the present shares. That of `replaced` counts as given up.
+    fn new(
+        workspace: &Workspace,
+        review: &Review,
+        framework: &'a Framework,
+        replaced: Option<Holder<'_>>,
+    ) -> Self {
         let without_closing = |questions: Vec<&'a Node>| {
             questions
                 .into_iter()
@@ -145,6 +211,7 @@ impl<'a> Sharing<'a> {
             answered: Questions::new(),
             shared: Questions::new(),
         };
+        let mut earlier = Vec::new();
         for (member, nodes) in &review.assignments {
             if Some(*member) == workspace.me {
                 sharing.own = sharing.below(nodes);
@@ -152,15 +219,21 @@ impl<'a> Sharing<'a> {
                     sharing.own.iter().filter(|it| review.answer_of(*member, it).is_some()),
                 );
             } else if workspace.may_be_assigned(*member).is_ok() {
-                sharing.others.push(sharing.below(nodes));
+                earlier.push((sharing.below(nodes), replaced == Some(Holder::Member(*member))));
             }
         }
         for invite in workspace.invites.values() {
             if workspace.awaits_newcomer(invite) && invite.expires > review.opened {
-                sharing.others.push(sharing.below(&invite.dimensions));
+                let is_replaced = matches!(replaced, Some(Holder::Invited(name)) if is_same_name(name, &invite.name));
+                earlier.push((sharing.below(&invite.dimensions), is_replaced));
             }
         }
-        sharing.shared = &sharing.own & &sharing.taken();
+        for (questions, is_replaced) in earlier {
+            sharing.shared.extend(&sharing.own & &questions);
+            if !is_replaced {
+                sharing.others.push(questions);
+            }
+        }
         sharing
     }
 
@@ -174,46 +247,20 @@ impl<'a> Sharing<'a> {
         self.below(&area.nodes(self.framework))
     }
 
+    fn questions_of(&self, share: &Share) -> Questions<'a> {
+        match share {
+            Share::Area(area) => self.list_of(*area),
+            Share::Chosen(nodes) => self.below(nodes),
+        }
+    }
+
     fn taken(&self) -> Questions<'a> {
         self.others.iter().flatten().copied().collect()
     }
 
-    /// Returns the questions of each dimension from which the review asks any.
-    fn dimensions(&self) -> Vec<Questions<'a>> {
-        let all = self.framework.dimensions().iter().map(|it| self.below([&it.id]));
-        all.filter(|it| !it.is_disjoint(&self.asked)).collect()
-    }
-
-    fn next_in_turn(&self, dimensions: &[Questions<'a>]) -> Questions<'a> {
-        let people = |dimension: &&Questions<'a>| {
-            self.others.iter().filter(|it| dimension.is_subset(it)).count()
-        };
-        dimensions.iter().min_by_key(people).cloned().unwrap_or_default()
-    }
-
-    /// Adds a dimension to the nodes of each waiting person.
-    fn deal(&mut self, mut waiting: Vec<&mut Vec<NodeId>>, own_share: OwnShare) {
-        let dimensions = self.dimensions();
-        for nodes in &mut waiting {
-            let questions = self.next_in_turn(&dimensions);
-            nodes.extend(self.to_nodes(&questions));
-            self.others.push(questions);
-        }
-        if own_share != OwnShare::OnlyInterviews {
-            return;
-        }
-        let taken = self.taken();
-        let left = dimensions.iter().map(|it| it - &taken).filter(|it| !it.is_empty());
-        for (questions, turn) in left.zip((0..waiting.len()).cycle()) {
-            if let Some(nodes) = waiting.get_mut(turn) {
-                nodes.extend(self.to_nodes(&questions));
-            }
-        }
-    }
-
     /// Returns the user's questions from now on.
     fn own_questions(&self, own_share: OwnShare) -> Questions<'a> {
-        let mut own = match own_share {
+        let kept = match own_share {
             OwnShare::OnlyInterviews => return self.answered.clone(),
             OwnShare::Area(area) => self.list_of(area),
             // A person who is asked everything gives a second view, and takes nothing over.
@@ -222,12 +269,16 @@ impl<'a> Sharing<'a> {
             }
             OwnShare::Usual => &(&self.own & &self.list_of(Area::Security)) | &self.shared,
         };
+        let own = self.with_rest(kept);
+        // A user who would be left without questions keeps them. Otherwise a review whose other people are only invited
+        // would have no assignments, and ask them everything.
+        if own.is_disjoint(&self.asked) { &own | &self.own } else { own }
+    }
+
+    /// Adds the questions that the user has answered, and those that no other person has.
+    fn with_rest(&self, mut own: Questions<'a>) -> Questions<'a> {
         own.extend(&self.answered);
         own.extend(&self.all - &self.taken());
-        if own.is_disjoint(&self.asked) && !self.own.is_empty() {
-            // This also keeps the review from being without assignments until the first person joins.
-            own.extend(self.next_in_turn(&self.dimensions()));
-        }
         own
     }
 

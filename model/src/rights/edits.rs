@@ -121,6 +121,7 @@ fn permissions_for_guest(edit: &GuestEdit) -> Vec<Permission> {
         GuestEdit::Answer { guest, review, .. } | GuestEdit::Submit { guest, review } => {
             vec![Permission::Answer(*review, Some(*guest))]
         }
+        GuestEdit::AssignByName { review, .. } => vec![Permission::Assign(*review)],
         // The guest may be added in the same transaction.
         GuestEdit::AnswerByName { review, .. } => {
             vec![Permission::ImportReplies, Permission::Answer(*review, None)]

@@ -114,7 +114,9 @@ fn a_command_that_cannot_start_creates_no_files() {
         assert!(!ana.dir.join("workspaces").exists(), "{wrong:?}");
     }
     ana.ok(&create);
-    let output = ana.run(&[&LOOPBACK_ONLY[..], &["invite", "Ben", "--out", taken]].concat());
+    let output = ana.run(
+        &[&LOOPBACK_ONLY[..], &["invite", "Ben", "--area", "management", "--out", taken]].concat(),
+    );
     assert!(output.code == 1 && output.err.contains("already exists"), "{output:?}");
     assert_eq!(ana.json(&["member", "list"])["invited"], json!([]), "nobody was invited");
     assert_eq!(fs::read_to_string(taken).unwrap(), "mine");

@@ -79,7 +79,7 @@ fn repeating_a_closing_or_removal_never_affects_another_object() {
     // A repeated removal must not match another object whose name begins with the removed name.
     ana.ok(&["review", "open", "2027 H1 Altona", "--open", "--site", "Hamburg"]);
     for name in ["Gus", "Gus Meyer"] {
-        ana.ok(&["member", "add", name]);
+        ana.ok(&["member", "add", name, "--area", "management"]);
     }
     for command in [&["review", "delete", "2027 H1"][..], &["member", "remove", "Gus", "--yes"]] {
         let remove = [&["--offline"], command].concat();
@@ -95,8 +95,17 @@ fn repeating_a_closing_or_removal_never_affects_another_object() {
 fn a_request_to_join_shows_the_name_and_the_verification_words() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
-    let output =
-        ana.run(&["--bind", "127.0.0.1", "invite", "Dora", "--out=-", "--role", "facilitator"]);
+    let output = ana.run(&[
+        "--bind",
+        "127.0.0.1",
+        "invite",
+        "Dora",
+        "--dimensions",
+        "leadership",
+        "--out=-",
+        "--role",
+        "facilitator",
+    ]);
     assert!(output.err.contains("compare six words"), "{output:?}");
     let dora = Device::new(ben.dir.with_file_name("dora"));
     let new_device_of_ben = Device::new(ben.dir.with_file_name("bens-new-device"));

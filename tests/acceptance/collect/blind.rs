@@ -262,7 +262,7 @@ fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
     ana.ok(&["member", "add", "Gus", "--dimensions", "staffing"]);
     ana.ok(&["answer", QUESTION, "1", "--for", "Gus", "--via", "mail", "--note", BENS_NOTE]);
     ana.ok(&["send", "--for", "Gus"]);
-    ana.ok(&["invite", "Ben", "--out=-", "--offline"]);
+    ana.ok(&["invite", "Ben", "--dimensions", "leadership", "--out=-", "--offline"]);
     (folder, ana)
 }
 

@@ -19,7 +19,7 @@ fn workspace_with_typos() -> (TempDir, Device, Device) {
     ana.create_org("Harbor", "Dr. Anna Roth");
     ana.create_assessment(FRAMEWORK, "Securty");
     ana.ok(&["review", "open", "2026 H3", "--open", "--due", "2099-01-01"]);
-    let ticket = ana.invite(&["Benn"]);
+    let ticket = ana.invite(&["Benn", "--area", "management"]);
     let online = ana.serve();
     ben.run_online(&["join", &ticket, "--me", "Benn"]);
     drop(online);

@@ -102,12 +102,12 @@ fn an_invitation_asks_for_the_recovery_code_until_it_is_saved_elsewhere() {
     let ana = Device::new(folder.path().join("ana"));
     ana.ok(&["init", "Harbour", "--me", "Ana"]);
     let asks = |args: &[&str]| ana.run(args).err.contains("recovery code");
-    assert!(asks(&["--offline", "invite", "Ben", "--out=-"]));
+    assert!(asks(&["--offline", "invite", "Ben", "--area", "management", "--out=-"]));
     let refused = ana.run(&["org", "recovery-code", ana.dir.join("code.txt").to_str().unwrap()]);
     assert!(refused.err.contains("must not be kept"), "{refused:?}");
     assert!(asks(&["status"]));
     ana.ok(&["org", "recovery-code", &beside(&ana, "code.txt")]);
-    assert!(!asks(&["--offline", "invite", "Cleo", "--out=-"]));
+    assert!(!asks(&["--offline", "invite", "Cleo", "--area", "management", "--out=-"]));
 }
 
 #[test]

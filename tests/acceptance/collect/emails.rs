@@ -62,7 +62,7 @@ fn email_answers(device: &Device, inbox: &Path) -> Vec<String> {
 fn a_request_has_no_evidence_and_a_guest_gets_no_file() {
     let (_folder, ana, ben) = ana_and_ben();
     attach(&ana, "audit.pdf", 1_000_000);
-    ana.ok(&["member", "add", "Gus"]);
+    ana.ok(&["member", "add", "Gus", "--dimensions", "leadership"]);
     assert_eq!(attachment_of(&ask(&ana, "Gus")), None);
     let request = ask(&ana, "Ben");
     assert!(attachment_of(&request).unwrap().len() < 500_000);
@@ -131,7 +131,7 @@ fn a_strangers_invitation_among_the_replies_is_not_accepted() {
     let (_folder, ana, _ben) = ana_and_ben();
     let (_other_folder, stranger, _) = ana_and_ben();
     let ticket = beside(&stranger, "eve.muster-ticket");
-    stranger.ok(&["invite", "Eve", "--out", &ticket]);
+    stranger.ok(&["invite", "Eve", "--area", "management", "--out", &ticket]);
     receive(&ana, "", fs::read(ticket).unwrap());
     let refused = ana.run(&["import", &beside(&ana, "inbox"), "--yes"]);
     assert!(refused.err.contains("Import it by itself"), "{refused:?}");

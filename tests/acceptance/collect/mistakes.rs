@@ -155,7 +155,7 @@ fn a_forgotten_person_is_asked_without_a_promise_of_secrecy_and_counts_at_once()
     run(&ana, "review open First --due 2099-01-01; answer Q1 3; review end --yes");
     assert_has(
         &ana.run(&["member", "add", "Pia"]).err,
-        &["member edit NAME --dimensions all"],
+        &["member edit NAME --dimensions DIM"],
         &[],
     );
     run(&ana, "member edit Pia --dimensions all");
@@ -170,7 +170,7 @@ fn a_forgotten_person_is_asked_without_a_promise_of_secrecy_and_counts_at_once()
 #[test]
 fn another_framework_keeps_people_and_secrecy_but_no_answers() {
     let (temp_dir, ana) = start();
-    run(&ana, "review open First --due 2099-01-01; answer Q1 3; member add Pia");
+    run(&ana, "review open First --due 2099-01-01; answer Q1 3; member add Pia --dimensions all");
     let (_, reply) = ask_pia(&ana, &temp_dir);
     let change = |to: &str| {
         defaults::change_framework(

@@ -34,7 +34,8 @@ fn people_get_their_shares_and_the_user_keeps_the_rest_and_what_she_has_begun() 
         ])
     );
     ana.ok(&["answer", "L7", "3"]);
-    ana.ok(&["member", "add", "Omar", "Ida, Head of IT, ida@example.com"]);
+    ana.ok(&["member", "add", "Omar", "--dimensions", "leadership"]);
+    ana.ok(&["member", "add", "Ida, Head of IT, ida@example.com"]);
     let of_it = json!(Area::It.nodes(&shipped_framework(FRAMEWORK).unwrap()));
     assert_eq!(ana.dimensions_of("Ida"), of_it);
     assert_eq!(ana.dimensions_of("Omar"), json!(["leadership"]));

@@ -235,8 +235,8 @@ fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_o
         let ana = Device::new(folder.path().join("ana"));
         ana.ok(&["init", "Harbour", "--me", "Ana", "--framework", pack]);
         let names = ["Ida", "Omar", "Sue", "Tom"];
-        for name in names {
-            ana.ok(&["member", "add", name]);
+        for (name, area) in names.into_iter().zip(["management", "it", "hr", "other"]) {
+            ana.ok(&["member", "add", name, "--area", area]);
         }
         let synced = ana.snapshot();
         let review = ana.review();

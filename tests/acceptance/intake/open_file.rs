@@ -21,7 +21,7 @@ fn an_own_table_needs_no_option_and_gives_no_warning() {
 #[test]
 fn a_refused_table_leaves_nothing_behind() {
     let (_folder, ana) = start_review(FRAMEWORK);
-    ana.ok(&["member", "add", "Dora"]);
+    ana.ok(&["member", "add", "Dora", "--dimensions", "leadership"]);
     let before = ana.snapshot();
     for (name, rows, options) in [
         ("own.csv", "L1,2", &[][..]),
@@ -50,7 +50,8 @@ fn an_invitation_a_bundle_and_a_backup_are_recognised() {
     let asked = laptop.run_with_input(&code, &["import", &backup]);
     assert!(asked.code == 3 && asked.err.contains("one of the owners (Ana)"), "{asked:?}");
 
-    let invitation = write(&ana, "attachment.dat", ana.invite(&["Ben"]));
+    let invitation =
+        write(&ana, "attachment.dat", ana.invite(&["Ben", "--dimensions", "leadership"]));
     let ben = Device::new(folder.path().join("ben"));
     let _online = ana.serve();
     ben.run_online(&["import", &invitation]);

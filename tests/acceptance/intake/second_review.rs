@@ -156,7 +156,7 @@ fn the_user_takes_over_the_single_questions_of_a_person_who_has_left() {
 #[test]
 fn a_name_without_its_umlauts_makes_no_second_guest() {
     let (_folder, ana, _) = second_review();
-    ana.ok(&["member", "add", "Jörg Weiß"]);
+    ana.ok(&["member", "add", "Jörg Weiß", "--dimensions", "staffing"]);
     let rows = format!("Timestamp,Name,S1\n{},joerg weiss,Managed\n", local_time::today());
     ana.ok(&["import", &write(&ana, "form.csv", rows)]);
     assert_eq!(answers(&ana, "Jörg"), ["4"]);

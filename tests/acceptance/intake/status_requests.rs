@@ -23,7 +23,7 @@ fn plan_with(titles: &[&str]) -> (TempDir, Device) {
     let ana = Device::new(folder.path().join("ana"));
     ana.create_org("Harbour", "Ana");
     ana.ok(&["review", "open", "First"]);
-    ana.ok(&["member", "add", "Ben"]);
+    ana.ok(&["member", "add", "Ben", "--dimensions", "leadership"]);
     ana.ok(&["answer", "L1", "2"]);
     ana.ok(&["review", "finish", "--yes"]);
     for title in titles {

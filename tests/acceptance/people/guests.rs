@@ -72,7 +72,7 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
     };
     let answer = |name| refused(&["answer", QUESTION, "1", "--for", name]);
     let mut output = vec![answer("Ben"), answer("Jana")];
-    ana.ok(&["member", "add", "Jana Novak"]);
+    ana.ok(&["member", "add", "Jana Novak", "--dimensions", "leadership"]);
     output.push(refused(&["member", "edit", "Jana", "--role", "facilitator"]));
     output.push(refused(&["member", "remove", "Jana Novak"]));
     expect_test::expect![[r#"
@@ -91,13 +91,55 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
 }
 
 #[test]
-fn a_new_guest_answers_a_share_unless_told_otherwise() {
+fn a_person_without_a_known_job_title_needs_an_area() {
     let (_folder, ana) = start_review(FRAMEWORK);
-    ana.ok(&["member", "add", "Ida"]);
-    ana.ok(&["member", "add", "Jon", "--dimensions", "none"]);
-    let assigned = |name| ana.dimensions_of(name);
-    assert_eq!(assigned("Ida"), json!(["leadership"]));
-    assert_eq!(assigned("Jon"), json!([]));
+    let add = ["member", "add", "Ida, CFO", "Jon"];
+    for command in [&add[..], &["--offline", "invite", "Jon", "--out=-"]] {
+        let asked = ana.run(command);
+        assert_eq!(asked.code, 3, "{asked:?}");
+        let choices = "management, finance, hr, it, facilities, security, other";
+        assert!(asked.err.contains("can Jon answer") && asked.err.contains(choices), "{asked:?}");
+    }
+    assert!(!ana.ok(&["member", "list"]).contains("Ida"));
+    ana.ok(&[&add[..], &["--yes"]].concat());
+    ana.ok(&["member", "add", "Kim", "--dimensions", "none"]);
+    assert!(ana.ok(&["member", "list"]).contains("Finance"));
+    assert_eq!(ana.dimensions_of("Jon"), json!(["leadership.speaking-up", "staffing.awareness"]));
+    assert_eq!(ana.dimensions_of("Kim"), json!([]));
+}
+
+#[test]
+fn a_framework_without_the_area_needs_a_dimension() {
+    let (_folder, ana) = start_review("cncf-cloud-native");
+    let asked = ana.run(&["member", "add", "Ida, CFO", "--yes"]);
+    assert!(asked.code == 3 && asked.err.contains("--area (it, security)"), "{asked:?}");
+    assert_eq!(ana.run(&["member", "add", "Ida", "--area", "finance"]).code, 2);
+    ana.ok(&["member", "add", "Ida, CFO", "--dimensions", "deploy"]);
+}
+
+#[test]
+fn the_user_gets_the_network_when_no_one_is_left_in_it() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let has_network = || {
+        let synced = ana.snapshot();
+        let review = ana.review();
+        let framework = synced.workspace.framework_of(&review).unwrap();
+        let own = review.questions_of(framework, ana.member("Ana"));
+        own.iter().any(|it| it.id.as_str() == "technology.network")
+    };
+    let invite =
+        |options: &[&str]| ana.ok(&[&["--offline", "invite", "Ben", "--out=-"], options].concat());
+    invite(&["--area", "IT"]);
+    // Inviting again keeps the questions, and asks nothing.
+    invite(&[]);
+    assert!(!has_network());
+    invite(&["--area", "hr"]);
+    assert!(has_network());
+    ana.ok(&["member", "add", "Jon", "--area", "other"]);
+    ana.ok(&["member", "edit", "Jon", "--area", "it"]);
+    assert!(!has_network());
+    ana.ok(&["member", "edit", "Jon", "--area", "finance"]);
+    assert!(has_network());
 }
 
 #[test]
@@ -131,7 +173,7 @@ fn different_answers_recorded_for_one_guest_are_a_conflict_that_a_facilitator_re
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     ana.ok(&["member", "edit", "Ben", "--role", "facilitator"]);
-    ana.ok(&["member", "add", "Jana Novak"]);
+    ana.ok(&["member", "add", "Jana Novak", "--dimensions", "all"]);
     ben.sync_with(ana);
     for (device, level) in [(ana, "3"), (ben, "4")] {
         device.ok(&["--offline", "answer", QUESTION, level, "--for", "Jana"]);

@@ -122,7 +122,8 @@ fn two_people_who_are_never_online_together_join_and_converge_by_file() {
 fn a_respondent_passes_a_request_on_and_admits_nobody() {
     let devices = OfflineDevices::new();
     let OfflineDevices { ana, ben, .. } = &devices;
-    let [for_ben, for_dan] = ["Ben", "Dan"].map(|it| devices.ticket(&[it]));
+    let [for_ben, for_dan] =
+        ["Ben", "Dan"].map(|it| devices.ticket(&[it, "--dimensions", "leadership"]));
     ana.ok(&["member", "accept", &devices.request(ben, &for_ben, "Ben")]);
     ben.ok(&["import", &devices.file("Ben.muster-bundle")]);
     ana.ok(&["invite", "Dan", "--withdraw"]);
@@ -132,7 +133,7 @@ fn a_respondent_passes_a_request_on_and_admits_nobody() {
     assert_eq!(ben.run(&["member", "accept", &request, "--yes"]).code, 1);
     assert!(send_bundle(ben, ana).contains("Waiting for you: Dan"));
     assert!(ana.run(&["resolve"]).out.contains("The invitation for Dan was withdrawn"));
-    devices.ticket(&["Dan"]);
+    devices.ticket(&["Dan", "--dimensions", "leadership"]);
     let workspace = &ana.snapshot().workspace;
     assert_eq!(workspace.invited_people(workspace.current_review().unwrap()), ["Dan"]);
     assert!(ana.ok(&["resolve", "Dan"]).contains("Dan is in"));
@@ -203,7 +204,8 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     let listed = ana.ok(&["member", "list"]);
     assert!(!listed.contains("with one invitation"), "{listed}");
     // Cem's device doesn't know of the removal.
-    let refused = cem.run(&["--offline", "join", &devices.ticket(&["Cem"])]);
+    let refused =
+        cem.run(&["--offline", "join", &devices.ticket(&["Cem", "--dimensions", "leadership"])]);
     assert!(refused.code == 1 && refused.err.contains("muster org delete"), "{refused:?}");
     // No further device gets in with the revoked ticket.
     let late = devices.request(&devices.device("late"), &revoked, "Late");
@@ -330,7 +332,7 @@ fn answers_in_a_request_file_wait_for_a_facilitator_once_collecting_has_ended() 
     let devices = OfflineDevices::new();
     let OfflineDevices { ana, ben, .. } = &devices;
     let file = devices.file("answers.muster-request");
-    ben.ok(&["join", &devices.ticket(&["Ben"])]);
+    ben.ok(&["join", &devices.ticket(&["Ben", "--dimensions", "leadership"])]);
     ben.ok(&["answer", "S2", "2"]);
     assert!(ben.run(&["export", &file]).err.contains("`muster send`"));
     assert!(ben.ok(&["send"]).contains("`muster export answers.muster-request`"));
@@ -350,7 +352,8 @@ fn answers_in_a_request_file_wait_for_a_facilitator_once_collecting_has_ended() 
 #[test]
 fn an_invitation_without_its_pack_waits_for_the_admission() {
     let devices = OfflineDevices::new();
-    let mut ticket: Ticket = devices.ticket(&["Ben"]).parse().unwrap();
+    let mut ticket: Ticket =
+        devices.ticket(&["Ben", "--dimensions", "leadership"]).parse().unwrap();
     Arc::make_mut(ticket.questionnaire.as_mut().unwrap()).pack = PackSource::Withheld;
     let joined = devices.ben.ok(&["join", &ticket.to_string()]);
     assert!(joined.contains("Waiting for Ana") && joined.contains("muster export"), "{joined}");
@@ -362,7 +365,7 @@ fn both_sides_learn_that_an_invitation_is_old_even_if_the_next_review_is_open() 
     let OfflineDevices { ana, ben, .. } = &devices;
     let file = devices.file("answers.muster-request");
     ana.ok(&["review", "edit", "--due", "2020-01-15", "--yes"]);
-    let joined = ben.ok(&["join", &devices.ticket(&["Ben"])]);
+    let joined = ben.ok(&["join", &devices.ticket(&["Ben", "--dimensions", "leadership"])]);
     assert!(joined.contains("asked for answers by 15 January 2020"), "{joined}");
     ben.ok(&["answer", "S2", "2"]);
     ben.ok(&["send"]);

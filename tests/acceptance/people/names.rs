@@ -20,7 +20,7 @@ fn views(ana: &Device) -> Vec<String> {
 fn names_cannot_be_swapped_under_a_signature() {
     let (_folder, ana) = start_review(FRAMEWORK);
     for (name, level, note) in [("Ben", "1", NOTE), ("Cem", "5", "all is well")] {
-        ana.ok(&["member", "add", name]);
+        ana.ok(&["member", "add", name, "--dimensions", "leadership"]);
         ana.ok(&["answer", "S2", level, "--for", name, "--via", "mail", "--note", note]);
     }
     ana.ok(&["review", "finish", "--yes"]);
@@ -54,7 +54,11 @@ fn a_report_names_the_title_that_was_signed() {
 fn names_that_look_alike_are_pointed_out() {
     let (_folder, ana) = start_review(FRAMEWORK);
     let warning = "names that look alike";
-    assert!(!ana.run(&["member", "add", "Dora Lind"]).err.contains(warning));
+    assert!(
+        !ana.run(&["member", "add", "Dora Lind", "--dimensions", "leadership"])
+            .err
+            .contains(warning)
+    );
     let added = ana.run(&["member", "add", "D\u{43e}ra Lind", "--dimensions", "staffing"]);
     assert!(added.err.contains(warning), "{added:?}");
     for args in [&["member", "list"][..], &["status"], &["export", "-", "--record"]] {

@@ -420,6 +420,6 @@ fn a_person_alone_or_with_guests_has_the_result_and_finishes_without_a_reveal() 
 fn the_answers_of_guests_are_hidden_again_once_a_colleague_is_invited() {
     let (_temp_dir, ana) = blind_review_answered_by("Gus");
     let headline = brief(&ana)["headline"].as_str().unwrap().to_owned();
-    ana.ok(&["invite", "Ben", "--out=-", "--offline"]);
+    ana.ok(&["invite", "Ben", "--area", "management", "--out=-", "--offline"]);
     assert!(!report(&ana, &[]).contains(&headline));
 }

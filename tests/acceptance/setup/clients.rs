@@ -150,9 +150,12 @@ fn a_moved_date_updates_its_entry_in_the_calendar() {
 #[test]
 fn inviting_a_guest_by_name_invites_that_guest() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
-    ana.ok(&["member", "add", "Dora"]);
-    let is_known =
-        |name| ana.run(&["--offline", "invite", "--out=-", name]).err.contains("compare six words");
+    ana.ok(&["member", "add", "Dora", "--dimensions", "leadership"]);
+    let is_known = |name| {
+        ana.run(&["--offline", "invite", "--out=-", name, "--area", "it"])
+            .err
+            .contains("compare six words")
+    };
     assert!(is_known("dora") && !is_known("Ben") && !is_known("Ana"));
 }
 

@@ -206,7 +206,7 @@ fn a_backup_is_suggested_once_when_the_first_review_is_finished() {
             .iter()
             .all(|it| !out.contains(it) && !err.contains(it))
     };
-    assert!(is_quiet(&["member", "add", "Dora"]) && is_quiet(&["status"]));
+    assert!(is_quiet(&["member", "add", "Dora", "--area", "management"]) && is_quiet(&["status"]));
     ana.ok(&["answer", "S1", "2"]);
     let finished = ana.run(&["review", "finish", "--yes"]);
     assert!(finished.err.contains(ADVICE), "{finished:?}");

@@ -62,7 +62,7 @@ impl SharedWorkspace {
     /// Returns the device of a new member, whom Ana has let in through the folder.
     fn admit(&self, name: &str) -> Device {
         let device = self.device(name);
-        let ticket = self.ana.ok(&["invite", name, "--out=-"]);
+        let ticket = self.ana.ok(&["invite", name, "--dimensions", "leadership", "--out=-"]);
         device.ok(&["join", ticket.trim(), "--me", name, "--folder", &self.folder]);
         self.ana.ok(&["sync"]);
         device.ok(&["sync"]);
@@ -132,7 +132,7 @@ fn an_invited_person_is_named_and_answers_with_a_file_attached_while_the_inviter
     let shared = SharedWorkspace::new();
     let ana = &shared.ana;
     let fay = shared.device("fay");
-    let ticket = ana.ok(&["invite", "--out=-", "Fay"]);
+    let ticket = ana.ok(&["invite", "--out=-", "Fay", "--dimensions", "leadership"]);
     assert!(ana.ok(&["status"]).contains("Invited, but not joined yet: Fay"));
     let ending = ana.run(&["review", "end"]);
     assert!(ending.code == 3 && ending.err.contains("not joined yet: Fay"), "{ending:?}");
@@ -173,7 +173,7 @@ fn answers_to_a_withdrawn_invitation_are_refused_and_go_with_the_next_one() {
         fay.ok(&["join", ticket.trim(), "--me", "Fay", "--folder", &shared.folder])
     };
     let state = || fay.json(&["status"])["delivery"]["state"].clone();
-    let revoked = ana.ok(&["invite", "Fay", "--out=-"]);
+    let revoked = ana.ok(&["invite", "Fay", "--dimensions", "leadership", "--out=-"]);
     ana.ok(&["invite", "Fay", "--withdraw"]);
     join(revoked);
     fay.ok(&["answer", "S2", "2", "--note", "two vacancies"]);
@@ -181,7 +181,7 @@ fn answers_to_a_withdrawn_invitation_are_refused_and_go_with_the_next_one() {
     assert!(!knows_note(ana, "two vacancies"));
     assert_eq!(ana.ok(&["resolve"]), "Nothing is waiting.\n");
     assert!(fay.ok(&["status"]).contains("was withdrawn"));
-    join(ana.ok(&["invite", "Fay", "--out=-"]));
+    join(ana.ok(&["invite", "Fay", "--dimensions", "leadership", "--out=-"]));
     assert_eq!(state(), "sent");
     assert!(knows_note(ana, "two vacancies"));
 }
@@ -303,7 +303,7 @@ fn answers_are_not_delivered_before_their_attached_files() {
 #[test]
 fn a_backup_does_not_replace_the_shared_folder_before_the_invited_have_joined() {
     let shared = SharedWorkspace::new();
-    shared.ana.ok(&["invite", "Ben", "--out=-"]);
+    shared.ana.ok(&["invite", "Ben", "--dimensions", "leadership", "--out=-"]);
     let kept = shared.ana.ok(&["folder", "add", &shared.folder, "--backup"]);
     assert!(kept.contains("stays a shared folder"), "{kept}");
     assert!(shared.ana.ok(&["folder"]).contains("Shared folder"));
@@ -383,7 +383,7 @@ fn an_invited_person_is_offered_a_file_once_the_folder_is_turned_off() {
     let shared = SharedWorkspace::new();
     let ana = &shared.ana;
     let fay = shared.device("fay");
-    let ticket = ana.ok(&["invite", "Fay", "--out=-"]);
+    let ticket = ana.ok(&["invite", "Fay", "--dimensions", "leadership", "--out=-"]);
     ana.ok(&["folder", "remove", &shared.folder, "--for-all"]);
     fay.ok(&["join", ticket.trim(), "--folder", &shared.folder]);
     fay.ok(&["answer", "S2", "2"]);
@@ -398,7 +398,7 @@ fn a_member_carries_changes_between_the_network_and_the_folder() {
     let ben = shared.admit("Ben");
     let cleo = shared.device("cleo");
     // Cleo can't reach the folder. Her ticket names it, and Ana's device too.
-    let ticket = ana.invite(&["Cleo"]);
+    let ticket = ana.invite(&["Cleo", "--dimensions", "leadership"]);
     let online = ana.serve();
     cleo.run_online(&["join", &ticket, "--me", "Cleo"]);
     drop(online);

@@ -74,7 +74,7 @@ async fn a_window_that_opened_during_a_command_goes_online_after_it() {
 #[test]
 fn a_person_who_was_invited_twice_is_awaited_and_admitted_once() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
-    let tickets = [(); 2].map(|()| ana.invite(&["Tom"]));
+    let tickets = [(); 2].map(|()| ana.invite(&["Tom", "--dimensions", "leadership"]));
     let count_awaited = || ana.ok(&["status"]).matches("Tom").count();
     assert_eq!(count_awaited(), 1);
     let _online = ana.serve();
@@ -88,7 +88,7 @@ fn a_person_who_was_invited_twice_is_awaited_and_admitted_once() {
 fn withdrawing_an_invitation_withdraws_its_reminder_too() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
     for name in ["Tom", "Tom", "Uma"] {
-        ana.invite(&[name]);
+        ana.invite(&[name, "--dimensions", "leadership"]);
     }
     ana.run_online(&["invite", "Tom", "--withdraw"]);
     let status = ana.ok(&["status"]);

@@ -241,7 +241,7 @@ fn a_device_that_is_online_learns_that_an_invitation_is_revoked() {
     let _online = ben.serve();
     let has_learnt = (0..20).any(|attempt| {
         let name = format!("Dora {attempt}");
-        ana.ok(&["--offline", "invite", "--out=-", &name]);
+        ana.ok(&["--offline", "invite", "--out=-", &name, "--dimensions", "leadership"]);
         run_syncing(ana, &["invite", &name, "--withdraw"]);
         ben.snapshot().workspace.invites.values().any(|it| it.name == name && it.revoked)
     });

@@ -17,7 +17,7 @@ use muster_model::{
     content::edit::Contact,
     control::op::Role,
     intent::IntentContext,
-    people::{Invitee, RevokeInvitation, sharing::Share},
+    people::{Invitee, RevokeInvitation},
     snapshot::Workspace,
 };
 use muster_report::profile::ProfileText;
@@ -33,7 +33,8 @@ use crate::{
     output::{CliOutput, failure::Failure},
     session::CliSession,
     shared::{
-        invitation::{RoleArgument, find_dimensions, read_ticket},
+        area::{ShareChoices, ShareOptions},
+        invitation::{RoleArgument, read_ticket},
         network, safety,
     },
 };
@@ -45,23 +46,25 @@ use crate::{
 ///
 /// A member, guest or former member of that name gets a new device and keeps their answers. You compare six words before you accept it.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  muster invite \"Ben, Head of IT\"\n  muster invite me")]
+#[command(
+    after_help = "Examples:\n  muster invite \"Ben, Head of IT\"\n  muster invite Cleo --area hr\n  muster invite me"
+)]
 pub(crate) struct Args {
     /// Name of the person, optionally with a job title; or `me` for another device of yours
     name: String,
     /// Role of a new person [default: respondent]
     #[arg(long, value_enum)]
     role: Option<RoleArgument>,
-    /// Dimensions that a new person answers; or `all` or `none` [default: by their job title]
-    #[arg(long, value_name = "DIM,…", value_delimiter = ',')]
-    dimensions: Vec<String>,
+    #[command(flatten)]
+    share: ShareOptions,
     /// File to write, or - for standard output [default: NAME.muster-ticket]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Withdraw their unused invitations instead
-    #[arg(long, conflicts_with_all = ["role", "dimensions", "out"])]
+    #[arg(long, conflicts_with_all = ["role", "area", "dimensions", "out"])]
     withdraw: bool,
-    /// Agree to sync through a public relay, unless the organisation has chosen how to connect
+    /// Agree to sync through a public relay, unless the organisation has chosen how to connect. Take the area Other
+    /// if the job title suggests none
     #[arg(long)]
     yes: bool,
 }
@@ -91,26 +94,29 @@ pub(super) async fn run(
         || open_invitation(workspace, &name).is_some()
     {
         // A known name stays whole, even if a part of it looks like a job title.
-        listed = ListedPerson {
-            contact: Contact { name, address: String::new() },
-            share: Share::InTurn,
-        };
+        let contact = Contact { name, address: String::new() };
+        listed = ListedPerson { contact, ..ListedPerson::default() };
     }
-    let person = InvitePerson {
+    let mut person = InvitePerson {
         name: listed.contact.name,
         role: args.role.map(Into::into),
-        share: find_dimensions(workspace, &args.dimensions)?.map_or(listed.share, Share::Chosen),
+        share: args.share.find(workspace)?.or(listed.share),
     };
-    let (terms, edits) = person.prepare(&IntentContext {
-        workspace,
-        now: clock::now(),
-        today: local_time::today(),
-    })?;
+    let context = IntentContext { workspace, now: clock::now(), today: local_time::today() };
+    if let Some(choices) = ShareChoices::new(workspace)
+        && person.needs_share(&context)
+    {
+        // A refusal comes before the question.
+        person.prepare(&context)?;
+        let people = [(person.name.as_str(), &mut person.share)];
+        choices.complete(workspace, people, args.yes.into(), out)?;
+    }
+    let (terms, edits) = person.prepare(&context)?;
     if terms.member.is_some()
-        && (person.role.is_some_and(|it| it != terms.role) || person.share != Share::InTurn)
+        && (person.role.is_some_and(|it| it != terms.role) || person.share.is_some())
     {
         out.note(format!(
-            "{} keeps their role and dimensions. `muster member edit` changes them.",
+            "{} keeps their role and questions. `muster member edit` changes them.",
             terms.name
         ))?;
     }

@@ -5,7 +5,11 @@ use std::path::Path;
 use clap::ValueEnum;
 use muster_base::ids::NodeId;
 use muster_core::{people::join, text::i18n::tr};
-use muster_model::{control::op::Role, rights::refusal::Refusal, snapshot::Workspace};
+use muster_model::{
+    control::{ReviewState, op::Role},
+    rights::refusal::Refusal,
+    snapshot::Workspace,
+};
 use muster_sync::format::ticket::Ticket;
 
 use crate::{
@@ -47,7 +51,10 @@ pub(crate) fn find_dimensions(
         [only] if only.trim().eq_ignore_ascii_case("none") => return Ok(Some(Vec::new())),
         [_, ..] => {}
     }
-    let frameworks = workspace.open_frameworks();
+    let mut frameworks = workspace.open_frameworks();
+    // Guests can still be asked after collecting.
+    let late = workspace.current_review().filter(|it| it.state == ReviewState::Revealed);
+    frameworks.extend(late.and_then(|it| workspace.framework_of(it)).map(AsRef::as_ref));
     if frameworks.is_empty() {
         return Err(Refusal::NoOpenReview.into());
     }

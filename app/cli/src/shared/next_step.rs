@@ -7,7 +7,8 @@ use std::path::Path;
 
 use muster_base::ids::MemberId;
 use muster_core::{
-    brief::Brief, discuss::discussion::agenda, setup::folder::shared_folder, text::labels,
+    brief::Brief, discuss::discussion::agenda, people::assignment, setup::folder::shared_folder,
+    text::labels,
 };
 use muster_model::{
     control::ReviewState,
@@ -177,9 +178,16 @@ fn for_guests(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
 /// Returns the step that asks a guest after the end of collecting.
 fn for_late_guest(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
     context.workspace().may(Permission::Ask(context.review.id)).ok()?;
-    if *last == LastStep::AddedGuest && !context.review.assignments.is_empty() {
+    let assignments = &context.review.assignments;
+    let mut guests =
+        context.workspace().members.values().filter(|it| it.guest && it.removed.is_none());
+    let lacks_questions =
+        !assignments.is_empty() && guests.any(|it| !assignments.contains_key(&it.id));
+    if *last == LastStep::AddedGuest && lacks_questions {
         let effect = "gives them questions although collecting has ended; `muster ask NAME` then writes the email";
-        return Some(step("member edit NAME --dimensions all", effect));
+        let has_areas = !assignment::offered_areas(&context.framework, &context.review).is_empty();
+        let option = if has_areas { "--area AREA" } else { "--dimensions DIM" };
+        return Some(step(&format!("member edit NAME {option}"), effect));
     }
     for_guests(context, last)
 }

@@ -13,7 +13,7 @@ use muster_model::{
     },
     review::Rename,
     rights::refusal::{NamedItem, Refusal},
-    snapshot::Workspace,
+    snapshot::{Review, Workspace},
 };
 use muster_sync::{format::request_book::RequestBook, node::state::SyncedWorkspace};
 use serde::Serialize;
@@ -27,7 +27,10 @@ use crate::{
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ListedPerson {
     pub contact: Contact,
-    pub share: Share,
+    /// Job title as the list has it; may be empty.
+    pub title: String,
+    /// `None` until a job title suggests an area, or the user chooses.
+    pub share: Option<Share>,
 }
 
 /// The members and invited people, with their addresses as far as this device knows them.
@@ -68,25 +71,27 @@ impl KnownPeople {
         })
     }
 
-    /// Leaves the known people out of `listed`, and shares out the questions among the others.
+    /// Leaves the known people out of `listed`, and shares out the questions among the others. A person without a
+    /// share gets none.
     pub fn share_among_new<'a>(
         &self,
         workspace: &Workspace,
+        review: Option<&Review>,
         listed: impl IntoIterator<Item = &'a ListedPerson>,
         own_share: OwnShare,
     ) -> (Vec<Contact>, Shares) {
         let mut people = Vec::new();
         let mut shares = Vec::new();
-        for ListedPerson { contact, share } in listed {
+        for ListedPerson { contact, share, .. } in listed {
             if !self.contains(contact) {
                 people.push(Contact {
                     name: contact.name.trim().to_owned(),
                     address: contact.address.trim().to_owned(),
                 });
-                shares.push(share.clone());
+                shares.push(share.clone().unwrap_or(Share::Chosen(Vec::new())));
             }
         }
-        (people, workspace.share_out(&shares, own_share))
+        (people, workspace.share_out(review, &shares, own_share))
     }
 
     /// Refuses new `people` if there are none, or if a name occurs twice or is a known person's. The error has all such names.

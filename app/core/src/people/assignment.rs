@@ -7,7 +7,10 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    people::{area::Area, sharing::Shares},
+    people::{
+        area::Area,
+        sharing::{Share, Shares},
+    },
     review::Assign,
     snapshot::{Review, Workspace, progress::required_questions},
 };
@@ -68,19 +71,55 @@ pub fn area_name(area: Area) -> &'static str {
         Area::It => tr!("questions-area-it"),
         Area::Facilities => tr!("questions-area-facilities"),
         Area::Security => tr!("questions-area-security"),
+        Area::Other => tr!("questions-area-other"),
     }
 }
 
-/// Names an assignment in `review` after the area whose list it is, or else by its dimensions.
-pub fn describe_share(framework: &Framework, review: &Review, nodes: &BTreeSet<NodeId>) -> String {
+/// Returns the areas from whose lists `review` asks something.
+pub fn offered_areas(framework: &Framework, review: &Review) -> Vec<Area> {
+    let mut areas = Area::ALL.to_vec();
+    areas.retain(|it| !scored_questions(framework, review, &it.nodes(framework)).is_empty());
+    areas
+}
+
+/// Returns whether the user still has to choose the questions of a person with `share`, given the [`offered_areas`].
+pub fn is_share_open(share: Option<&Share>, offered: &[Area]) -> bool {
+    match share {
+        None => true,
+        Some(Share::Area(area)) => !offered.contains(area),
+        Some(Share::Chosen(_)) => false,
+    }
+}
+
+/// Returns the shares beside the areas with their names: each dimension from which `review` asks something, and all questions.
+pub fn further_shares(framework: &Framework, review: &Review) -> Vec<(Share, String)> {
+    let dimensions = framework.dimensions();
+    let mut shares = Vec::new();
+    for dimension in dimensions {
+        if !review.settings.asked_among(framework, questions_below(dimension)).is_empty() {
+            let label = tr!("collect-add-dimension", title = framework.short_title(dimension));
+            shares.push((Share::Chosen(vec![dimension.id.clone()]), label));
+        }
+    }
+    let all = Share::Chosen(dimensions.iter().map(|it| it.id.clone()).collect());
+    shares.push((all, tr!("questions-all").to_owned()));
+    shares
+}
+
+/// Returns the area whose list `nodes` are in `review`.
+pub fn area_of(framework: &Framework, review: &Review, nodes: &BTreeSet<NodeId>) -> Option<Area> {
     let own = scored_questions(framework, review, nodes);
     let mut areas = Area::ALL.to_vec();
     areas.retain(|it| {
         !own.is_empty() && scored_questions(framework, review, &it.nodes(framework)) == own
     });
     // A short form may ask the same questions of two lists.
-    let area =
-        areas.into_iter().min_by_key(|it| it.nodes(framework).symmetric_difference(nodes).count());
+    areas.into_iter().min_by_key(|it| it.nodes(framework).symmetric_difference(nodes).count())
+}
+
+/// Names an assignment in `review` after the area whose list it is, or else by its dimensions.
+pub fn describe_share(framework: &Framework, review: &Review, nodes: &BTreeSet<NodeId>) -> String {
+    let area = area_of(framework, review, nodes);
     area.map_or_else(|| describe(framework, nodes), |it| area_name(it).to_owned())
 }
 

@@ -1,13 +1,10 @@
 //! Inviting a person by name, for the first time or again, and the question about the relay that comes first.
 
-use muster_base::names::is_same_name;
+use muster_base::{ids::NodeId, names::is_same_name};
 use muster_model::{
     control::{Invite, op::Role},
     intent::{Changeset, Intent as _, IntentContext},
-    people::{
-        CreateTicket, InvitationTerms, Invitee, RevokeInvitation,
-        sharing::{OwnShare, Share},
-    },
+    people::{CreateTicket, InvitationTerms, Invitee, RevokeInvitation, sharing::Share},
     rights::{Permission, refusal::Refusal},
     snapshot::Workspace,
 };
@@ -30,36 +27,50 @@ pub struct InvitePerson {
     pub name: String,
     /// Role of a new person; `None` for the default.
     pub role: Option<Role>,
-    /// Questions of a new person.
-    pub share: Share,
+    /// Questions of a new person. With `None` they keep those of their earlier invitation, or get none.
+    pub share: Option<Share>,
 }
 
 impl InvitePerson {
+    /// Returns whether the person is new and answers questions, but has no invitation whose questions they could keep.
+    pub fn needs_share(&self, context: &IntentContext<'_>) -> bool {
+        self.invitee(context.workspace).takes_dimensions() && self.kept_questions(context).is_none()
+    }
+
+    fn earlier<'a>(&self, workspace: &'a Workspace) -> Option<&'a Invite> {
+        open_invitation(workspace, &self.name).filter(|it| it.member.is_none())
+    }
+
+    fn invitee(&self, workspace: &Workspace) -> Invitee {
+        let role = self.role.or(self.earlier(workspace).map(|it| it.role));
+        Invitee::named(workspace, &self.name, role.unwrap_or(Role::Respondent))
+    }
+
+    fn kept_questions(&self, context: &IntentContext<'_>) -> Option<Vec<NodeId>> {
+        let earlier = self.earlier(context.workspace)?;
+        (context.now < earlier.expires).then(|| earlier.dimensions.clone())
+    }
+
     /// Returns the invitation, and the edits that leave the inviter the other dimensions.
     pub fn prepare(
         &self,
         context: &IntentContext<'_>,
     ) -> Result<(InvitationTerms, Changeset), Refusal> {
         let workspace = context.workspace;
-        let earlier = open_invitation(workspace, &self.name).filter(|it| it.member.is_none());
-        let role = self.role.or(earlier.map(|it| it.role)).unwrap_or(Role::Respondent);
-        let invitee = Invitee::named(workspace, &self.name, role);
+        let invitee = self.invitee(workspace);
         let mut ticket = CreateTicket { invitee, name: self.name.clone(), dimensions: Vec::new() };
         if !invitee.takes_dimensions() {
             return Ok((ticket.prepare(context)?, Changeset::default()));
         }
-        let same_as_before =
-            earlier.filter(|it| context.now < it.expires).map(|it| it.dimensions.clone());
-        let share = match same_as_before {
-            Some(nodes) if self.share == Share::InTurn => Share::Chosen(nodes),
-            Some(_) | None => self.share.clone(),
+        let Some(share) = self.share.clone() else {
+            ticket.dimensions = self.kept_questions(context).unwrap_or_default();
+            return Ok((ticket.prepare(context)?, Changeset::default()));
         };
-        let shares = workspace.share_out(&[share], OwnShare::Usual);
+        let shares = workspace.share_for_invitation(&self.name, share);
         ticket.dimensions = shares.newcomers.concat();
         let terms = ticket.prepare(context)?;
         // An invitation carries its questions, so one with other dimensions has to replace it.
-        let outdated =
-            earlier.filter(|it| self.share != Share::InTurn && it.dimensions != terms.dimensions);
+        let outdated = self.earlier(workspace).filter(|it| it.dimensions != terms.dimensions);
         let revoke = Vec::from_iter(outdated.map(|it| RevokeInvitation(it.id)));
         Ok((terms, shares.own.prepare(context)?.then(revoke.prepare(context)?)))
     }

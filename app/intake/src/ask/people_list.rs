@@ -39,23 +39,19 @@ pub fn parse(text: &str) -> Vec<ListedPerson> {
             all.extend(parse_people(line).into_iter().map(|it| listed(it, &[])));
         }
     }
-    let mut people = Vec::new();
-    extend_list(&mut people, all);
-    people
-}
-
-/// Adds those of `more` to `people` who aren't listed yet.
-pub fn extend_list(people: &mut Vec<ListedPerson>, more: Vec<ListedPerson>) {
-    for person in more {
-        let Contact { name, address } = &person.contact;
-        if !name.is_empty()
-            && !people
-                .iter()
-                .any(|it| is_same_name(&it.contact.name, name) && it.contact.address == *address)
-        {
+    let mut people: Vec<ListedPerson> = Vec::new();
+    for person in all {
+        if !person.contact.name.is_empty() && !people.iter().any(|it| is_repeat(it, &person)) {
             people.push(person);
         }
     }
+    people
+}
+
+/// Returns whether two entries of a list have the same name and address.
+pub fn is_repeat(one: &ListedPerson, other: &ListedPerson) -> bool {
+    is_same_name(&one.contact.name, &other.contact.name)
+        && one.contact.address == other.contact.address
 }
 
 /// Returns whether the address of `person` is empty, or looks like an email address.
@@ -67,7 +63,11 @@ fn listed(contact: Contact, titles: &[&str]) -> ListedPerson {
     // Security comes first, because its lead often works in another department.
     let area =
         titles.iter().filter_map(|it| Area::of_title(it)).min_by_key(|it| *it != Area::Security);
-    ListedPerson { contact, share: area.map_or(Share::InTurn, Share::Area) }
+    // A table also has cells such as a staff number, so a cell that looks like a job title goes first.
+    let words = titles.iter().filter(|it| it.contains(char::is_alphabetic));
+    let title = words.min_by_key(|it| (Area::of_title(it) != area, !is_job_title(it)));
+    let title = title.map(|it| clean_title(it)).unwrap_or_default();
+    ListedPerson { contact, title, share: area.map(Share::Area) }
 }
 
 /// Removes the `To:` or `Cc:` before the recipients of an email, in any language.
@@ -259,6 +259,12 @@ fn clean_name(text: &str) -> String {
     name.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+/// Removes the separators around a job title.
+fn clean_title(text: &str) -> String {
+    let title = clean_name(text);
+    if title.contains('(') { title } else { title.trim_end_matches(')').to_owned() }
+}
+
 /// Returns `Ida Berg` for `ida.berg@example.com`.
 fn name_from_address(address: &str) -> String {
     let local = address.split('@').next().unwrap_or_default();
@@ -272,17 +278,21 @@ mod tests {
 
     #[test]
     fn a_job_title_is_neither_a_person_nor_part_of_a_name() {
-        for (line, share) in [
-            ("Ida Berg, CFO", Share::Area(Area::Finance)),
-            ("Ida Berg\tHead of IT\tida@x.org", Share::Area(Area::It)),
-            ("Ida Berg, System Administrator", Share::Area(Area::It)),
-            ("Ida Berg, Head of Legal", Share::InTurn),
-            ("Ida Berg, Logistics", Share::InTurn),
-            ("Ida Berg, Communications", Share::InTurn),
-            ("Ida Berg, Coordinator", Share::InTurn),
+        for (line, title, area) in [
+            ("Ida Berg, CFO", "CFO", Some(Area::Finance)),
+            ("Ida Berg (CFO), ida@x.org", "CFO", Some(Area::Finance)),
+            ("Ida Berg\tHead of IT\tida@x.org", "Head of IT", Some(Area::It)),
+            ("Ida Berg, System Administrator", "System Administrator", Some(Area::It)),
+            ("Ida Berg, Head of Legal, ida@x.org", "Head of Legal", None),
+            ("Ida Berg, Logistics", "Logistics", None),
+            ("Ida Berg, Communications", "Communications", None),
+            ("Ida Berg - Coordinator", "Coordinator", None),
+            ("Ida Berg\t17\tFire Warden\tida@x.org", "Fire Warden", None),
+            ("Ida Berg <ida@x.org>", "", None),
         ] {
             let [person] = parse(line).try_into().unwrap();
-            assert_eq!((person.contact.name.as_str(), person.share), ("Ida Berg", share));
+            assert_eq!((person.contact.name.as_str(), person.title.as_str()), ("Ida Berg", title));
+            assert_eq!(person.share, area.map(Share::Area));
         }
     }
 
@@ -295,9 +305,9 @@ mod tests {
             ["Sue Park", "Director, Finance", "sue@x.org"],
         ];
         let expected = [
-            ("Ida Berg", Share::Area(Area::Finance)),
-            ("Omar Said", Share::InTurn),
-            ("Sue Park", Share::Area(Area::Finance)),
+            ("Ida Berg", Some(Share::Area(Area::Finance))),
+            ("Omar Said", None),
+            ("Sue Park", Some(Share::Area(Area::Finance))),
         ];
         for columns in [&[0, 1, 2][..], &[0, 2, 1], &[2, 0, 1], &[0, 1]] {
             let rows =

@@ -9,7 +9,7 @@ use muster_core::{
 };
 use muster_model::{
     control::{Invite, op::RenameTarget},
-    people::{AddGuest, RevokeInvitation},
+    people::{AddGuest, RevokeInvitation, sharing::Share},
     review::{Assign, SubmitAnswers},
     rights::Permission,
     snapshot::Workspace,
@@ -66,8 +66,10 @@ pub enum CollectAction {
         is_assigned: bool,
     },
     InviteAgain(InviteId),
-    /// Replaces an invitation by one for these dimensions.
-    InviteFor(InviteId, Vec<NodeId>),
+    /// Gives a member other questions. The user gets those that are left without a person.
+    ChangeShare(MemberId, Share),
+    /// Replaces an invitation by one for other questions.
+    InviteFor(InviteId, Share),
     Revoke(InviteId),
     ClearAnswers(MemberId),
     Rename(MemberId),
@@ -178,7 +180,12 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
             assign(ctx, cx, member, add, remove);
         }
         CollectAction::InviteAgain(id) => invite::invite_again(cx, id),
-        CollectAction::InviteFor(id, dimensions) => invite::change_dimensions(cx, id, dimensions),
+        CollectAction::ChangeShare(member, share) => {
+            if let Some(review) = cx.review() {
+                cx.commit(&workspace.change_share(review, member, &share));
+            }
+        }
+        CollectAction::InviteFor(id, share) => invite::change_share(cx, id, share),
         CollectAction::Revoke(id) => cx.commit(&RevokeInvitation(id)),
         CollectAction::ClearAnswers(member) => cx.route(Route::ClearAnswers(member)),
         CollectAction::Rename(member) => {

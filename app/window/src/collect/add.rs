@@ -1,5 +1,6 @@
 //! The dialog that adds people from a list. Those who answer in Muster are invited; the others become guests.
 
+mod row;
 mod rows;
 
 use egui::Ui;
@@ -15,6 +16,7 @@ use muster_model::{
     control::{ReviewState, op::Role},
     people::{
         AddGuests, CreateTicket, Invitee,
+        area::Area,
         sharing::{OwnShare, Shares},
     },
     rights::Permission,
@@ -24,6 +26,7 @@ use muster_report::profile::ProfileText;
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::node::state::SyncedWorkspace;
 
+use self::{row::AreaChoices, rows::ListView};
 use super::{
     Drafts,
     data::{GUEST_ROUTES, route_label},
@@ -47,6 +50,11 @@ use crate::{
 /// Roles that can be given, the usual one first.
 const ROLES: [Role; 4] = [Role::Respondent, Role::Facilitator, Role::Owner, Role::Observer];
 
+/// Width of the dialog, unless its rows need more.
+const WIDTH: f32 = 760.0;
+/// Most people whom the sentence about missing areas names.
+const MAX_NAMED: usize = 3;
+
 /// The dialog, while it is open.
 #[derive(Debug, Default)]
 pub(super) struct AddDraft {
@@ -59,29 +67,23 @@ struct AddForm {
     list: rows::PeopleList,
     /// The user's own share, once they have chosen one.
     own_share: Option<OwnShare>,
-    /// The way in which the people answer; `None` for Muster.
-    route: Option<AnswerRoute>,
-
-    role: Role,
     /// The user's email address for the invitations; `None` until its field is drawn.
     own_address: Option<String>,
 }
 
 impl AddForm {
-    fn own_share(&self, cx: &PageContext<'_, Drafts>) -> OwnShare {
-        match cx.shown() {
-            Some(it) if self.route == Some(AnswerRoute::Interview) => {
-                self.own_share.unwrap_or_else(|| it.workspace.interviewers_share(it.review))
-            }
-            Some(_) | None => {
-                self.own_share.filter(|it| *it != OwnShare::OnlyInterviews).unwrap_or_default()
-            }
+    fn own_share(&self, cx: &PageContext<'_, Drafts>, known: &KnownPeople) -> OwnShare {
+        let interview = Some(AnswerRoute::Interview);
+        // Invited people have no assignment until they join, so the user needs one beside them.
+        let may_only_interview = self.list.uses_route(known, interview);
+        let chosen =
+            self.own_share.filter(|it| may_only_interview || *it != OwnShare::OnlyInterviews);
+        let interviews_all = self.list.new_rows(known).all(|it| it.route == interview);
+        match (chosen, cx.shown()) {
+            (Some(share), _) => share,
+            (None, Some(it)) if interviews_all => it.workspace.interviewers_share(it.review),
+            (None, _) => OwnShare::Usual,
         }
-    }
-
-    /// Returns whether the people get questions. Observers don't.
-    fn assigns_questions(&self) -> bool {
-        self.route.is_some() || Invitee::NewMember(self.role).takes_dimensions()
     }
 
     fn share_out(
@@ -90,16 +92,36 @@ impl AddForm {
         workspace: &Workspace,
         known: &KnownPeople,
     ) -> (Vec<Contact>, Shares) {
-        let (people, shares) =
-            known.share_among_new(workspace, self.list.people(), self.own_share(cx));
-        (people, if self.assigns_questions() { shares } else { Shares::default() })
+        known.share_among_new(
+            workspace,
+            cx.review().map(AsRef::as_ref),
+            &self.list.new_people(known),
+            self.own_share(cx, known),
+        )
+    }
+
+    /// Names the people who still need an area, if there are any.
+    fn describe_open(&self, known: &KnownPeople, choices: &AreaChoices<'_>) -> Option<String> {
+        let (open, _) = self.list.find_open(known, &choices.areas);
+        let n = open.len();
+        let names =
+            if n > MAX_NAMED { tr!("bundles-n-people", n = n) } else { labels::join_names(&open) };
+        match n {
+            0 => None,
+            _ if choices.areas.is_empty() => {
+                Some(tr!("collect-add-needs-questions", names = names, n = n))
+            }
+            _ => Some(tr!("collect-add-needs-area", names = names, n = n)),
+        }
     }
 }
 
-/// The changes that the input describes.
-enum Additions {
-    Invitations(Vec<WantedInvitation>, Shares),
-    Guests(AddGuests, Vec<Doubt>),
+/// The changes that the input describes. They are saved together.
+struct Additions {
+    invitations: Vec<WantedInvitation>,
+    /// Also has the change of the user's own questions.
+    guests: AddGuests,
+    doubts: Vec<Doubt>,
 }
 
 impl AddDraft {
@@ -107,8 +129,6 @@ impl AddDraft {
         self.form = Some(AddForm {
             list: rows::PeopleList::new(dimension),
             own_share: None,
-            route: None,
-            role: Role::Respondent,
             own_address: None,
         });
     }
@@ -132,21 +152,24 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     }
     let Some(synced) = cx.synced_workspace() else { return };
     let Some(mut form) = cx.drafts.page.add.form.take() else { return };
-    let result = dialog::show(ui, tr!("collect-add"), 760.0, |ui| {
-        let (is_confirmed, additions) = draw_form(ui, cx, synced, &mut form);
+    let choices = cx.shown().and_then(AreaChoices::new);
+    // The scroll bars take some of the width.
+    let width = choices.as_ref().map_or(WIDTH, |it| (it.one_line_width(ui) + theme::XL).max(WIDTH));
+    let result = dialog::show(ui, tr!("collect-add"), width, |ui| {
+        let (is_confirmed, additions) = draw_form(ui, cx, synced, &mut form, choices.as_ref());
         Some(if is_confirmed? { additions } else { None })
     });
     match result {
         DialogResult::Open => cx.drafts.page.add.form = Some(form),
         DialogResult::Dismissed | DialogResult::With(None) => {}
-        DialogResult::With(Some(Additions::Invitations(wanted, shares))) => {
+        DialogResult::With(Some(additions)) if additions.invitations.is_empty() => {
+            let renames = names::confirm(cx);
+            cx.run(AddPeople::new(&synced.workspace, additions.guests, renames));
+        }
+        DialogResult::With(Some(additions)) => {
             save_own_address(cx, &form);
             cx.drafts.page.add.form = Some(form);
-            begin_inviting(cx, wanted, &shares);
-        }
-        DialogResult::With(Some(Additions::Guests(guests, _))) => {
-            let renames = names::confirm(cx);
-            cx.run(AddPeople::new(&synced.workspace, guests, renames));
+            begin_inviting(cx, additions);
         }
     }
 }
@@ -157,6 +180,7 @@ fn draw_form(
     cx: &mut PageContext<'_, Drafts>,
     synced: &SyncedWorkspace,
     form: &mut AddForm,
+    choices: Option<&AreaChoices<'_>>,
 ) -> (Option<bool>, Option<Additions>) {
     let workspace = &synced.workspace;
     let user = Contact {
@@ -164,57 +188,88 @@ fn draw_form(
         address: form.own_address.clone().unwrap_or_default(),
     };
     let known = KnownPeople::new(synced, cx.drafts.page.requests.book.as_deref(), user);
+    // Without a running review there is nothing to ask, so people can only be invited.
+    let has_routes = cx.review().is_some_and(|it| workspace.may(Permission::Ask(it.id)).is_ok());
+    form.list.is_collecting = cx.review().is_none_or(|it| it.state == ReviewState::Open);
+    if !has_routes {
+        form.list.set_route(None);
+    }
     dialog::head(ui, tr!("collect-add"), "");
     let missing_name = dialog::scrolled(ui, |ui| {
         let (people, shares) = form.share_out(cx, workspace, &known);
-        let shown = cx.shown().filter(|it| {
-            form.assigns_questions()
-                && it.review.state == ReviewState::Open
-                && !it.review.assignments.is_empty()
-        });
-        form.list.ui(ui, shown, &known, &shares);
-        if let Some(shown) = shown.filter(|_| !people.is_empty()) {
-            let chosen = rows::draw_own_share(ui, shown, &shares, form.own_share(cx), form.route);
+        let view = ListView { known: &known, choices, shares: &shares, has_routes };
+        form.list.ui(ui, view);
+        if let Some(choices) = choices.filter(|_| !people.is_empty() && shares.late.is_none()) {
+            let may_only_interview = form.list.uses_route(&known, Some(AnswerRoute::Interview));
+            let further = may_only_interview.then_some(OwnShare::OnlyInterviews);
+            let chosen =
+                rows::draw_own_share(ui, choices, &shares, form.own_share(cx, &known), further);
             form.own_share = chosen.or(form.own_share);
         }
-        draw_route_choice(ui, cx, workspace, form);
-        if form.route.is_none() && workspace.invites.is_empty() {
+        draw_choices_for_all(ui, workspace, &mut form.list, view);
+        let invites = form.list.uses_route(&known, None);
+        if invites && workspace.invites.is_empty() {
             text::small(ui, tr!("collect-add-sees-results"));
         }
         let missing_name = names::draw_fields(ui, cx);
-        draw_own_address(ui, cx, form);
+        if invites {
+            let typed =
+                form.own_address.get_or_insert_with(|| cx.state.read_profile(ProfileText::Email));
+            field::field(ui, tr!("delivery-own-address"), tr!("delivery-own-address-hint"), typed);
+        }
         missing_name
     });
-    let (people, shares) = form.share_out(cx, workspace, &known);
-    let count = people.len();
-    let additions = check_contacts(&known, &people).and_then(|()| match form.route {
-        None => prepare_invitations(cx, workspace, form.role, people, shares),
-        Some(route) => {
-            let guests = AddGuests {
-                people,
-                shares,
-                route: cx.review().map(|it| (it.id, route)),
-                replaces: None,
-            };
-            let preview = cx.preview(&AddPeople::new(workspace, guests.clone(), Vec::new()))?;
-            Ok(Additions::Guests(guests, preview.doubts))
-        }
-    });
-    let are_all_known = count == 0 && !form.list.people().is_empty();
+    let count = form.list.new_rows(&known).count();
+    let additions = prepare_additions(cx, workspace, form, &known);
+    let open = choices.and_then(|it| form.describe_open(&known, it));
+    let are_all_known = count == 0 && !form.list.is_empty();
     let problem = are_all_known
         .then_some(tr!("collect-add-none-new"))
         .or(additions.as_ref().err().map(String::as_str))
+        .or(open.as_deref())
         .or(missing_name);
     // The line keeps its height, so that the button stays in place while the user types.
     ui.horizontal_wrapped(|ui| {
         text::optional(ui, text::muted, problem.filter(|_| count > 0).unwrap_or_default());
     });
-    if let Ok(Additions::Guests(_, doubts)) = &additions {
-        cautions::draw_doubts(ui, workspace, &[], doubts);
+    if let Ok(additions) = &additions {
+        cautions::draw_doubts(ui, workspace, &[], &additions.doubts);
     }
     let label = tr!("collect-add-now", n = count.max(1));
     let confirm = Button::primary(&label).why_not(cx.read_only().or(problem));
     (dialog::confirm(ui, confirm), additions.ok())
+}
+
+/// Divides the new people into invitees and guests. The error is the reason why they can't be added.
+fn prepare_additions(
+    cx: &PageContext<'_, Drafts>,
+    workspace: &Workspace,
+    form: &AddForm,
+    known: &KnownPeople,
+) -> Result<Additions, String> {
+    let (people, Shares { newcomers, own, late }) = form.share_out(cx, workspace, known);
+    check_contacts(known, &people)?;
+    let mut invitations = Vec::new();
+    let mut routes = Vec::new();
+    let shares = Shares { newcomers: Vec::new(), own, late };
+    let mut guests = AddGuests { people: Vec::new(), shares, routes: None, replaces: None };
+    for ((person, dimensions), row) in
+        people.into_iter().zip(newcomers).zip(form.list.new_rows(known))
+    {
+        if let Some(route) = row.route {
+            guests.people.push(person);
+            guests.shares.newcomers.push(dimensions);
+            routes.push(route);
+        } else {
+            let invitee = Invitee::NewMember(form.list.role);
+            let ticket = CreateTicket { invitee, name: person.name.clone(), dimensions };
+            let terms = ticket_terms(workspace, &ticket, cx.now)?;
+            invitations.push(WantedInvitation { recipient: person, terms });
+        }
+    }
+    guests.routes = cx.review().map(|it| (it.id, routes));
+    let preview = cx.preview(&AddPeople::new(workspace, guests.clone(), Vec::new()))?;
+    Ok(Additions { invitations, guests, doubts: preview.doubts })
 }
 
 fn check_contacts(known: &KnownPeople, people: &[Contact]) -> Result<(), String> {
@@ -224,28 +279,17 @@ fn check_contacts(known: &KnownPeople, people: &[Contact]) -> Result<(), String>
     known.check_names(people).map_err(|err| case_advice(err).headline)
 }
 
-fn begin_inviting(
-    cx: &mut PageContext<'_, Drafts>,
-    wanted: Vec<WantedInvitation>,
-    shares: &Shares,
-) {
+/// Makes the invitations. The guests are saved with them, so that cancelling adds no one.
+fn begin_inviting(cx: &mut PageContext<'_, Drafts>, additions: Additions) {
     let renames = names::confirm(cx);
-    match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&shares.own)?))) {
+    match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&additions.guests)?))) {
         Ok(changeset) => {
-            invite::begin(cx, wanted);
+            invite::begin(cx, additions.invitations);
             cx.drafts.invite.undo =
                 cx.state.workspace.map(|it| UndoStep::for_people(it, changeset.edits()));
             cx.drafts.invite.with = changeset;
         }
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
-    }
-}
-
-fn draw_own_address(ui: &mut Ui, cx: &PageContext<'_, Drafts>, form: &mut AddForm) {
-    if form.route.is_none() {
-        let typed =
-            form.own_address.get_or_insert_with(|| cx.state.read_profile(ProfileText::Email));
-        field::field(ui, tr!("delivery-own-address"), tr!("delivery-own-address-hint"), typed);
     }
 }
 
@@ -257,63 +301,64 @@ fn save_own_address(cx: &mut PageContext<'_, Drafts>, form: &AddForm) {
     }
 }
 
-fn draw_route_choice(
+/// Draws the way of answering of all rows, the role of those who are invited, and the link that gives the rest an area.
+fn draw_choices_for_all(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
-    form: &mut AddForm,
+    list: &mut rows::PeopleList,
+    view: ListView<'_>,
 ) {
-    // Without a running review there is nothing to ask, so people can only be invited.
-    let may_ask = cx.review().is_some_and(|it| workspace.may(Permission::Ask(it.id)).is_ok());
-    text::caption(ui, if may_ask { tr!("collect-add-way") } else { tr!("collect-add-role") });
+    let name = tr!("collect-add-way");
+    text::caption(ui, if view.has_routes { name } else { tr!("collect-add-role") });
     ui.horizontal_wrapped(|ui| {
-        if may_ask {
-            let routes = [None].into_iter().chain(GUEST_ROUTES.map(Some));
-            picker::one_of(
-                ui,
-                tr!("collect-add-way"),
-                &mut form.route,
-                routes.map(|it| (it, route_label(it))),
-            );
-        } else {
-            form.route = None;
+        if view.has_routes {
+            let routes: Vec<_> = [None].into_iter().chain(GUEST_ROUTES.map(Some)).collect();
+            let labels: Vec<_> = routes.iter().copied().map(route_label).collect();
+            // While the rows differ, none of the ways is marked.
+            let used: Vec<_> =
+                routes.iter().filter(|it| list.uses_route(view.known, **it)).collect();
+            let chosen = routes.iter().position(|it| used == [it]);
+            if let Some(route) =
+                picker::segmented(ui, name, &labels, chosen).and_then(|it| routes.get(it))
+            {
+                list.set_route(*route);
+            }
         }
-        if form.route.is_none() {
+        if list.uses_route(view.known, None) {
             let name = tr!("collect-add-role");
-            let is_usual = may_ask && ROLES.first() == Some(&form.role);
-            let shown = if is_usual { name } else { labels::role(form.role) };
+            let is_usual = view.has_routes && ROLES.first() == Some(&list.role);
+            let shown = if is_usual { name } else { labels::role(list.role) };
             let button = popup::value_button(ui, name, shown);
             popup::show(&button, |ui| {
                 for role in
                     ROLES.into_iter().filter(|it| workspace.may(Permission::Invite(*it)).is_ok())
                 {
-                    picker::value_entry(ui, &mut form.role, role, labels::role(role))
+                    picker::value_entry(ui, &mut list.role, role, labels::role(role))
                         .on_hover_text(labels::role_means(role));
                 }
             });
+        }
+        if let Some(choices) = view.choices {
+            offer_other(ui, list, view.known, &choices.areas);
         }
     });
     ui.add_space(theme::XS);
 }
 
-fn prepare_invitations(
-    cx: &PageContext<'_, Drafts>,
-    workspace: &Workspace,
-    role: Role,
-    people: Vec<Contact>,
-    shares: Shares,
-) -> Result<Additions, String> {
-    let mut wanted = Vec::new();
-    for (index, recipient) in people.into_iter().enumerate() {
-        let ticket = CreateTicket {
-            invitee: Invitee::NewMember(role),
-            name: recipient.name.clone(),
-            dimensions: shares.newcomers.get(index).cloned().unwrap_or_default(),
-        };
-        wanted
-            .push(WantedInvitation { recipient, terms: ticket_terms(workspace, &ticket, cx.now)? });
+/// Offers Other for the rest. That needs a row with an area first, or one click would give all of a team three questions.
+fn offer_other(ui: &mut Ui, list: &mut rows::PeopleList, known: &KnownPeople, areas: &[Area]) {
+    let (open, chosen) = list.find_open(known, areas);
+    if open.is_empty() || chosen == 0 || !areas.contains(&Area::Other) {
+        return;
     }
-    Ok(Additions::Invitations(wanted, shares))
+    let link = Button::link(tr!("collect-add-other"));
+    if link.width(ui) > ui.available_size_before_wrap().x {
+        ui.end_row();
+    }
+    ui.add_space((ui.available_size_before_wrap().x - link.width(ui) - theme::S).max(0.0));
+    if link.ui(ui).clicked() {
+        list.choose_other(areas);
+    }
 }
 
 /// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the invitation.
@@ -330,7 +375,7 @@ pub(super) fn replace_invitation(
             address: invite::address_of(cx, &invite.name),
         }],
         shares: Shares { newcomers: vec![invite.dimensions.clone()], ..Shares::default() },
-        route: cx.review().map(|it| (it.id, route)),
+        routes: cx.review().map(|it| (it.id, vec![route])),
         replaces: Some(id),
     };
     cx.run(AddPeople::new(workspace, guests, Vec::new()));

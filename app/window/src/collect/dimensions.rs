@@ -3,6 +3,7 @@
 use egui::{Align, Layout, Rect, Role, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo};
 use muster_base::ids::NodeId;
 use muster_core::text::i18n::tr;
+use muster_model::people::sharing::Share;
 use muster_scoring::framework::Node;
 
 use super::{
@@ -110,7 +111,7 @@ fn draw_menu(
         if let Some(invitation) = row.invitation {
             let others = row.assigned.iter().filter(|it| **it != node.id && !is_below(node, it));
             let dimensions = others.chain(is_assigned.then_some(&node.id)).cloned().collect();
-            *chosen = Some(CollectAction::InviteFor(invitation, dimensions));
+            *chosen = Some(CollectAction::InviteFor(invitation, Share::Chosen(dimensions)));
             ui.close();
         } else if let Some(member) = row.member {
             // Undo gives back all that is named here, so a person with only some of its questions doesn't lose the dimension.

@@ -10,7 +10,7 @@ use std::{
 };
 
 use egui::{Context, Ui};
-use muster_base::ids::{InviteId, NodeId};
+use muster_base::ids::InviteId;
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
     people::{assignment, invitation, invite::InvitePerson},
@@ -121,7 +121,7 @@ pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
     let Some((workspace, me)) = cx.workspace().and_then(|it| Some((it, it.own_member()?))) else {
         return;
     };
-    let ticket = CreateTicket::suggested(workspace, Invitee::DeviceOf(me.id));
+    let ticket = CreateTicket::for_device(me.id);
     match data::ticket_terms(workspace, &ticket, cx.now) {
         Ok(terms) => begin(cx, vec![WantedInvitation::for_device(terms)]),
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
@@ -152,15 +152,11 @@ pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
     }
 }
 
-/// Replaces an invitation by one for other `dimensions`.
-pub(crate) fn change_dimensions(
-    cx: &mut PageContext<'_, Drafts>,
-    id: InviteId,
-    dimensions: Vec<NodeId>,
-) {
+/// Replaces an invitation by one for another `share`.
+pub(crate) fn change_share(cx: &mut PageContext<'_, Drafts>, id: InviteId, share: Share) {
     let Some(workspace) = cx.workspace() else { return };
     let Some(name) = workspace.invites.get(&id).map(|it| it.name.clone()) else { return };
-    let person = InvitePerson { name: name.clone(), role: None, share: Share::Chosen(dimensions) };
+    let person = InvitePerson { name: name.clone(), role: None, share: Some(share) };
     match person.prepare(&cx.intent_context(workspace)) {
         Ok((terms, with)) => {
             cx.show_done(tr!("collect-invitation-replaced", name = &name));

@@ -12,9 +12,7 @@ use muster_core::{
 use muster_model::{
     control::op::Role,
     intent::{Caution, Changeset, Intent},
-    people::{
-        CreateTicket, InvitationTerms, Invitee, MakeOwner, RemoveMember, RevokeDevice, SetRole,
-    },
+    people::{CreateTicket, InvitationTerms, MakeOwner, RemoveMember, RevokeDevice, SetRole},
     review::ClearAnswers,
     snapshot::Workspace,
 };
@@ -213,7 +211,7 @@ impl MemberDialog {
             }
             MemberAction::RevokeDevice(device) => commit(&RevokeDevice(device)),
             MemberAction::InviteBack(member) => {
-                let ticket = CreateTicket::suggested(workspace, Invitee::DeviceOf(member));
+                let ticket = CreateTicket::for_device(member);
                 ticket_terms(workspace, &ticket, cx.now).map(MemberRequest::Ticket)
             }
         }

@@ -1,21 +1,22 @@
 //! The table of people on Collect. On a narrow page each person takes two lines.
 
-use egui::{Frame, Margin, Role, Stroke, Ui, Vec2, WidgetInfo};
-use muster_core::text::i18n::tr;
+use egui::{Frame, Margin, Role, Stroke, Ui, UiBuilder, Vec2, WidgetInfo};
+use muster_core::{people::assignment, text::i18n::tr};
+use muster_model::{control::ReviewState, people::sharing::Share};
 
 use super::{
     Drafts, NARROW_PAGE,
-    action::CollectAction,
+    action::{CollectAction, Offer},
     data::{CollectPage, CollectRow, RowStage, route_label},
     draw_menu, person,
 };
 use crate::{
-    page::PageContext,
+    page::{PageContext, ShownReview},
     theme::{self, icon},
     widgets::{
         Button, layout,
         people::{self, PersonBadge, Presence},
-        progress, status,
+        popup, progress, status,
         table::{self, line_cell},
         text,
     },
@@ -197,12 +198,13 @@ fn draw_row(
 ) -> Option<CollectAction> {
     let mut pressed = None;
     let read_only = cx.read_only();
-    let draw_details = |ui: &mut Ui| {
+    let mut changed = None;
+    let mut draw_details = |ui: &mut Ui| {
         if row.stage == RowStage::Outside || page.dimensions.is_empty() {
             let width = widths.progress + widths.dimensions + widths.state;
             return line_cell(ui, width, |ui| drop(text::body_line(ui, &row.state)));
         }
-        line_cell(ui, widths.dimensions, |ui| drop(text::body_line(ui, &row.dimensions)));
+        line_cell(ui, widths.dimensions, |ui| draw_share(ui, cx, row, &mut changed));
         line_cell(ui, widths.state, |ui| draw_state(ui, row));
         line_cell(ui, widths.progress, |ui| draw_progress(ui, row));
     };
@@ -226,7 +228,48 @@ fn draw_row(
             draw_details(ui);
         });
     }
-    pressed
+    pressed.or(changed)
+}
+
+/// Draws the name of a person's questions. While they can be asked, a click offers the other areas.
+fn draw_share(
+    ui: &mut Ui,
+    cx: &PageContext<'_, Drafts>,
+    row: &CollectRow,
+    chosen: &mut Option<CollectAction>,
+) {
+    let shown = cx.shown().filter(|it| it.review.needs_shares() && cx.read_only().is_none());
+    // An invitation that can be replaced has other ways of answering too.
+    let may_invite =
+        !row.routes.is_empty() && shown.is_some_and(|it| it.review.state == ReviewState::Open);
+    let may_change = row.can_assign || row.invitation.is_some() && may_invite;
+    let Some(ShownReview { framework, review, .. }) = shown.filter(|_| may_change) else {
+        text::body_line(ui, &row.dimensions);
+        return;
+    };
+    let name = tr!("collect-questions-for", name = &row.name);
+    let rect = ui.max_rect().expand2(Vec2::X * theme::XS);
+    // The button of the name is in the same row, so this one needs its own id.
+    let button = layout::area_button(&ui.new_child(UiBuilder::new().id_salt("share")), rect, &name);
+    popup::show(&button, |ui| {
+        let areas = assignment::offered_areas(framework, review).into_iter();
+        let areas = areas.map(|it| (Share::Area(it), assignment::area_name(it).to_owned()));
+        for (share, label) in areas.chain(assignment::further_shares(framework, review)) {
+            let action = match (row.member, row.invitation) {
+                (Some(member), _) => CollectAction::ChangeShare(member, share),
+                (None, Some(invitation)) => CollectAction::InviteFor(invitation, share),
+                (None, None) => continue,
+            };
+            Offer::new(label, action).draw_entry(ui, &row.dimensions, chosen);
+        }
+    });
+    text::let_clicks_through(ui);
+    ui.spacing_mut().item_spacing.x = theme::XS;
+    ui.scope(|ui| {
+        ui.set_max_width(ui.available_width() - theme::L);
+        text::body_line(ui, &row.dimensions);
+    });
+    text::icon_in(ui, icon::CHEVRON_DOWN, 13.0, theme::colors(ui).muted);
 }
 
 /// Draws the commands about a person, and the ways in which they can answer.

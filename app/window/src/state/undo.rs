@@ -272,6 +272,7 @@ impl UndoHistory {
             | Edit::Guest(
                 GuestEdit::Remove { .. }
                 | GuestEdit::Add { .. }
+                | GuestEdit::AssignByName { .. }
                 | GuestEdit::SetRoute { .. }
                 | GuestEdit::Submit { .. },
             )

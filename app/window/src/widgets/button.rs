@@ -131,7 +131,7 @@ impl<'a> Button<'a> {
     }
 
     /// Returns the width of the button if the text isn't cut.
-    pub(super) fn width(&self, ui: &Ui) -> f32 {
+    pub(crate) fn width(&self, ui: &Ui) -> f32 {
         self.size(self.text_width(ui)).x
     }
 

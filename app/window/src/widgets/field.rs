@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use egui::{Margin, Response, TextEdit, Ui, text::CCursorRange, text_edit::TextEditState};
+use egui::{
+    Color32, Margin, Response, TextEdit, TextStyle, Ui, text::CCursorRange,
+    text_edit::TextEditState,
+};
 use muster_core::text::i18n::tr;
 
 use super::{ToggleState, feedback, focus, form, text};
@@ -93,6 +96,28 @@ pub fn short(ui: &mut Ui, name: &str, hint: &str, width: f32, value: &mut String
     let edit = TextEdit::singleline(value).hint_text(text::hint(ui, hint)).char_limit(2000);
     let edit = edit.margin(Margin::symmetric(10, 5)).desired_width(width);
     focus::track_typing(add_to_form(ui, name, edit), value).accessible_name(name)
+}
+
+/// A field of a form that looks like text in `style` until it is pointed at. Screen readers say `name`.
+pub fn inline(
+    ui: &mut Ui,
+    name: &str,
+    hint: &str,
+    style: TextStyle,
+    value: &mut String,
+) -> Response {
+    let colors = theme::colors(ui);
+    let ink = if style == TextStyle::Small { colors.muted } else { colors.ink };
+    let edit =
+        TextEdit::singleline(value).hint_text(text::hint(ui, hint).text_style(style.clone()));
+    let edit = edit.font(style).text_color(ink).background_color(Color32::TRANSPARENT);
+    let edit =
+        edit.char_limit(2000).margin(Margin::symmetric(4, 1)).desired_width(ui.available_width());
+    let field = ui.scope(|ui| {
+        ui.visuals_mut().widgets.inactive.bg_stroke.color = Color32::TRANSPARENT;
+        add_to_form(ui, name, edit)
+    });
+    focus::track_typing(field.inner, value).accessible_name(name)
 }
 
 /// A field of one line without a visible label, outside of forms. Screen readers say `name`.

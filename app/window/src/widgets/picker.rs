@@ -87,6 +87,32 @@ fn draw_segment(ui: &mut Ui, text: &str, on: ToggleState) -> Response {
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
+/// Returns the width of a [`flat_option`].
+pub fn flat_option_width(ui: &Ui, text: &str) -> f32 {
+    2.0f32.mul_add(theme::S, paint::line(ui, text, egui::TextStyle::Small, f32::INFINITY).size().x)
+}
+
+/// One of several options in the row of a table. It has no frame until it is chosen. Screen readers say `name`.
+pub fn flat_option(ui: &mut Ui, text: &str, name: &str, on: impl Into<ToggleState>) -> Response {
+    let colors = theme::colors(ui);
+    let is_on = on.into().is_on();
+    let size = Vec2::new(flat_option_width(ui, text), 24.0);
+    let (rect, response) = ui.allocate_exact_size(size, Sense::click());
+    if is_on {
+        let stroke = Stroke::new(1.0, colors.accent);
+        ui.painter().rect(rect, paint::corner(), colors.selected.fill, stroke, StrokeKind::Inside);
+    } else if response.hovered() {
+        ui.painter().rect_filled(rect, paint::corner(), colors.hover);
+    }
+    let galley = paint::line(ui, text, egui::TextStyle::Small, f32::INFINITY);
+    let ink = if is_on { colors.selected.ink } else { colors.muted };
+    paint::start_at(ui.painter(), rect.left_center() + Vec2::X * theme::S, galley, ink);
+    paint::focus(ui, &response, colors);
+    let enabled = ui.is_enabled();
+    response.widget_info(|| WidgetInfo::selected(Role::RadioButton, enabled, is_on, name));
+    response.on_hover_cursor(egui::CursorIcon::PointingHand)
+}
+
 /// The egui pass in which an entry of a drop-down list was chosen with the keyboard. It is stored in egui's memory
 /// under `Id::NULL`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use muster_scoring::{
     framework::{shipped_framework, shipped_frameworks},
     score::{ScoringInputs, score_review},
 };
-use proptest::{collection::vec, option, prelude::*, sample::select};
+use proptest::{collection::vec, prelude::*, sample::select};
 
 use super::*;
 use crate::{
@@ -29,14 +29,18 @@ fn begin(framework: &Arc<Framework>) -> TestWorkspace {
     test
 }
 
-fn add(mut test: TestWorkspace, people: &[Share], own_share: OwnShare) -> TestWorkspace {
-    let shares = test.0.share_out(people, own_share);
-    for change in shares.own {
-        assert_eq!(change.member, member(0), "only the user gives up questions");
-        let nodes = review(&mut test).assignments.entry(change.member).or_default();
+fn apply(test: &mut TestWorkspace, changes: Vec<Assign>) {
+    for change in changes {
+        let nodes = review(test).assignments.entry(change.member).or_default();
         nodes.retain(|it| !change.remove.contains(it));
         nodes.extend(change.add);
     }
+}
+
+fn add(mut test: TestWorkspace, people: &[Share], own_share: OwnShare) -> TestWorkspace {
+    let shares = test.0.share_out(None, people, own_share);
+    assert!(shares.own.iter().all(|it| it.member == member(0)), "only the user gives up questions");
+    apply(&mut test, shares.own);
     for nodes in shares.newcomers {
         let id = member(u8::try_from(test.0.members.len()).unwrap());
         test = test.with_member("Colleague", Role::Respondent);
@@ -80,12 +84,12 @@ proptest! {
 
     #[test]
     fn people_are_asked_their_area_and_discuss_lists_whatever_stays_unrated(
-        areas in prop_oneof![1..=8_usize, 1..=60_usize].prop_flat_map(|n| vec(option::of(select(&Area::ALL)), n)),
+        areas in prop_oneof![1..=8_usize, 1..=60_usize].prop_flat_map(|n| vec(select(&Area::ALL), n)),
         lists in 1..=4_usize,
         own_share in select(vec![OwnShare::Usual, OwnShare::Area(Area::Hr), OwnShare::OnlyInterviews]),
         nth in 1..=6_usize,
     ) {
-        let people: Vec<_> = areas.iter().map(|it| it.map_or(Share::InTurn, Share::Area)).collect();
+        let people: Vec<_> = areas.iter().copied().map(Share::Area).collect();
         for framework in shipped_frameworks() {
             let mut test = begin(&framework);
             for list in people.chunks(people.len().div_ceil(lists)) {
@@ -94,16 +98,13 @@ proptest! {
             let review = review(&mut test);
             let all = scored(framework.questions());
             let mut assigned = scored(review.questions_of(&framework, member(0)));
-            prop_assert_eq!(assigned.is_empty(), own_share == OwnShare::OnlyInterviews);
+            let has_colleagues = areas.iter().any(|it| !it.nodes(&framework).is_empty());
+            prop_assert_eq!(assigned.is_empty(), own_share == OwnShare::OnlyInterviews && has_colleagues);
             for (area, person) in areas.iter().zip(1..) {
                 let asked = review.questions_of(&framework, member(person));
                 prop_assert!(framework.closing_question().is_none_or(|it| asked.contains(&it)));
-                let list = area.map(|it| it.nodes(&framework)).unwrap_or_default();
-                if !list.is_empty() {
-                    prop_assert_eq!(scored(asked.clone()), scored(framework.assigned_questions(&list)));
-                } else if own_share != OwnShare::OnlyInterviews {
-                    prop_assert_eq!(review.assignments[&member(person)].len(), 1);
-                }
+                let list = framework.assigned_questions(&area.nodes(&framework));
+                prop_assert_eq!(scored(asked.clone()), scored(list));
                 assigned.extend(scored(asked));
             }
             prop_assert!(own_share == OwnShare::OnlyInterviews || assigned == all);
@@ -138,13 +139,44 @@ fn with_all_six_areas_the_lead_has_about_half_and_about_half_get_two_views() {
     }
 }
 
+proptest! {
+    #[test]
+    fn only_it_or_else_the_lead_is_asked_about_the_network_however_areas_change(
+        first in vec(select(&Area::ALL), 1..=6),
+        changes in vec((any::<prop::sample::Index>(), select(&Area::ALL)), 0..=6),
+    ) {
+        let framework = shipped_framework("five-dimensions").unwrap();
+        let shares: Vec<_> = first.iter().copied().map(Share::Area).collect();
+        let mut test = add(begin(&framework), &shares, OwnShare::Usual);
+        let mut areas = first;
+        for (index, area) in changes {
+            let position = index.index(areas.len());
+            areas[position] = area;
+            let person = member(u8::try_from(position + 1).unwrap());
+            let changes = test.0.change_share(&test.0.reviews[&REVIEW], person, &Share::Area(area));
+            apply(&mut test, changes);
+        }
+        let review = review(&mut test);
+        let network: NodeId = "technology.network".parse().unwrap();
+        let mut assigned = scored(review.questions_of(&framework, member(0)));
+        prop_assert_eq!(assigned.contains(&network), !areas.contains(&Area::It));
+        for (area, person) in areas.iter().zip(1..) {
+            let asked = scored(review.questions_of(&framework, member(person)));
+            prop_assert_eq!(&asked, &scored(framework.assigned_questions(&area.nodes(&framework))));
+            prop_assert_eq!(asked.contains(&network), *area == Area::It);
+            assigned.extend(asked);
+        }
+        prop_assert_eq!(assigned, scored(framework.questions()));
+    }
+}
+
 #[test]
-fn people_without_an_area_get_the_dimensions_in_turn() {
+fn other_is_asked_what_every_employee_sees() {
     let framework = shipped_framework("five-dimensions").unwrap();
-    let test = add(begin(&framework), &[Share::InTurn], OwnShare::Usual);
-    let nodes = test.0.share_out(&vec![Share::InTurn; 5], OwnShare::Usual).newcomers.concat();
+    let mut test = add(begin(&framework), &[Share::Area(Area::Other)], OwnShare::Usual);
+    let asked = review(&mut test).questions_of(&framework, member(1));
     assert_eq!(
-        nodes.iter().map(NodeId::as_str).collect::<Vec<_>>(),
-        ["staffing", "processes", "technology", "measurement", "leadership"]
+        asked.iter().map(|it| it.reference.as_str()).collect::<Vec<_>>(),
+        ["L7", "S5", "L10"]
     );
 }

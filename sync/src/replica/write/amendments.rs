@@ -181,7 +181,7 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Assigns all dimensions to a guest who is added for `review` after its reveal. An admission assigns them only in
+    /// Assigns all dimensions to a guest who is added for `review` after its reveal without any. An admission assigns them only in
     /// open reviews.
     pub(super) fn assign_late_guest(
         &mut self,

@@ -69,6 +69,7 @@ impl Replica {
     ) -> WriteResult {
         let write = |it: &mut Self, edit| it.write_edit(Edit::Guest(edit), now);
         let mut additions = Vec::new();
+        let mut assignments = Vec::new();
         let mut answers = Vec::new();
         let mut names = Vec::<String>::new();
         let mut ids = Vec::new();
@@ -86,6 +87,7 @@ impl Replica {
                     names.push(name.clone());
                     additions.push(edit);
                 }
+                GuestEdit::AssignByName { .. } => assignments.push(edit),
                 GuestEdit::Remove { .. } => ids.extend(write(self, edit)?),
                 GuestEdit::SetRoute { review, route, guests } => {
                     routes.entry((review, route)).or_default().extend(guests);
@@ -96,6 +98,7 @@ impl Replica {
             }
         }
         ids.extend(self.write_in_batch(additions, write)?);
+        ids.extend(self.write_in_batch(assignments, write)?);
         for ((review, route), guests) in routes {
             let parts = guests.chunks(MAX_ROUTES).map(|it| GuestEdit::SetRoute {
                 review,
@@ -127,7 +130,10 @@ impl Replica {
             GuestEdit::AnswerByName { name, review, .. } => {
                 Some((self.member_called(name)?, *review))
             }
-            GuestEdit::Add { .. } | GuestEdit::Remove { .. } | GuestEdit::SetRoute { .. } => None,
+            GuestEdit::Add { .. }
+            | GuestEdit::Remove { .. }
+            | GuestEdit::AssignByName { .. }
+            | GuestEdit::SetRoute { .. } => None,
         }
     }
 

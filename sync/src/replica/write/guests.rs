@@ -81,6 +81,13 @@ impl Replica {
             GuestEdit::SetRoute { review, route, guests } => {
                 self.write_routes(review, route, guests, now).map(|()| Vec::new())
             }
+            GuestEdit::AssignByName { name, review, nodes } => {
+                let member = self.member_called(&name).ok_or(Refusal::AssignedStranger)?;
+                self.write_edit(
+                    Edit::Assign { review, member, add: nodes, remove: Vec::new() },
+                    now,
+                )
+            }
             GuestEdit::Answer { guest, review, answers, route, date } => {
                 let by = self.me().ok_or(Refusal::NotAdmitted)?;
                 let answers = with_recording(

@@ -123,7 +123,7 @@ fn a_decision_reaches_a_review_that_was_opened_early_and_goes_with_its_own_revie
 #[test]
 fn a_critic_who_leaves_resolves_no_finding() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
-    ana.ok(&["member", "add", "Cleo"]);
+    ana.ok(&["member", "add", "Cleo", "--area", "management"]);
     ana.ok(&["answer", "T5", "1", "--for", "Cleo"]);
     repeat_review(&ana, "H2", &["Ben"]);
     assert_eq!(ana.json(&["finding", "list"])["findings"][0]["state"], "open");

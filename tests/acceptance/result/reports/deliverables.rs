@@ -417,7 +417,7 @@ fn a_signed_report_stays_the_same_when_the_review_is_closed_and_people_change() 
         || export(&ana, "md", &["--review", "H1"]) + &export(&ana, "pptx", &["--review", "H1"]);
     let signed = texts();
     ana.ok(&["review", "open", "H2"]);
-    ana.ok(&["member", "add", "Newcomer"]);
+    ana.ok(&["member", "add", "Newcomer", "--area", "management"]);
     ana.ok(&["member", "edit", "Paul", "--title", "Director"]);
     ana.ok(&["member", "edit", "me", "--name", "Eva"]);
     ana.ok(&["--offline", "member", "remove", "Paul", "--yes"]);

@@ -107,6 +107,7 @@ fn guest_edit_texts(edit: &GuestEdit) -> Vec<String> {
         }
         // Routes and addresses are for facilitators, and stay out of reports.
         GuestEdit::Remove { name: _, dimensions: _ }
+        | GuestEdit::AssignByName { name: _, review: _, nodes: _ }
         | GuestEdit::SetRoute { review: _, route: _, guests: _ }
         | GuestEdit::Submit { guest: _, review: _ } => Vec::new(),
     }

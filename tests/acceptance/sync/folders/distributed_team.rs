@@ -131,7 +131,8 @@ fn invite_everybody(company: &Company) {
     ana.ok(&["folder", "add", company.folder()]);
     ana.create_assessment(FRAMEWORK, "Security");
     ana.ok(&["review", "open", "2026 H1", "--assign", "me=all"]);
-    let tickets = RESPONDENTS.map(|it| ana.ok(&["invite", it, "--out=-"]));
+    let tickets =
+        RESPONDENTS.map(|it| ana.ok(&["invite", it, "--out=-", "--dimensions", "staffing"]));
     for (name, ticket) in RESPONDENTS.iter().zip(&tickets) {
         company.ask_to_join(name, ticket, &["--me", name]);
     }

@@ -54,7 +54,7 @@ fn a_person_whose_admission_is_void_reads_nothing_new() {
     let ana = &shared.ana;
     let xia = shared.device("Xia");
     hide_command(&shared, &["member", "edit", "Fred", "--role", "respondent", "--yes"]);
-    let ticket = fred.ok(&["invite", "Xia", "--out=-"]);
+    let ticket = fred.ok(&["invite", "Xia", "--dimensions", "leadership", "--out=-"]);
     xia.ok(&["join", ticket.trim(), "--me", "Xia", "--folder", &shared.folder]);
     sync(&[&fred, &xia, ana, &fred, &cem, ana]);
     ana.ok(&["review", "edit", "--title", "Without Xia"]);
@@ -133,7 +133,7 @@ fn a_newcomer_does_not_wait_for_the_last_file_of_an_owner_who_left() {
     sync(&[&ben]);
     ana.ok(&["member", "remove", "Ana", "--yes"]);
     sync(&[&ben]);
-    let ticket = ben.ok(&["invite", "Cem", "--out=-"]);
+    let ticket = ben.ok(&["invite", "Cem", "--dimensions", "leadership", "--out=-"]);
     cem.ok(&["join", ticket.trim(), "--folder", &shared.folder]);
     sync(&[&ben, &cem]);
     assert_ne!(cem.json(&["folder", "list"])["folders"][0]["skipped"], json!([]));

@@ -10,10 +10,7 @@ use muster_core::{
 use muster_intake::ask::people_list;
 use muster_model::{
     content::edit::Contact,
-    people::{
-        AddGuests,
-        sharing::{OwnShare, Share},
-    },
+    people::{AddGuests, sharing::OwnShare},
     rights::Permission,
 };
 use muster_report::profile::ProfileText;
@@ -24,23 +21,30 @@ use crate::{
     arguments::{UserConsent, files},
     output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
-    shared::{invitation, member_table},
+    shared::{
+        area::{ShareChoices, ShareOptions},
+        member_table,
+    },
 };
 
 /// Add people who answer without Muster, and assign the questions
 ///
-/// A job title or an area (management, finance, HR, IT, facilities, security) decides the questions. You keep those
+/// A person's area decides their questions. A job title suggests it; otherwise Muster asks. You keep the questions
 /// of security, and those that no one else has. Ask these guests with `muster ask`, or interview them with
 /// `muster answer --for NAME`. For colleagues who use Muster, see `muster invite`.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  muster member add \"Ida Berg, CFO, ida@example.com\" Omar Sue")]
+#[command(
+    after_help = "Examples:\n  muster member add \"Ida Berg, CFO, ida@example.com\"\n  muster member add Omar Sue --area it"
+)]
 pub(crate) struct Args {
     /// A name, optionally with a job title and an email address; or - for a list on standard input
     #[arg(value_name = "PERSON", required = true)]
     people: Vec<String>,
-    /// Choose their dimensions yourself, by id or title; or `all` or `none`
-    #[arg(long, value_name = "DIM,…", value_delimiter = ',')]
-    dimensions: Vec<String>,
+    #[command(flatten)]
+    share: ShareOptions,
+    /// Take the area Other for those whose job title suggests none
+    #[arg(long)]
+    yes: bool,
     /// Only show who would be added, and with which questions
     #[arg(long)]
     dry_run: bool,
@@ -54,33 +58,45 @@ pub(super) async fn run(
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
     workspace.may(Permission::AddGuest)?;
-    let chosen = invitation::find_dimensions(workspace, &args.dimensions)?;
+    let chosen = args.share.find(workspace)?;
     let mut listed = read_people(&args.people)?;
-    if let Some(nodes) = chosen {
-        for person in &mut listed {
-            person.share = Share::Chosen(nodes.clone());
-        }
+    for person in &mut listed {
+        person.share = chosen.clone().or(person.share.take());
     }
     let book = session.node().request_book(workspace.id).await?;
     let address = ProfileText::Email.read(session.data_dir()).unwrap_or_default();
     let known = KnownPeople::new(&synced, Some(&book), Contact { name: String::new(), address });
-    let (people, shares) = known.share_among_new(workspace, &listed, OwnShare::Usual);
-    for person in listed.iter().filter(|it| known.contains(&it.contact)) {
+    let (earlier, mut listed): (Vec<_>, Vec<_>) =
+        listed.into_iter().partition(|it| known.contains(&it.contact));
+    for person in &earlier {
         out.line(format!("{} was already added", person.contact.name))?;
     }
-    if people.is_empty() && !listed.is_empty() {
+    if listed.is_empty() && !earlier.is_empty() {
         return Err(Failure::failed(
             tr!("collect-add-none-new"),
             tr!("collect-add-returns-remedy"),
         ));
     }
-    known.check_names(&people)?;
-    let route = if people.iter().all(|it| it.address.is_empty()) {
-        None
+    known.check_names(&listed.iter().map(|it| it.contact.clone()).collect::<Vec<_>>())?;
+    let has_addresses = listed.iter().any(|it| !it.contact.address.is_empty());
+    let current = session.context().ok();
+    // After collecting, a person without an address may be added only to own an action.
+    let late = current.as_ref().filter(|it| it.review.needs_shares() && has_addresses);
+    let late = late.map(|it| ShareChoices::of(&it.framework, &it.review));
+    if let Some(choices) = ShareChoices::new(workspace).or(late) {
+        // A blank name is refused below, which says more than a question about its area.
+        let named = listed.iter_mut().filter(|it| !it.contact.name.trim().is_empty());
+        let people = named.map(|it| (it.contact.name.trim(), &mut it.share));
+        choices.complete(workspace, people, args.yes.into(), out)?;
+    }
+    let review = current.as_ref().map(|it| it.review.as_ref());
+    let (people, shares) = known.share_among_new(workspace, review, &listed, OwnShare::Usual);
+    let routes = if has_addresses {
+        Some((session.context()?.review.id, vec![AnswerRoute::Mail; people.len()]))
     } else {
-        Some((session.context()?.review.id, AnswerRoute::Mail))
+        None
     };
-    let guests = AddGuests { people, shares, route, replaces: None };
+    let guests = AddGuests { people, shares, routes, replaces: None };
     if args.dry_run {
         return print_rows(&session.context()?, &guests, out);
     }

@@ -6,7 +6,7 @@ use muster_model::{
     control::op::RenameTarget,
     findings::WriteJudgement,
     intent::Intent,
-    people::SetRole,
+    people::{SetRole, area::Area, sharing::Share},
     review::{Assign, Rename},
 };
 use muster_scoring::answer::judgement::JudgementKey;
@@ -16,18 +16,25 @@ use crate::{
     arguments::find,
     output::{CliOutput, failure::Failure, recovery_code},
     session::{CliSession, ReviewContext},
-    shared::{invitation::RoleArgument, member_table},
+    shared::{
+        area::{AreaArgument, ShareChoices},
+        invitation::RoleArgument,
+        member_table,
+    },
 };
 
-/// Change a member's dimensions, role, name or job title
+/// Change a member's area, dimensions, role, name or job title
 #[derive(Debug, clap::Args)]
 #[command(
     group = clap::ArgGroup::new("change").required(true).multiple(true),
-    after_help = "Examples:\n  muster member edit Ben --dimensions staffing,processes\n  muster member edit Ben --role facilitator"
+    after_help = "Examples:\n  muster member edit Ben --area it\n  muster member edit Ben --dimensions staffing,processes\n  muster member edit Ben --role facilitator"
 )]
 pub(crate) struct Args {
     /// `me`, a name, or the beginning of a name or id
     member: String,
+    /// New area; you get the questions that no one has afterwards
+    #[arg(long, value_enum, ignore_case = true, group = "change", conflicts_with = "dimensions")]
+    area: Option<AreaArgument>,
     /// Dimensions or questions that they answer from now on; or `all` or `none`
     #[arg(long, value_name = "DIM,…", value_delimiter = ',', group = "change")]
     dimensions: Vec<String>,
@@ -53,6 +60,9 @@ pub(super) async fn run(
     let synced = session.synced_workspace()?;
     let member = find::member(&synced.workspace, &args.member)?.id;
     let mut changes: Vec<Box<dyn Intent>> = Vec::new();
+    if let Some(area) = args.area {
+        changes.push(Box::new(change_area(&session.context()?, member, area.into())?));
+    }
     if !args.dimensions.is_empty() {
         changes.push(Box::new(assign(&session.context()?, member, &args.dimensions)?));
     }
@@ -72,6 +82,28 @@ pub(super) async fn run(
     recovery_code::print_new_code(committed.recovery_code.clone(), out)?;
     let members = member_table::print(session, |it| it.id == member, out)?;
     out.json(json!({ "members": members, "recovery": committed.recovery_code }))
+}
+
+fn change_area(
+    context: &ReviewContext,
+    member: MemberId,
+    area: Area,
+) -> Result<Vec<Assign>, Failure> {
+    let ReviewContext { framework, review, .. } = context;
+    ShareChoices::of(framework, review).check(area)?;
+    let workspace = context.workspace();
+    Ok(if review.assignments.is_empty() {
+        // All others go on answering everything.
+        assignment::replace(
+            workspace,
+            framework,
+            review,
+            member,
+            Vec::from_iter(area.nodes(framework)),
+        )
+    } else {
+        workspace.change_share(review, member, &Share::Area(area))
+    })
 }
 
 fn assign(

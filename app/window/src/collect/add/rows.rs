@@ -1,7 +1,5 @@
 //! The people to add as editable rows, and the user's own share below them.
 
-use std::collections::BTreeSet;
-
 use egui::{Event, Ui};
 use muster_base::ids::NodeId;
 use muster_core::{
@@ -9,153 +7,172 @@ use muster_core::{
         add_people::{KnownPeople, ListedPerson},
         assignment,
     },
-    text::{i18n::tr, labels},
+    text::i18n::tr,
 };
 use muster_intake::ask::people_list;
-use muster_model::people::{
-    area::Area,
-    sharing::{OwnShare, Share, Shares},
+use muster_model::{
+    control::op::Role,
+    people::{
+        Invitee,
+        area::Area,
+        sharing::{OwnShare, Share, Shares},
+    },
 };
 use muster_scoring::answer::AnswerRoute;
 
+use super::row::{AreaChoices, Row, RowView, describe_work};
 use crate::{
     page::ShownReview,
-    theme::{self, icon},
-    widgets::{
-        Button, field, layout,
-        picker::{self, Selection},
-        popup, table, text,
-    },
+    theme,
+    widgets::{field, layout, picker, popup, table, text},
 };
 
-/// Widths of name, address, area and workload, as shares of a row. The rest is for the button that removes it.
-const COLUMNS: [f32; 4] = [0.23, 0.28, 0.21, 0.23];
 /// Height above which the rows scroll, so that the choices below them stay in view.
-const MAX_HEIGHT: f32 = 232.0;
+const MAX_HEIGHT: f32 = 280.0;
 
 /// The rows, and the field below them.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct PeopleList {
-    people: Vec<ListedPerson>,
+    rows: Vec<Row>,
     /// Text of the field. Its people already have rows, which follow it until the line is ended.
     typed: String,
     /// Number of rows that no longer follow the field.
     settled: usize,
     /// The dimension for which people are sought.
     dimension: Option<NodeId>,
+    /// The way of answering that was chosen for all, and that new rows get; `None` for Muster.
+    pub(super) route: Option<AnswerRoute>,
+    /// Role of those who answer in Muster.
+    pub(super) role: Role,
+    /// Whether the shown review still collects answers.
+    pub(super) is_collecting: bool,
+}
+
+/// The facts that the rows are drawn with.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct ListView<'a> {
+    pub(super) known: &'a KnownPeople,
+    /// `None` if no questions are shared out.
+    pub(super) choices: Option<&'a AreaChoices<'a>>,
+    /// The questions of the new people.
+    pub(super) shares: &'a Shares,
+    /// Whether people can answer without Muster.
+    pub(super) has_routes: bool,
 }
 
 impl PeopleList {
     pub(super) fn new(dimension: Option<NodeId>) -> Self {
-        Self { dimension, ..Self::default() }
+        Self {
+            rows: Vec::new(),
+            typed: String::new(),
+            settled: 0,
+            dimension,
+            route: None,
+            role: Role::Respondent,
+            is_collecting: true,
+        }
     }
 
-    pub(super) fn people(&self) -> &[ListedPerson] {
-        &self.people
+    /// Returns whether an invitation carries questions. That of an observer doesn't, nor one after collecting.
+    fn asks_invitees(&self) -> bool {
+        self.is_collecting && Invitee::NewMember(self.role).takes_dimensions()
     }
 
-    /// Draws the list. `shares` are those of the new people in the review `shown`; without one, no questions are shared out.
-    pub(super) fn ui(
-        &mut self,
-        ui: &mut Ui,
-        shown: Option<ShownReview<'_>>,
-        known: &KnownPeople,
-        shares: &Shares,
-    ) {
-        let widths = COLUMNS.map(|it| it * ui.available_width());
-        if self.people.is_empty() {
+    fn is_asked(&self, row: &Row) -> bool {
+        row.route.is_some() || self.asks_invitees()
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.rows.is_empty()
+    }
+
+    /// Returns the rows of the people who aren't `known`.
+    pub(super) fn new_rows<'a>(
+        &'a self,
+        known: &'a KnownPeople,
+    ) -> impl Iterator<Item = &'a Row> + Clone {
+        self.rows.iter().filter(|it| !known.contains(&it.person.contact))
+    }
+
+    /// Returns the new people. Those who aren't asked have no share.
+    pub(super) fn new_people(&self, known: &KnownPeople) -> Vec<ListedPerson> {
+        let to_person = |row: &Row| {
+            let share = row.person.share.clone().filter(|_| self.is_asked(row));
+            ListedPerson { share, ..row.person.clone() }
+        };
+        self.new_rows(known).map(to_person).collect()
+    }
+
+    /// Returns whether any new person answers by `route`. Without people, the choice for all decides.
+    pub(super) fn uses_route(&self, known: &KnownPeople, route: Option<AnswerRoute>) -> bool {
+        let mut rows = self.new_rows(known).peekable();
+        if rows.peek().is_none() { self.route == route } else { rows.any(|it| it.route == route) }
+    }
+
+    /// Sets the way of answering of all rows.
+    pub(super) fn set_route(&mut self, route: Option<AnswerRoute>) {
+        self.route = route;
+        for row in &mut self.rows {
+            row.route = route;
+        }
+    }
+
+    /// Returns the new people who get questions: those whose share is still open, and the number of the others.
+    pub(super) fn find_open<'a>(
+        &'a self,
+        known: &'a KnownPeople,
+        areas: &[Area],
+    ) -> (Vec<&'a str>, usize) {
+        let asked = self.new_rows(known).filter(|it| self.is_asked(it));
+        let (open, chosen): (Vec<_>, Vec<_>) =
+            asked.partition(|it| assignment::is_share_open(it.person.share.as_ref(), areas));
+        (open.iter().map(|it| it.person.contact.name.trim()).collect(), chosen.len())
+    }
+
+    /// Gives the area Other to all whose share is still open.
+    pub(super) fn choose_other(&mut self, areas: &[Area]) {
+        for Row { person, .. } in &mut self.rows {
+            if assignment::is_share_open(person.share.as_ref(), areas) {
+                person.share = Some(Share::Area(Area::Other));
+            }
+        }
+    }
+
+    /// Draws the list.
+    pub(super) fn ui(&mut self, ui: &mut Ui, view: ListView<'_>) {
+        if self.rows.is_empty() {
             text::caption(ui, tr!("collect-add-list"));
         } else {
-            let area = if shown.is_some() { tr!("collect-add-area") } else { "" };
-            table::row(ui, &widths, |row| {
-                for heading in [tr!("collect-add-name"), tr!("collect-add-email"), area] {
-                    row.cell(|ui| text::optional(ui, text::caption, heading));
-                }
-            });
             let scroll = egui::ScrollArea::vertical()
                 .id_salt("people")
                 .max_height(MAX_HEIGHT)
                 .min_scrolled_height(MAX_HEIGHT)
                 .auto_shrink([false, true]);
-            scroll
-                .stick_to_bottom(!self.typed.is_empty())
-                .show(ui, |ui| self.draw_rows(ui, shown, known, shares));
+            scroll.stick_to_bottom(!self.typed.is_empty()).show(ui, |ui| self.draw_rows(ui, view));
         }
         self.draw_field(ui);
         ui.add_space(theme::XS);
     }
 
-    fn draw_rows(
-        &mut self,
-        ui: &mut Ui,
-        shown: Option<ShownReview<'_>>,
-        known: &KnownPeople,
-        shares: &Shares,
-    ) {
-        let [name, address, area, work] = COLUMNS.map(|it| it * ui.available_width());
-        let mut assigned = shares.newcomers.iter();
+    fn draw_rows(&mut self, ui: &mut Ui, view: ListView<'_>) {
+        let mut assigned = view.shares.newcomers.iter();
+        let asks_invitees = self.asks_invitees();
         let mut number = 0_usize;
-        self.people.retain_mut(|person| {
+        ui.spacing_mut().item_spacing.y = 3.0;
+        self.rows.retain_mut(|row| {
             number += 1;
-            let label = |column: &str| format!("{column} {number}");
-            let is_known = known.contains(&person.contact);
-            let nodes: Option<BTreeSet<NodeId>> = if is_known {
-                None
-            } else {
-                assigned.next().map(|it| it.iter().cloned().collect())
-            };
-            let share = shown.zip(nodes.as_ref());
-            let row = ui.horizontal(|ui| {
-                ui.spacing_mut().item_spacing.x = 0.0;
-                table::line_cell(ui, name, |ui| {
-                    field::short(
-                        ui,
-                        &label(tr!("collect-add-name")),
-                        "",
-                        name,
-                        &mut person.contact.name,
-                    );
-                });
-                table::line_cell(ui, address, |ui| {
-                    field::short(
-                        ui,
-                        &label(tr!("collect-add-email")),
-                        "",
-                        address,
-                        &mut person.contact.address,
-                    );
-                });
-                table::line_cell(ui, area, |ui| {
-                    if let Some((shown, nodes)) = share {
-                        let current =
-                            assignment::describe_share(shown.framework, shown.review, nodes);
-                        let selection = Selection { value: &mut person.share, shown: &current };
-                        picker::select(
-                            ui,
-                            &label(tr!("collect-add-area")),
-                            area,
-                            selection,
-                            || share_options(shown),
-                        );
-                    }
-                });
-                table::line_cell(ui, work, |ui| {
-                    if is_known {
-                        text::small_line(ui, tr!("collect-add-known"));
-                    } else if let Some((shown, nodes)) = share {
-                        draw_workload(ui, shown, nodes);
-                    }
-                });
-                Button::icon_only(icon::X, &tr!("collect-add-remove", name = &person.contact.name))
-                    .ui(ui)
-                    .clicked()
-            });
-            !row.inner
+            let is_known = view.known.contains(&row.person.contact);
+            let nodes = if is_known { None } else { assigned.next() };
+            let choices = view.choices.filter(|_| row.route.is_some() || asks_invitees);
+            let share = choices.zip(nodes.map(|it| it.iter().cloned().collect()));
+            let row_view = RowView { number, is_known, has_routes: view.has_routes, share };
+            layout::rule(ui);
+            !layout::keyed(ui, number, |ui| row.ui(ui, &row_view)).inner
         });
     }
 
     fn draw_field(&mut self, ui: &mut Ui) {
-        let hint = if self.people.is_empty() {
+        let hint = if self.rows.is_empty() {
             tr!("collect-add-list-hint")
         } else {
             tr!("collect-add-more")
@@ -163,14 +180,15 @@ impl PeopleList {
         let name = tr!("collect-add-list");
         let field = field::bare_area(ui, name, hint, 1, &mut self.typed).accessible_name(name);
         if field.changed() {
-            let mut typed = people_list::parse(&self.typed);
-            if let Some(dimension) = &self.dimension {
-                for person in &mut typed {
-                    person.share = Share::Chosen(vec![dimension.clone()]);
+            self.rows.truncate(self.settled);
+            for mut person in people_list::parse(&self.typed) {
+                if let Some(dimension) = &self.dimension {
+                    person.share = Some(Share::Chosen(vec![dimension.clone()]));
+                }
+                if !self.rows.iter().any(|it| people_list::is_repeat(&it.person, &person)) {
+                    self.rows.push(Row { person, route: self.route });
                 }
             }
-            self.people.truncate(self.settled);
-            people_list::extend_list(&mut self.people, typed);
             ui.ctx().request_repaint();
         }
         let is_all_pasted = ui.input(|it| {
@@ -179,54 +197,21 @@ impl PeopleList {
         if is_all_pasted || self.typed.is_empty() || self.typed.contains('\n') || !field.has_focus()
         {
             self.typed.clear();
-            self.settled = self.people.len();
+            self.settled = self.rows.len();
         }
     }
 }
 
-/// Returns the areas from whose lists the review asks something.
-fn areas(shown: ShownReview<'_>) -> impl Iterator<Item = Area> {
-    Area::ALL.into_iter().filter(move |it| {
-        assignment::workload(shown.framework, shown.review, &it.nodes(shown.framework)).questions
-            > 0
-    })
-}
-
-fn share_options(shown: ShownReview<'_>) -> Vec<(Share, String)> {
-    let mut options: Vec<_> =
-        areas(shown).map(|it| (Share::Area(it), assignment::area_name(it).to_owned())).collect();
-    let dimensions = shown.framework.dimensions();
-    for dimension in dimensions {
-        let label = tr!("collect-add-dimension", title = shown.framework.short_title(dimension));
-        options.push((Share::Chosen(vec![dimension.id.clone()]), label));
-    }
-    options.push((
-        Share::Chosen(dimensions.iter().map(|it| it.id.clone()).collect()),
-        tr!("questions-all").to_owned(),
-    ));
-    options
-}
-
-fn draw_workload(ui: &mut Ui, shown: ShownReview<'_>, nodes: &BTreeSet<NodeId>) {
-    let work = assignment::workload(shown.framework, shown.review, nodes);
-    text::small_line(
-        ui,
-        &labels::join_filled(
-            &[&tr!("questions-count", n = work.questions), &work.short_time()],
-            " · ",
-        ),
-    );
-}
-
-/// Draws the user's row. Returns the share that they chose instead of the `current` one.
+/// Draws the user's row. Returns the share that they chose instead of the `current` one, among the areas and `further`.
 pub(super) fn draw_own_share(
     ui: &mut Ui,
-    shown: ShownReview<'_>,
+    choices: &AreaChoices<'_>,
     shares: &Shares,
     current: OwnShare,
-    route: Option<AnswerRoute>,
+    further: Option<OwnShare>,
 ) -> Option<OwnShare> {
-    let [name, address, area, work] = COLUMNS.map(|it| it * ui.available_width());
+    let shown: ShownReview<'_> = choices.shown;
+    let [name, area, work] = [0.22, 0.5, 0.28].map(|it| it * ui.available_width());
     let nodes = assignment::own_nodes_after(shown.workspace, shown.framework, shown.review, shares);
     let describe = |share| match share {
         OwnShare::Area(area) => tr!("collect-add-own-area", area = assignment::area_name(area)),
@@ -248,16 +233,15 @@ pub(super) fn draw_own_share(
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         table::line_cell(ui, name, |ui| drop(text::strong_line(ui, tr!("collect-add-own"))));
-        table::line_cell(ui, address + area, |ui| {
+        table::line_cell(ui, area, |ui| {
             let button = popup::value_button(ui, tr!("collect-add-own"), &describe(current));
             popup::show(&button, |ui| {
-                let mut options: Vec<_> = areas(shown).map(OwnShare::Area).collect();
+                let mut options: Vec<_> =
+                    choices.areas.iter().copied().map(OwnShare::Area).collect();
                 if options.is_empty() {
                     options.push(OwnShare::Usual);
                 }
-                if route == Some(AnswerRoute::Interview) {
-                    options.push(OwnShare::OnlyInterviews);
-                }
+                options.extend(further);
                 for option in options {
                     if picker::list_entry(ui, option == current, &describe(option)).clicked() {
                         chosen = Some(option);
@@ -265,7 +249,7 @@ pub(super) fn draw_own_share(
                 }
             });
         });
-        table::line_cell(ui, work, |ui| draw_workload(ui, shown, &nodes));
+        table::line_cell(ui, work, |ui| drop(text::small_line(ui, &describe_work(shown, &nodes))));
     });
     layout::rule(ui);
     chosen
