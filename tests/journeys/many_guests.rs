@@ -1,12 +1,54 @@
 //! 25 people who install nothing: from a list of names to their answers in the company's form, and they hear back.
 
-use std::{collections::BTreeMap, fs, ops::Range, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt::Write as _,
+    fs::{self, File},
+    io,
+    ops::Range,
+    path::Path,
+};
 
+use muster_scoring::answer::AnswerValue;
 use muster_system::local_time;
 
-use super::{User, assert_no_warnings};
+use super::{User, assert_no_warnings, leader::asked_about_network};
 
-const LINK: &str = "https://survey.example.com/100001";
+const LINK: &str = "https://forms.example.com/r/100001";
+const TICK: &str = "What I left blank is unchanged";
+
+/// The job title of each person, and the section that they should be sent to.
+const JOBS: [(&str, &str); 25] = [
+    ("CEO", "Management"),
+    ("CFO", "Finance"),
+    ("Head of HR", "HR"),
+    ("Head of IT", "IT"),
+    ("Facilities Manager", "Facilities"),
+    ("COO", "Management"),
+    ("Controller", "Finance"),
+    ("Recruiter", "HR"),
+    ("System Administrator", "IT"),
+    ("Plant Manager", "Facilities"),
+    ("Security Analyst", "Security"),
+    ("Network Engineer", "IT"),
+    ("Head of Purchasing", "Finance"),
+    ("Office Manager", "Facilities"),
+    ("Managing Director", "Management"),
+    ("Warehouse Manager", "Other"),
+    ("Data Protection Officer", "Other"),
+    ("Fleet Manager", "Other"),
+    ("Head of Sales", "Other"),
+    ("Legal Counsel", "Other"),
+    ("Marketing Manager", "Other"),
+    ("Head of Logistics", "Other"),
+    ("Compliance Officer", "Other"),
+    ("Team Lead", "Other"),
+    ("Executive Assistant", "Other"),
+];
+/// The warehouse manager, who answers every section.
+const GUESSER: usize = 15;
+/// Those who work in IT.
+const IN_IT: [&str; 3] = ["Omar Park", "Tom Berg", "Tom Said"];
 
 /// Returns the name and the address of a person.
 fn person(index: usize) -> (String, String) {
@@ -15,18 +57,60 @@ fn person(index: usize) -> (String, String) {
     (format!("{first} {last}"), format!("{first}.{last}@example.com"))
 }
 
-/// Adds the people, and returns the file for the form.
-fn prepare_form(mara: &mut User) -> String {
-    mara.click_each(&["Assess with others", "Start review"]);
-    mara.click("Add people");
-    let list: Vec<_> =
-        (0..25).map(person).map(|(name, address)| format!("{name}, {address}")).collect();
-    mara.type_into("Paste names and addresses", &list.join("\n"));
+/// A field of the form, as Quick Import makes it.
+struct Field {
+    title: String,
+    choices: Vec<String>,
+}
+
+impl Field {
+    fn is_in(&self, section: &str) -> bool {
+        self.title.ends_with(&format!("({section})"))
+    }
+
+    fn level(&self, number: usize) -> Option<&str> {
+        self.choices.iter().map(String::as_str).find(|it| it.starts_with(&format!("{number} ")))
+    }
+}
+
+/// Saves the questions for Microsoft Forms, and reads the numbered fields with their lettered choices.
+fn save_form(mara: &mut User) -> Vec<Field> {
+    let mut archive =
+        zip::ZipArchive::new(File::open(mara.save("Save the questions…")).unwrap()).unwrap();
+    let xml = io::read_to_string(archive.by_name("word/document.xml").unwrap()).unwrap();
+    let mut fields: Vec<Field> = Vec::new();
+    for paragraph in xml.split("</w:p>") {
+        let text: String =
+            paragraph.split('<').filter_map(|it| Some(it.split_once('>')?.1)).collect();
+        let text = text.replace("&apos;", "'").replace("&quot;", "\"").replace("&amp;", "&");
+        match text.split_once(". ") {
+            Some((number, title)) if number.parse::<usize>().is_ok() => {
+                fields.push(Field { title: title.to_owned(), choices: Vec::new() });
+            }
+            Some((letter, choice)) if letter.len() == 1 => {
+                fields.last_mut().unwrap().choices.push(choice.to_owned());
+            }
+            Some(_) | None => {}
+        }
+    }
+    fields
+}
+
+/// Adds the people, and returns the form.
+fn prepare_form(mara: &mut User) -> Vec<Field> {
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    let line = |(index, (title, _))| {
+        let (name, address) = person(index);
+        format!("{name}, {title}, {address}")
+    };
+    mara.paste(&JOBS.into_iter().enumerate().map(line).collect::<Vec<_>>().join("\n"));
     mara.give_names();
-    mara.click_each(&["Form", "Add 25 people", "Ask 25 people", "LimeSurvey"]);
+    mara.sees("10 people need an area");
+    mara.click_each(&["Choose Other for the rest", "Form"]);
+    mara.follow_blue(&["Add 25 people", "Ask 25 people"]);
     mara.sees("The form, not Muster, verifies who answered.");
     assert!(!mara.read().contains(&person(0).1), "no address comes before the form is saved");
-    fs::read_to_string(mara.save("Save the questions…")).unwrap()
+    save_form(mara)
 }
 
 fn answer_own(mara: &mut User) {
@@ -45,58 +129,99 @@ fn send(mara: &mut User, n: usize) -> (String, String) {
     (addresses, text)
 }
 
-/// Plays the form tool: each of `people` chooses the part that `mail` names, and level 2 in every question that is
-/// shown. Writes the export, and returns the number of answers.
-fn export(survey: &str, mail: &str, people: Range<usize>, path: &Path) -> usize {
-    let rows: Vec<Vec<&str>> = survey.lines().map(|it| it.split('\t').collect()).collect();
-    let fields: Vec<_> =
-        rows.chunk_by(|_, next| next[0] == "A").filter(|it| it[0][0] == "Q").collect();
-    let headings: Vec<_> = fields.iter().map(|it| it[0][4]).collect();
-    let mut lines = vec![format!("Response ID,Date submitted,\"{}\"", headings.join("\",\""))];
-    let mut answers = 0;
+/// Returns the one section that `mail` names for a person.
+fn section_in(mail: &str, index: usize) -> &str {
+    let lines: Vec<_> = mail.lines().filter(|it| it.contains(&person(index).0)).collect();
+    let [line] = lines[..] else { panic!("{lines:?} in {mail}") };
+    let (section, _) = line.strip_prefix("- ").unwrap().split_once(" (about ").unwrap();
+    assert_eq!(section, JOBS[index].1);
+    section
+}
+
+/// Writes the export of the form. `fill` returns what a person enters in a field.
+fn write_export<'a>(
+    form: &'a [Field],
+    people: Range<usize>,
+    path: &Path,
+    fill: impl Fn(usize, &'a Field) -> Option<&'a str>,
+) {
+    let quote = |cell: &str| format!(",\"{}\"", cell.replace('"', "\"\""));
+    let mut text = "ID,Completion time,Email,Name".to_owned();
+    text.extend(form.iter().map(|it| quote(&it.title)));
     for index in people {
         let (name, address) = person(index);
-        let line = mail.lines().find(|it| it.contains(&name)).unwrap();
-        assert!(line.contains("about 10 minutes") || line.contains("about 15 minutes"), "{line}");
-        let part = fields[2].iter().find(|it| line.contains(it[4])).unwrap();
-        let mut cells = vec![name.as_str(), &address, part[4]];
-        for field in &fields[3..] {
-            let is_shown = field[0][3] == "1" || field[0][3].contains(part[2]);
-            cells.push(
-                field[1..].iter().find(|it| is_shown && it[2] == "L2").map_or("", |it| it[4]),
-            );
-        }
-        let given = cells[3..].iter().filter(|it| !it.is_empty()).count();
-        assert!((6..=10).contains(&given), "{name} meets {given} questions");
-        answers += given;
-        lines.push(format!("{index},{} 00:00:00,\"{}\"", local_time::today(), cells.join("\",\"")));
+        write!(text, "\n{index},{} 00:00:00,anonymous,,{name},{address}", local_time::today())
+            .unwrap();
+        text.extend(form[2..].iter().map(|it| quote(fill(index, it).unwrap_or_default())));
     }
-    fs::write(path, lines.join("\n")).unwrap();
-    answers
+    fs::write(path, text).unwrap();
+}
+
+/// Each of `people` gives level 2 in the section that `mail` names. The guesser gives level 1 in all others.
+/// Writes the export, and returns the number of answers that were asked for.
+fn export(form: &[Field], mail: &str, people: Range<usize>, path: &Path) -> usize {
+    let is_own = |index, field: &Field| field.is_in(section_in(mail, index));
+    write_export(form, people.clone(), path, |index, field| {
+        if is_own(index, field) {
+            field.level(2)
+        } else {
+            field.level(1).filter(|_| index == GUESSER)
+        }
+    });
+    let count = |index| form.iter().filter(|it| it.level(2).is_some() && is_own(index, it)).count();
+    people.map(count).sum()
+}
+
+/// Returns the levels of each guest who has answered.
+fn levels_of_guests(mara: &User) -> BTreeMap<String, Vec<String>> {
+    let workspace = mara.workspace();
+    let review = workspace.current_review().unwrap();
+    let mut all = BTreeMap::<_, Vec<_>>::new();
+    for lane in review.lanes.values().filter(|it| Some(it.member) != workspace.me) {
+        for question in lane.answers.keys() {
+            let answer = review.answer_of(lane.member, question).unwrap();
+            let AnswerValue::Option(level) = &answer.value else { panic!("{answer:?}") };
+            all.entry(workspace.members[&lane.member].name.clone())
+                .or_default()
+                .push(level.to_string());
+        }
+    }
+    all
 }
 
 #[test]
 fn twenty_five_people_answer_in_a_form_and_hear_back() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    let survey = prepare_form(&mut mara);
+    let form = prepare_form(&mut mara);
+    let sections: BTreeSet<_> =
+        form[2..].iter().map(|it| it.title.rsplit_once(" (").unwrap().1).collect();
+    assert_eq!(sections.len(), 7, "{sections:?}");
+    assert!(form.iter().all(|it| !it.title.contains(TICK)));
+    assert_eq!(asked_about_network(&mara), IN_IT);
     mara.type_into("Link to the form", LINK);
     let (_, request) = send(&mut mara, 25);
+    assert!(!request.contains(TICK), "{request}");
     mara.sees("Asked · ");
 
     let mut mara = mara.return_after(7);
     let file = home.path().join("responses.csv");
-    let answers = export(&survey, &request, 0..25, &file);
+    let answers = export(&form, &request, 0..25, &file);
     mara.sees("Asked · 7 days ago");
     mara.drop_file(&file);
     mara.sees("Responses to the form");
     mara.sees("Uma Roth");
-    mara.click(&format!("Record {answers} answers"));
+    mara.sees("that the person wasn’t asked: row 17 (Ida Hale)");
+    mara.follow_blue(&[&format!("Record {answers} answers")]);
     answer_own(&mut mara);
     mara.click_each(&["End collecting", "End now", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
-    let inputs = mara.workspace().current_review().unwrap().inputs.as_ref().unwrap();
-    assert_eq!(inputs.answers.values().filter(|it| it.len() >= 5).count(), 46);
+    // None of the guesses counts, not even where another section repeats one of her own questions.
+    assert_eq!(levels_of_guests(&mara)["Ida Hale"], ["level2"; 2]);
+    assert_eq!(
+        mara.workspace().current_review().unwrap().inputs.as_ref().unwrap().answers.len(),
+        46
+    );
     assert_eq!(mara.tier(), "Early-Stage");
     // Dropping the file is a step too. A mail program saves two clicks.
     assert_eq!(mara.take_clicks() + 1, 21);
@@ -114,59 +239,58 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_eq!(super::user::warnings(), ["No answers yet from Uma Roth".to_owned()].into());
 }
 
-/// Returns a person's `row` of the export as they submit it today, with only their first answer, which is now level 3.
-fn report_one_change(row: &str) -> String {
-    let (_, quoted) = row.split_once('"').unwrap();
-    let mut cells: Vec<&str> = quoted.trim_end_matches('"').split("\",\"").collect();
-    let answers = &mut cells[3..];
-    let first = answers.iter().position(|it| !it.is_empty()).unwrap();
-    answers.fill("");
-    answers[first] = "3 = Defined";
-    format!("\n99,{} 00:00:00,\"{}\"", local_time::today(), cells.join("\",\""))
-}
-
-/// The same form is used again, and still has the old responses. One person never answers, the others report a change.
+/// Most people report one change, and tick that the rest is unchanged. Sue Roth only ticks, Tom Roth doesn't, and Uma
+/// Roth never answers.
 fn review_again(mut mara: User, file: &Path) {
-    let count_answers = |mara: &User| {
-        let workspace = mara.workspace();
-        let lanes = workspace.current_review().unwrap().lanes.values();
-        let of_guests =
-            lanes.filter(|it| Some(it.member) != workspace.me && !it.answers.is_empty());
-        of_guests
-            .map(|it| (workspace.members[&it.member].name.clone(), it.answers.len()))
-            .collect::<BTreeMap<_, _>>()
-    };
     mara.sees("Next security review");
-    let mut expected = count_answers(&mara);
-    expected.remove("Uma Roth");
+    let before = levels_of_guests(&mara);
     mara.click_each(&["Start the review: Next security review", "Ask 25 people"]);
-    mara.save("Save the questions…");
+    let form = save_form(&mut mara);
+    assert_eq!(asked_about_network(&mara), IN_IT);
     mara.sees("25 people get the link");
     mara.type_into("Link to the form", LINK);
-    send(&mut mara, 25);
+    let (_, request) = send(&mut mara, 25);
+    assert!(request.contains("changes are enough") && request.contains(TICK), "{request}");
 
     let mut mara = mara.return_after(7);
-    let old = fs::read_to_string(file).unwrap();
-    let new: String = old.lines().skip(1).take(24).map(report_one_change).collect();
-    fs::write(file, old + &new).unwrap();
+    write_export(&form, 0..24, file, |index, field| {
+        let mut own = form.iter().filter(|it| it.is_in(section_in(&request, index)));
+        if own.next().unwrap().title == field.title {
+            field.level(3).filter(|_| index != 22)
+        } else if own.next_back().unwrap().title == field.title {
+            assert!(field.title.starts_with(TICK));
+            Some(field.choices[0].as_str()).filter(|_| index != 23)
+        } else {
+            None
+        }
+    });
+    let mut expected: BTreeMap<_, _> =
+        before.iter().map(|(name, levels)| (name.clone(), levels.len())).collect();
+    expected.remove("Uma Roth");
+    expected.insert("Tom Roth".to_owned(), 1);
     mara.sees("Asked · 7 days ago");
     mara.drop_file(file);
-    mara.sees("sent before this review");
-    mara.sees("Record 24 answers");
-    let record = format!("Record {} answers", expected.values().sum::<usize>());
-    mara.follow_blue(&["Keep the rest as last time", &record]);
+    mara.sees("Responses to the form");
+    assert!(!mara.read().contains("Keep the rest"), "only Tom can say that the rest is unchanged");
+    mara.follow_blue(&[&format!("Record {} answers", expected.values().sum::<usize>())]);
     mara.follow_blue(&["Start answering", "Finish"]);
     mara.click_each(&["End collecting", "End now", "Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
-    assert_eq!(count_answers(&mara), expected);
-    assert_eq!(mara.take_clicks() + 1, 18);
+    let after = levels_of_guests(&mara);
+    assert_eq!(
+        after.iter().map(|(name, levels)| (name.clone(), levels.len())).collect::<BTreeMap<_, _>>(),
+        expected
+    );
+    assert_eq!(after["Sue Roth"], before["Sue Roth"]);
+    assert_eq!(after.values().flatten().filter(|it| *it == "level3").count(), 23);
+    assert_eq!(mara.take_clicks() + 1, 17);
 }
 
 #[test]
 fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    let survey = prepare_form(&mut mara);
+    let form = prepare_form(&mut mara);
     mara.type_into("Link to the form", LINK.trim_end_matches('1'));
     mara.click("In the browser");
     assert!(!mara.copy("Copy the text for 25 people").contains(LINK));
@@ -195,7 +319,7 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
         mara.sees(text);
     }
     let file = home.path().join("responses.csv");
-    let first = export(&survey, &request, 0..15, &file);
+    let first = export(&form, &request, 0..15, &file);
     mara.drop_file(&file);
     mara.click(&format!("Record {first} answers"));
     answer_own(&mut mara);
@@ -204,7 +328,7 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
     assert!(addresses.contains("Sue.Roth") && !addresses.contains("Tom.Roth"), "{addresses}");
     assert!(reminder.contains("Answers were due on") && reminder.contains(LINK), "{reminder}");
     mara.sees("Reminded · ");
-    let rest = export(&survey, &request, 0..23, &file) - first;
+    let rest = export(&form, &request, 0..23, &file) - first;
     mara.drop_file(&file);
     mara.click(&format!("Record {rest} answers"));
     mara.wait("all replies", |it| {

@@ -54,6 +54,8 @@ pub(crate) fn check(ui: &Ui, dialog: Option<FrontDialog>) {
 fn find_sentences<'a>(texts: &'a [TextShape], boxes: &[Rect]) -> Vec<&'a str> {
     let loose = texts.iter().filter(|text| !boxes.iter().any(|it| it.contains(text.pos)));
     let prose = loose.map(|it| it.galley.text()).filter(|it| it.ends_with('.'));
+    // German abbreviates a duration with a full stop.
+    let prose = prose.filter(|it| !it.ends_with(" Min.") && !it.ends_with(" Std."));
     prose.flat_map(|it| it.split(". ")).collect()
 }
 

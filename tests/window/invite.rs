@@ -220,7 +220,7 @@ fn guests_are_added_with_their_addresses_in_one_transaction() {
     press(&mut window, "Add 2 people");
     assert_eq!(fake_node.state().changesets.len(), 1);
     let [ida, omar, route, own] = fake_node.requested().try_into().unwrap();
-    assert!(own.contains("measurement"), "{own}");
+    assert!(own.contains("technology.network"), "{own}");
     assert!(ida.contains("Ida") && omar.contains("Omar"), "{ida} {omar}");
     assert!(route.contains("route: Sheet") && route.contains("ida@example.com"), "{route}");
 }

@@ -4,7 +4,7 @@ use std::{env, path::Path};
 
 use egui::{Shape, Vec2, epaint::ClippedShape, vec2};
 use egui_kittest::Harness;
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, text::i18n::LanguageSetting};
 use muster_model::control::{ReviewState, op::Secrecy};
 use muster_sync::node::state::delivery::DeliveryStage;
 use muster_window::{
@@ -114,6 +114,25 @@ fn the_explanations_of_a_result_look_as_in_their_pictures() {
         ("why-narrow-dark".to_owned(), open(narrow, dark, "Why this tier")),
         ("dimension".to_owned(), open(DEFAULT_SIZE, |_| {}, "Show Leadership")),
         ("dimension-narrow-dark".to_owned(), open(narrow, dark, "Show Leadership")),
+    ]);
+}
+
+#[test]
+fn the_dialog_that_adds_people_looks_as_in_its_pictures() {
+    let list = "Ida Berg, Chief Financial Officer, ida@example.com\nBen Adler, Head of IT\n\
+        Omar Said <omar@example.com>\nSue Park, Warehouse Manager, sue@example.com";
+    let open = |size, language| {
+        let mut window = open_page(Screen::Collect, size, |_| {});
+        super::invite::enter_people(&mut window, list);
+        window.state_mut().state_mut().settings.language = language;
+        window.run();
+        window
+    };
+    let narrow = vec2(720.0, 640.0);
+    check_windows(vec![
+        ("add-people".to_owned(), open(DEFAULT_SIZE, LanguageSetting::English)),
+        ("add-people-german".to_owned(), open(DEFAULT_SIZE, LanguageSetting::German)),
+        ("add-people-narrow-german".to_owned(), open(narrow, LanguageSetting::German)),
     ]);
 }
 

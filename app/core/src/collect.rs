@@ -1,6 +1,7 @@
 //! Collecting answers: who has answered what, and how the answers reach a facilitator.
 
 pub mod answer;
+pub mod asked;
 pub mod delivery;
 pub mod file_status;
 pub mod interview;

@@ -20,6 +20,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
+    collect::asked::find_sections,
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
@@ -246,7 +247,7 @@ impl Ask {
             return Some(tr!("ask-form-unsaved").to_owned());
         };
         if let Some(guest) =
-            guests.find(|it| form::find_parts(form, &self.review, &self.framework, *it).is_empty())
+            guests.find(|it| find_sections(form, &self.review, &self.framework, *it).is_empty())
         {
             return Some(tr!("ask-form-lacks", name = labels::member_name(&self.workspace, guest)));
         }

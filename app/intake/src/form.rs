@@ -1,7 +1,7 @@
 //! The questions of a review as a file from which the company's form tool makes one form for all guests.
 //!
-//! A form has each question once, and *parts* tell people which are theirs. Each title begins with the question's
-//! reference, by which the import finds it in the form's export.
+//! A form has one section for each set of questions, and repeats those that sections share. Each title begins with the
+//! question's reference, by which the import finds it in the form's export.
 
 mod google;
 mod limesurvey;
@@ -11,6 +11,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::{EnvelopeId, MemberId, NodeId};
 use muster_core::{
+    people::assignment,
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
@@ -36,8 +37,10 @@ use muster_sync::{
 use muster_system::output_files::Overwrite;
 
 use crate::ask::{
-    self, Ask, RequestFile, RequestsWritten, outbox::OutgoingFile, question_text,
-    request::questions_for,
+    self, Ask, RequestFile, RequestsWritten,
+    outbox::OutgoingFile,
+    question_text,
+    request::{questions_for, spoken_name},
 };
 
 /// Returns the name of `tool`.
@@ -86,47 +89,14 @@ pub fn uses_form(book: &RequestBook, member: &Member) -> bool {
     member.guest && member.removed.is_none() && book.route(member.id) == Some(AnswerRoute::WebPage)
 }
 
-/// Returns the parts that `member` answers; none if the form lacks one of their questions.
-pub fn find_parts<'a>(
-    form: &'a FormOutline,
-    review: &Review,
-    framework: &Framework,
-    member: MemberId,
-) -> Vec<&'a FormPart> {
-    let asked = questions_for(review, framework, member);
-    let count = |part: &FormPart| asked.iter().filter(|it| part.questions.contains(&it.id)).count();
-    let parts = form.parts.iter().filter(|it| count(it) > 0);
-    if form.has_choice {
-        let whole = parts.filter(|it| count(it) == asked.len());
-        Vec::from_iter(whole.min_by_key(|it| it.questions.len()))
-    } else if parts.clone().map(count).sum::<usize>() == asked.len() {
-        parts.collect()
-    } else {
-        Vec::new()
-    }
+/// Returns whether the form of `review` lets people say that what they left blank is as last time.
+pub(crate) fn has_tick(workspace: &Workspace, review: &Review) -> bool {
+    workspace.review_before(review).is_some()
 }
 
-/// Groups the questions that belong to the same of `shares`. Each share then consists of whole groups.
-fn split_shares(framework: &Framework, shares: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
-    let mut groups: Vec<(Vec<bool>, Vec<NodeId>)> = Vec::new();
-    for Node { id, .. } in framework.questions() {
-        let holders: Vec<bool> = shares.iter().map(|it| it.contains(id)).collect();
-        match groups.iter_mut().find(|(known, _)| *known == holders) {
-            Some(group) => group.1.push(id.clone()),
-            None if holders.contains(&true) => groups.push((holders, vec![id.clone()])),
-            None => {}
-        }
-    }
-    groups.into_iter().map(|(_, ids)| ids).collect()
-}
-
-/// Creates a part that is named after its number and its dimensions.
-fn to_part(framework: &Framework, number: usize, questions: Vec<NodeId>) -> FormPart {
-    let dimensions = questions.iter().filter_map(|it| labels::dimension_of(framework, it));
-    let mut names: Vec<&str> =
-        dimensions.map(|(_, dimension)| framework.short_title(dimension)).collect();
-    names.dedup();
-    FormPart { title: tr!("ask-form-part-title", n = number, name = names.join(", ")), questions }
+/// Tells the respondents of a later form that changes are enough.
+pub(crate) fn describe_tick() -> String {
+    tr!("ask-form-changes", tick = tr!("ask-form-unchanged"))
 }
 
 /// Returns the reason why respondents can't use `link`, if there is an evident one.
@@ -150,10 +120,17 @@ pub(crate) fn find_link_problem(link: &str) -> Option<&'static str> {
 struct FormContent {
     title: String,
     description: String,
-    /// The title and the questions of each part.
-    parts: Vec<(String, Vec<FormQuestion>)>,
-    /// See [`FormOutline::has_choice`].
-    has_choice: bool,
+    /// The title and the questions of each section.
+    sections: Vec<(String, Vec<FormQuestion>)>,
+    /// Title of the tick that ends each section of a later form.
+    tick: Option<&'static str>,
+}
+
+impl FormContent {
+    /// Returns whether people have to find their section.
+    fn has_choice(&self) -> bool {
+        self.sections.len() > 1
+    }
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -225,26 +202,25 @@ impl WriteForm {
 
     /// Returns the form. It keeps its link if it is the same as before.
     fn to_outline(&self, framework: &Framework) -> FormOutline {
-        let mut shares: Vec<Vec<NodeId>> = Vec::new();
+        let mut parts: Vec<FormPart> = Vec::new();
+        // Guests are in the order of joining, so a new one changes no other section.
         for guest in self.guests() {
-            let questions = questions_for(&self.review, framework, guest);
-            let share: Vec<NodeId> = questions.iter().map(|it| it.id.clone()).collect();
-            if !share.is_empty() && !shares.contains(&share) {
-                shares.push(share);
+            let asked = questions_for(&self.review, framework, guest);
+            let questions: Vec<NodeId> = asked.iter().map(|it| it.id.clone()).collect();
+            if questions.is_empty() || parts.iter().any(|it| it.questions == questions) {
+                continue;
             }
-        }
-        let groups = split_shares(framework, &shares);
-        let has_choice = shares.len() > 1
-            && match self.tool {
-                // Quick Import makes no branches.
-                FormTool::Microsoft => false,
-                // A branch leads to one section.
-                FormTool::Google => shares.iter().all(|it| groups.contains(it)),
-                // A condition shows one question in several parts.
-                FormTool::LimeSurvey => true,
+            let nodes = assignment::nodes_of(framework, &self.review, guest);
+            let area =
+                assignment::area_of(framework, &self.review, &nodes).map(assignment::area_name);
+            // Two sets can differ only in questions without levels, and then have the same area.
+            let title = match area.filter(|area| parts.iter().all(|it| it.title != *area)) {
+                Some(area) => area.to_owned(),
+                None => spoken_name(&labels::member_name(&self.workspace, guest)),
             };
-        let numbered = if has_choice { shares } else { groups }.into_iter().zip(1..);
-        let parts: Vec<FormPart> = numbered.map(|(it, n)| to_part(framework, n, it)).collect();
+            parts.push(FormPart { title, questions });
+        }
+        let has_choice = parts.len() > 1;
         let same =
             self.book.form(self.review.id).filter(|it| it.tool == self.tool && it.parts == parts);
         let link = same.map(|it| it.link.clone()).unwrap_or_default();
@@ -260,20 +236,23 @@ impl WriteForm {
         }
         let question =
             |id: &NodeId| Some(FormQuestion::new(framework, framework.node(id)?, names.get(id)?));
-        let parts = outline
+        let sections = outline
             .parts
             .iter()
             .map(|it| (it.title.clone(), it.questions.iter().filter_map(question).collect()));
         let assessment = self.workspace.assessments.get(&self.review.assessment);
+        let has_tick = has_tick(&self.workspace, &self.review);
+        let description = [
+            if outline.has_choice { tr!("ask-form-own-section") } else { "" },
+            tr!("ask-form-how"),
+            &if has_tick { describe_tick() } else { String::new() },
+            &describe_readers(self.tool, &self.review),
+        ];
         let content = FormContent {
             title: format!("{}, {}", assessment.map_or("", |it| &it.title), self.review.title),
-            description: format!(
-                "{} {}",
-                tr!("ask-form-how"),
-                describe_readers(self.tool, &self.review)
-            ),
-            parts: parts.collect(),
-            has_choice: outline.has_choice,
+            description: labels::join_filled(&description, " "),
+            sections: sections.collect(),
+            tick: has_tick.then(|| tr!("ask-form-unchanged")),
         };
         let bytes = match self.tool {
             FormTool::Microsoft => microsoft::write(&content)?,

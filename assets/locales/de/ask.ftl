@@ -205,14 +205,15 @@ ask-form-long = Das Formular hätte { $n } Felder, Microsoft Forms erlaubt { $mo
 ask-form-long-remedy = Lassen Sie Fragen aus, oder wählen Sie einen anderen Dienst
 ask-form-subject = { $title }, { $review }: Ihre Einschätzung
 ask-form-here = Bitte antworten Sie in diesem Formular, und geben Sie dort die Adresse an, an die diese E-Mail ging:
-ask-form-parts = Beantworten Sie nur die Teile neben Ihrem Namen:
-ask-form-part-numbers = Teile { $numbers }
+ask-form-sections = Beantworten Sie nur den Abschnitt, bei dem Ihr Name steht:
 ask-form-readers = Ihre Antworten werden in { $tool } gespeichert; dort können der Betreiber und alle, die das Formular verwalten, sie lesen. Danach werden sie in Muster übernommen, wo Folgendes gilt.
 ask-form-how = Wählen Sie den Reifegrad, der heute zutrifft. Wenn eine Frage nicht zutrifft, nennen Sie im Kommentar den Grund.
+ask-form-own-section = Beantworten Sie nur den Abschnitt, den die E-Mail für Sie nennt.
 ask-form-you = Zu Ihrer Person
 ask-form-address = Ihre E-Mail-Adresse
-ask-form-part = Ihr Teil
-ask-form-part-title = Teil { $n }: { $name }
+ask-form-section = Ihr Abschnitt
+ask-form-unchanged = Was ich leer gelassen habe, ist unverändert
+ask-form-changes = Wenn Sie beim letzten Mal geantwortet haben, genügen die Änderungen: Beantworten Sie, was sich geändert hat, und kreuzen Sie dann „{ $tick }“ an. Bitte senden Sie das Formular auch, wenn sich nichts geändert hat.
 ask-result-plan = { $n ->
     [0] Unser Plan enthält derzeit keine offenen Maßnahmen.
     [one] Das haben wir vor:

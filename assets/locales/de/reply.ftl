@@ -74,4 +74,6 @@ reply-rest = { $n ->
 }
 reply-n-before-review = { $n } älter als dieser Durchgang
 reply-take-older = Diese Antworten übernehmen
+reply-unasked = Ausgelassen, weil diese Frage nicht gestellt wurde
+reply-n-unasked = { $n } nicht erfragt
 reply-unread-changed = Nicht gelesen, weil sich die Frage geändert hat: { $question }

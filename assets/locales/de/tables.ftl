@@ -94,6 +94,7 @@ tables-column-applies = Anwendbarkeit
 tables-column-scope = Geltungsbereich
 tables-column-address = E-Mail-Adresse
 tables-column-submitted = Gesendet am
+tables-column-unchanged = Leeres ist unverändert
 tables-column-level-of = Reifegrad von { $name }
 tables-column-note-of = Notiz von { $name }
 tables-column-note-on = Notiz: { $question }
@@ -172,3 +173,9 @@ tables-actions-done = Maßnahmen importiert: { $summary }
 tables-late = Das Sammeln ist beendet; sie zählen erst, wenn die Moderation sie annimmt
 tables-import-alone = { $name } ist eine Tabelle aus einem anderen Programm. Importieren Sie sie einzeln, um ihre Spalten zu prüfen
 tables-before-review = vor diesem Durchgang gesendet
+tables-not-asked = Antworten auf Fragen, die der Person nicht gestellt wurden
+tables-unknown-person = nicht unter den Befragten
+tables-confirmed = { $n ->
+    [one] 1 ist als unverändert angekreuzt.
+   *[other] { $n } sind als unverändert angekreuzt.
+}

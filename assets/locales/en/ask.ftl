@@ -199,14 +199,15 @@ ask-form-long = The form would have { $n } fields, and Microsoft Forms allows { 
 ask-form-long-remedy = Leave some questions out, or choose another tool
 ask-form-subject = { $title }, { $review }: your view
 ask-form-here = Please answer in this form, and enter the address this email was sent to:
-ask-form-parts = Answer only the parts beside your name:
-ask-form-part-numbers = Parts { $numbers }
+ask-form-sections = Answer only the section that is listed with your name:
 ask-form-readers = Your answers are stored in { $tool }, where its operator and those who manage the form can read them. They are then copied to Muster, where the following applies.
 ask-form-how = Choose the level that fits today. If a question doesn’t apply, give the reason in its comment.
+ask-form-own-section = Answer only the section that the email names for you.
 ask-form-you = About you
 ask-form-address = Your email address
-ask-form-part = Your part
-ask-form-part-title = Part { $n }: { $name }
+ask-form-section = Your section
+ask-form-unchanged = What I left blank is unchanged
+ask-form-changes = If you answered last time, changes are enough: answer what has changed, then tick “{ $tick }”. Please send the form even if nothing has changed.
 ask-result-plan = { $n ->
     [0] Our plan has no open actions at present.
     [one] We plan to do this:

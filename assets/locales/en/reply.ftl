@@ -74,4 +74,6 @@ reply-rest = { $n ->
 }
 reply-n-before-review = { $n } from before this review
 reply-take-older = Use this reply’s answers
+reply-unasked = Left out, because this question wasn’t asked
+reply-n-unasked = { $n } not asked for
 reply-unread-changed = Not read, because the question has changed: { $question }

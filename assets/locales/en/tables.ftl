@@ -94,6 +94,7 @@ tables-column-applies = Applicable or not
 tables-column-scope = In scope or not
 tables-column-address = Email address
 tables-column-submitted = Sent on
+tables-column-unchanged = Blanks are unchanged
 tables-column-level-of = { $name }’s level
 tables-column-note-of = { $name }’s note
 tables-column-note-on = Note: { $question }
@@ -172,3 +173,9 @@ tables-actions-done = Actions imported: { $summary }
 tables-late = Collecting has ended, so they count only when a facilitator accepts them
 tables-import-alone = { $name } is a table from another tool. Import it on its own, so that you can check its columns
 tables-before-review = sent before this review
+tables-not-asked = answers to questions that the person wasn’t asked
+tables-unknown-person = not among the people who were asked
+tables-confirmed = { $n ->
+    [one] 1 is ticked as unchanged.
+   *[other] { $n } are ticked as unchanged.
+}

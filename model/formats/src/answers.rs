@@ -42,8 +42,8 @@ pub use self::{
     doubts::TableDoubt,
     levels::{LevelChoice, MappedValue, SourceScale, means_dont_know},
     mapping::{
-        CellEdit, CellPosition, ColumnMeaning, QuestionsIn, TabRange, TableKind, TableLayout,
-        TableMapping,
+        CellEdit, CellPosition, ColumnMeaning, QuestionsIn, Request, Requests, TabRange, TableKind,
+        TableLayout, TableMapping,
     },
     people::{KnownPerson, PersonMatch, TablePerson},
     questions::OwnQuestions,

@@ -96,13 +96,13 @@ pub struct FormOutline {
     pub review: ReviewId,
     pub tool: FormTool,
     pub parts: Vec<FormPart>,
-    /// Whether people choose one part, and see only that. Otherwise they see all parts, and none overlap.
+    /// Whether each person answers one of several parts. Otherwise none overlap.
     pub has_choice: bool,
     /// Empty until the user has made the form.
     pub link: String,
 }
 
-/// The questions of a form that one group of people answers.
+/// A section of a form: the questions that one group of people answers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FormPart {
     pub title: String,

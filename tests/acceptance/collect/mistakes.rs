@@ -48,7 +48,7 @@ fn start() -> (TempDir, Device) {
 
 fn join(ana: &Device, folder: &TempDir, name: &str) -> Device {
     let device = Device::new(folder.path().join(name));
-    let ticket = ana.invite(&[name]);
+    let ticket = ana.invite(&[name, "--dimensions", "all"]);
     let _online = ana.serve();
     device.run_online(&["join", &ticket, "--me", name]);
     device

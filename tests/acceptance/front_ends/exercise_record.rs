@@ -19,7 +19,7 @@ fn answered_review(temp_dir: &TempDir, guest: Option<&str>) -> Device {
     ana.ok(&[&["review", "open", "2026 H2", "--open"], own_part].concat());
     let mut import_options = Vec::new();
     if let Some(guest) = guest {
-        ana.ok(&["member", "add", guest]);
+        ana.ok(&["member", "add", guest, "--dimensions", "all"]);
         import_options = vec!["--for", guest];
     }
     let framework = shipped_framework(FRAMEWORK).unwrap();

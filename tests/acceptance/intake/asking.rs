@@ -1,6 +1,6 @@
 //! Asking is a conversation: a form for all, true states, and three texts.
 
-use std::{collections::BTreeSet, fs, sync::Arc};
+use std::{fs, sync::Arc};
 
 use muster_core::text::i18n::Locale;
 use muster_intake::ask::{
@@ -81,7 +81,7 @@ fn import(device: &Device, mail: &str) {
     assert_eq!(output.code, 0, "{output:?}");
 }
 
-fn write_form(device: &Device, tool: &str, extension: &str) -> Vec<u8> {
+pub(super) fn write_form(device: &Device, tool: &str, extension: &str) -> Vec<u8> {
     let path = device.dir.with_extension(extension);
     let output = device.ok(&["ask", "--form", tool, "--force", "--out", path.to_str().unwrap()]);
     assert!(output.contains("The form, not Muster, verifies"), "{output}");
@@ -177,12 +177,12 @@ fn a_named_guest_is_asked_by_mail_while_the_form_has_no_link() {
 }
 
 #[test]
-fn a_form_has_a_part_for_each_set_of_questions_and_one_mail_for_all() {
+fn a_form_has_a_section_for_each_set_of_questions_and_one_mail_for_all() {
     let folder = tempfile::tempdir().unwrap();
     let ana = review_with_guests(folder.path());
     assert_eq!(ana.run(&["ask", "--link", LINK]).code, 1, "there is no form yet");
     let word = &archive_files(&write_form(&ana, "microsoft", "docx"))["word/document.xml"];
-    assert!(word.contains(">3. [L1] ") && word.contains(">C. 3 = Defined: "), "{word}");
+    assert!(word.contains(">3. [S1] ") && word.contains(">C. 3 = Defined: "), "{word}");
     let survey = String::from_utf8(write_form(&ana, "limesurvey", "txt")).unwrap();
     assert!(
         survey.contains("Q\tL\tS1\t1\t[S1] ") && survey.contains("Q\tL\tL1\tpart == 'P2'\t[L1] "),
@@ -198,7 +198,7 @@ fn a_form_has_a_part_for_each_set_of_questions_and_one_mail_for_all() {
         "{mail}"
     );
     let reminder = ana.ok(&["ask", "--remind", "--text"]);
-    for part in ["Reminder: ", LINK, "- Jana Novak (about ", "stored in LimeSurvey"] {
+    for part in ["Reminder: ", LINK, "): Jana Novak", "stored in LimeSurvey"] {
         assert_eq!(reminder.matches(part).count(), 1, "{part}: {reminder}");
     }
     assert!(ask_by_email(&ana, "Jana", None).contains("\nS1 "));
@@ -229,7 +229,7 @@ fn references_in<'a>(text: &str, all: &[&'a str], before: &str, after: &str) -> 
 }
 
 #[test]
-fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_once() {
+fn people_get_their_share_by_email_sheet_and_form_in_one_named_section() {
     for pack in ["five-dimensions", "nist-csf-2.0"] {
         let folder = tempfile::tempdir().unwrap();
         let ana = Device::new(folder.path().join("ana"));
@@ -267,16 +267,37 @@ fn people_get_their_share_by_email_sheet_and_form_and_a_form_has_each_question_o
                 }
             }
             let line = request.lines().find(|it| it.starts_with("- ") && it.contains(name));
-            let (_, listed) = line.unwrap().split_once("): Part").unwrap();
-            let numbers = listed.trim_start_matches('s').split(':').next().unwrap().split(',');
-            let form = book.form(review.id).unwrap();
-            let parts = numbers.map(|it| &form.parts[it.trim().parse::<usize>().unwrap() - 1]);
-            let in_form: BTreeSet<_> = parts.flat_map(|it| &it.questions).collect();
-            assert_eq!(in_form, share.iter().map(|it| &it.id).collect(), "{request}");
-            for (reference, form) in expected.iter().flat_map(|it| [(it, word), (it, &script)]) {
-                let count = |rest| form.matches(&format!("[{reference}] {rest}")).count();
-                assert_eq!(count("") - count("Comment"), 1, "{reference}");
-            }
+            let section = &book.form(review.id).unwrap().parts[index];
+            assert_eq!(section.title, ["Management", "IT", "HR", "Other"][index]);
+            assert!(line.unwrap().starts_with(&format!("- {} (", section.title)), "{request}");
+            assert!(section.questions.iter().eq(share.iter().map(|it| &it.id)));
+            let end = format!("({})", section.title);
+            let fields = word.split(['<', '>']).filter(|it| it.ends_with(&end));
+            assert_eq!(references_in(&fields.collect::<String>(), &all, "[", "]"), expected);
+            assert_eq!(references_in(&script, &expected, "[", "]"), expected);
         }
     }
+}
+
+#[test]
+fn a_new_person_changes_no_other_section_and_gets_one_with_their_name() {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = Device::new(folder.path().join("ana"));
+    ana.ok(&["init", "Harbour", "--me", "Ana"]);
+    let save = || {
+        write_form(&ana, "microsoft", "docx");
+        request_book(&ana).form(ana.review().id).unwrap().clone()
+    };
+    ana.ok(&["member", "add", "Ida, CFO", "Sue, Head of HR"]);
+    let before = save();
+    assert!(before.has_choice);
+    ana.ok(&["member", "add", "Tom", "--area", "other"]);
+    ana.ok(&["member", "add", "Omar Said", "--dimensions", "leadership,staffing"]);
+    let after = save();
+    assert_eq!(after.parts[..2], before.parts);
+    let titles: Vec<_> = after.parts.iter().map(|it| it.title.as_str()).collect();
+    assert_eq!(titles, ["Finance", "HR", "Other", "Omar Said"]);
+    // Omar's section has all of Leadership, but also questions that Ida wouldn't be asked.
+    ana.ok(&["member", "edit", "Ida", "--dimensions", "leadership"]);
+    assert!(ana.run(&["ask", "--link", LINK]).err.contains("missing questions for Ida"));
 }

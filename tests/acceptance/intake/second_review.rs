@@ -7,11 +7,12 @@ use muster_system::local_time;
 use tempfile::TempDir;
 
 use super::{
+    asking::write_form,
     mapped_tables::write,
     merging::{answers, saved_at},
     replies::{code_of, review_with_guests},
 };
-use crate::support::devices::Device;
+use crate::support::devices::{Device, copy_folder};
 
 const LAST: [&str; 4] = ["3", "2", "?", "n/a no staff"];
 
@@ -131,6 +132,64 @@ fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
         assert_eq!(answers(&ana, "Jana"), expected, "{cells}");
         assert!(!ana.ok(&["member", "list"]).contains("stranger"));
     }
+}
+
+#[test]
+fn in_a_form_with_the_tick_only_the_tick_keeps_the_rest() {
+    let today = local_time::today();
+    let (_folder, ana, _) = second_review();
+    for (tool, language, title) in [
+        ("google", "en", "What I left blank is unchanged"),
+        ("limesurvey", "de", "Was ich leer gelassen habe, ist unverändert"),
+    ] {
+        let path = write(&ana, "form.txt", "");
+        ana.ok(&["ask", "--form", tool, "--language", language, "--force", "--out", &path]);
+        assert!(fs::read_to_string(path).unwrap().contains(title));
+    }
+    // The headings are those of Google Forms, of Microsoft Forms in German, and of LimeSurvey with its codes.
+    for (heading, cells, changed) in [
+        ("What I left blank is unchanged", "Managed,", 1),
+        ("What I left blank is unchanged", "Managed,No", 1),
+        ("What I left blank is unchanged", "Managed,Yes", 4),
+        ("\"Was ich leer gelassen habe, ist unverändert (Jana Novak)\"", ",Ja", 4),
+        ("unchanged", ",Y", 4),
+    ] {
+        let copy = Device::new(ana.dir.with_file_name(format!("copy{cells}")));
+        copy_folder(&ana.dir, &copy.dir);
+        let form = write(
+            &ana,
+            "form.csv",
+            format!("Timestamp,Name,S1,{heading}\n{today},Jana Novak,{cells}\n"),
+        );
+        assert_eq!(copy.json(&["import", &form, "--keep-rest"])["changed"], changed, "{cells}");
+        assert_eq!(copy.json(&["import", &form])["changed"], 0, "{cells}");
+    }
+}
+
+#[test]
+fn unasked_answers_and_unknown_people_count_only_on_request() {
+    let today = local_time::today();
+    let (_folder, ana, code) = second_review();
+    let knows_network = || {
+        ana.review()
+            .answer_of(ana.member("Jana Novak"), &"technology.network".parse().unwrap())
+            .is_some()
+    };
+    let email = reply(&ana, &code, "\nS1 4\nT7 3");
+    let shown = ana.ok(&["import", &email]);
+    assert!(shown.contains("1 not asked for") && !knows_network(), "{shown}");
+
+    write_form(&ana, "google", "txt");
+    let rows = format!(
+        "Timestamp,Name,S2,T7\n{today},Jana Novak,Managed,Defined\n{today},Zoe Lind,Partial,\n"
+    );
+    let form = write(&ana, "form.csv", rows);
+    assert_eq!(ana.json(&["import", &form, "--accept"])["changed"], 1);
+    assert!(!knows_network() && !ana.ok(&["member", "list"]).contains("Zoe"));
+    assert_eq!(ana.json(&["import", &form, "--yes"])["changed"], 1);
+    assert!(knows_network());
+    ana.ok(&["import", &form, "--map", "Use these rows", "--accept"]);
+    assert_eq!(answers(&ana, "Zoe"), ["", "2"]);
 }
 
 #[test]

@@ -51,7 +51,7 @@ pub(crate) struct Args {
     /// Keep last time's answers to the questions that a form leaves out; for an email or sheet, add --for
     #[arg(long)]
     keep_rest: bool,
-    /// Also take answers that may be outdated, and those of another review or person
+    /// Also take answers that may be outdated or weren't asked for, and those of another review or person
     #[arg(long)]
     yes: bool,
     #[command(flatten)]

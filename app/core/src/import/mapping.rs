@@ -41,12 +41,6 @@ pub struct MappingView {
 }
 
 impl MappingView {
-    /// Returns the offer to complete the answers with last time's, if there is one.
-    pub fn rest_offer(&self) -> Option<&Offer> {
-        let mut offers = self.doubts.iter().flat_map(|it| &it.offers);
-        offers.find(|it| it.choice == TableChoice::KeepRest)
-    }
-
     /// Returns the letter that one of the view's columns has in the file.
     pub fn letter(&self, column: usize) -> String {
         column_letter(self.position(column))

@@ -116,7 +116,7 @@ pub struct TableImport {
     pub plan_changes: Result<Arc<PlanChanges>, String>,
     /// The user's decision on recorded answers that differ from the table.
     replaces: Option<bool>,
-    /// Whether guests keep last time's answers to the questions that they left out.
+    /// Whether guests keep last time's answers to the questions that they left out, unless the form lets them say so.
     keeps_rest: bool,
     /// Whether the user leaves out the questions that the table lacks.
     is_narrowed: bool,
@@ -218,7 +218,8 @@ impl TableImport {
             changes: Arc::default(),
         };
         import.recognise(frameworks, purpose);
-        if import.mapping.period != import.period() {
+        if import.mapping.period != import.period() || import.mapping.requests != import.requests()
+        {
             import.read();
         }
         import.compare_all();
@@ -239,6 +240,7 @@ impl TableImport {
     /// Reads the table with the current mapping.
     fn read(&mut self) {
         self.mapping.period = self.period();
+        self.mapping.requests = self.requests();
         let has_own = self.kind() == TableKind::OwnQuestions;
         self.own = has_own.then(|| self.file.read_questions(&self.mapping).map(Arc::new));
         let own = self.own.clone().and_then(Result::ok);

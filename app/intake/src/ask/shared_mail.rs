@@ -1,7 +1,10 @@
 //! Mails that are the same for many people: the link to a form, and the thanks with the result.
 
+use std::collections::BTreeMap;
+
 use muster_core::{
     brief::Brief,
+    collect::asked::find_sections,
     plan::{PlanAction, PlanView},
     result::page::BoardSummary,
     text::{
@@ -32,41 +35,37 @@ impl RequestContext<'_> {
         let link = format!("{}\n{}", tr!("ask-form-here"), form.link);
         let mut paragraphs = vec![tr!("ask-hello-all").to_owned(), opening, link];
         paragraphs.extend(self.describe_due());
-        paragraphs.push(self.describe_parts(form));
+        paragraphs.push(self.describe_sections(form));
+        paragraphs.extend(form::has_tick(self.workspace, self.review).then(form::describe_tick));
         paragraphs.push(form::describe_readers(form.tool, self.review));
         paragraphs.push(format!("{}\n{}\n", tr!("ask-thanks"), self.sender()));
         RequestText { subject, body: paragraphs.join("\n\n") }
     }
 
-    /// Lists all people with their time and their parts, so that a reminder doesn't tell who is late. Those with the
-    /// same parts share a line.
-    fn describe_parts(&self, form: &FormOutline) -> String {
-        if let [part] = &form.parts[..] {
-            return tr!("ask-time", time = self.describe_time(&[part]));
+    /// Lists each section with its time and all its people, so that a reminder doesn't tell who is late.
+    fn describe_sections(&self, form: &FormOutline) -> String {
+        if let [section] = &form.parts[..] {
+            return tr!("ask-time", time = self.describe_time(section));
         }
-        let mut groups: Vec<(Vec<&FormPart>, Vec<String>)> = Vec::new();
+        let mut people: BTreeMap<&str, Vec<String>> = BTreeMap::new();
         for guest in self.workspace.members.values().filter(|it| form::uses_form(self.requests, it))
         {
-            let parts = form::find_parts(form, self.review, self.framework, guest.id);
-            let name = spoken_name(&guest.name);
-            match groups.iter_mut().find(|(known, _)| *known == parts) {
-                Some((_, names)) => names.push(name),
-                None if parts.is_empty() => {}
-                None => groups.push((parts, vec![name])),
+            for section in find_sections(form, self.review, self.framework, guest.id) {
+                people.entry(&section.title).or_default().push(spoken_name(&guest.name));
             }
         }
-        let describe = |(parts, mut names): (Vec<&FormPart>, Vec<String>)| {
+        let mut lines = vec![tr!("ask-form-sections").to_owned()];
+        for section in &form.parts {
+            let Some(mut names) = people.remove(section.title.as_str()) else { continue };
             names.sort();
-            let time = self.describe_time(&parts);
-            format!("- {} ({time}): {}", names.join(", "), name_parts(form, &parts))
-        };
-        let mut lines: Vec<String> = groups.into_iter().map(describe).collect();
-        lines.sort();
-        format!("{}\n{}", tr!("ask-form-parts"), lines.join("\n"))
+            let time = self.describe_time(section);
+            lines.push(format!("- {} ({time}): {}", section.title, names.join(", ")));
+        }
+        lines.join("\n")
     }
 
-    fn describe_time(&self, parts: &[&FormPart]) -> String {
-        let ids = parts.iter().flat_map(|it| &it.questions);
+    fn describe_time(&self, section: &FormPart) -> String {
+        let ids = section.questions.iter();
         let questions: Vec<&Node> = ids.filter_map(|it| self.framework.node(it)).collect();
         duration::describe(self.framework, &questions)
     }
@@ -102,16 +101,6 @@ impl RequestContext<'_> {
         let subject = tr!("ask-result-subject", title = self.title(), review = &review.title);
         Some(RequestText { subject, body: paragraphs.join("\n\n") })
     }
-}
-
-/// Names one part of `form` by its title, and several by their numbers.
-fn name_parts(form: &FormOutline, parts: &[&FormPart]) -> String {
-    if let [part] = parts {
-        return part.title.clone();
-    }
-    let numbered = (1_usize..).zip(&form.parts).filter(|(_, part)| parts.contains(part));
-    let numbers: Vec<String> = numbered.map(|(number, _)| number.to_string()).collect();
-    tr!("ask-form-part-numbers", numbers = numbers.join(", "))
 }
 
 /// Returns the headline, the score among the tiers, and the first open findings.

@@ -4,20 +4,21 @@ function createForm() {
   form.addTextItem().setTitle(CONTENT.name).setRequired(true);
   const isAddress = FormApp.createTextValidation().requireTextIsEmail().build();
   form.addTextItem().setTitle(CONTENT.address).setRequired(true).setValidation(isAddress);
-  const chooser = CONTENT.part ? form.addMultipleChoiceItem().setTitle(CONTENT.part).setRequired(true) : null;
+  const chooser = CONTENT.section ? form.addMultipleChoiceItem().setTitle(CONTENT.section).setRequired(true) : null;
   const ways = [];
-  for (const part of CONTENT.parts) {
-    const page = CONTENT.parts.length > 1 ? form.addPageBreakItem().setTitle(part.title) : null;
+  for (const section of CONTENT.sections) {
     if (chooser) {
-      // This ends the form after the part above the break.
+      const page = form.addPageBreakItem().setTitle(section.title);
+      // This ends the form after the section above the break.
       if (ways.length > 0) page.setGoToPage(FormApp.PageNavigationType.SUBMIT);
-      ways.push(chooser.createChoice(part.title, page));
+      ways.push(chooser.createChoice(section.title, page));
     }
-    for (const { title, choices, comment } of part.questions) {
+    for (const { title, choices, comment } of section.questions) {
       if (choices.length > 0) form.addMultipleChoiceItem().setTitle(title).setChoiceValues(choices);
       else form.addParagraphTextItem().setTitle(title);
       if (comment) form.addParagraphTextItem().setTitle(comment);
     }
+    if (CONTENT.tick) form.addCheckboxItem().setTitle(CONTENT.tick).setChoiceValues([CONTENT.yes]);
   }
   if (chooser) chooser.setChoices(ways);
   form.setPublished(true);

@@ -12,7 +12,7 @@ pub(super) fn write(form: &FormContent) -> String {
         let choices: Vec<&String> = it.choices.iter().map(|(_, label)| label).collect();
         json!({ "title": it.title, "choices": choices, "comment": it.comment })
     };
-    let parts = form.parts.iter().map(|(title, questions)| {
+    let sections = form.sections.iter().map(|(title, questions)| {
         json!({ "title": title, "questions": questions.iter().map(question).collect::<Value>() })
     });
     let content = json!({
@@ -20,9 +20,11 @@ pub(super) fn write(form: &FormContent) -> String {
         "description": form.description,
         "name": tr!("page-name"),
         "address": tr!("ask-form-address"),
-        "part": form.has_choice.then(|| tr!("ask-form-part")),
+        "section": form.has_choice().then(|| tr!("ask-form-section")),
+        "tick": form.tick,
+        "yes": tr!("brief-yes"),
         "link": tr!("ask-form-link"),
-        "parts": parts.collect::<Value>(),
+        "sections": sections.collect::<Value>(),
     });
     format!(
         "// {}\n\n{}\nconst CONTENT = {content:#};\n",

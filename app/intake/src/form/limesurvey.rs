@@ -1,4 +1,4 @@
-//! A survey structure with tabs between its values. A condition shows each question only to the parts that have it.
+//! A survey structure with tabs between its values. A condition shows each question only to the sections that have it.
 //!
 //! Source: <https://www.limesurvey.org/manual/Tab_Separated_Value_survey_structure>.
 
@@ -25,7 +25,7 @@ pub(super) fn write(form: &FormContent) -> String {
         ("format", "G"),
         ("datestamp", "Y"),
         ("allowprev", "Y"),
-        // The count would include the questions of all parts.
+        // The count would include the questions of all sections.
         ("showxquestions", "N"),
     ] {
         add(["S", "", name, "", value, ""]);
@@ -40,24 +40,24 @@ pub(super) fn write(form: &FormContent) -> String {
     add(["G", "1", tr!("ask-form-you"), "1", "", ""]);
     add(["Q", "S", "name", "1", tr!("page-name"), "Y"]);
     add(["Q", "S", "email", "1", tr!("ask-form-address"), "Y"]);
-    let parts = || form.parts.iter().zip(1..);
-    if form.has_choice {
-        add(["Q", "L", "part", "1", tr!("ask-form-part"), "Y"]);
-        for (part, number) in parts() {
-            add(["A", "0", &format!("P{number}"), "", &part.0, ""]);
+    let sections = || form.sections.iter().zip(1..);
+    if form.has_choice() {
+        add(["Q", "L", "part", "1", tr!("ask-form-section"), "Y"]);
+        for ((title, _), number) in sections() {
+            add(["A", "0", &format!("P{number}"), "", title, ""]);
         }
     }
     add(["G", "2", tr!("ask-sheet-name"), "1", "", ""]);
     let mut written = BTreeSet::new();
-    let mut codes = ["name", "email", "part"].map(str::to_owned).into();
-    let questions = form.parts.iter().flat_map(|(_, questions)| questions);
+    let mut codes = ["name", "email", "part", "unchanged"].map(str::to_owned).into();
+    let questions = form.sections.iter().flat_map(|(_, questions)| questions);
     for question in questions.filter(|it| written.insert(&it.reference)) {
-        let shown: Vec<String> = parts()
+        let shown: Vec<String> = sections()
             .filter(|((_, questions), _)| questions.contains(question))
             .map(|(_, number)| format!("part == 'P{number}'"))
             .collect();
         let condition =
-            if shown.len() == form.parts.len() { "1".to_owned() } else { shown.join(" or ") };
+            if shown.len() == form.sections.len() { "1".to_owned() } else { shown.join(" or ") };
         let code = unique_code(question, &mut codes);
         let kind = if question.choices.is_empty() { "T" } else { "L" };
         add(["Q", kind, &code, &condition, &question.title, "N"]);
@@ -67,6 +67,11 @@ pub(super) fn write(form: &FormContent) -> String {
         if let Some(comment) = &question.comment {
             add(["Q", "S", &format!("{code}comment"), &condition, comment, "N"]);
         }
+    }
+    if let Some(tick) = form.tick {
+        add(["Q", "L", "unchanged", "1", tick, "N"]);
+        add(["A", "0", "Y", "", tr!("brief-yes"), ""]);
+        add(["A", "0", "N", "", tr!("brief-no"), ""]);
     }
     // The sample must not end inside a character. Spaces before a heading are ignored.
     while file.len() > SAMPLE && !file.is_char_boundary(SAMPLE) {
@@ -117,8 +122,8 @@ mod tests {
                 choices: vec![("L1".to_owned(), text.clone())],
                 comment: Some(text.clone()),
             };
-            let parts = vec![(text.clone(), references.iter().map(question).collect())];
-            let file = write(&FormContent { title: text.clone(), description: text, parts, has_choice: false });
+            let sections = vec![(text.clone(), references.iter().map(question).collect())];
+            let file = write(&FormContent { title: text.clone(), description: text, sections, tick: None });
             let has_markup = file.contains(['<', '{', '"']);
             prop_assert!(!has_markup && file.is_char_boundary(SAMPLE.min(file.len())));
             let rows: Vec<Vec<&str>> = file.lines().map(|it| it.split('\t').collect()).collect();

@@ -1,6 +1,6 @@
 //! A Word document for Quick Import in Microsoft Forms: numbered questions with lettered choices, as plain paragraphs.
 //!
-//! Quick Import takes titles, choices and text fields, but no branching. So each question also names its part.
+//! Quick Import takes titles, choices and text fields, but no branching. So each field also names its section.
 //!
 //! Source: <https://support.microsoft.com/en-us/forms/convert-a-word-or-pdf-form-or-quiz-to-microsoft-forms>.
 
@@ -18,7 +18,7 @@ struct FormDocument {
 }
 
 impl FormDocument {
-    fn add_field<'a>(&mut self, title: &str, choices: impl IntoIterator<Item = &'a String>) {
+    fn add_field<'a>(&mut self, title: &str, choices: impl IntoIterator<Item = &'a str>) {
         self.fields += 1;
         let lettered =
             ('A'..='Z').cycle().zip(choices).map(|(letter, it)| format!("{letter}. {it}"));
@@ -39,23 +39,27 @@ pub(super) fn write(form: &FormContent) -> Result<Vec<u8>, Advice> {
     let mut document = FormDocument { paragraphs, fields: 0 };
     document.add_field(tr!("page-name"), []);
     document.add_field(tr!("ask-form-address"), []);
-    let has_parts = form.parts.len() > 1;
     // Notes give way if they would make the form too long.
-    let all = form.parts.iter().flat_map(|(_, questions)| questions);
+    let all = form.sections.iter().flat_map(|(_, questions)| questions);
     let fields: usize = all.map(|it| 1 + usize::from(it.comment.is_some())).sum();
-    let has_notes = document.fields + fields <= MAX_FIELDS;
-    for (part, questions) in &form.parts {
-        document.paragraphs.extend(has_parts.then(|| PlainParagraph::Heading(part.clone())));
+    let ticks = if form.tick.is_some() { form.sections.len() } else { 0 };
+    let has_notes = document.fields + fields + ticks <= MAX_FIELDS;
+    for (section, questions) in &form.sections {
+        let mut suffix = String::new();
+        if form.has_choice() {
+            document.paragraphs.push(PlainParagraph::Heading(section.clone()));
+            suffix = format!(" ({section})");
+        }
         for question in questions {
-            let title = if has_parts {
-                format!("{} ({part})", question.title)
-            } else {
-                question.title.clone()
-            };
-            document.add_field(&title, question.choices.iter().map(|(_, label)| label));
+            let choices = question.choices.iter().map(|(_, label)| label.as_str());
+            document.add_field(&format!("{}{suffix}", question.title), choices);
             if has_notes && let Some(comment) = &question.comment {
-                document.add_field(comment, []);
+                document.add_field(&format!("{comment}{suffix}"), []);
             }
+        }
+        if let Some(tick) = form.tick {
+            // A single choice couldn't be taken back.
+            document.add_field(&format!("{tick}{suffix}"), [tr!("brief-yes"), tr!("brief-no")]);
         }
     }
     if document.fields > MAX_FIELDS {

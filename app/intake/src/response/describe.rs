@@ -42,11 +42,17 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
 
 /// Counts the answers that are listed instead of taken, with the reason; `None` if there are none.
 pub fn outdated(preview: &PreviewedResponse) -> Option<String> {
-    match preview.outdated.len() {
+    let unasked = preview.rows.iter().filter(|it| it.state == RowState::Unasked).count();
+    let older = match preview.outdated.len() - unasked {
         0 => None,
         n if preview.response.context.predates_review => Some(tr!("reply-n-before-review", n = n)),
         n => Some(tr!("ask-outdated", n = n)),
-    }
+    };
+    let parts: Vec<String> = older
+        .into_iter()
+        .chain((unasked > 0).then(|| tr!("reply-n-unasked", n = unasked)))
+        .collect();
+    (!parts.is_empty()).then(|| parts.join(", "))
 }
 
 /// Names the person whom a response is from or about. Until that is known, its address or file stands for them.
@@ -176,6 +182,7 @@ pub fn row_state(framework: &Framework, row: &PreviewRow) -> Option<String> {
                 .map(|it| tr!("ask-reason-older", answer = it))
                 .map(|it| labels::capitalize(&it));
         }
+        RowState::Unasked => return Some(tr!("reply-unasked").to_owned()),
         RowState::Invalid(reason) => return Some(labels::capitalize(reason)),
         RowState::LeftOut => return Some(tr!("reply-left-out").to_owned()),
         RowState::Open(doubt) => doubt,

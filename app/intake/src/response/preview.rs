@@ -9,7 +9,10 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    collect::last_time::{last_answers, unanswered_rest},
+    collect::{
+        asked::expected_questions,
+        last_time::{last_answers, unanswered_rest},
+    },
     import::merge::{AnswerImport, MergeOutcome, MergedAnswer, OlderValues},
     text::explain::describe_answer_error,
 };
@@ -48,8 +51,8 @@ pub struct PreviewedResponse {
     /// Those of them that are stored again with this reply's later time, so that no reply in between replaces them.
     #[serde(skip)]
     pub confirmed: Vec<AnswerChange>,
-    /// Received answers that may be older than the recorded ones, or than the review. They are imported only with
-    /// the user's consent.
+    /// Received answers that may be older than the recorded ones or than the review, and those to questions that the
+    /// person wasn't asked. They are imported only with the user's consent.
     pub outdated: Vec<AnswerChange>,
     /// Whether the answers are the user's own. They aren't submitted by the import.
     pub is_own: bool,
@@ -88,6 +91,8 @@ pub enum RowState {
     Recorded,
     /// The answer may be older than the recorded one or than the review. The user can take it.
     Outdated,
+    /// The person wasn't asked this question. The user can take the answer.
+    Unasked,
     /// The user has to decide.
     Open(AnswerDoubt),
     /// The answer can't be recorded, for this reason.
@@ -314,6 +319,15 @@ impl RecordedAnswers<'_> {
             && response.respondent == self.workspace.me
     }
 
+    /// Returns whether a guest's response answers a question that isn't among theirs.
+    fn is_unasked(&self, response: &ReceivedResponse, question: &NodeId) -> bool {
+        let expected = || {
+            let review = self.workspace.reviews.get(&response.review)?;
+            expected_questions(review, self.workspace.framework_of(review)?, response.respondent?)
+        };
+        !self.is_own(response) && expected().is_some_and(|it| !it.contains(question))
+    }
+
     /// Returns the answer that is recorded in the workspace.
     fn version(&self, response: &ReceivedResponse, question: &NodeId) -> Option<&AnswerVersion> {
         let lane =
@@ -354,7 +368,7 @@ impl RecordedAnswers<'_> {
             let change = after.map(|after| self.change(response, &answer, before.as_ref(), after));
             match state {
                 RowState::Taken => preview.changes.extend(change),
-                RowState::Outdated => preview.outdated.extend(change),
+                RowState::Outdated | RowState::Unasked => preview.outdated.extend(change),
                 RowState::Recorded => {
                     preview.same += 1;
                     preview.confirmed.extend(change.filter(|it| self.confirms(response, it)));
@@ -456,6 +470,13 @@ impl RecordedAnswers<'_> {
         let state = match (outcome, check_answer(framework, question, &after, self.today)) {
             (MergeOutcome::Same, _) => RowState::Recorded,
             (_, Err(err)) => RowState::Invalid(describe_answer_error(&err)),
+            (MergeOutcome::Taken, _)
+                if import.older == OlderValues::List
+                    && before.is_none()
+                    && self.is_unasked(response, question) =>
+            {
+                RowState::Unasked
+            }
             (MergeOutcome::Taken, _) => RowState::Taken,
             (MergeOutcome::Listed, _) => RowState::Outdated,
         };

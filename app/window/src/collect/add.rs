@@ -69,6 +69,8 @@ struct AddForm {
     own_share: Option<OwnShare>,
     /// The user's email address for the invitations; `None` until its field is drawn.
     own_address: Option<String>,
+    /// Height of the choices and fields below the rows in the last frame. The rows leave room for them.
+    height_below: f32,
 }
 
 impl AddForm {
@@ -130,6 +132,7 @@ impl AddDraft {
             list: rows::PeopleList::new(dimension),
             own_share: None,
             own_address: None,
+            height_below: 0.0,
         });
     }
 
@@ -195,27 +198,15 @@ fn draw_form(
         form.list.set_route(None);
     }
     dialog::head(ui, tr!("collect-add"), "");
-    let missing_name = dialog::scrolled(ui, |ui| {
-        let (people, shares) = form.share_out(cx, workspace, &known);
+    let missing_name = dialog::scrolled_within(ui, |ui, height| {
+        let (_, shares) = form.share_out(cx, workspace, &known);
         let view = ListView { known: &known, choices, shares: &shares, has_routes };
-        form.list.ui(ui, view);
-        if let Some(choices) = choices.filter(|_| !people.is_empty() && shares.late.is_none()) {
-            let may_only_interview = form.list.uses_route(&known, Some(AnswerRoute::Interview));
-            let further = may_only_interview.then_some(OwnShare::OnlyInterviews);
-            let chosen =
-                rows::draw_own_share(ui, choices, &shares, form.own_share(cx, &known), further);
-            form.own_share = chosen.or(form.own_share);
-        }
-        draw_choices_for_all(ui, workspace, &mut form.list, view);
-        let invites = form.list.uses_route(&known, None);
-        if invites && workspace.invites.is_empty() {
-            text::small(ui, tr!("collect-add-sees-results"));
-        }
-        let missing_name = names::draw_fields(ui, cx);
-        if invites {
-            let typed =
-                form.own_address.get_or_insert_with(|| cx.state.read_profile(ProfileText::Email));
-            field::field(ui, tr!("delivery-own-address"), tr!("delivery-own-address-hint"), typed);
+        let rows_end = form.list.ui(ui, view, height - form.height_below - theme::XS);
+        let missing_name = draw_below_rows(ui, cx, workspace, form, view);
+        let below = ui.cursor().top() - rows_end;
+        if (below - form.height_below).abs() > 1.0 {
+            form.height_below = below;
+            ui.ctx().request_repaint();
         }
         missing_name
     });
@@ -229,7 +220,8 @@ fn draw_form(
         .or(open.as_deref())
         .or(missing_name);
     // The line keeps its height, so that the button stays in place while the user types.
-    ui.horizontal_wrapped(|ui| {
+    ui.vertical(|ui| {
+        ui.set_min_height(theme::XL);
         text::optional(ui, text::muted, problem.filter(|_| count > 0).unwrap_or_default());
     });
     if let Ok(additions) = &additions {
@@ -238,6 +230,36 @@ fn draw_form(
     let label = tr!("collect-add-now", n = count.max(1));
     let confirm = Button::primary(&label).why_not(cx.read_only().or(problem));
     (dialog::confirm(ui, confirm), additions.ok())
+}
+
+/// Draws the user's share, the choices for all rows, and the user's own details. Returns the reason if a name is missing.
+fn draw_below_rows(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    workspace: &Workspace,
+    form: &mut AddForm,
+    view: ListView<'_>,
+) -> Option<&'static str> {
+    let ListView { known, choices, shares, .. } = view;
+    if let Some(choices) = choices.filter(|_| !shares.newcomers.is_empty() && shares.late.is_none())
+    {
+        let may_only_interview = form.list.uses_route(known, Some(AnswerRoute::Interview));
+        let further = may_only_interview.then_some(OwnShare::OnlyInterviews);
+        let chosen = rows::draw_own_share(ui, choices, shares, form.own_share(cx, known), further);
+        form.own_share = chosen.or(form.own_share);
+    }
+    draw_choices_for_all(ui, workspace, &mut form.list, view);
+    let invites = form.list.uses_route(known, None);
+    if invites && workspace.invites.is_empty() {
+        text::small(ui, tr!("collect-add-sees-results"));
+    }
+    let missing_name = names::draw_fields(ui, cx);
+    if invites {
+        let typed =
+            form.own_address.get_or_insert_with(|| cx.state.read_profile(ProfileText::Email));
+        field::field(ui, tr!("delivery-own-address"), tr!("delivery-own-address-hint"), typed);
+    }
+    missing_name
 }
 
 /// Divides the new people into invitees and guests. The error is the reason why they can't be added.

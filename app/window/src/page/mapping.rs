@@ -236,16 +236,8 @@ impl MappingPage {
             if Button::secondary(tr!("widgets-cancel")).ui(ui).clicked() {
                 end = Some(MappingEnd::Cancel);
             }
-            let rest = view.rest_offer();
-            let style = if rest.is_some() { Button::secondary } else { Button::primary };
-            if style(&view.action).ignores_enter().why_not(why_not).ui(ui).clicked() {
+            if Button::primary(&view.action).ignores_enter().why_not(why_not).ui(ui).clicked() {
                 end = Some(MappingEnd::Confirm);
-            }
-            if let Some(offer) = rest
-                && Button::primary(&offer.label).ignores_enter().why_not(reading).ui(ui).clicked()
-            {
-                self.waiting.push(offer.choice.clone());
-                ui.ctx().request_repaint();
             }
         });
         let rest = row.with_max_x((row.right() - buttons - theme::M).max(row.left()));
@@ -413,8 +405,7 @@ fn draw_offers<'a>(ui: &mut Ui, doubt: &'a MappingDoubt) -> Option<&'a TableChoi
             .and_then(|chosen| doubt.offers.iter().map(|it| &it.choice).find(|it| *it == chosen));
     }
     let mut chosen = None;
-    // Keeping the rest is offered in the footer, as the next step.
-    for offer in doubt.offers.iter().filter(|it| it.choice != TableChoice::KeepRest) {
+    for offer in &doubt.offers {
         let button = Button::secondary(&offer.label).ui(ui);
         ui.ctx().accesskit_node_builder(button.id, |it| it.set_description(doubt.text.as_str()));
         if button.clicked() {

@@ -341,9 +341,14 @@ pub fn flexible<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui, f32) -> R) -> R {
 
 /// A [`flexible`] part that scrolls.
 pub fn scrolled<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> R {
+    scrolled_within(ui, |ui, _| content(ui))
+}
+
+/// A [`scrolled`] part whose `content` gets the height up to which it needs no scrolling.
+pub fn scrolled_within<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui, f32) -> R) -> R {
     flexible(ui, |ui, height| {
         let area = ScrollArea::vertical().max_height(height).min_scrolled_height(height);
-        area.auto_shrink([false, true]).show(ui, content).inner
+        area.auto_shrink([false, true]).show(ui, |ui| content(ui, height)).inner
     })
 }
 

@@ -7,9 +7,10 @@ use muster_model::content::edit::Contact;
 use muster_scoring::framework::{Node, Scale};
 
 use super::{
-    CellPosition, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, RowPlace, SkipReason,
-    TableKind, TablePerson, TableReading, columns, expected::ExpectedAnswer, form, has_word,
-    ids::IdMatch, is_one_of, levels, most, people, rows::EntryReader, single_line,
+    CellPosition, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, Request, RowPlace,
+    SkipReason, TableKind, TableMapping, TablePerson, TableReading, columns,
+    expected::ExpectedAnswer, form, has_word, ids::IdMatch, is_one_of, levels, most, people,
+    rows::EntryReader, single_line,
 };
 use crate::table::{TableRow, cell_values::shorten_cell, day::possible_days};
 
@@ -40,6 +41,8 @@ pub(super) struct Entry<'a> {
     pub(super) target: &'a str,
     /// The heading and the cell that say that the question doesn't apply.
     pub(super) exclusion: Option<String>,
+    /// The row's answer to whether its blank questions are as last time.
+    is_rest_unchanged: Option<bool>,
     /// Reason why the entry is left out, whatever its value.
     pub(super) skipped: Option<SkipReason>,
 }
@@ -47,6 +50,27 @@ pub(super) struct Entry<'a> {
 impl<'a> Entry<'a> {
     pub(super) fn node(&self) -> Option<&'a Node> {
         Some(self.question?.0)
+    }
+
+    fn request<'m>(&self, mapping: &'m TableMapping) -> Option<&'m Request> {
+        mapping.requests.people.get(self.person.as_ref()?)
+    }
+
+    /// Returns whether it answers a question that its person wasn't asked, and the user hasn't taken such answers.
+    fn is_unasked(&self, mapping: &TableMapping) -> bool {
+        let Some((request, question)) = self.request(mapping).zip(self.node()) else {
+            return false;
+        };
+        let is_filled = !self.words.is_empty() || !self.note.is_empty() || self.exclusion.is_some();
+        is_filled
+            && !request.questions.contains(&question.id)
+            && !mapping.taken.contains(&SkipReason::NotAsked)
+    }
+
+    /// Returns whether it is in the section of the form that its person was sent to.
+    pub(super) fn is_in_own_section(&self, mapping: &TableMapping) -> bool {
+        let section = self.request(mapping).and_then(|it| it.section.as_deref());
+        section.is_some_and(|it| form::is_in_section(self.id, it))
     }
 
     /// Returns the value in the column of levels, and the words for which its level is proposed. They differ where
@@ -212,6 +236,11 @@ impl<'a> EntryReader<'a> {
                 contact,
                 day: days.first().copied().filter(|_| days.len() == 1),
                 time: time.and_then(form::parse_time),
+                // A form that shows all sections has the tick in each, and a “No” in any of them counts.
+                is_rest_unchanged: self
+                    .cells(row, &ColumnMeaning::Unchanged)
+                    .filter_map(levels::yes_or_no)
+                    .min(),
                 skipped,
                 ..Entry::default()
             };
@@ -235,7 +264,11 @@ impl<'a> EntryReader<'a> {
                 }
             }
             if entries.len() == before {
-                entries.push(Entry { skipped: Some(SkipReason::Unanswered), ..base });
+                // A row with only the tick says something, and an old row is no response to this review.
+                let is_blank = base.is_rest_unchanged != Some(true)
+                    && skipped != Some(SkipReason::BeforeReview);
+                let skipped = if is_blank { Some(SkipReason::Unanswered) } else { skipped };
+                entries.push(Entry { skipped, ..base });
             }
         }
         entries
@@ -430,8 +463,12 @@ impl<'a> EntryReader<'a> {
         let key = |it: &Entry<'_>| (it.contact.name.clone(), it.contact.address.clone());
         let mut contacts = Vec::new();
         let mut positions = BTreeMap::new();
-        let has_content =
-            |it: &Entry<'_>| !it.words.is_empty() || !it.note.is_empty() || it.exclusion.is_some();
+        let has_content = |it: &Entry<'_>| {
+            !it.words.is_empty()
+                || !it.note.is_empty()
+                || it.exclusion.is_some()
+                || it.is_rest_unchanged.is_some()
+        };
         for entry in self.entries.iter().filter(|it| it.skipped.is_none() && has_content(it)) {
             positions.entry(key(entry)).or_insert_with(|| {
                 contacts.push(entry.contact.clone());
@@ -439,6 +476,10 @@ impl<'a> EntryReader<'a> {
             });
         }
         reading.people = self.reader.match_people(&contacts, self.mapping);
+        let mapping = self.mapping;
+        let takes_unknown = !mapping.requests.has_form
+            || mapping.column_of(&ColumnMeaning::Submitted).is_none()
+            || mapping.taken.contains(&SkipReason::UnknownPerson);
         for entry in self.entries.iter_mut().filter(|it| it.skipped.is_none()) {
             let Some(person) =
                 positions.get(&key(entry)).and_then(|it| reading.people.get_mut(*it))
@@ -451,10 +492,35 @@ impl<'a> EntryReader<'a> {
             entry.skipped = match person.found {
                 PersonMatch::LeftOut => Some(SkipReason::Unticked),
                 PersonMatch::NotRecordable => Some(SkipReason::NotRecordable),
-                PersonMatch::Certain | PersonMatch::Likely | PersonMatch::New => None,
+                PersonMatch::New if !takes_unknown => Some(SkipReason::UnknownPerson),
+                PersonMatch::Certain | PersonMatch::Likely | PersonMatch::New => {
+                    entry.is_unasked(mapping).then_some(SkipReason::NotAsked)
+                }
             };
         }
+        for person in &mut reading.people {
+            if person.found == PersonMatch::New && !takes_unknown {
+                person.found = PersonMatch::LeftOut;
+            }
+        }
         reading.blank_responses = self.list_blank_responses();
+        reading.unchanged = self.list_unchanged();
+    }
+
+    /// Returns the names of those whose last statement is that their blank questions are as last time.
+    fn list_unchanged(&self) -> BTreeSet<String> {
+        let counting = self
+            .entries
+            .iter()
+            .filter(|it| matches!(it.skipped, None | Some(SkipReason::NotAsked)));
+        let mut stating: Vec<_> = counting.filter(|it| it.is_rest_unchanged.is_some()).collect();
+        stating.sort_by_key(|it| (it.day, it.time));
+        let last: BTreeMap<_, _> =
+            stating.iter().filter_map(|it| it.person.as_ref().zip(it.is_rest_unchanged)).collect();
+        last.into_iter()
+            .filter(|&(_, is_unchanged)| is_unchanged)
+            .map(|(name, _)| name.clone())
+            .collect()
     }
 
     fn list_blank_responses(&self) -> Vec<TablePerson> {

@@ -18,8 +18,10 @@ use crate::table::{MAX_TITLE_ROWS, TableRow};
 const COMMENT: &str =
     "comment comments note notes remark remarks kommentar notiz bemerkung anmerkung";
 const SUBMITTED: &str = "completiontime fertigstellungszeit abschlusszeit timestamp zeitstempel datesubmitted submitdate datumabgeschickt";
-/// Columns that have numbers but no answers: those of the tools, and the part in a form that Muster wrote.
-const COUNTERS: &str = "id nr no responseid antwortid lastpage letzteseite seed zufallsstartwert zufallsgeneratorstartwert totalpoints gesamtpunktzahl part yourpart ihrteil";
+/// Columns that have numbers but no answers: those of the tools, and the section in a form that Muster wrote.
+const COUNTERS: &str = "id nr no responseid antwortid lastpage letzteseite seed zufallsstartwert zufallsgeneratorstartwert totalpoints gesamtpunktzahl part yourpart ihrteil yoursection ihrabschnitt";
+/// The tick that ends a section of a later form, in both languages, and its code in `LimeSurvey`.
+const UNCHANGED: &str = "whatileftblankisunchanged wasichleergelassenhabeistunverändert unchanged";
 
 /// Returns whether a heading, or the code at its beginning, is one of `list`.
 fn is_field(heading: &str, list: &str) -> bool {
@@ -32,6 +34,17 @@ pub(super) fn is_export(headings: &[String]) -> bool {
 
 pub(super) fn is_counter(heading: &str) -> bool {
     is_field(heading, COUNTERS)
+}
+
+/// Returns whether a heading is that of the tick. The name of its section or a number may follow.
+fn is_unchanged(heading: &str) -> bool {
+    let title = heading.split(" (").next().unwrap_or_default();
+    is_field(title.trim_end_matches(char::is_numeric), UNCHANGED)
+}
+
+/// Returns whether a heading ends in the title of `section`, as in a form that shows all sections.
+pub(super) fn is_in_section(heading: &str, section: &str) -> bool {
+    heading.trim_end().ends_with(&format!("({section})"))
 }
 
 /// Returns the line whose cells name the most questions, if they are more than the `in_column` of the best column. The
@@ -139,6 +152,7 @@ impl TableReader<'_> {
         for (column, (heading, question)) in found.into_iter().enumerate() {
             let cells = table.cells(column).filter(|it| !people::is_anonymous(it));
             let meaning = match (question, previous.take()) {
+                _ if is_unchanged(heading) => ColumnMeaning::Unchanged,
                 (Some(it), _) if is_comment(heading) => ColumnMeaning::NoteOn(it.id.clone()),
                 (Some(it), _) => {
                     previous = question;

@@ -38,8 +38,27 @@ pub struct TableMapping {
     pub keeps_first_submission: bool,
     /// The days from the opening of the review until today, if earlier submissions are left out.
     pub period: Option<RangeInclusive<Date>>,
+    /// The requests that the table's people got, if it is for a running review.
+    pub requests: Requests,
     /// The user's changes to single answers.
     pub edits: BTreeMap<CellPosition, CellEdit>,
+}
+
+/// The requests of the running review. Answers that they didn't ask for are left out until the user takes them.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Requests {
+    /// By the names of members. Those who aren't listed may answer any question.
+    pub people: BTreeMap<String, Request>,
+    /// Whether the review has a form, to which only members were sent.
+    pub has_form: bool,
+}
+
+/// The request that one member got.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Request {
+    pub questions: BTreeSet<NodeId>,
+    /// Title of their section in the review's form.
+    pub section: Option<String>,
 }
 
 /// The subject of a table's rows.
@@ -121,6 +140,8 @@ pub enum ColumnMeaning {
     Address,
     /// Time at which a form was submitted.
     Submitted,
+    /// The respondent's statement that the questions which they left blank are as last time.
+    Unchanged,
     /// The answer to this question.
     AnswerTo(NodeId),
     /// The note on this question.

@@ -39,6 +39,10 @@ pub enum SkipReason {
     Unfinished,
     /// It was submitted before the review opened, in a form that is used again.
     BeforeReview,
+    /// It answers a question that its person wasn't asked.
+    NotAsked,
+    /// It is from a person who wasn't sent to the review's form.
+    UnknownPerson,
     /// It is from a member for whom the user can't record.
     NotRecordable,
     /// It sums up other rows.
@@ -53,8 +57,14 @@ pub enum SkipReason {
 
 impl SkipReason {
     /// The reasons that the user can overrule.
-    pub const DOUBTFUL: [Self; 4] =
-        [Self::EarlierId, Self::OtherTitle, Self::Unfinished, Self::BeforeReview];
+    pub const DOUBTFUL: [Self; 6] = [
+        Self::EarlierId,
+        Self::OtherTitle,
+        Self::Unfinished,
+        Self::BeforeReview,
+        Self::NotAsked,
+        Self::UnknownPerson,
+    ];
 }
 
 /// A row of the file.
@@ -104,6 +114,8 @@ pub struct TableReading {
     pub people: Vec<TablePerson>,
     /// The known people whose row has no answer. In a form, they have responded and reported nothing.
     pub blank_responses: Vec<TablePerson>,
+    /// Names of those who state in a form that the questions which they left blank are as last time.
+    pub unchanged: BTreeSet<String>,
     /// Names of those who submitted a form again with other answers.
     pub resubmitted: BTreeSet<String>,
     /// Distinct values, from the lowest level to the highest. Free text isn't among them.

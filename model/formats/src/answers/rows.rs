@@ -228,6 +228,10 @@ impl EntryReader<'_> {
                 }
             }
             all.retain(|it| it.entry.cell.0 == kept.cell.0 && !it.entry.words.is_empty());
+            // Sections repeat the questions that they share, and the person's own one counts.
+            if all.iter().any(|it| it.entry.is_in_own_section(self.mapping)) {
+                all.retain(|it| it.entry.is_in_own_section(self.mapping));
+            }
         }
         // A part without a level may hide a lower one.
         let is_incomplete = all.len() > 1

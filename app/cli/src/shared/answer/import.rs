@@ -15,7 +15,10 @@ use muster_core::{
 };
 use muster_formats::{
     SourceFile,
-    answers::sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
+    answers::{
+        SkipReason,
+        sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
+    },
 };
 use muster_intake::response::{describe, preview::AnswerChange};
 use muster_model::review::{ImportSheet, SheetDoubt, SheetOrigin};
@@ -217,6 +220,7 @@ async fn record_table(
 ) -> Result<(), Failure> {
     if options.consent == UserConsent::Given {
         import.choose(TableChoice::TakeOlder);
+        import.choose(TableChoice::Take(SkipReason::NotAsked));
     }
     if options.keeps_rest {
         import.choose(TableChoice::KeepRest);

@@ -52,8 +52,7 @@ impl ReplyImport {
 }
 
 /// Says how to take the answers that were only listed.
-pub(super) const OLDER_ANSWERS: &str =
-    "Answers that may be outdated were left out. To take them too, use --yes.";
+pub(super) const OLDER_ANSWERS: &str = "Answers that may be outdated, or weren't asked for, were left out. To take them too, use --yes.";
 
 /// Imports replies, or only prints them.
 pub(crate) async fn import(

@@ -79,7 +79,7 @@ fn print_row(
     let tick = match row.state {
         RowState::Taken => tick,
         RowState::Open(_) | RowState::Invalid(_) => '?',
-        RowState::Recorded | RowState::Outdated | RowState::LeftOut => ' ',
+        RowState::Recorded | RowState::Outdated | RowState::Unasked | RowState::LeftOut => ' ',
     };
     let state = describe::row_state(framework, row).map(|it| format!(" ({it})"));
     out.line(format!(

@@ -72,7 +72,7 @@ impl TableImport {
             tr!("tables-only-groups")
         } else if self.has_doubt(TableDoubt::Numbers) {
             tr!("tables-needs-numbers")
-        } else if self.reading.answers() == 0 {
+        } else if self.reading.answers() == 0 && self.reading.unchanged.is_empty() {
             tr!("tables-no-answers")
         } else if self.needs_respondent() {
             tr!("tables-needs-person")
@@ -264,7 +264,10 @@ impl TableImport {
                     .filter(|_| matches!(reason, SkipReason::UnknownId | SkipReason::OtherTitle));
                 let kind = if matches!(reason, SkipReason::UnknownId | SkipReason::Untitled) {
                     DoubtKind::Loss
-                } else if reason == SkipReason::BeforeReview {
+                } else if matches!(
+                    reason,
+                    SkipReason::BeforeReview | SkipReason::NotAsked | SkipReason::UnknownPerson
+                ) {
                     DoubtKind::Note
                 } else {
                     DoubtKind::Guess

@@ -9,7 +9,7 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_formats::answers::{
-    ColumnMeaning, PersonMatch, TableAnswer, TablePerson,
+    ColumnMeaning, PersonMatch, Request, Requests, TableAnswer, TablePerson,
     sheet::{AnswerEntry, BasisEntry},
 };
 use muster_model::{
@@ -24,7 +24,7 @@ use muster_system::local_time;
 
 use super::TableImport;
 use crate::{
-    collect::last_time::unanswered_rest,
+    collect::{asked, last_time::unanswered_rest},
     import::{
         mapping::FormResponse,
         merge::{AnswerImport, MergeOutcome, MergedAnswer, OlderValues},
@@ -45,6 +45,8 @@ pub(super) struct PersonChanges {
     pub(super) kept: usize,
     /// Number of answers that are recorded already.
     pub(super) same: usize,
+    /// Number of `answers` that are last time's, because the person ticked that they are unchanged.
+    pub(super) confirmed: usize,
     /// Last time's answers to the questions that are still unanswered.
     pub(super) rest: Vec<AnswerChange>,
 }
@@ -100,6 +102,31 @@ impl TableImport {
         Some(listed.map(describe).collect())
     }
 
+    /// Returns the requests that the guests of the running review got.
+    pub(super) fn requests(&self) -> Requests {
+        let Some(review) = self.running_review().and(self.fitting_review()) else {
+            return Requests::default();
+        };
+        let form = self.context.requests.as_ref().and_then(|it| it.form(review.id));
+        let mut requests = Requests { has_form: form.is_some(), ..Requests::default() };
+        for guest in self.context.members().filter(|it| it.guest && it.removed.is_none()) {
+            let Some(questions) = asked::expected_questions(review, &self.framework, guest.id)
+            else {
+                continue;
+            };
+            let sections =
+                form.map(|it| asked::find_sections(it, review, &self.framework, guest.id));
+            let section = sections.and_then(|it| Some(it.first()?.title.clone()));
+            requests.people.insert(guest.name.clone(), Request { questions, section });
+        }
+        requests
+    }
+
+    /// Returns whether the table is a form whose respondents say themselves that the rest is unchanged.
+    pub(super) fn has_tick(&self) -> bool {
+        self.mapping.column_of(&ColumnMeaning::Unchanged).is_some()
+    }
+
     fn route(&self) -> AnswerRoute {
         if self.is_form() {
             AnswerRoute::WebPage
@@ -129,7 +156,10 @@ impl TableImport {
         let reading = &self.reading;
         let people = reading.people.iter().chain(&reading.blank_responses);
         people
-            .filter(|it| self.is_form() && it.found == PersonMatch::Certain)
+            .filter(|it| {
+                self.is_form() && it.found == PersonMatch::Certain
+                    || reading.unchanged.contains(&it.name)
+            })
             .filter(|it| !reading.content.answers.contains_key(&Some(it.name.clone())))
             .map(|it| it.name.as_str())
             .collect()
@@ -206,10 +236,16 @@ impl TableImport {
             }
         }
 
-        if let Some(guest) = person.member.filter(|it| Some(*it) != workspace.me) {
+        let has_ticked = name.as_ref().is_some_and(|it| self.reading.unchanged.contains(it));
+        // Where the form has the tick, a person without it hasn't confirmed the rest, and the user can't do so for them.
+        if let Some(guest) = person.member.filter(|it| Some(*it) != workspace.me)
+            && (has_ticked || !self.has_tick())
+        {
             let mut rest = unanswered_rest(workspace, review, guest);
             rest.retain(|id, _| !self.reading.cells.contains_key(&(name.clone(), id.clone())));
-            let list = if self.keeps_rest { &mut person.answers } else { &mut person.rest };
+            person.confirmed = if has_ticked { rest.len() } else { 0 };
+            let list =
+                if has_ticked || self.keeps_rest { &mut person.answers } else { &mut person.rest };
             list.extend(rest.into_iter().map(|(question, value)| AnswerChange {
                 question,
                 before: None,
@@ -282,7 +318,8 @@ impl TableImport {
         (known, new)
     }
 
-    /// Returns the intents that give guests the questions which they answered unasked, so that their progress shows them.
+    /// Returns the intents that give guests the questions which they answered unasked, if the user took those. So their
+    /// progress shows them.
     pub(crate) fn to_assignments(&self) -> Vec<Assign> {
         let assign = |person: &PersonChanges| {
             let review = self.fitting_review()?;

@@ -27,8 +27,8 @@ use crate::{
     widgets::{field, layout, picker, popup, table, text},
 };
 
-/// Height above which the rows scroll, so that the choices below them stay in view.
-const MAX_HEIGHT: f32 = 280.0;
+/// Height that the rows get even in a small window.
+const MIN_HEIGHT: f32 = 140.0;
 
 /// The rows, and the field below them.
 #[derive(Debug)]
@@ -138,20 +138,23 @@ impl PeopleList {
         }
     }
 
-    /// Draws the list.
-    pub(super) fn ui(&mut self, ui: &mut Ui, view: ListView<'_>) {
+    /// Draws the list. The rows scroll if they need more than `room`. Returns the position at which they end.
+    pub(super) fn ui(&mut self, ui: &mut Ui, view: ListView<'_>, room: f32) -> f32 {
         if self.rows.is_empty() {
             text::caption(ui, tr!("collect-add-list"));
         } else {
+            let height = room.floor().max(MIN_HEIGHT);
             let scroll = egui::ScrollArea::vertical()
                 .id_salt("people")
-                .max_height(MAX_HEIGHT)
-                .min_scrolled_height(MAX_HEIGHT)
+                .max_height(height)
+                .min_scrolled_height(height)
                 .auto_shrink([false, true]);
             scroll.stick_to_bottom(!self.typed.is_empty()).show(ui, |ui| self.draw_rows(ui, view));
         }
+        let end = ui.cursor().top();
         self.draw_field(ui);
         ui.add_space(theme::XS);
+        end
     }
 
     fn draw_rows(&mut self, ui: &mut Ui, view: ListView<'_>) {

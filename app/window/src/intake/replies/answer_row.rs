@@ -37,7 +37,8 @@ impl AnswerRow<'_> {
     pub(super) fn ui(self, ui: &mut Ui) -> ReceivedAnswer {
         let Self { framework, question, row } = self;
         let mut answer = row.answer.clone();
-        let is_unclear = row.is_open() || row.state == RowState::Outdated;
+        let is_unclear =
+            row.is_open() || matches!(row.state, RowState::Outdated | RowState::Unasked);
         let words = |ui: &mut Ui| {
             ui.spacing_mut().interact_size.y = 0.0;
             ui.horizontal_wrapped(|ui| {
