@@ -98,14 +98,11 @@ fn review_again(mut mara: User) {
         mara.click("Finish the interview");
     }
     mara.click_each(&["End collecting", "End now"]);
-    mara.sees("differs from the last check");
-    mara.follow_blue(&[
-        "Agree on level 3",
-        "See the result",
-        "Finish review",
-        "Sign and finish",
-        "Share",
-    ]);
+    mara.click("Accountability for security: differs from the last check");
+    mara.follow_blue(&["Agree on level 3"]);
+    // The two who work in IT now differ.
+    assert_eq!(mara.decide_all(4), 10);
+    mara.follow_blue(&["Finish review", "Sign and finish", "Share"]);
     let page = board::read_page(&mut mara);
     board::assert_says(
         &page,

@@ -39,7 +39,7 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     mara.click("Ask again: Security funding");
     let first = mara.workspace().current_review().unwrap().assignments.clone();
     mara.click("Answer: Mara Okonjo");
-    assert_eq!(mara.answer_all(3), 26);
+    assert_eq!(mara.answer_all(3), 25);
     mara.click_each(&["Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
 

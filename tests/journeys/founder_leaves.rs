@@ -51,13 +51,13 @@ fn start_with(mara: &mut User, name: &str) {
     mara.click("Add people");
     mara.type_into("Paste names and addresses", name);
     mara.give_names();
-    mara.choose_areas(&[name], &["Management"]);
 }
 
 /// Mara opens a review. Returns Ben's invitation.
 pub(super) fn invite_ben(team: &Team) -> String {
     let mut mara = team.start("Mara");
     start_with(&mut mara, "Ben");
+    mara.click("Management: Ben");
     mara.click("Add 1 person");
     mara.print_code();
 
@@ -197,6 +197,7 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     let team = Team::offline();
     let mut mara = team.start("Mara");
     start_with(&mut mara, "Dora");
+    mara.choose_in_menu("Questions for Dora", "All questions");
     mara.click("Interview");
     mara.click("Add 1 person");
     mara.click("Interview Dora");

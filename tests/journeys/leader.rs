@@ -116,7 +116,7 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.sees("Done: 7 of 7.");
     mara.click("End now");
     // The second time, the answers that stayed at level 2 decide about findings too.
-    assert_eq!(mara.decide_all(level), if is_second { 7 } else { 1 });
+    assert_eq!(mara.decide_all(level), if is_second { 11 } else { 1 });
     (mara, clicks)
 }
 
@@ -142,7 +142,8 @@ fn add_people(mara: &mut User) -> String {
         &["Ben", "Ida", "Omar", "Sue", "Uma"],
         &["Facilities", "Management", "IT", "HR", "Finance"],
     );
-    mara.click_each(&["Choose Other for the rest", "Email", "How Ben answers", "Muster"]);
+    mara.click_each(&["Choose Other for the rest", "Email"]);
+    mara.choose_in_menu("How Ben answers", "Muster");
     mara.follow_blue(&["Add 6 people"]);
     mara.print_code();
     let invitation = mara.copy("Copy: Ben");

@@ -236,7 +236,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_no_warnings();
 
     review_again(mara.return_after(190), &file);
-    assert_eq!(super::user::warnings(), ["No answers yet from Uma Roth".to_owned()].into());
+    assert_eq!(super::user::warnings(), ["Answers are missing from Tom Roth".to_owned()].into());
 }
 
 /// Most people report one change, and tick that the rest is unchanged. Sue Roth only ticks, Tom Roth doesn't, and Uma
@@ -274,7 +274,9 @@ fn review_again(mut mara: User, file: &Path) {
     assert!(!mara.read().contains("Keep the rest"), "only Tom can say that the rest is unchanged");
     mara.follow_blue(&[&format!("Record {} answers", expected.values().sum::<usize>())]);
     mara.follow_blue(&["Start answering", "Finish"]);
-    mara.click_each(&["End collecting", "End now", "Result", "Finish review", "Sign and finish"]);
+    mara.click("End collecting");
+    mara.sees("No answers yet from Uma Roth");
+    mara.click_each(&["End now", "Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     let after = levels_of_guests(&mara);
     assert_eq!(

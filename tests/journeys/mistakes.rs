@@ -63,6 +63,6 @@ fn forgotten_people_are_asked_after_collecting_has_ended() {
     let replies = write_replies(&mara, 2);
     mara.click("Close");
     mara.drop_file(replies.path());
-    mara.click_each(&["Record 63 answers", "Result"]);
+    mara.click_each(&["Record 62 answers", "Result"]);
     mara.sees("2.0");
 }

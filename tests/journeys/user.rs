@@ -310,6 +310,15 @@ impl User {
         self.wait("an idle window", |_| true);
     }
 
+    /// Opens a menu and chooses `entry`, even if an option elsewhere has the same name.
+    pub(super) fn choose_in_menu(&mut self, menu: &str, entry: &str) {
+        self.click(menu);
+        self.wait(entry, |it| it.query_by_role_and_label(Role::Button, entry).is_some());
+        self.window.get_by_role_and_label(Role::Button, entry).click_accesskit();
+        self.window.run_ok();
+        self.clicks += 1;
+    }
+
     /// Gives each of the listed people an area.
     pub(super) fn choose_areas(&mut self, names: &[&str], areas: &[&str]) {
         assert_eq!(names.len(), areas.len());

@@ -19,7 +19,7 @@ fn collect_replies(mara: &mut User) {
     let list = BY_MAIL.map(|it| format!("{it} <{it}@example.com>")).join("\n");
     mara.type_into("Paste names and addresses", &list.replace("Ida@example.com", "Ida@example.co"));
     mara.give_names();
-    mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Security"]);
+    mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Finance"]);
     mara.click_each(&["Email", "Add 5 people"]);
     mara.click("Show more about Ida");
     mara.type_into("Address for requests to Ida", "m");

@@ -37,7 +37,7 @@ use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS, NOW},
     go_to, happens,
-    invite::{copy_text, enter_person},
+    invite::{copy_text, enter_people, enter_person},
     journeys::{create_workspace, is_saved, open_offline, open_review},
     open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
     shows_text,
@@ -224,7 +224,7 @@ fn the_first_invitation_asks_how_to_sync_and_suggests_the_public_relays() {
         (&["Own relay or this network only", "This network: "], "LocalNetwork }"),
     ] {
         let (mut window, fake_node) = open_on(Screen::Collect, team(|it| it.peers.clear()));
-        enter_person(&mut window, "Ben", "");
+        enter_people(&mut window, "Ben");
         press(&mut window, "Add 1 person");
         press(&mut window, "Cancel");
         let list = window.get_by_label("Name 1").value();

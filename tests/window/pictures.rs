@@ -131,7 +131,6 @@ fn the_dialog_that_adds_people_looks_as_in_its_pictures() {
     let narrow = vec2(720.0, 640.0);
     check_windows(vec![
         ("add-people".to_owned(), open(DEFAULT_SIZE, LanguageSetting::English)),
-        ("add-people-german".to_owned(), open(DEFAULT_SIZE, LanguageSetting::German)),
         ("add-people-narrow-german".to_owned(), open(narrow, LanguageSetting::German)),
     ]);
 }

@@ -114,6 +114,7 @@ pub fn inline(
     let edit =
         edit.char_limit(2000).margin(Margin::symmetric(4, 1)).desired_width(ui.available_width());
     let field = ui.scope(|ui| {
+        ui.spacing_mut().interact_size.y = 0.0;
         ui.visuals_mut().widgets.inactive.bg_stroke.color = Color32::TRANSPARENT;
         add_to_form(ui, name, edit)
     });

@@ -22,6 +22,7 @@ use crate::{
 const PERSON_WIDTH: f32 = 260.0;
 /// Width of the menu that follows the areas.
 const MORE_WIDTH: f32 = 116.0;
+const MIN_MORE_WIDTH: f32 = 72.0;
 const ROUTE_WIDTH: f32 = 96.0;
 const TIME_WIDTH: f32 = 64.0;
 /// Width of the route, the time and the button that removes the row.
@@ -85,7 +86,9 @@ impl<'a> AreaChoices<'a> {
             _ if self.areas.is_empty() => tr!("collect-add-choose").to_owned(),
             _ => tr!("collect-add-further").to_owned(),
         };
-        table::line_cell(ui, self.menu_width(), |ui| {
+        // Below the name, the menu gives way before it takes a line of its own.
+        let width = ui.available_size_before_wrap().x.clamp(MIN_MORE_WIDTH, self.menu_width());
+        table::line_cell(ui, width, |ui| {
             let button =
                 popup::value_button(ui, &tr!("collect-questions-for", name = name), &current);
             popup::show(&button, |ui| {
