@@ -187,7 +187,7 @@ fn for_late_guest(context: &ReviewContext, last: &LastStep) -> Option<NextStep> 
         let effect = "gives them questions although collecting has ended; `muster ask NAME` then writes the email";
         let has_areas = !assignment::offered_areas(&context.framework, &context.review).is_empty();
         let option = if has_areas { "--area AREA" } else { "--dimensions DIM" };
-        return Some(step(&format!("member edit NAME {option}"), effect));
+        return Some(step(format!("member edit NAME {option}"), effect));
     }
     for_guests(context, last)
 }

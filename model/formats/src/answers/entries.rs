@@ -198,6 +198,12 @@ impl<'a> EntryReader<'a> {
             && days.iter().any(|it| it < period.start())
     }
 
+    /// Returns whether `row` says that its blank questions are as last time. A form that shows all sections has the tick
+    /// in each, and a “No” in any of them counts.
+    fn read_tick(&self, row: &'a TableRow) -> Option<bool> {
+        self.cells(row, &ColumnMeaning::Unchanged).filter_map(levels::yes_or_no).min()
+    }
+
     /// Reads a table with a row for each person.
     fn entries_of_people(&self) -> Vec<Entry<'a>> {
         let columns = self.mapping.columns.iter().filter_map(|(column, meaning)| {
@@ -236,11 +242,7 @@ impl<'a> EntryReader<'a> {
                 contact,
                 day: days.first().copied().filter(|_| days.len() == 1),
                 time: time.and_then(form::parse_time),
-                // A form that shows all sections has the tick in each, and a “No” in any of them counts.
-                is_rest_unchanged: self
-                    .cells(row, &ColumnMeaning::Unchanged)
-                    .filter_map(levels::yes_or_no)
-                    .min(),
+                is_rest_unchanged: self.read_tick(row),
                 skipped,
                 ..Entry::default()
             };
