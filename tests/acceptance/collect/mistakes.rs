@@ -46,9 +46,9 @@ fn start() -> (TempDir, Device) {
     (temp_dir, ana)
 }
 
-fn join(ana: &Device, folder: &TempDir, name: &str) -> Device {
+fn join(ana: &Device, folder: &TempDir, name: &str, options: &[&str]) -> Device {
     let device = Device::new(folder.path().join(name));
-    let ticket = ana.invite(&[name, "--dimensions", "all"]);
+    let ticket = ana.invite(&[&[name], options].concat());
     let _online = ana.serve();
     device.run_online(&["join", &ticket, "--me", name]);
     device
@@ -117,13 +117,13 @@ fn a_signed_comparison_outlasts_the_correction_or_removal_of_the_earlier_review(
 fn a_correction_gives_words_no_new_reader() {
     let (temp_dir, ana) = start();
     run(&ana, "review open First; answer Q1 3; send");
-    let ben = join(&ana, &temp_dir, "Ben");
+    let ben = join(&ana, &temp_dir, "Ben", &["--dimensions", "all"]);
     run(&ben, "answer Q1 1 --note walnut; send");
     send(&ben, &ana, "answers");
     run(&ana, "review end --yes; review finish --yes");
     send(&ana, &ben, "signed");
     run(&ana, "review correct --reason Slip");
-    let cleo = join(&ana, &temp_dir, "Cleo");
+    let cleo = join(&ana, &temp_dir, "Cleo", &[]);
     let signed = fingerprint(&ana);
     run(&ana, "member edit Cleo --dimensions all");
     run(&cleo, "answer Q1 2; send");
