@@ -252,12 +252,11 @@ impl<'a> EntryReader<'a> {
                     .cells(row, &ColumnMeaning::NoteOn(question.0.id.clone()))
                     .collect::<Vec<_>>()
                     .join("\n");
-                let id = self.table.heading(column);
                 let words = row.cell(column).trim().to_owned();
                 if !words.is_empty() || !note.is_empty() {
                     entries.push(Entry {
                         cell: (position, column),
-                        id,
+                        id: self.table.heading(column),
                         question: Some(question),
                         words,
                         note,
