@@ -21,7 +21,7 @@ use super::{
     journeys::{create_workspace, open_offline, open_review},
     open, open_workspace_on, press, press_key, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, framework, level, person},
-    type_into, wait_for,
+    type_into, wait_for, wait_until,
 };
 
 /// Returns a review in which Jonas Weber is a guest whose answers the user records.
@@ -81,7 +81,7 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
 
     press(&mut window, "More for Ida Berg");
     press(&mut window, "Mark as declined");
-    super::wait_until(&mut window, |it| shows_text(it, "Declined · "));
+    wait_until(&mut window, |it| shows_text(it, "Declined · "));
     assert!(!shows(&window, "Remind: Ida Berg"));
     press(&mut window, "More for Ida Berg");
     press(&mut window, "Undo “Declined”");
@@ -242,7 +242,8 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_says_so() {
     test_review = test_review.answer(JONAS, "staffing.roles", Answer { recording, ..level(5) });
     let (mut window, fake_node) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Collect);
-    drop_file(&mut window, &reply);
+    // By itself, a sheet with a further column would get the preview of a table.
+    drop_file(&mut window, folder.path());
     give_to_jonas(&mut window, "Jonas Weber.csv");
     wait_for(&mut window, "Column not read: My remarks");
     assert!(shows_text(&window, "The recorded answer is kept: level 5"));
@@ -250,6 +251,22 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_says_so() {
     press(&mut window, "Record 1 answer");
     let requested = fake_node.requested();
     assert!(requested.len() == 1 && requested[0].contains("level3"), "{requested:#?}");
+}
+
+#[test]
+fn a_reply_with_only_words_stays_on_the_page_until_it_was_in_view() {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
+    open_workspace_on(&mut window, Screen::Collect);
+    for (name, text) in [("words.txt", "2 on both\n"), ("answer.txt", "S1 3\n")] {
+        fs::write(folder.path().join(name), text).unwrap();
+    }
+    drop_file(&mut window, folder.path());
+    wait_for(&mut window, "2 replies");
+    press(&mut window, "Reply from answer.txt");
+    give_to_jonas(&mut window, "answer.txt");
+    press(&mut window, "Record 1 answer");
+    wait_for(&mut window, "2 on both");
 }
 
 #[test]

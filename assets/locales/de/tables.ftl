@@ -133,6 +133,7 @@ tables-doubt-word = „{ $words }“ ({ $n } Zellen) hat keinen Reifegrad und wi
 tables-doubt-two-levels = { $question }: „{ $words }“ passt zu zwei Reifegraden und wird ohne Ihre Wahl ausgelassen.
 tables-doubt-cell = { $question }: „{ $words }“ ergibt keine klare Antwort und wird ohne Ihre Wahl ausgelassen.
 tables-doubt-loss = Mehr als ein Zehntel der Zeilen hat keine Antwort.
+tables-doubt-no-tick = Weiterhin erwartet, weil Fragen leer blieben und nicht als unverändert bestätigt wurden: { $names }.
 tables-doubt-comments = Zellen mit Antworten haben Kommentare, die nicht importiert werden.
 tables-doubt-gaps = { $n ->
     [one] 1 Lücke würde

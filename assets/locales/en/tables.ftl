@@ -133,6 +133,7 @@ tables-doubt-word = “{ $words }” ({ $n } cells) has no level. It is left out
 tables-doubt-two-levels = { $question }: “{ $words }” could be two levels. It is left out unless you choose.
 tables-doubt-cell = { $question }: “{ $words }” doesn’t settle the answer. It is left out unless you choose.
 tables-doubt-loss = More than a tenth of the rows have no answer.
+tables-doubt-no-tick = Still awaited, because they left questions blank without saying that these are unchanged: { $names }.
 tables-doubt-comments = Cells with answers have comments, which aren’t imported.
 tables-doubt-gaps = { $n ->
     [one] 1 gap

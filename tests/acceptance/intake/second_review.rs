@@ -167,6 +167,42 @@ fn in_a_form_with_the_tick_only_the_tick_keeps_the_rest() {
 }
 
 #[test]
+fn a_tick_below_the_questions_of_others_confirms_nothing() {
+    let today = local_time::today();
+    let (_folder, ana, _) = second_review();
+    ana.ok(&["member", "add", "Ivo Marek, Head of IT"]);
+    ana.ok(&[
+        "ask",
+        "Jana",
+        "Ivo",
+        "--form",
+        "google",
+        "--out",
+        &write(&ana, "form.txt", ""),
+        "--force",
+    ]);
+    let tick = "What I left blank is unchanged";
+    for (headings, cells) in
+        [(format!("Your section,{tick}"), "IT,Yes"), (format!("{tick} (IT)"), "Yes")]
+    {
+        let rows = format!("Timestamp,Name,S1,{headings}\n{today},Jana Novak,Managed,{cells}\n");
+        let shown = ana.run(&["import", &write(&ana, "form.csv", rows)]);
+        assert_eq!(answers(&ana, "Jana"), ["4"], "{shown:?}");
+        assert!((shown.out + &shown.err).contains("without saying that these are unchanged"));
+    }
+    let workspace = &ana.snapshot().workspace;
+    assert!(workspace.awaited_members(&ana.review()).contains(&ana.member("Jana Novak")));
+}
+
+#[test]
+fn a_calendar_is_no_reply() {
+    let (_folder, ana, _) = second_review();
+    let calendar = write(&ana, "due.ics", "BEGIN:VCALENDAR\nSUMMARY:S1 4\nEND:VCALENDAR\n");
+    let output = ana.run(&["import", &calendar, "--for", "Jana"]);
+    assert!(output.code == 1 && output.err.contains("isn’t an email"), "{output:?}");
+}
+
+#[test]
 fn unasked_answers_and_unknown_people_count_only_on_request() {
     let today = local_time::today();
     let (_folder, ana, code) = second_review();

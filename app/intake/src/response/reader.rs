@@ -308,7 +308,9 @@ impl<'a> ResponseReader<'a> {
         if mail::has_extension(source, &["eml"]) {
             return self.add_problem(source, FileProblemReason::Damaged);
         }
-        match decode_text(source, bytes) {
+        // A calendar or a JSON file is text too, but its lines are nobody's words.
+        let is_prose = extension.is_none() || mail::has_extension(source, &["txt", "text", "md"]);
+        match decode_text(source, bytes).filter(|_| is_prose) {
             Some(text) => {
                 let origin = ResponseOrigin::of_file(source, modified);
                 let response = self.read_text_response(&origin, "", &[text]);

@@ -62,6 +62,16 @@ impl RecordReplies {
         self.select(|it| !undecided.contains(&it.lane()))
     }
 
+    /// Returns these replies without those that have words but no answer, except the one that is `in_view`. Recording
+    /// would take them off the page unread.
+    #[must_use]
+    pub fn without_unread_words(&self, in_view: &ReceivedResponse) -> Self {
+        self.select(|it| {
+            let is_noted = it.context.notices.iter().any(|notice| notice.is_ticked);
+            it.has_answers() || it.context.remarks.is_empty() || is_noted || it == in_view
+        })
+    }
+
     /// Returns all replies of the sender of `response`.
     #[must_use]
     pub fn of_sender(&self, response: &ReceivedResponse) -> Self {

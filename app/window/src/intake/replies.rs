@@ -307,13 +307,16 @@ fn draw_sender(
 
 /// Draws the button that records the replies that need no decision.
 fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordReplies) {
-    let decided = preview.without_undecided();
+    let shown = preview.answers.responses.get(cx.drafts.replies.selected);
+    let mut decided = preview.without_undecided();
+    if let Some(shown) = shown {
+        decided = decided.without_unread_words(&shown.response);
+    }
     let n = decided.answers.count_changes();
     let waiting = preview.answers.count_waiting();
     let label = if n == 0 { tr!("reply-done").to_owned() } else { tr!("reply-record", n = n) };
     let is_blocked = n == 0 && decided.left_over().len() == decided.answers.responses.len();
     let why_not = cx.read_only().or(is_blocked.then_some(tr!("reply-not-recorded")));
-    let shown = preview.answers.responses.get(cx.drafts.replies.selected);
     // Beside a reply that it doesn't record, the button would look like a third choice.
     let records_shown = shown.is_some_and(|it| preview.count_rest(&it.response) == 0);
     layout::at_right(ui, |ui| {

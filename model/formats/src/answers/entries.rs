@@ -43,6 +43,8 @@ pub(super) struct Entry<'a> {
     pub(super) exclusion: Option<String>,
     /// The row's answer to whether its blank questions are as last time.
     is_rest_unchanged: Option<bool>,
+    /// The sections of the form in which the row has that tick, as far as it names them.
+    ticked_sections: Vec<&'a str>,
     /// Reason why the entry is left out, whatever its value.
     pub(super) skipped: Option<SkipReason>,
 }
@@ -65,6 +67,14 @@ impl<'a> Entry<'a> {
         is_filled
             && !request.questions.contains(&question.id)
             && !mapping.taken.contains(&SkipReason::NotAsked)
+    }
+
+    /// Returns whether its row has the tick only below the questions of other people.
+    fn has_tick_elsewhere(&self, mapping: &TableMapping) -> bool {
+        let own = self.request(mapping).and_then(|it| it.section.as_deref());
+        own.is_some_and(|it| {
+            !self.ticked_sections.is_empty() && !self.ticked_sections.contains(&it)
+        })
     }
 
     /// Returns whether it is in the section of the form that its person was sent to.
@@ -204,6 +214,24 @@ impl<'a> EntryReader<'a> {
         self.cells(row, &ColumnMeaning::Unchanged).filter_map(levels::yes_or_no).min()
     }
 
+    /// Returns the sections in which `row` has the tick: those after its headings, or else the one that its person chose.
+    fn find_ticked_sections(&self, row: &'a TableRow) -> Vec<&'a str> {
+        let mut ticks: Vec<usize> = self.mapping.columns_of(&ColumnMeaning::Unchanged).collect();
+        ticks.retain(|it| levels::yes_or_no(row.cell(*it)) == Some(true));
+        if ticks.is_empty() {
+            return Vec::new();
+        }
+        let has_tick = |section: &&str| {
+            ticks.iter().any(|it| form::is_in_section(self.table.heading(*it), section))
+                || row.filled_cells().any(|(column, cell)| {
+                    cell.trim() == *section && form::is_counter(self.table.heading(column))
+                })
+        };
+        let requests = self.mapping.requests.people.values();
+        let sections: BTreeSet<&str> = requests.filter_map(|it| it.section.as_deref()).collect();
+        sections.into_iter().filter(has_tick).collect()
+    }
+
     /// Reads a table with a row for each person.
     fn entries_of_people(&self) -> Vec<Entry<'a>> {
         let columns = self.mapping.columns.iter().filter_map(|(column, meaning)| {
@@ -243,6 +271,7 @@ impl<'a> EntryReader<'a> {
                 day: days.first().copied().filter(|_| days.len() == 1),
                 time: time.and_then(form::parse_time),
                 is_rest_unchanged: self.read_tick(row),
+                ticked_sections: self.find_ticked_sections(row),
                 skipped,
                 ..Entry::default()
             };
@@ -365,6 +394,7 @@ impl<'a> EntryReader<'a> {
                 || self.contact(tab, row),
                 |name| Contact { name, address: String::new() },
             );
+            let words = self.explain_zero(row, &words).map_or(words, str::to_owned);
             let exclusion = self.exclusion(row, &words);
             entries.push(Entry {
                 cell: (base.cell.0, column),
@@ -377,6 +407,24 @@ impl<'a> EntryReader<'a> {
                 ..base.clone()
             });
         }
+    }
+
+    /// Returns the words that replace a score of 0, which tools also write where their status has no rating.
+    fn explain_zero(&self, row: &'a TableRow, words: &str) -> Option<&'a str> {
+        if words != "0" {
+            return None;
+        }
+        let mut statuses = row.filled_cells().filter(|(column, _)| {
+            !self.mapping.columns.contains_key(column)
+                && columns::heading_rank(self.table.heading(*column)) > Some(1)
+        });
+        statuses.find_map(|(_, status)| {
+            if is_one_of(status, "notassessed nichtbewertet") {
+                Some("")
+            } else {
+                levels::without_level(status).map(|_| status.trim())
+            }
+        })
     }
 
     /// Returns column, text and person of each cell of `row` that can hold an answer.
@@ -515,6 +563,8 @@ impl<'a> EntryReader<'a> {
             .iter()
             .filter(|it| matches!(it.skipped, None | Some(SkipReason::NotAsked)));
         let mut stating: Vec<_> = counting.filter(|it| it.is_rest_unchanged.is_some()).collect();
+        // A person can't confirm questions that weren't in view.
+        stating.retain(|it| !it.has_tick_elsewhere(self.mapping));
         stating.sort_by_key(|it| (it.day, it.time));
         let last: BTreeMap<_, _> =
             stating.iter().filter_map(|it| it.person.as_ref().zip(it.is_rest_unchanged)).collect();

@@ -680,3 +680,15 @@ fn short_titles_under_any_heading_tell_clauses_from_controls() {
     let owners = "Control;Owner;Status\n5.1;Hanna;Partial\n6.2;Jonas;Partial\n7.2;Maria;Partial\n";
     assert_eq!(read("iso-27001-2022", owners).answers(), 3);
 }
+
+#[test]
+fn a_zero_beside_a_status_without_a_rating_is_no_level() {
+    let text = "ID;Status;Score\nP1;Not implemented;0\nP2;Implemented;5\nP3;N/A;0\nP5;not_assessed;0\nP7;Unknown;0\n";
+    let reading = read_with("five-dimensions", text.as_bytes(), |mapping| {
+        mapping.set_column(2, Some(ColumnMeaning::Level(None)));
+        mapping.scale = Some(SourceScale { worst: 0, best: 5 });
+    });
+    let answers = reading.content.answers.values().flatten();
+    let levels = answers.filter(|(_, it)| it.value.option().is_some());
+    assert_eq!((levels.count(), reading.answers()), (2, 4), "{}", describe(&reading));
+}

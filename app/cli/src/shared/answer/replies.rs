@@ -7,6 +7,7 @@ use muster_core::{
     import::merge::{OlderValues, first_day},
     text::{i18n::tr, labels},
 };
+use muster_intake::ask::contact::ContactState;
 use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
     preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
@@ -325,11 +326,8 @@ async fn record_notices(
             let state = notice.state.label().to_lowercase();
             if notice.is_ticked {
                 out.line(format!("{name}: {state}"))?;
-            } else {
-                out.note(format!(
-                    "{} changes no state. You can set one in the window",
-                    response.source
-                ))?;
+            } else if notice.state != ContactState::Declined {
+                out.note(format!("{name} may be marked as “{state}” in the window"))?;
             }
         }
     }

@@ -147,6 +147,7 @@ impl TableImport {
         }
         let mut all = self.replacement_doubts();
         all.extend(self.rest_offer());
+        all.extend(self.missing_ticks());
         all.extend(self.removed_people_doubt());
 
         all.extend(
@@ -325,7 +326,9 @@ impl TableImport {
         });
         let people =
             Offer::new(tr!("tables-each-a-person"), TableChoice::ColumnsArePeople(all.clone()));
-        doubt(DoubtKind::Guess, text, offers.chain([people]))
+        // Nothing can be imported without this choice, so it stands out.
+        let kind = if self.reading.is_contradicted { DoubtKind::Loss } else { DoubtKind::Guess };
+        doubt(kind, text, offers.chain([people]))
     }
 
     /// Asks about uncertain matches, unless an earlier import has recorded their answers.
@@ -363,6 +366,14 @@ impl TableImport {
         let n: usize = self.changes.iter().map(|it| it.rest.len()).sum();
         let offer = Offer::new(tr!("reply-keep-rest"), TableChoice::KeepRest);
         (n > 0).then(|| doubt(DoubtKind::Note, tr!("reply-rest", n = n), [offer]))
+    }
+
+    /// Names the people whose blank questions stay unanswered, because they didn't say that these are unchanged.
+    fn missing_ticks(&self) -> Option<MappingDoubt> {
+        let people = self.changes.iter().filter(|it| it.lacks_tick);
+        let names = list_few(people.map(|it| it.contact.name.clone()));
+        (!names.is_empty())
+            .then(|| doubt(DoubtKind::Note, tr!("tables-doubt-no-tick", names = &names), []))
     }
 
     /// Asks about new people with the name of a removed member. Every later export of a form still has their answers.

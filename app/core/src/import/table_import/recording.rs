@@ -47,6 +47,8 @@ pub(super) struct PersonChanges {
     pub(super) same: usize,
     /// Number of `answers` that are last time's, because the person ticked that they are unchanged.
     pub(super) confirmed: usize,
+    /// Whether the person left some of last time's answers blank, without the form's tick.
+    pub(super) lacks_tick: bool,
     /// Last time's answers to the questions that are still unanswered.
     pub(super) rest: Vec<AnswerChange>,
 }
@@ -237,12 +239,14 @@ impl TableImport {
         }
 
         let has_ticked = name.as_ref().is_some_and(|it| self.reading.unchanged.contains(it));
-        // Where the form has the tick, a person without it hasn't confirmed the rest, and the user can't do so for them.
-        if let Some(guest) = person.member.filter(|it| Some(*it) != workspace.me)
-            && (has_ticked || !self.has_tick())
-        {
+        if let Some(guest) = person.member.filter(|it| Some(*it) != workspace.me) {
             let mut rest = unanswered_rest(workspace, review, guest);
             rest.retain(|id, _| !self.reading.cells.contains_key(&(name.clone(), id.clone())));
+            // Where the form has the tick, a person without it hasn't confirmed the rest, and the user can't do so for them.
+            if self.has_tick() && !has_ticked {
+                person.lacks_tick = !rest.is_empty();
+                return person;
+            }
             person.confirmed = if has_ticked { rest.len() } else { 0 };
             let list =
                 if has_ticked || self.keeps_rest { &mut person.answers } else { &mut person.rest };
@@ -311,7 +315,9 @@ impl TableImport {
             let source = (guest != by).then_some(GuestSource { guest, route, date });
             let answers = answers.map(|(question, it)| (question, Some(it))).collect();
             known.replies.push(RecordAnswers { review, source, answers });
-            if source.is_some() && (self.is_form() || self.is_complete(running, guest, person)) {
+            // Without the tick, the blank questions of a later form are still to be answered.
+            let has_finished = self.is_form() && !person.lacks_tick;
+            if source.is_some() && (has_finished || self.is_complete(running, guest, person)) {
                 known.submissions.insert((guest, review));
             }
         }

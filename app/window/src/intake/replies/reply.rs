@@ -182,7 +182,6 @@ impl<'a> ShownReply<'a> {
         if picker::list_entry(ui, false, tr!("reply-discard")).clicked() {
             draft.replace(self.response(), None);
         }
-        toggle(ui, tr!("reply-show-all"), &mut draft.shows_all_questions);
         if is_new {
             toggle(ui, tr!("ask-attach"), &mut draft.attaches_originals);
             ui.add_space(theme::S);
@@ -274,7 +273,7 @@ fn draw_people(ui: &mut Ui, workspace: &Workspace, edited: &mut ReceivedResponse
 
 fn draw_answers(
     ui: &mut Ui,
-    draft: &RepliesDraft,
+    draft: &mut RepliesDraft,
     workspace: &Workspace,
     previewed: &PreviewedResponse,
     edited: &mut ReceivedResponse,
@@ -296,5 +295,12 @@ fn draw_answers(
         if answer != row.answer {
             edited.set_answer(answer);
         }
+    }
+    // Words such as “2 on both” are answers that only the user can place.
+    if !draft.shows_all_questions && !previewed.blank_rows.is_empty() {
+        let link = |ui: &mut Ui| {
+            draft.shows_all_questions = Button::link(tr!("reply-show-all")).ui(ui).clicked();
+        };
+        split_row::draw(ui, RowKind::Plain, |_| {}, link);
     }
 }
