@@ -119,7 +119,7 @@ fn ben_goes_on(team: &Team) -> String {
     ben.answer_all(3);
     ben.click("Finish");
     sign(&mut ben);
-    ben.sees("up from 2.0");
+    ben.sees("was 2.0 when other people answered");
     assert_eq!((ben.tier().as_str(), signers(&ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
     code
 }
@@ -228,7 +228,7 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     tom.answer_all(3);
     tom.click("Finish the interview");
     sign(&mut tom);
-    tom.sees("up from 2.0");
+    tom.sees("was 2.0 when other people answered");
     assert_eq!((tom.tier().as_str(), signers(&tom)), ("Strategic", vec!["Mara Okonjo", "Tom"]));
 }
 

@@ -18,16 +18,16 @@ fn nobody_is_called_done_while_added_questions_are_open() {
     let team = team_with_answers();
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
-    mara.click_each(&["People for Measurement", "Ben: Measurement"]);
+    mara.click_each(&["People for Technology", "Ben: Technology"]);
     mara.sees("Partly done");
     mara.sees("Remind: Ben");
     drop(mara);
     team.work_a_day();
 
     let mut ben = team.start("Ben");
-    ben.sees("8 questions have no answer");
+    ben.sees("10 questions have no answer");
     assert!(!ben.read().contains("Your part is done"));
-    ben.follow_blue(&["Answer the remaining 8 questions"]);
+    ben.follow_blue(&["Answer the remaining 10 questions"]);
     ben.answer_all(2);
     ben.follow_blue(&["Send my answers"]);
     drop(ben);
@@ -45,7 +45,7 @@ fn the_blue_buttons_count_the_answers_to_questions_that_were_passed_on_in_discus
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
     mara.click_each(&["End collecting", "End now"]);
-    mara.sees("To decide: 37");
+    mara.sees("To decide: 34");
     let at_first = lane_of(&mara, "Ben").counted.len();
     mara.click_each(&["Ask someone else", "Ben"]);
     mara.wait("an idle window", |_| true);
@@ -53,8 +53,8 @@ fn the_blue_buttons_count_the_answers_to_questions_that_were_passed_on_in_discus
     team.work_a_day();
 
     let mut ben = team.start("Ben");
-    ben.follow_blue(&["Answer the remaining 8 questions"]);
-    assert!(ben.answer_all(2) >= 8);
+    ben.follow_blue(&["Answer the remaining 2 questions"]);
+    assert!(ben.answer_all(2) >= 2);
     ben.follow_blue(&["Send my answers"]);
     drop(ben);
     team.work_a_day();
@@ -67,5 +67,5 @@ fn the_blue_buttons_count_the_answers_to_questions_that_were_passed_on_in_discus
     mara.decide_all(2);
     mara.follow_blue(&["Count the answers of Ben", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
-    assert_eq!(lane_of(&mara, "Ben").counted.len(), at_first + 8);
+    assert_eq!(lane_of(&mara, "Ben").counted.len(), at_first + 2);
 }

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use muster_base::ids::NodeId;
+use muster_base::ids::{MemberId, NodeId};
 use muster_core::{
     brief::{Statement, Trend},
     discuss::discussion::agenda,
+    plan::PlanView,
     result::page::BoardSummary,
 };
 use muster_model::snapshot::Workspace;
 
-use crate::ledger::Round;
+use crate::ledger::{Round, Said};
 
 /// Holds the law against a review that has just been signed.
 pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&Round>) {
@@ -21,6 +22,9 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
     judgements_and_silent_people_are_counted(&page, now, &judgements);
     a_tier_that_rests_on_judgements_says_so(&page, now, &judgements);
     a_judgement_is_no_strength_or_progress(now, &judgements);
+    if let Some(before) = before {
+        silence_fixes_nothing(&PlanView::new(workspace, review, now.ledger.day), now, before);
+    }
     if let Some(before) = before.filter(|it| !it.ledger.is_imported) {
         a_rise_by_other_people_is_no_change(&page, now, before);
     }
@@ -64,7 +68,8 @@ fn a_tier_that_rests_on_judgements_says_so(
     let mut without = now.ledger.clone();
     without.decisions.retain(|id, _| !judgements.contains(id));
     let rank = now.outcome.tier.as_ref().filter(|_| now.brief.has_result()).map(|it| it.rank);
-    let lower = without.score().tier;
+    let outcome = without.score();
+    let lower = outcome.tier.clone();
     if lower.as_ref().map(|it| it.rank) < rank {
         assert!(page.explain_tier().starts_with("This tier rests on"), "law 13");
     }
@@ -72,6 +77,10 @@ fn a_tier_that_rests_on_judgements_says_so(
         None => assert!(page.reliance.is_empty()),
         Some(Statement::RestsOnJudgements(Some(tier))) => {
             assert!(lower.is_some_and(|it| it.name == *tier && Some(it.rank) < rank), "law 13");
+        }
+        Some(Statement::RaisedByJudgements(Some(_))) => {
+            let score = outcome.overall().and_then(|it| it.value.as_ref());
+            assert!(!now.ledger.framework.has_tier_headline() && score < now.score(), "law 13");
         }
         Some(_) => {
             let is_unanswered = |id| now.ledger.chosen(id).is_empty();
@@ -90,6 +99,24 @@ fn a_judgement_is_no_strength_or_progress(now: &Round, judgements: &BTreeSet<Nod
     }
     for finding in recovered {
         assert!(!judgements.contains(&finding.questions[0]), "law 13: {finding:?}");
+    }
+}
+
+/// A finding isn't offered as fixed if its subject fell short last time, and since then answers have only gone missing.
+fn silence_fixes_nothing(plan: &PlanView, now: &Round, before: &Round) {
+    let [new, old] = [now, before].map(|it| &it.ledger);
+    for id in plan.recovered().map(|it| &it.finding.questions[0]) {
+        let was_gap =
+            !old.is_imported && before.level(id).is_some_and(|it| it < old.sufficient(id));
+        let is_judged = [new, old]
+            .iter()
+            .any(|it| it.decisions.contains_key(id) || it.latest_checks.contains_key(id));
+        let was_said = |(person, said): (&MemberId, &Said)| {
+            said.level().is_none() || old.answers[id].get(person) == Some(said)
+        };
+        let is_silence = !new.has_changed(id) && new.answers[id].iter().all(was_said);
+        let is_fine = now.level(id) >= Some(new.sufficient(id));
+        assert!(!(was_gap && is_fine && is_silence) || is_judged, "law 13: {id}");
     }
 }
 

@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Number of kinds of [`Statement`] that a series can have. It never changes its edition or workspace.
-pub(crate) const KINDS: usize = 21;
+pub(crate) const KINDS: usize = 22;
 
 /// Reads the number with which a printed figure begins.
 pub(crate) fn number(text: &str) -> Exact {
@@ -175,7 +175,9 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         }
         Statement::Judgements(n) => *n == now.judgements().len(),
         // `judgement` scores the review without them.
-        Statement::RestsOnJudgements(_) => !now.judgements().is_empty(),
+        Statement::RestsOnJudgements(_) | Statement::RaisedByJudgements(_) => {
+            !now.judgements().is_empty()
+        }
         Statement::MissingAnswers { n, tier: other } => {
             let range = now.outcome.provisional.as_ref().unwrap();
             *n == counts.unanswered

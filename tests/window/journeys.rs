@@ -59,7 +59,7 @@ pub(super) fn open_online(data_dir: &Path) -> Harness<'static, App> {
 
 fn invite_tom(window: &mut Harness<'_, App>) {
     go_to(window, Screen::Collect);
-    super::invite::enter_person(window, "Tom", "");
+    super::invite::enter_people(window, "Tom, Head of IT");
     press(window, "Add 1 person");
     wait_for(window, "Copy: Tom");
 }

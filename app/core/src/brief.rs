@@ -91,7 +91,7 @@ pub struct Brief {
     pub basis: Statement,
     /// The questions whose ratings are the lead's judgement.
     pub judgements: BTreeSet<NodeId>,
-    /// Set if the tier rests on them.
+    /// Set if the tier or the headline rests on them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reliance: Option<Statement>,
     /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score

@@ -281,7 +281,7 @@ impl PlanView {
     /// Returns the open findings that Finish offers to tick, because their rating has recovered.
     pub fn recovered(&self) -> impl Iterator<Item = &PlanFinding> {
         self.findings_in(FindingState::Open)
-            .filter(|it| it.finding.has_recovered && !it.needs_retest)
+            .filter(|it| it.finding.has_recovered && !it.finding.is_silenced && !it.needs_retest)
     }
 
     /// Returns the actions of `plan` in the order of this view.

@@ -149,6 +149,8 @@ brief-judgements = { $n ->
 } der Leitung.
 brief-rests-on-judgement = Diese Stufe beruht auf der eigenen Einschätzung der Leitung. Ohne sie wäre die Stufe { $tier }.
 brief-rests-on-judgement-alone = Diese Stufe beruht auf der eigenen Einschätzung der Leitung. Ohne sie wäre zu wenig bekannt, um eine Stufe zu nennen.
+brief-raised-by-judgement = Ohne die eigene Einschätzung der Leitung hieße es: „{ $headline }“.
+brief-raised-by-judgement-alone = Ohne die eigene Einschätzung der Leitung wäre für ein Ergebnis zu wenig bekannt.
 
 # The change since last time.
 brief-tier-rose = Die Stufe ist seit { $last } von { $before } auf { $now } gestiegen.

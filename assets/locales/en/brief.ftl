@@ -149,6 +149,8 @@ brief-judgements = { $n ->
 } the lead's own judgement.
 brief-rests-on-judgement = This tier rests on the lead's own judgement. Without it, the tier would be { $tier }.
 brief-rests-on-judgement-alone = This tier rests on the lead's own judgement. Without it, too little would be known to give a tier.
+brief-raised-by-judgement = Without the lead's own judgement, this would read: “{ $headline }”.
+brief-raised-by-judgement-alone = Without the lead's own judgement, too little would be known for a result.
 
 # The change since last time.
 brief-tier-rose = The tier has risen from { $before } to { $now } since { $last }.

@@ -356,6 +356,13 @@ impl<'a> Transition<'a> {
     fn change_answers(&mut self) {
         let later = self.after.inputs;
         for it in &self.shared {
+            // The lead's own answer can rise with her judgement, and doesn't make it progress.
+            let has_risen = || {
+                level_number(it.scale, self.after.outcome, &it.id).is_some_and(|new| new > it.level)
+            };
+            if self.after.judgements.contains(&it.id) && has_risen() {
+                continue;
+            }
             let is_judged = self.inputs.agreed.contains_key(&it.id)
                 || later.agreed.contains_key(&it.id)
                 || self.inputs.kept_ratings.contains_key(&it.id)
@@ -372,10 +379,6 @@ impl<'a> Transition<'a> {
     /// Returns whether people's answers moved in the direction of the rating, and one of them at least as much and as far.
     fn follows_answers(&self, it: &SharedQuestion<'_>) -> bool {
         let Some(rating) = level_number(it.scale, self.after.outcome, &it.id) else { return false };
-        // The lead's own answer can rise with her judgement, and doesn't make it progress.
-        if rating > it.level && self.after.judgements.contains(&it.id) {
-            return false;
-        }
         // For a fall all differences are reversed, so that the same comparisons apply.
         let ahead =
             |one: &Exact, other: &Exact| if rating < it.level { other - one } else { one - other };

@@ -185,6 +185,8 @@ pub struct FindingList<'a> {
     known_subjects: BTreeMap<NodeId, Priority>,
     /// Those of them whose rating is the lead's judgement.
     judged_subjects: BTreeSet<NodeId>,
+    /// Those of them whose critics are silent, with no answer in their place.
+    silenced_subjects: BTreeSet<NodeId>,
     /// The questions whose latest check found a gap.
     failed_checks: BTreeMap<NodeId, Severity>,
 }
@@ -209,6 +211,7 @@ impl Workspace {
             shortfalls: Vec::new(),
             known_subjects: BTreeMap::new(),
             judged_subjects: BTreeSet::new(),
+            silenced_subjects: BTreeSet::new(),
             failed_checks: BTreeMap::new(),
         };
         list.separate_numbers();
@@ -521,6 +524,11 @@ impl FindingList<'_> {
     /// Returns whether all that is known of `question` is the lead's judgement. That is no sign of a fix.
     pub fn is_judged(&self, question: &NodeId) -> bool {
         self.judged_subjects.contains(question)
+    }
+
+    /// Returns whether a good rating of `question` would be due to missing answers. That is no sign of a fix either.
+    pub fn is_silenced(&self, question: &NodeId) -> bool {
+        self.silenced_subjects.contains(question)
     }
 
     fn shortfall_of(&self, question: &NodeId) -> Option<&Shortfall> {

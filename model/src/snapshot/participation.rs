@@ -44,6 +44,12 @@ impl Review {
         self.with_closing_question(framework, assigned)
     }
 
+    /// Returns whether `member` takes part in one of these `roles`: in a finished review, as of its end.
+    pub(super) fn has_role(&self, member: MemberId, roles: &[Role]) -> bool {
+        let own = self.inputs.as_ref().and_then(|it| it.roles.get(&member));
+        own.is_some_and(|own| roles.iter().any(|it| it.name() == own))
+    }
+
     /// Returns the members who answered anything, and those whose answers this device can't decrypt.
     pub fn respondents(&self) -> Vec<AnswerCount> {
         let count = |it: &LaneView| {
@@ -91,9 +97,11 @@ impl Workspace {
     pub fn count_asked(&self, review: &Review) -> usize {
         let Some(framework) = self.framework_of(review) else { return 0 };
         let has_questions = |lane: &&LaneView| {
+            // A respondent who was made an observer keeps the assignment, but can't answer.
+            let may_answer = !review.has_role(lane.member, &[Role::Observer]);
             count_answers(&lane.counted) > 0
                 || lane.access == LaneAccess::Sealed
-                || !review.questions_of(framework, lane.member).is_empty()
+                || may_answer && !review.questions_of(framework, lane.member).is_empty()
         };
         let members = review.lanes.values().filter(has_questions).map(|it| it.member);
         let mut names: Vec<&str> =
@@ -132,11 +140,11 @@ impl Workspace {
             && (!invite.revoked || self.events.iter().any(is_late_withdrawal))
     }
 
-    /// Returns whether the guest of `lane` has answered by email, and has yet to confirm some of last time's answers.
+    /// Returns whether the guest of `lane` has answered by email or form, and has yet to confirm some of last time's answers.
     fn has_last_answers_open(&self, review: &Review, lane: &LaneView) -> bool {
         let mut recordings =
             lane.answers.values().filter_map(|it| it.now.answer.as_ref()?.recording);
-        if !recordings.any(|it| it.route == AnswerRoute::Mail) {
+        if !recordings.any(|it| matches!(it.route, AnswerRoute::Mail | AnswerRoute::WebPage)) {
             return false;
         }
         let Some(framework) = self.framework_of(review) else { return false };

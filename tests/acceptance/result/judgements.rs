@@ -1,5 +1,6 @@
 //! Results that once hid what they rest on. `tests/laws` checks their rules on random series.
 
+use muster_core::plan::PlanView;
 use tempfile::TempDir;
 
 use super::{
@@ -58,7 +59,7 @@ fn an_agreement_between_differing_answers_and_a_check_get_no_remark() {
 #[test]
 fn a_guess_for_a_silent_colleague_is_no_strength_and_is_asked_about_again() {
     let (_temp_dir, ana) = start_review(DEFAULT);
-    ana.ok(&["member", "add", "Jonas, Facilities"]);
+    ana.ok(&["member", "add", "Jonas", "--dimensions", "technology.premises"]);
     let own = |it: &str| level_among(it, 3, &[("T9", 0), ("T5", 2)]);
     answer(&ana, DEFAULT, "me", own);
     ana.ok(&["review", "end", "--yes"]);
@@ -122,4 +123,75 @@ fn a_rise_because_the_critic_was_replaced_says_that_other_people_answered() {
         assert!(!text.contains("improved") && !text.contains("up from"), "{text}");
     }
     assert_says(&page(&ana), &["Not compared with", "because other people answered"]);
+}
+
+#[test]
+fn the_leads_own_answer_to_a_colleagues_question_is_a_judgement_too() {
+    for (toms, agrees) in [(None, false), (Some("1"), false), (Some("1"), true)] {
+        let (_temp_dir, ana) = start_review(DEFAULT);
+        ana.ok(&["member", "add", "Tom, Head of IT"]);
+        let own = ana.review();
+        let framework = ana.snapshot().workspace.framework_of(&own).unwrap().clone();
+        let own = own.questions_of(&framework, ana.member("Ana"));
+        answer(
+            &ana,
+            DEFAULT,
+            "me",
+            |id| if own.iter().any(|it| it.reference == id) { 3 } else { 0 },
+        );
+        ana.ok(&["answer", "T7", "5"]);
+        if let Some(level) = toms {
+            ana.ok(&["answer", "T7", level, "--for", "Tom"]);
+        }
+        ana.ok(&["review", "end", "--yes"]);
+        if agrees {
+            ana.ok(&["agree", "T7", "5"]);
+        }
+        let text = page(&ana);
+        assert_says(&text, &["One rating is the lead's own judgement."]);
+        assert!(!text.contains("Network separation"), "{text}");
+    }
+}
+
+#[test]
+fn a_count_that_the_lead_raised_says_what_it_would_be_without_her() {
+    let (_temp_dir, ana) = start_review("nis2");
+    let questions = ana.json(&["questions", "nis2"])["questions"].clone();
+    let first = questions[0]["reference"].as_str().unwrap();
+    let top = questions[0]["levels"].as_array().unwrap().len();
+    ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);
+    answer(&ana, "nis2", "Ben", |it| if it == first { 1 } else { top });
+    ana.ok(&["review", "end", "--yes"]);
+    ana.ok(&["agree", first, questions[0]["levels"][top - 1]["id"].as_str().unwrap()]);
+    assert_says(
+        &page(&ana),
+        &["42 of 42", "Without the lead's own judgement, this would read", "41 of 42"],
+    );
+}
+
+#[test]
+fn a_finding_whose_critic_is_silent_keeps_its_severity() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
+    ana.ok(&["member", "add", "Tom, Head of IT"]);
+    ana.ok(&["answer", "T6", "2", "--for", "Tom"]);
+    next_review(&ana, "H2");
+    answer(&ana, DEFAULT, "me", |_| 3);
+    ana.ok(&["review", "end", "--yes"]);
+    assert_eq!(findings(&ana), ["T6 high open"]);
+    let workspace = &ana.snapshot().workspace;
+    let review = ana.review();
+    assert_eq!(PlanView::new(workspace, &review, review.as_of).recovered().count(), 0);
+}
+
+#[test]
+fn a_tier_that_missing_answers_have_lifted_is_doubted_below_the_headline() {
+    let weak = "L2 L3 L4 L6 S1 S2 S3 S4 P1 P3 P5 M1 M2 M3";
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[(weak, 1)]);
+    next_review(&ana, "H2");
+    answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[(weak, 0)]));
+    ana.ok(&["review", "finish", "--yes"]);
+    let text = page(&ana);
+    let (top, rest) = text.split_once("###").unwrap();
+    assert_says(top, &["is rated Strategic", "missing answers could make it Early-Stage"]);
+    assert!(!top.contains("documented") && !rest.contains("missing answers"), "{text}");
 }

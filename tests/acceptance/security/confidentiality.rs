@@ -68,7 +68,7 @@ fn data_directories_and_bundles_contain_no_readable_text() {
     ana.create_org("Quillwater Holdings", "Ottoline Brackenridge");
     let title = "Lighthouse programme";
     ana.create_assessment("five-dimensions", title);
-    let ticket = ana.invite(&["Peregrine Thistlewood"]);
+    let ticket = ana.invite(&["Peregrine Thistlewood", "--dimensions", "all"]);
     let online = ana.serve();
     ben.run_online(&["join", &ticket, "--me", "Peregrine Thistlewood"]);
     ana.ok(&[
@@ -130,7 +130,8 @@ fn network_packets_contain_no_readable_text() {
     // Ben's device connects through a proxy, which records the packets.
     let (endpoint, socket) = online.address.split_once('@').unwrap();
     let proxy = NetworkProxy::new(socket.parse().unwrap(), ProxyMode::Forward);
-    let mut ticket: Ticket = ana.invite(&["Peregrine Thistlewood"]).parse().unwrap();
+    let mut ticket: Ticket =
+        ana.invite(&["Peregrine Thistlewood", "--dimensions", "all"]).parse().unwrap();
     let mut host: DeviceAddress = online.address.parse().unwrap();
     host.sockets = vec![proxy.address];
     ticket.hosts = vec![host];

@@ -136,7 +136,7 @@ fn a_record_is_imported_without_a_mapping() {
         nora.create_org("Second", "Nora");
         // `--yes` accepts the unanswered questions, but no guess.
         let said = nora.ok(&["review", "import", &file, "--date", "2020-01-01", "--yes"]);
-        assert!(said.contains("Agreed answers and checks"), "{said}");
+        assert!(said.contains("Agreed answers, checks, targets, findings and actions"), "{said}");
         assert_eq!(answers(&nora), expected, "{format}");
     }
 }

@@ -14,7 +14,7 @@ use muster_scoring::{
         judgement::{Check, CheckMethod, JudgementKey, JudgementValue, Severity},
     },
     framework::{Framework, Node, Priority},
-    score::QuestionValue,
+    score::{QuestionValue, ReviewOutcome},
 };
 use serde::Serialize;
 
@@ -175,16 +175,23 @@ pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
     }
 }
 
-/// States that the tier would be lower or undetermined without the lead's judgements, if it would.
+/// States that the result would be lower or undetermined without the lead's judgements, if it would.
 pub(super) fn describe_reliance(source: &BriefSource<'_>) -> Option<Statement> {
     let ScoredReview { review, framework, outcome, .. } = source.now;
-    let tier = outcome.tier.as_ref().filter(|_| headline::has_result(source.now))?;
     let without = source.workspace.result_without_judgements(review)?;
-    let has_result = headline::fill_headline(framework, &without).is_some();
-    match without.tier.filter(|_| has_result) {
-        Some(other) if other.rank >= tier.rank => None,
-        other => Some(Statement::RestsOnJudgements(other.map(|it| it.name))),
+    let stated = headline::fill_headline(framework, outcome)?;
+    let other = headline::fill_headline(framework, &without);
+    if let Some(tier) = &outcome.tier {
+        let lower = without.tier.as_ref().filter(|_| other.is_some());
+        if lower.is_none_or(|it| it.rank < tier.rank) {
+            return Some(Statement::RestsOnJudgements(lower.map(|it| it.name.clone())));
+        }
     }
+    // A headline that counts or scores can be raised within one tier.
+    let score = |it: &ReviewOutcome| it.overall().and_then(|it| it.value.clone());
+    let is_raised = other.is_none() || score(&without) < score(outcome);
+    (!framework.has_tier_headline() && is_raised && other.as_ref() != Some(&stated))
+        .then_some(Statement::RaisedByJudgements(other))
 }
 
 /// A question that the framework marks as indispensable.

@@ -218,6 +218,15 @@ pub(super) fn find_strengths(
         if now.review.is_mostly_unknown(id) || source.judgements.contains(id) {
             return None;
         }
+        // A colleague who called it weak was asked again, and hasn't taken that back.
+        if now
+            .review
+            .silent_critics(now.framework, id)
+            .iter()
+            .any(|it| now.review.assignments.contains_key(it))
+        {
+            return None;
+        }
         let is_unproven = outcome.how.notes.contains(&ValueNote::Unproven);
         let has_finding = unresolved.clone().any(|finding| finding.questions.contains(id));
         if it.height() <= floor || has_finding || is_unproven || now.review.is_disputed(it) {

@@ -120,6 +120,8 @@ pub enum Statement {
     Judgements(usize),
     /// Without those, the tier would be this lower one, or undetermined.
     RestsOnJudgements(Option<String>),
+    /// Without those, a headline that has no tier would be this lower one, or state no result.
+    RaisedByJudgements(Option<String>),
     /// Missing answers could lead to another tier.
     MissingAnswers {
         n: usize,
@@ -241,6 +243,10 @@ impl fmt::Display for Statement {
             Self::Judgements(n) => tr!("brief-judgements", n = *n),
             Self::RestsOnJudgements(Some(tier)) => tr!("brief-rests-on-judgement", tier = tier),
             Self::RestsOnJudgements(None) => tr!("brief-rests-on-judgement-alone").to_owned(),
+            Self::RaisedByJudgements(Some(headline)) => {
+                tr!("brief-raised-by-judgement", headline = headline)
+            }
+            Self::RaisedByJudgements(None) => tr!("brief-raised-by-judgement-alone").to_owned(),
             Self::MissingAnswers { n, tier } => tr!("brief-firm-missing", n = *n, tier = tier),
             Self::AboveLimit { by, tier } if by.is_empty() => {
                 tr!("brief-firm-at-limit", tier = tier)

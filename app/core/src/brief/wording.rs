@@ -76,6 +76,9 @@ pub struct BriefFinding {
     pub check: Option<BriefCheck>,
     /// Whether its first question fell short, and no longer does.
     pub has_recovered: bool,
+    /// Whether its rating has only recovered because those who reported the gap are silent.
+    #[serde(skip)]
+    pub is_silenced: bool,
 }
 
 /// The origin of a finding's observation.
@@ -190,6 +193,7 @@ impl Wording<'_> {
             .and_then(|(question, level)| advice_at(framework, question, level))
             .unwrap_or_else(|| finding.advice.clone());
         let title = self.title();
+        let is_silenced = question.is_some_and(|it| self.list.is_silenced(&it.id));
         let fix = if self.has_recovered() && finding.title.is_empty() {
             tr!("plan-confirm-fixed", title = title.trim_matches(['“', '”', '„']))
         } else if next_step.is_empty() {
@@ -230,6 +234,7 @@ impl Wording<'_> {
             subjects: subjects.map(|it| labels::question_subject(framework, it)).collect(),
             check,
             has_recovered: self.has_recovered(),
+            is_silenced,
         }
     }
 

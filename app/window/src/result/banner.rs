@@ -128,7 +128,9 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
     if !view.reliance.is_empty() {
         label(ui, &view.reliance, FontId::proportional(15.5), Color32::WHITE);
     }
-    let caveat = labels::join_filled(&[&view.grounds, &brief.caveat().unwrap_or_default()], " ");
+    // The line below the banner may have it already.
+    let caveat = brief.caveat().filter(|it| !view.outlook.contains(it)).unwrap_or_default();
+    let caveat = labels::join_filled(&[&view.grounds, &caveat], " ");
     if !caveat.is_empty() {
         label(ui, &caveat, FontId::proportional(14.0), STEP.ink);
     }

@@ -226,6 +226,8 @@ impl FindingList<'_> {
                     self.known_subjects.insert(question.clone(), standing.priority);
                     if workspace.is_lead_judgement(rated, question) {
                         self.judged_subjects.insert(question.clone());
+                    } else if rated.has_risen_by_silence(framework, question) {
+                        self.silenced_subjects.insert(question.clone());
                     }
                     let shortfall = Shortfall::new(&standing, rated.check_of(question));
                     self.shortfalls.extend(shortfall.map(|it| Shortfall { is_settled, ..it }));
@@ -306,7 +308,8 @@ impl FindingList<'_> {
     fn severity_by_first_question(&self, finding: &ListedFinding, question: &NodeId) -> Severity {
         let gap = self.shortfall_of(question).filter(|it| it.is_gap());
         let priority = self.known_subjects.get(question).copied();
-        let priority = priority.filter(|_| !self.is_judged(question));
+        let priority =
+            priority.filter(|_| !self.is_judged(question) && !self.is_silenced(question));
         match (gap, priority.map(Priority::severity_above_lowest_level)) {
             // It was opened on a subject that was fine, so its fault isn't the gap, and is no milder for it.
             (Some(gap), _) if finding.level.is_none() => finding.severity.max(gap.severity),

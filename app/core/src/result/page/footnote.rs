@@ -2,7 +2,7 @@
 
 use muster_system::local_time;
 
-use super::PageSource;
+use super::{PageSource, outlook};
 use crate::{
     brief::{Statement, join_counts, name_some},
     text::{day::format_month, i18n::tr, labels::join_filled},
@@ -40,6 +40,8 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let is_current =
         source.plan.shortfalls.iter().all(|it| source.gap_found_since(&it.question).is_none());
     let doubt = brief.firmness.iter().find(|it| is_current && could_change_tier(it));
+    // It may already stand below the headline.
+    let doubt = doubt.filter(|it| Some(*it) != outlook::doubt_about_rise(source));
     let doubt = doubt.map(ToString::to_string);
     let extent = format!("{}.", join_filled(&[&rated, &unrated], "; "));
     let reservation =

@@ -7,7 +7,7 @@ use muster_scoring::{
 
 use super::PageSource;
 use crate::{
-    brief::{Step, first_sentence, lacks_rating, name_some},
+    brief::{Statement, Step, Trend, first_sentence, lacks_rating, name_some},
     text::{
         i18n::tr,
         labels::{self, join_filled, with_full_stop},
@@ -18,16 +18,33 @@ use crate::{
 pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
     let brief = source.brief;
     let forgotten = name_forgotten_gaps(source).unwrap_or_default();
-    let remarks = join_filled(&[&brief.new_rule, &brief.unrated_beside_top, &forgotten], " ");
+    let doubt = doubt_about_rise(source).map(ToString::to_string).unwrap_or_default();
+    let remarks =
+        join_filled(&[&doubt, &brief.new_rule, &brief.unrated_beside_top, &forgotten], " ");
     let Some(framework) = source.framework.filter(|_| brief.has_result()) else { return remarks };
     if !brief.summary.is_empty() {
         return join_filled(&[&describe_needed_score(source).unwrap_or_default(), &remarks], " ");
     }
-    // The description of the tier would be untrue of an organisation that scores higher, or that has it by the lead's word.
-    let is_typical = brief.missed_tier.is_none() && brief.reliance.is_none();
+    // The description of the tier would be untrue of an organisation that scores higher, or that has it by the lead's
+    // word or by silence.
+    let is_typical = brief.missed_tier.is_none() && brief.reliance.is_none() && doubt.is_empty();
     let meaning = describe_tier(source, framework).filter(|_| is_typical);
     let distance = describe_distance(source, framework).filter(|_| are_steps_current(source));
     join_filled(&[&meaning.unwrap_or_default(), &distance.unwrap_or_default(), &remarks], " ")
+}
+
+/// Returns the remark on missing answers, if the tier is higher than last time and they could take that back.
+pub(super) fn doubt_about_rise<'a>(source: &PageSource<'a>) -> Option<&'a Statement> {
+    let brief = source.brief;
+    let Statement::TierChange { before, trend: Trend::Neutral(_), .. } = brief.change.first()?
+    else {
+        return None;
+    };
+    let rank = |name: &String| brief.overall.tiers.iter().position(|(it, _)| it == name);
+    let is_lower = |name: &String| rank(name) < brief.overall.rank;
+    let could_lower =
+        |it: &&Statement| matches!(it, Statement::MissingAnswers { tier, .. } if is_lower(tier));
+    brief.firmness.iter().find(could_lower).filter(|_| is_lower(before))
 }
 
 /// Names what holds back a tier that the score would reach; empty if nothing does.
