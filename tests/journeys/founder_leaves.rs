@@ -228,7 +228,7 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     tom.answer_all(3);
     tom.click("Finish the interview");
     sign(&mut tom);
-    tom.sees("was 2.0 when other people answered");
+    tom.sees("up from 2.0");
     assert_eq!((tom.tier().as_str(), signers(&tom)), ("Strategic", vec!["Mara Okonjo", "Tom"]));
 }
 

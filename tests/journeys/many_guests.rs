@@ -236,7 +236,8 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_no_warnings();
 
     review_again(mara.return_after(190), &file);
-    assert_eq!(super::user::warnings(), ["Answers are missing from Tom Roth".to_owned()].into());
+    let awaited = "Still waiting for answers from Tom Roth and Uma Roth";
+    assert_eq!(super::user::warnings(), [awaited.to_owned()].into());
 }
 
 /// Most people report one change, and tick that the rest is unchanged. Sue Roth only ticks, Tom Roth doesn't, and Uma
@@ -275,7 +276,7 @@ fn review_again(mut mara: User, file: &Path) {
     mara.follow_blue(&[&format!("Record {} answers", expected.values().sum::<usize>())]);
     mara.follow_blue(&["Start answering", "Finish"]);
     mara.click("End collecting");
-    mara.sees("No answers yet from Uma Roth");
+    mara.sees("Still waiting for answers from Tom Roth and Uma Roth");
     mara.click_each(&["End now", "Result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     let after = levels_of_guests(&mara);
@@ -337,5 +338,5 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
         crate::shows(it, "Ask again: Uma Roth") && !crate::shows_text(it, "Reminded · ")
     });
     mara.click("End collecting");
-    mara.sees("No answers yet from");
+    mara.sees("Still waiting for answers from");
 }

@@ -293,7 +293,9 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
         };
         let is_like_with_like = if let Statement::ScoreChange { now: new, before: old, .. } = it {
             let progress = printed(&Cause::is_progress);
-            let rest = printed(&|it| !it.is_progress());
+            let others = stated_causes(now).into_iter().filter(|it| !it.is_progress());
+            let amounts = others.map(|cause| printed(&|it| it == cause));
+            let rest: Exact = amounts.filter(|it| !it.is_negative()).sum();
             // A rise must be the organisation's own for the most part.
             let is_minor = progress > Exact::zero() && rest > progress;
             !is_minor && progress.cmp(&Exact::zero()) == number(new).cmp(&number(old))

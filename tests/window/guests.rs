@@ -13,13 +13,14 @@ use muster_model::{
     snapshot::Review,
 };
 use muster_scoring::answer::{Answer, AnswerRoute, Recording};
-use muster_window::app::App;
+use muster_sync::node::command::Committed;
+use muster_window::{app::App, bridge::requests::Commit};
 
 use super::{
     drop_file, fake_node, go_to,
     invite::enter_people,
     journeys::{create_workspace, open_offline, open_review},
-    open, open_workspace_on, press, press_key, shows, shows_text,
+    open, open_workspace_on, press, press_key, reply, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, framework, level, person},
     type_into, wait_for, wait_until,
 };
@@ -256,7 +257,7 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_says_so() {
 #[test]
 fn a_reply_with_only_words_stays_on_the_page_until_it_was_in_view() {
     let folder = tempfile::tempdir().unwrap();
-    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
+    let (mut window, fake_node) = open(with_guest(Secrecy::Blind).node_state());
     open_workspace_on(&mut window, Screen::Collect);
     for (name, text) in [("words.txt", "2 on both\n"), ("answer.txt", "S1 3\n")] {
         fs::write(folder.path().join(name), text).unwrap();
@@ -266,7 +267,10 @@ fn a_reply_with_only_words_stays_on_the_page_until_it_was_in_view() {
     press(&mut window, "Reply from answer.txt");
     give_to_jonas(&mut window, "answer.txt");
     press(&mut window, "Record 1 answer");
+    let saved = Committed { envelopes: Vec::new(), recovery_code: None };
+    reply::<Commit>(&mut window, &fake_node, Ok(saved));
     wait_for(&mut window, "2 on both");
+    assert!(!shows_text(&window, "answer.txt"));
 }
 
 #[test]

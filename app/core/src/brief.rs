@@ -286,12 +286,12 @@ impl Brief {
 
     /// Counts the people who answered, if some didn't, and the lead's judgements. Empty if there is nothing to count.
     pub fn describe_grounds(&self) -> String {
-        let people = match self.basis {
-            Statement::Basis { people: Some(n), asked, .. } if n < asked => {
-                tr!("brief-some-answered", n = n, of = asked)
-            }
-            _ => String::new(),
-        };
+        let mut people = String::new();
+        if let Statement::Basis { people: Some(n), asked, .. } = self.basis
+            && n < asked
+        {
+            people = tr!("brief-some-answered", n = n, of = asked);
+        }
         join_filled(&[&people, &self.count_judgements()], " ")
     }
 

@@ -155,7 +155,7 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
 }
 
 fn unsubmitted(workspace: &Workspace, members: &[MemberId], consequence: &str) -> Advice {
-    // Guests have no device that could deliver, and are awaited only while they have no answers.
+    // Guests have no device that could deliver.
     let (guests, others): (Vec<MemberId>, Vec<MemberId>) =
         members.iter().copied().partition(|it| workspace.is_guest(*it));
     let mut sentences = Vec::new();

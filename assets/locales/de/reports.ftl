@@ -69,6 +69,7 @@ reports-expected-by-target = Der erwartete Reifegrad ist das gesetzte Ziel, sons
 reports-earlier-imported = Das frühere Ergebnis, { $review }, wurde aus einer Tabelle importiert.
 reports-earlier-groups = Das frühere Ergebnis, { $review }, wurde aus einer Tabelle importiert, die ganze Gruppen von Fragen bewertet. Ein Unterschied kann allein an der Methode liegen.
 reports-rating-decided = Vereinbarte Antwort
+reports-rating-judged = Einschätzung der Leitung
 reports-rating-split = Antworten mindestens zwei Reifegrade auseinander
 reports-further-steps = Nächste Schritte für weitere Fragen, die wichtigste zuerst ({ $n } von { $of }). Jeder Schritt ist ein Reifegrad.
 reports-method = Alle Zahlen werden nach den Regeln des Rahmenwerks exakt aus dem maßgeblichen Wert jeder Frage berechnet. Punktwerte sind abgerundet, sofern das Rahmenwerk nichts anderes vorgibt. Der Fingerabdruck bezeichnet das Ergebnis in Muster. Er belegt nicht, dass diese Datei unverändert ist.

@@ -69,6 +69,7 @@ reports-expected-by-target = The expected level is the target set for this revie
 reports-earlier-imported = The earlier review, { $review }, was imported from a table.
 reports-earlier-groups = The earlier review, { $review }, was imported from a table that scores whole groups of questions. A difference may come from the method alone.
 reports-rating-decided = Agreed answer
+reports-rating-judged = The lead's judgement
 reports-rating-split = Answers two levels or more apart
 reports-further-steps = Next steps for questions without a finding, the most important first ({ $n } of { $of }). Each step is one level.
 reports-method = Figures are computed exactly, by the framework's rules, from the value that counts for each question. Scores are shown rounded down, unless the framework has its own rule. The fingerprint identifies the result in Muster. It doesn't prove that this file is unchanged.

@@ -205,7 +205,7 @@ fn two_columns_with_different_results_need_a_choice() {
     let path = folder.path().join("audit.csv").display().to_string();
     let mut table = "ref_id;compliance_result;score\n".to_owned();
     for question in ana.json(&["questions", "nist-csf-2.0"])["questions"].as_array().unwrap() {
-        table += &format!("{};compliant;3\n", question["reference"].as_str().unwrap());
+        table.extend([question["reference"].as_str().unwrap(), ";compliant;3\n"]);
     }
     fs::write(&path, table).unwrap();
     let import = ["review", "import", &path, "--date", "2020-07-01", "--scale", "1-4", "--accept"];

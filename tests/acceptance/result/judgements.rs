@@ -23,6 +23,14 @@ fn with_backups_at(levels: [usize; 3]) -> (TempDir, Device) {
     (temp_dir, ana)
 }
 
+/// Gives level 3 to the questions that the lead was asked, and to no others.
+fn answer_own_questions(ana: &Device) {
+    let review = ana.review();
+    let workspace = &ana.snapshot().workspace;
+    let own = review.questions_of(workspace.framework_of(&review).unwrap(), ana.member("Ana"));
+    answer(ana, DEFAULT, "me", |id| if own.iter().any(|it| it.reference == id) { 3 } else { 0 });
+}
+
 /// Returns the board summary, the slides and the terminal's result.
 fn outputs(ana: &Device) -> [String; 3] {
     [page(ana), export(ana, "pptx", &[]), ana.ok(&["result"]).replace('\n', " ")]
@@ -42,6 +50,7 @@ fn a_tier_that_the_lead_raised_against_every_answer_says_so() {
         assert_says(&text, &words);
     }
     assert_says(&page(&ana), &["Backup and restore (the lead's judgement)"]);
+    assert_says(&export(&ana, "md", &[]), &["| The lead's judgement |"]);
 }
 
 #[test]
@@ -59,9 +68,8 @@ fn an_agreement_between_differing_answers_and_a_check_get_no_remark() {
 #[test]
 fn a_guess_for_a_silent_colleague_is_no_strength_and_is_asked_about_again() {
     let (_temp_dir, ana) = start_review(DEFAULT);
-    ana.ok(&["member", "add", "Jonas", "--dimensions", "technology.premises"]);
-    let own = |it: &str| level_among(it, 3, &[("T9", 0), ("T5", 2)]);
-    answer(&ana, DEFAULT, "me", own);
+    ana.ok(&["member", "add", "Jonas, Facilities"]);
+    answer_own_questions(&ana);
     ana.ok(&["review", "end", "--yes"]);
     ana.ok(&["agree", "T9", "5"]);
     for title in ["H2", "H3"] {
@@ -70,7 +78,7 @@ fn a_guess_for_a_silent_colleague_is_no_strength_and_is_asked_about_again() {
             assert!(!text.contains("Physical access") && !text.contains("rests on"), "{text}");
         }
         next_review(&ana, title);
-        answer(&ana, DEFAULT, "me", own);
+        answer_own_questions(&ana);
         ana.ok(&["review", "end", "--yes"]);
         assert_says(&ana.ok(&["discuss"]), &["T9 ", "Still the lead's judgement: level 5"]);
     }
@@ -130,15 +138,7 @@ fn the_leads_own_answer_to_a_colleagues_question_is_a_judgement_too() {
     for (toms, agrees) in [(None, false), (Some("1"), false), (Some("1"), true)] {
         let (_temp_dir, ana) = start_review(DEFAULT);
         ana.ok(&["member", "add", "Tom, Head of IT"]);
-        let own = ana.review();
-        let framework = ana.snapshot().workspace.framework_of(&own).unwrap().clone();
-        let own = own.questions_of(&framework, ana.member("Ana"));
-        answer(
-            &ana,
-            DEFAULT,
-            "me",
-            |id| if own.iter().any(|it| it.reference == id) { 3 } else { 0 },
-        );
+        answer_own_questions(&ana);
         ana.ok(&["answer", "T7", "5"]);
         if let Some(level) = toms {
             ana.ok(&["answer", "T7", level, "--for", "Tom"]);

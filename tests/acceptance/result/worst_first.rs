@@ -318,3 +318,16 @@ fn a_failed_later_check_takes_the_tick_also_if_its_finding_is_deleted() {
     ana.ok(&["finding", "delete", "T5"]);
     assert_says(&page(&ana), &["Backup and restore: failed a later check"]);
 }
+
+#[test]
+fn a_gap_that_only_moves_up_among_the_worst_is_not_called_new() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[("T5 T6 T8 P4 P6 P10", 1)]);
+    next_review(&ana, "H2");
+    ana.ok(&["finding", "edit", "T5", "--state", "fixed"]);
+    ana.ok(&["finding", "edit", "T6", "--state", "fixed"]);
+    answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T8 P4 P6 P10 T7", 1)]));
+    let text = page(&ana);
+    let row = |title| text.lines().find(|it| it.starts_with('|') && it.contains(title)).unwrap();
+    assert!(row("Network separation").contains("new"), "{text}");
+    assert!(!row("Business continuity").contains("new"), "{text}");
+}

@@ -68,7 +68,7 @@ fn data_directories_and_bundles_contain_no_readable_text() {
     ana.create_org("Quillwater Holdings", "Ottoline Brackenridge");
     let title = "Lighthouse programme";
     ana.create_assessment("five-dimensions", title);
-    let ticket = ana.invite(&["Peregrine Thistlewood", "--dimensions", "all"]);
+    let ticket = ana.invite(&["Peregrine Thistlewood"]);
     let online = ana.serve();
     ben.run_online(&["join", &ticket, "--me", "Peregrine Thistlewood"]);
     ana.ok(&[

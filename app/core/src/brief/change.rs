@@ -169,11 +169,10 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
             .map(|(_, amount)| amount)
             .sum();
         // “Up from 2.3” would credit the organisation with a rise that is mostly due to something else.
-        let rest = &shown.iter().sum::<Exact>() - &progress;
-        let like_with_like = match progress.cmp(&Exact::zero()) {
-            Ordering::Greater if rest > progress => Ordering::Equal,
-            like_with_like => like_with_like,
-        };
+        let others = parts.keys().zip(&shown).filter(|(cause, _)| !cause.is_progress());
+        let gained: Exact = others.map(|(_, amount)| amount).filter(|it| !it.is_negative()).sum();
+        let is_minor = progress > Exact::zero() && gained > progress;
+        let like_with_like = if is_minor { Ordering::Equal } else { progress.cmp(&Exact::zero()) };
         let trend = find_trend(source, direction, like_with_like, before);
         statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
     }

@@ -82,8 +82,8 @@ impl<'a> DisputedQuestion<'a> {
             (AgreementState::Open, None) => None,
             // Only the judgement of an earlier review is both recorded and open.
             (AgreementState::Open, Some((agreed, ..))) => agreed.value.as_ref().map(|value| {
-                let stake = labels::capitalize(discussion::describe_stake(Stake::EarlierJudgement));
-                format!("{stake}: {}", labels::describe_value(framework, Some(question), value))
+                let why = labels::capitalize(discussion::describe_stake(Stake::EarlierJudgement));
+                format!("{why}: {}", labels::describe_value(framework, Some(question), value))
             }),
             (AgreementState::Settled(_) | AgreementState::Carried, Some((agreed, ..))) => {
                 Some(labels::describe_agreement(workspace, framework, Some(question), Some(agreed)))

@@ -91,7 +91,7 @@ pub(crate) fn gather_values(source: ReportSource<'_>) -> Vec<CountedValue> {
         Some(CountedValue {
             state,
             number: value.map(|it| framework.as_level_number(&node.id, &it)),
-            remark: rating_remark(review, &node.id, outcome),
+            remark: rating_remark(source, &node.id, outcome),
             position: position.map(|(index, count)| ScalePosition { index, count }),
             justification: if has_statement {
                 justification(review, &node.id).unwrap_or_default()
@@ -134,7 +134,15 @@ fn without_level(
 }
 
 /// Says that a rating was decided or hides a split. It names no levels, which in a small group are single answers.
-fn rating_remark(review: &Review, question: &NodeId, outcome: &QuestionOutcome) -> &'static str {
+fn rating_remark(
+    source: ReportSource<'_>,
+    question: &NodeId,
+    outcome: &QuestionOutcome,
+) -> &'static str {
+    let ReportSource { workspace, review, .. } = source;
+    if workspace.is_lead_judgement(review, question) {
+        return tr!("reports-rating-judged");
+    }
     if outcome.option.is_none() || review.is_imported() || review.check_of(question).is_some() {
         return "";
     }

@@ -205,6 +205,9 @@ fn draw_row(ui: &mut Ui, row: &AgendaRow, current: ToggleState, unsaved: ToggleS
         AgreementState::Outdated(_) | AgreementState::Settled(Decision::LeftOpen) => {
             (row.state.describe(), colors.muted)
         }
+        AgreementState::Settled(_) | AgreementState::Carried if row.is_judgement => {
+            (tr!("agree-kind-judgement").to_owned(), colors.muted)
+        }
         AgreementState::Settled(_) | AgreementState::Carried | AgreementState::Checked => {
             (row.state.describe(), colors.good.ink)
         }

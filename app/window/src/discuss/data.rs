@@ -86,6 +86,8 @@ pub struct AgendaRow {
     pub range: String,
     pub stake: Option<Stake>,
     pub state: AgreementState,
+    /// Whether its rating is the lead's judgement.
+    pub is_judgement: bool,
     /// Whether the group still has to decide it.
     pub is_undecided: bool,
 }
@@ -150,6 +152,7 @@ impl Agenda {
                 range: describe_range(review, framework, question).unwrap_or_default(),
                 stake: stakes.get(id).copied(),
                 state,
+                is_judgement: workspace.is_lead_judgement(review, id),
                 is_undecided: can_decide && state.is_pending() && on_agenda.contains(&id),
             });
         }

@@ -232,15 +232,20 @@ impl<'a> EntryReader<'a> {
         sections.into_iter().filter(has_tick).collect()
     }
 
-    /// Reads a table with a row for each person.
-    fn entries_of_people(&self) -> Vec<Entry<'a>> {
+    /// Returns the columns that answer a question, each with that question.
+    fn question_columns(&self) -> Vec<(usize, (&'a Node, IdMatch))> {
         let columns = self.mapping.columns.iter().filter_map(|(column, meaning)| {
             let ColumnMeaning::AnswerTo(id) = meaning else { return None };
             let found = form::find_question(self.table.heading(*column), &self.reader.questions);
             let chosen = (self.reader.framework.node(id)?, IdMatch::Wording);
             Some((*column, found.filter(|(node, _)| node.id == *id).unwrap_or(chosen)))
         });
-        let columns = columns.collect::<Vec<_>>();
+        columns.collect()
+    }
+
+    /// Reads a table with a row for each person.
+    fn entries_of_people(&self) -> Vec<Entry<'a>> {
+        let columns = self.question_columns();
         let mut entries = Vec::new();
         let needs_time = self.mapping.columns_of(&ColumnMeaning::Submitted).next().is_some()
             && !self.mapping.taken.contains(&SkipReason::Unfinished);

@@ -7,7 +7,10 @@ use muster_base::{
     money::{CostTotal, Money},
     time::Date,
 };
-use muster_model::content::finding::FindingState;
+use muster_model::{
+    content::finding::FindingState,
+    snapshot::findings::{ListedFinding, Shortfall},
+};
 use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
 use serde::Serialize;
@@ -200,10 +203,31 @@ impl OpenItem {
             && today.days_since_epoch() - opened.day.days_since_epoch() > 31
         {
             self.age = tr!("board-open-for", span = format_span(opened.day, today));
-        } else if !source.was_by_then(&listed.opened) && !source.review.is_imported() {
+        } else if !source.was_by_then(&listed.opened)
+            && !source.review.is_imported()
+            && !is_known_gap(source, listed)
+        {
             tr!("board-new").clone_into(&mut self.age);
         }
     }
+}
+
+/// Returns whether `finding` only names a gap that the previous review had at the same level. It has moved up among the
+/// worst, and “new” would say that something went wrong since.
+fn is_known_gap(source: &PageSource<'_>, finding: &ListedFinding) -> bool {
+    let previous = source.workspace.previous_result(source.review);
+    let Some((previous, framework)) =
+        previous.and_then(|it| Some((it, source.workspace.framework_of(it)?)))
+    else {
+        return false;
+    };
+    let is_same = |gap: &Shortfall| {
+        finding.questions.first() == Some(&gap.question)
+            && finding.shortfall.as_ref() == Some(&gap.level)
+    };
+    finding.is_unworded()
+        && !finding.has_failed_check
+        && previous.shortfalls(framework).iter().any(is_same)
 }
 
 /// Returns the open and accepted findings by severity, then the other open actions with the delayed and the costliest first.
