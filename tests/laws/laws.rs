@@ -409,6 +409,10 @@ fn no_one_is_told_what_no_one_said(now: &Round) {
         assert!(!ledger.is_imported && !ledger.has_failed_check(id), "law 5: {it:?}");
         // Without a rating, a finding keeps the words that it was opened with.
         let Some(level) = now.level(id) else { continue };
+        // So it does if only the lead's judgement says that the gap is closed.
+        if !now.falls_short(id) && now.judgements().contains(id) {
+            continue;
+        }
         let chosen = ledger.chosen(id);
         let is_within =
             chosen.iter().any(|it| *it <= level) && chosen.iter().any(|it| *it >= level);
