@@ -101,7 +101,8 @@ fn the_second_request_works_like_the_first() {
     sign(&mut mara, 3);
     assert!(counted(&mara, "Ben").len() == first.len() && counted(&mara, "Ben") != first);
     let signed = mara.workspace().current_review().unwrap().fingerprint.clone();
-    let thanks = write_to_ben(mara, "Thank everyone…");
+    mara.click("More details…");
+    let thanks = write_to_ben(mara, "Tell everyone…");
 
     let mut ben = open_email(&team, "Ben", &thanks);
     ben.sees("Strategic");
@@ -158,7 +159,8 @@ fn a_second_invitation_opens_its_own_review_and_keeps_the_answers_that_never_arr
     let mut mara = open_email(&team, "Mara", &answers);
     sign(&mut mara, 3);
     assert!(counted(&mara, "Ben").len() == kept.len() && counted(&mara, "Ben") != kept);
-    let thanks = write_to_ben(mara, "Thank everyone…");
+    mara.click("More details…");
+    let thanks = write_to_ben(mara, "Tell everyone…");
     open_email(&team, "Ben", &thanks).sees("Strategic");
 }
 

@@ -225,14 +225,14 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_eq!(mara.tier(), "Early-Stage");
     // Dropping the file is a step too. A mail program saves two clicks.
     assert_eq!(mara.take_clicks() + 1, 21);
-    mara.click("Thank everyone…");
+    mara.click_each(&["More details…", "Tell everyone…"]);
     let (_, thanks) = send(&mut mara, 25);
     assert!(thanks.contains(&mara.tier()) && !thanks.contains("Ida"), "{thanks}");
     assert!(
         thanks.contains("highest: Early-Stage, ") && thanks.contains("needs attention first"),
         "{thanks}"
     );
-    assert_eq!(mara.take_clicks(), 5);
+    assert_eq!(mara.take_clicks(), 6);
     assert_no_warnings();
 
     review_again(mara.return_after(190), &file);

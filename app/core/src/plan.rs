@@ -11,6 +11,7 @@ pub mod history;
 pub mod owners;
 mod routines;
 pub mod sites;
+pub mod telling;
 
 use std::collections::BTreeMap;
 

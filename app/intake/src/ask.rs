@@ -21,6 +21,7 @@ use muster_base::{
 };
 use muster_core::{
     collect::asked::find_sections,
+    plan::telling,
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
@@ -45,11 +46,7 @@ use muster_system::{
 };
 use serde::Serialize;
 
-use self::{
-    contact::{ContactState, ContactStatus},
-    outbox::OutgoingFile,
-    request::RequestContext,
-};
+use self::{contact::ContactStatus, outbox::OutgoingFile, request::RequestContext};
 use crate::{form, mail::draft::MailDraft, response::sender::is_address};
 
 /// Asks members for their answers. Muster only writes the files; the user sends them.
@@ -84,33 +81,30 @@ pub enum AskPurpose {
     AnswersByMail,
     /// The same, and the earlier drafts count as sent.
     Reminder,
-    /// Thanks, with the result.
+    /// Thanks, with the result and each owner's actions.
     Thanks,
 }
 
-/// Returns the people who answered in `review`, except the user.
+/// Checks that the email with the result can be written.
 ///
 /// # Errors
 ///
 /// Fails while the result can still change, or is secret.
-pub fn people_to_thank(workspace: &Workspace, review: &Review) -> Result<Vec<MemberId>, Advice> {
-    if review.can_be_amended() || review.is_secret() || review.result.is_none() {
-        return Err(Advice::new(tr!("ask-result-early"), tr!("ask-result-early-remedy")));
+pub fn check_result_is_final(review: &Review) -> Result<(), Advice> {
+    if telling::has_final_result(review) {
+        return Ok(());
     }
-    let answered = review.lanes.values().filter(|it| {
-        !review.is_imported() && it.counted.values().any(|it| it.now.answer.is_some())
-    });
-    let members = answered.filter_map(|it| workspace.members.get(&it.member));
-    Ok(members
-        .filter(|it| it.removed.is_none() && Some(it.id) != workspace.me)
-        .map(|it| it.id)
-        .collect())
+    Err(Advice::new(tr!("ask-result-early"), tr!("ask-result-early-remedy")))
 }
 
-/// Returns whether `member` gets the thanks without being named.
-pub fn awaits_thanks(book: &RequestBook, review: &Review, member: MemberId) -> bool {
-    let state = ContactStatus::new(book, review.id, member).state;
-    !matches!(state, ContactState::Thanked | ContactState::Bounced)
+/// Returns a sentence that names the owners who don't get the email with the result, if there are any.
+pub fn describe_owners_outside(
+    workspace: &Workspace,
+    review: &Review,
+    now: Timestamp,
+) -> Option<String> {
+    let names = telling::owners_outside(workspace, review, now);
+    (!names.is_empty()).then(|| tr!("ask-result-outside", names = names.join(", ")))
 }
 
 /// Kind and place of the files.
@@ -383,7 +377,7 @@ impl UseCase for Ask {
             Permission::Ask(self.review.id)
         })?;
         if self.purpose == AskPurpose::Thanks {
-            people_to_thank(seen, &self.review)?;
+            check_result_is_final(&self.review)?;
         }
         let wrong = self.members.iter().find_map(|(member, address)| {
             describe_wrong_address(&labels::member_label(seen, *member).name, address.as_ref()?)

@@ -17,7 +17,7 @@ use muster_base::{
 };
 use muster_core::{
     navigation::screen::Screen,
-    plan::{PlanView, action_title::suggest_title, add_action::AddAction},
+    plan::{PlanView, action_title::suggest_title, add_action::AddAction, telling},
     result::page::FurtherGaps,
     setup::defaults,
     text::{day::format_near_day, i18n::tr, labels::join_filled},
@@ -230,6 +230,7 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
             if has_targets && picker::list_entry(ui, false, tr!("targets-targets")).clicked() {
                 rows.cx.drafts.page.shows_targets = true;
             }
+            draw_tell_entry(ui, rows.cx);
             if rows.may_plan {
                 if picker::list_entry(ui, false, tr!("plan-import")).clicked() {
                     rows.cx.route(Route::ChooseActions);
@@ -247,6 +248,18 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
         && Button::primary(tr!("results-share-title")).ignores_enter().ui(ui).clicked()
     {
         rows.cx.route(Route::Share);
+    }
+}
+
+/// Draws the menu entry that writes the email with the result and the plan, if there is anyone to tell.
+pub(crate) fn draw_tell_entry<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
+    let Some(ShownReview { workspace, review, .. }) = cx.shown() else { return };
+    if cx.why_not(Permission::ImportReplies).is_none()
+        && !telling::people_concerned(workspace, review, cx.now).is_empty()
+        && picker::list_entry(ui, false, tr!("ask-result-offer")).clicked()
+    {
+        cx.route(Route::Thank);
+        ui.close();
     }
 }
 

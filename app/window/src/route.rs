@@ -70,7 +70,7 @@ pub enum Route {
     ReadTable(PathBuf),
     /// Opens the dialog that asks the owners of actions for their status, beginning with this action's.
     AskStatus(Option<ActionId>),
-    /// Writes the mail with the result to those who answered.
+    /// Writes the mail with the result and the plan to those who answered or own work.
     Thank,
     /// Writes the mail with the user's answers to a facilitator.
     EmailAnswers,

@@ -223,6 +223,41 @@ fn those_who_answered_hear_the_final_result_once_also_with_muster() {
     assert!(ana.ok(&["ask", "--thanks"]).contains("no one to write to"));
 }
 
+#[test]
+fn owners_are_told_all_their_actions_and_dates_and_again_after_getting_more() {
+    let team = Team::new(&["--open"]);
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["member", "add", "Jana Novak <jana@example.com>"]);
+    ben.ok(&["answer", "S1", "2"]);
+    ben.sync_with(ana);
+    ana.ok(&["review", "finish", "--yes"]);
+    let add = |title: &str, owner| {
+        ana.ok(&["action", "add", title, "--owner", owner, "--due", "2099-03-31"]);
+    };
+    let titles: Vec<String> = (1..=7).map(|it| format!("Oil gate {it}")).collect();
+    for title in &titles {
+        add(title, "Jana");
+    }
+    add("Patch the firewall", "Acme");
+    let told = ana.run(&["ask", "--thanks", "--text"]);
+    let mail = &told.out;
+    // Jana didn't answer, and Ben owns nothing.
+    assert!(mail.contains("To: jana@example.com") && mail.contains("Ben.eml"), "{mail}");
+    assert!(mail.contains("\nJana Novak\n- Oil gate"), "{mail}");
+    for title in &titles {
+        assert!(mail.contains(&format!("- {title} (due on 31 March 2099)")), "{mail}");
+    }
+    assert!(!mail.contains("Acme.eml") && told.err.contains("yourself: Acme"), "{}", told.err);
+    assert!(ana.ok(&["ask", "--thanks"]).contains("no one to write to"));
+
+    ana.ok(&["action", "edit", "Oil gate 1", "--due", "2099-04-30"]);
+    assert!(ana.ok(&["ask", "--thanks"]).contains("no one to write to"));
+    ana.ok(&["action", "edit", "Oil gate 1", "--owner", "Ben"]);
+    let mail = ana.ok(&["ask", "--thanks"]);
+    assert!(mail.contains("Ben.eml") && !mail.contains("Jana"), "{mail}");
+    assert!(ana.ok(&["ask", "--thanks"]).contains("no one to write to"));
+}
+
 /// Returns the references that stand between `before` and `after` in `text`.
 fn references_in<'a>(text: &str, all: &[&'a str], before: &str, after: &str) -> Vec<&'a str> {
     all.iter().copied().filter(|it| text.contains(&format!("{before}{it}{after}"))).collect()

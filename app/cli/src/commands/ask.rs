@@ -3,7 +3,10 @@
 use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::MemberId;
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    plan::telling,
+    text::{i18n::tr, labels},
+};
 use muster_intake::{
     ask::{
         self, Ask, AskPurpose, AskTarget, RequestFile,
@@ -45,7 +48,7 @@ pub(crate) struct Args {
     /// Write reminders, after you have sent the last drafts
     #[arg(long, group = "task")]
     remind: bool,
-    /// Thank those who answered in a finished review, with the result
+    /// Tell everyone the result of a finished review, and owners their actions and dates
     #[arg(long, group = "task")]
     thanks: bool,
     /// Write an Excel sheet for each guest to this folder, and no emails
@@ -98,7 +101,7 @@ pub(super) async fn run(
     }
     let mut recipients = Vec::new();
     let members = if args.thanks {
-        args.find_people_to_thank(&context, &book)?
+        args.find_people_to_tell(&context, &book, out)?
     } else {
         recipients = args.find_recipients(&context, &book, out)?;
         recipients.iter().map(|it| it.member.id).collect()
@@ -196,25 +199,30 @@ impl Args {
         self.names.iter().map(|it| Ok(find::member(context.workspace(), it)?.id)).collect()
     }
 
-    fn find_people_to_thank(
+    fn find_people_to_tell(
         &self,
         context: &ReviewContext,
         book: &RequestBook,
+        out: &mut CliOutput,
     ) -> Result<Vec<MemberId>, Failure> {
+        let workspace = context.workspace();
+        let review = &context.review;
+        let now = clock::now();
         let named = self.find_named(context)?;
-        let mut members = ask::people_to_thank(context.workspace(), &context.review)
-            .map_err(|it| Failure::failed(it.headline, it.remedy))?;
-        if let Some(other) = named.iter().find(|it| !members.contains(it)) {
-            let name = labels::member_name(context.workspace(), *other);
-            return Err(Failure::failed(format!("{name} isn't among the others who answered"), ""));
-        }
-        members.retain(|it| {
-            if named.is_empty() {
-                ask::awaits_thanks(book, &context.review, *it)
-            } else {
-                named.contains(it)
+        ask::check_result_is_final(review).map_err(|it| Failure::failed(it.headline, it.remedy))?;
+        if named.is_empty() {
+            if let Some(sentence) = ask::describe_owners_outside(workspace, review, now) {
+                out.note(sentence)?;
             }
-        });
+            return Ok(telling::people_to_tell(workspace, review, book, now));
+        }
+        let mut members = telling::people_concerned(workspace, review, now);
+        if let Some(other) = named.iter().find(|it| !members.contains(it)) {
+            let name = labels::member_name(workspace, *other);
+            let headline = format!("{name} isn't among the others who answered or own an action");
+            return Err(Failure::failed(headline, ""));
+        }
+        members.retain(|it| named.contains(it));
         Ok(members)
     }
 

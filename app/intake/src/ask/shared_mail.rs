@@ -2,25 +2,30 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::time::Date;
 use muster_core::{
     brief::Brief,
     collect::asked::find_sections,
-    plan::{PlanAction, PlanView},
+    plan::{PlanView, telling::open_work},
     result::page::BoardSummary,
     text::{
         duration,
         i18n::{self, tr},
+        labels,
         workspace_language::translate_workspace,
     },
 };
-use muster_model::snapshot::visible::Visible;
+use muster_model::{
+    content::action::{Action, ActionAssignee},
+    snapshot::{Workspace, visible::Visible},
+};
 use muster_scoring::framework::Node;
 use muster_sync::format::request_book::{FormOutline, FormPart, Letter};
 
 use super::request::{RequestContext, RequestText, spoken_name};
-use crate::form;
+use crate::{form, status::owner_name};
 
-/// Largest number of actions that the thanks name.
+/// Largest number of actions without an owner that the thanks name.
 const MAX_ACTIONS: usize = 5;
 
 impl RequestContext<'_> {
@@ -70,7 +75,7 @@ impl RequestContext<'_> {
         duration::describe(self.framework, &questions)
     }
 
-    /// Writes the thanks: the result as reports give it, and the actions that are open today.
+    /// Writes the thanks: the result as reports give it, and the work that is open today, by owner.
     pub(crate) fn write_thanks(&self) -> Option<RequestText> {
         let workspace = Visible::for_others(translate_workspace(
             self.workspace,
@@ -81,25 +86,64 @@ impl RequestContext<'_> {
         let brief = Brief::new(&workspace, review)?;
         let page = BoardSummary::new(&workspace, review, &brief, self.today);
         let view = PlanView::new(&workspace, review, self.today);
-        let describe = |it: &PlanAction| match it.owner_name.as_str() {
-            "" => it.title.clone(),
-            name => format!("{} ({name})", it.title),
-        };
-        let actions: Vec<_> = view.actions().filter(|it| it.is_open()).map(describe).collect();
-        let mut plan = vec![tr!("ask-result-plan", n = actions.len())];
-        plan.extend(actions.iter().take(MAX_ACTIONS).map(|it| format!("- {it}")));
-        if actions.len() > MAX_ACTIONS {
-            plan.push(tr!("ask-result-more", n = actions.len() - MAX_ACTIONS));
-        }
+        let work = open_work(&workspace, &view);
         let paragraphs = [
             tr!("ask-hello-all").to_owned(),
             tr!("ask-result-intro", title = self.title(), review = &review.title),
             describe_result(&page),
-            plan.join("\n"),
+            describe_work(&workspace, &work, self.today),
             format!("{}\n{}\n", tr!("ask-result-closing"), self.sender()),
         ];
-        let subject = tr!("ask-result-subject", title = self.title(), review = &review.title);
+        let subject = if work.iter().any(|it| it.owner.is_some()) {
+            tr!("ask-result-subject-plan", title = self.title(), review = &review.title)
+        } else {
+            tr!("ask-result-subject", title = self.title(), review = &review.title)
+        };
         Some(RequestText { subject, body: paragraphs.join("\n\n") })
+    }
+}
+
+/// Lists all of each owner's `work` below their name, and then some of the rest.
+fn describe_work(workspace: &Workspace, work: &[&Action], today: Date) -> String {
+    let has_left = |owner: &ActionAssignee| match owner {
+        ActionAssignee::Member(id) => {
+            workspace.members.get(id).is_none_or(|it| it.removed.is_some())
+        }
+        ActionAssignee::Named(_) => false,
+    };
+    let mut owned: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut unowned = Vec::new();
+    for action in work {
+        let line = format!("- {} ({})", action.title, describe_due(action.due, today));
+        match &action.owner {
+            Some(owner) if !has_left(owner) => {
+                owned.entry(owner_name(workspace, owner)).or_default().push(line);
+            }
+            Some(_) | None => unowned.push(line),
+        }
+    }
+    if unowned.len() > MAX_ACTIONS {
+        let more = unowned.split_off(MAX_ACTIONS).len();
+        unowned.push(tr!("ask-result-more", n = more));
+    }
+    if owned.is_empty() {
+        unowned.insert(0, tr!("ask-result-plan", n = work.len()));
+        return unowned.join("\n");
+    }
+    let mut paragraphs = vec![tr!("ask-result-owners").to_owned()];
+    paragraphs.extend(owned.iter().map(|(name, lines)| format!("{name}\n{}", lines.join("\n"))));
+    if !unowned.is_empty() {
+        paragraphs.push(format!("{}\n{}", tr!("ask-result-unowned"), unowned.join("\n")));
+    }
+    paragraphs.join("\n\n")
+}
+
+/// Describes the date of an action to its owner.
+pub(crate) fn describe_due(due: Option<Date>, today: Date) -> String {
+    match due {
+        Some(day) if day < today => tr!("status-mail-overdue", day = labels::format_day(day)),
+        Some(day) => tr!("status-mail-due", day = labels::format_day(day)),
+        None => tr!("status-mail-undated").to_owned(),
     }
 }
 

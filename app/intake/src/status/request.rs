@@ -11,7 +11,6 @@ use muster_core::{
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
-        labels,
     },
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
@@ -32,6 +31,7 @@ use crate::{
     ask::{
         AskTarget, RequestsWritten, describe_wrong_address, outbox,
         request::{RequestContext, RequestText, spoken_name},
+        shared_mail::describe_due,
     },
     mail::draft::MailDraft,
 };
@@ -116,11 +116,7 @@ fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> 
         tr!("status-mail-intro", organisation = &workspace.name),
     ];
     for (asked, n) in request.actions.iter().zip(1_usize..) {
-        let due = match asked.due {
-            Some(day) if day < today => tr!("status-mail-overdue", day = labels::format_day(day)),
-            Some(day) => tr!("status-mail-due", day = labels::format_day(day)),
-            None => tr!("status-mail-undated").to_owned(),
-        };
+        let due = describe_due(asked.due, today);
         let mut lines = vec![format!("{n}. {} ({due})", asked.title)];
         if let Some(figure) =
             find_action(workspace, request.sent.review, asked.id).and_then(figure_of)

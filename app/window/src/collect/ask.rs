@@ -18,7 +18,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
-use muster_intake::ask::{RequestsWritten, request::default_opening};
+use muster_intake::ask::{RequestsWritten, describe_owners_outside, request::default_opening};
 use muster_model::rights::Permission;
 use muster_sync::format::request_book::RequestBook;
 use muster_system::local_time;
@@ -48,6 +48,8 @@ struct AskDialog {
     medium: RequestMedium,
     book: Arc<RequestBook>,
     rows: Vec<AskRow>,
+    /// A sentence about the owners who get no mail; may be empty.
+    left_out: String,
     /// The row whose draft was opened last.
     current: usize,
     /// The words with which requests begin, once the user edits them.
@@ -135,7 +137,7 @@ impl AskDialog {
             return None;
         }
         let mut rows = match medium {
-            RequestMedium::Thanks => data::rows_to_thank(workspace, review, &book),
+            RequestMedium::Thanks => data::rows_to_tell(workspace, review, &book, cx.now),
             RequestMedium::Answers => {
                 vec![data::row_of_facilitator(cx.synced_workspace()?, review)?]
             }
@@ -147,7 +149,7 @@ impl AskDialog {
             }
         };
         for row in &mut rows {
-            row.has_field = row.address.is_empty();
+            row.has_field |= row.address.is_empty();
         }
         // In a long list, the empty fields would be out of sight.
         rows.sort_by_key(|it| !it.address.is_empty());
@@ -157,7 +159,12 @@ impl AskDialog {
         });
         let has_form = medium == RequestMedium::Mails && rows.iter().any(|it| it.shares_mail);
         let form = has_form.then(|| form::FormFields::new(&book, review.id));
+        let left_out = match medium {
+            RequestMedium::Thanks => describe_owners_outside(workspace, review, cx.now),
+            _ => None,
+        };
         let mut dialog = Self {
+            left_out: left_out.unwrap_or_default(),
             medium,
             book,
             rows,

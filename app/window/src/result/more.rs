@@ -7,6 +7,7 @@ use muster_model::{control::ReviewState, rights::Permission};
 use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, sign_off};
 use crate::{
     page::{PageContext, remedies, rights},
+    plan,
     route::{Remedy, Route},
     theme::{self, icon},
     widgets::{Button, dialog, layout, picker, popup, text},
@@ -52,6 +53,7 @@ pub(super) fn draw_footer(
 /// Draws the button that opens the menu.
 pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     popup::show(&Button::icon_only(icon::ELLIPSIS, tr!("results-more")).ui(ui), |ui| {
+        plan::draw_tell_entry(ui, cx);
         if shown.review.respondents().len() > 1
             && picker::list_entry(ui, false, tr!("agree-all")).clicked()
         {
@@ -91,12 +93,8 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
 
 /// Returns the steps that may follow a result.
 fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(String, Route)> {
-    let ShownReview { workspace, review, .. } = shown;
-    let may = |permission| cx.why_not(permission).is_none();
-    let has_guests =
-        muster_intake::ask::people_to_thank(workspace, review).is_ok_and(|it| !it.is_empty());
+    let review = shown.review;
     let routes = [
-        (has_guests && may(Permission::ImportReplies), tr!("ask-result-offer"), Route::Thank),
         (may_import_earlier(cx), tr!("tables-title"), Route::ChooseEarlierReview(None)),
         (
             may_start_next(cx, shown) && !review.is_imported(),

@@ -1,9 +1,18 @@
 //! Model of the dialog for asking: the people, and the mails that they get.
 
-use muster_base::{ids::MemberId, time::Date};
-use muster_core::text::{duration::Workload, i18n::tr, labels};
+use muster_base::{
+    ids::MemberId,
+    time::{Date, Timestamp},
+};
+use muster_core::{
+    plan::telling,
+    text::{duration::Workload, i18n::tr, labels},
+};
 use muster_intake::{
-    ask::{self, contact::ContactStatus, describe_wrong_address, request},
+    ask::{
+        contact::{ContactState, ContactStatus},
+        describe_wrong_address, request,
+    },
     form::uses_form,
     status,
 };
@@ -64,7 +73,7 @@ pub enum RequestMedium {
     /// Requests and reminders, in each person's way.
     Mails,
     Sheets,
-    /// A mail with the result.
+    /// A mail with the result and the plan.
     Thanks,
     /// Requests for the status of actions.
     Status,
@@ -99,11 +108,29 @@ pub fn rows_to_ask(
         .collect()
 }
 
-/// Returns the people who answered and haven't been thanked.
-pub fn rows_to_thank(workspace: &Workspace, review: &Review, book: &RequestBook) -> Vec<AskRow> {
-    let members = ask::people_to_thank(workspace, review).unwrap_or_default().into_iter();
-    let row = |it| AskRow::of_member(workspace, review, book, it, Letter::Thanks);
-    members.filter(|it| ask::awaits_thanks(book, review, *it)).map(row).collect()
+/// Returns the people who are still to be told the result and the plan, or all of them if the user wants to write again.
+pub fn rows_to_tell(
+    workspace: &Workspace,
+    review: &Review,
+    book: &RequestBook,
+    now: Timestamp,
+) -> Vec<AskRow> {
+    let mut members = telling::people_to_tell(workspace, review, book, now);
+    if members.is_empty() {
+        members = telling::people_concerned(workspace, review, now);
+    }
+    let to_row = |member| {
+        let mut row = AskRow::of_member(workspace, review, book, member, Letter::Thanks);
+        // An earlier draft may lack their latest actions.
+        row.is_opened = false;
+        let state = ContactStatus::new(book, review.id, member).state;
+        if state == ContactState::Bounced {
+            row.has_field = true;
+            state.label().clone_into(&mut row.workload);
+        }
+        row
+    };
+    members.into_iter().map(to_row).collect()
 }
 
 /// Returns the facilitator who should get the user's answers in `review`.

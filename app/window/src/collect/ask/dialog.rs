@@ -45,6 +45,7 @@ impl AskDialog {
                     self.start_over();
                 }
                 self.draw_rows(ui, problem.as_deref());
+                text::optional(ui, text::small, &self.left_out);
             });
             ui.add_space(theme::S);
             self.draw_way(ui, cx, problem.as_deref());
