@@ -10,6 +10,7 @@ use muster_core::{
     result::page::BoardSummary,
 };
 use muster_model::snapshot::Workspace;
+use muster_scoring::score::QuestionValue;
 
 use crate::ledger::{Round, Said};
 
@@ -120,7 +121,7 @@ fn silence_fixes_nothing(plan: &PlanView, now: &Round, before: &Round) {
     }
 }
 
-/// Only a better answer of the same person, an agreement among colleagues, a check or evidence may show as a rise.
+/// Only a better answer of the same person, an agreement among colleagues, a check, evidence or another scope may show as a rise.
 fn a_rise_by_other_people_is_no_change(page: &BoardSummary, now: &Round, before: &Round) {
     let [new, old] = [now, before].map(|it| &it.ledger);
     let judgements = now.judgements();
@@ -135,6 +136,8 @@ fn a_rise_by_other_people_is_no_change(page: &BoardSummary, now: &Round, before:
         !judgements.contains(id) && (is_better || is_decided_otherwise)
             || new.checks.get(id) != old.checks.get(id)
             || applies(now) != applies(before)
+            || before.level(id).is_some()
+                && now.outcome.questions[id].value == QuestionValue::NotApplicable
             || now.level(id).is_some() && before.level(id).is_none() && !judgements.contains(id)
     };
     if new.evidence != old.evidence {

@@ -130,7 +130,12 @@ impl Review {
             Some(level) => {
                 choices.iter().all(|&(_, choice)| choice < scale.level_number(&level.id))
             }
-            None => outcome.value == QuestionValue::NotApplicable && choices.is_empty(),
+            // A question that the review doesn't ask is “not applicable” too, whatever was answered.
+            None => {
+                outcome.value == QuestionValue::NotApplicable
+                    && outcome.not_applicable > 0
+                    && choices.is_empty()
+            }
         }
     }
 
