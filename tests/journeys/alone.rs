@@ -125,7 +125,7 @@ fn the_next_review_asks_again_about_what_was_fixed() {
     mara.sees("1 fixed");
 
     let mut mara = mara.return_after(190);
-    mara.click_each(&["Start the review: Next security review"]);
+    mara.follow_home("Start the next review");
     mara.sees("since fixed");
     mara.sees("0 changed, 45 as in");
     mara.follow_blue(&["Next open question"]);
@@ -148,7 +148,7 @@ fn the_blue_buttons_of_a_second_review_put_what_has_collapsed_first() {
     let collapsed = ["Network separation", "Physical access control", "Intrusion detection"];
 
     let mut mara = mara.return_after(190);
-    mara.click_each(&["Start the review: Next security review"]);
+    mara.follow_home("Start the next review");
     mara.change_each(|title| match title {
         _ if fixed.iter().any(|it| it == title) => 3,
         _ if collapsed.contains(&title) => 1,

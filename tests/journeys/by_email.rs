@@ -66,7 +66,7 @@ fn sign(mara: &mut User, level: usize) {
 fn start_next(team: &Team) -> User {
     team.shut_down_for(183);
     let mut mara = team.start("Mara");
-    mara.click_each(&["Start the review: Next security review"]);
+    mara.follow_home("Start the next review");
     mara
 }
 

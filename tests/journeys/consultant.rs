@@ -87,7 +87,7 @@ fn retest(mara: &mut User) -> String {
 
 /// Holds the next review, in which all claim level 4. The retest outranks that, and the old summary is gone.
 fn review_again(mut mara: User) {
-    mara.click_each(&["Start the review: Next security review"]);
+    mara.follow_home("Start the next review");
     for name in PEOPLE {
         mara.click(&format!("Interview {name}"));
         if name == PEOPLE[3] {
@@ -102,7 +102,9 @@ fn review_again(mut mara: User) {
     mara.follow_blue(&["Agree on level 3"]);
     // The two who work in IT now differ.
     assert_eq!(mara.decide_all(4), 10);
-    mara.follow_blue(&["Finish review", "Sign and finish", "Share"]);
+    mara.follow_blue(&["Finish review", "Sign and finish"]);
+    mara.sees("Choose owners");
+    mara.click("Share");
     let page = board::read_page(&mut mara);
     board::assert_says(
         &page,
@@ -161,7 +163,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     assert_eq!((before.is_imported(), before.as_of.to_string()), (true, "2020-03-31".to_owned()));
 
     let mut mara = mara.return_after(200);
-    mara.sees("Next security review");
+    mara.sees("The next review is due");
     mara.click("Open Northwind");
     // The page has the day on which it is saved.
     let rating = |it: &str| it.split_once("## Findings").unwrap().1.to_owned();

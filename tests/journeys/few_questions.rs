@@ -44,7 +44,7 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     mara.sees("Start the next review");
 
     let mut mara = mara.return_after(190);
-    mara.click("Start the review: Next security review");
+    mara.follow_home("Start the next review");
     mara.sees("Ask again: Contracted security services");
     assert!(!shows_text(&mara.window, "Left out: Security funding"));
     assert_eq!(mara.workspace().current_review().unwrap().assignments, first);

@@ -75,7 +75,7 @@ fn a_latecomer_to_the_second_review_starts_from_his_last_answers() {
     let team = signed_team();
     team.shut_down_for(183);
     let mut mara = team.start("Mara");
-    mara.click("Start the review: Next security review");
+    mara.follow_home("Start the next review");
     let rated = go_on_alone(mara, 3);
     assert!(rated > 1);
     team.work_a_day();

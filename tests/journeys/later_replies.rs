@@ -92,7 +92,7 @@ fn no_blue_button_records_an_answer_that_was_not_given_and_no_changes_take_one_c
     let mut mara = User::start(home.path());
     let last = hold_first_review(&mut mara, inbox.path());
     let mut mara = mara.return_after(190);
-    mara.click("Start the review: Next security review");
+    mara.follow_home("Start the next review");
     ask_all(&mut mara);
     write_replies(&mara, inbox.path(), |index| {
         let (_, headers, text, _) = REPLIES[index];

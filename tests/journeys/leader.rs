@@ -216,7 +216,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     team.shut_down_for(190);
     let mut mara = team.start("Mara");
     mara.sees("days overdue");
-    mara.click_each(&["Start the review: Next security review"]);
+    mara.follow_home("Start the next review");
     clicks += earlier + mara.take_clicks();
 
     correct_the_title(&mut mara);

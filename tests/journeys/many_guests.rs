@@ -243,9 +243,10 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
 /// Most people report one change, and tick that the rest is unchanged. Sue Roth only ticks, Tom Roth doesn't, and Uma
 /// Roth never answers.
 fn review_again(mut mara: User, file: &Path) {
-    mara.sees("Next security review");
+    mara.sees("The next review is due");
     let before = levels_of_guests(&mara);
-    mara.click_each(&["Start the review: Next security review", "Ask 25 people"]);
+    mara.follow_home("Start the next review");
+    mara.follow_blue(&["Ask 25 people"]);
     let form = save_form(&mut mara);
     assert_eq!(asked_about_network(&mara), IN_IT);
     mara.sees("25 people get the link");

@@ -97,7 +97,7 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
 
     let mut mara = mara.return_after(150);
     mara.sees("Open Northwind · Brenna");
-    mara.click_each(&["Start the review: Next security review"]);
+    mara.follow_home("Start the next review");
     mara.sees("46 as in");
     assert_eq!(mara.workspace().current_review().unwrap().assessment, first);
 }

@@ -108,7 +108,8 @@ fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
     team.shut_down_for(183);
     assert_eq!(team.work_a_day(), 0);
     let mut mara = team.start("Mara");
-    mara.click_each(&["Start the review: Next security review", "Ask 2 people"]);
+    mara.follow_home("Start the next review");
+    mara.follow_blue(&["Ask 2 people"]);
     for name in COLLEAGUES {
         let email = std::fs::read_to_string(mara.send_email(&format!("Email to {name}"))).unwrap();
         assert!(email.contains(&format!("<{}@example.com>", name.to_lowercase())));

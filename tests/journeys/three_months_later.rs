@@ -51,7 +51,7 @@ fn return_to_plan(home: &Path) -> User {
 }
 
 fn write_drafts(mara: &mut User) {
-    mara.click("Ask for status: Restore the booking system");
+    mara.follow_home("Ask for status");
     for name in OWNERS {
         mara.type_into(&format!("Email address of {name}"), &format!("{name}@example.com"));
     }
@@ -101,7 +101,8 @@ fn the_board_sees_the_fixes_the_delay_and_the_overrun() {
     let changes = ["8 weeks late", "11 days overdue", "was €1,000", "€8,000"];
     mara.sees("3 open · 2 fixed");
     board::assert_says(&mara.read(), &changes);
-    mara.follow_blue(&["Share"]);
+    assert_eq!(mara.blue_button().unwrap(), "Ask for status");
+    mara.click("Share");
     let page = board::read_page(&mut mara);
     mara.save("Save the page");
     assert_eq!(mara.take_clicks(), 8);
@@ -206,8 +207,8 @@ fn home_asks_for_the_status_once_and_begins_with_the_most_overdue_action() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = return_to_plan(home.path());
     mara.sees("Agree an on-call rota");
-    assert!(!mara.read().contains("Ask for status: Agree an on-call rota"));
-    mara.click("Ask for status: Restore the booking system");
+    assert_eq!(mara.read().matches("Ask for status").count(), 1);
+    mara.follow_home("Ask for status");
     mara.click("In the browser");
     mara.sees("Copy the text for Ida");
 }

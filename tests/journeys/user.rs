@@ -166,6 +166,15 @@ impl User {
         }
     }
 
+    /// Presses the blue button of Home's first card, whose name goes on with that of the site.
+    pub(super) fn follow_home(&mut self, label: &str) {
+        let beginning = format!("{label}: ");
+        self.sees(&beginning);
+        let name = self.blue_button().unwrap_or_default();
+        assert!(name.starts_with(&beginning), "the blue button is “{name}”");
+        self.click(&name);
+    }
+
     /// Returns the name of the blue button, if the page has one.
     pub(super) fn blue_button(&mut self) -> Option<String> {
         self.wait("the page", |_| true);

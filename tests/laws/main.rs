@@ -18,7 +18,7 @@
 //!
 //! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the outputs with
 //! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number of a
-//! finding. `climb` plays teams that follow Muster's advice.
+//! finding. `climb` plays teams that follow Muster's advice, and `steps` teams that follow its next step.
 //!
 //! `MUSTER_SERIES` sets the number of series, and `MUSTER_SEED` the first one.
 
@@ -38,6 +38,7 @@ mod paper;
 mod rating_model;
 mod series;
 mod statements;
+mod steps;
 mod worst;
 
 use std::{

@@ -211,7 +211,7 @@ def first_review():
 
 def second_review():
     with ana.window():
-        click("Start the review: Next security review", "Ask 2 people", "Email to Ben", "Email to Cleo")
+        click("Start the next review: Harbour", "Ask 2 people", "Email to Ben", "Email to Cleo")
         click("I have sent these 2 emails")
     for laptop in ben, cleo:
         night(then=[ana])

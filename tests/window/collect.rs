@@ -10,7 +10,10 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, InviteId},
     time::Timestamp,
 };
-use muster_core::navigation::screen::Screen;
+use muster_core::{
+    navigation::screen::Screen,
+    next_step::{NextStep, Situation},
+};
 use muster_model::{
     control::{
         JoinRequest, ReviewAlarm, ReviewState,
@@ -31,10 +34,10 @@ use muster_sync::{
         },
     },
 };
+use muster_system::background::BackgroundState;
 use muster_window::{
     app::App,
     bridge::requests::Commit,
-    collect::data::{CollectContext, CollectPage},
     command::{Effect, WindowCommand},
 };
 
@@ -108,11 +111,9 @@ fn the_last_member_of_a_team_is_led_to_end_collecting_after_answering() {
     }
     let node_state = test_review.node_state();
     let synced = node_state.workspaces.values().next().unwrap();
-    let workspace = &synced.workspace;
-    let review = workspace.current_review().unwrap();
-    let framework = workspace.framework_of(review).unwrap();
-    let context = CollectContext { synced, workspace, review, framework, book: None, now: NOW };
-    assert_eq!(CollectPage::new(&context).next.unwrap().label, "End collecting");
+    let review = synced.workspace.current_review().unwrap();
+    let situation = Situation { synced, background: BackgroundState::On, now: NOW };
+    assert_eq!(NextStep::find(situation, Some(review)), NextStep::EndCollecting { missing: 0 });
 }
 
 #[test]

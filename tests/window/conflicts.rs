@@ -61,7 +61,7 @@ fn conflicting_agreements(role: Role) -> NodeState {
 fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
     let (mut window, fake_node) = open(node_state);
     open_workspace(&mut window, 1);
-    press(&mut window, "Conflicts");
+    crate::open_conflicts(&mut window);
     (window, fake_node)
 }
 

@@ -45,8 +45,8 @@ use muster_sync::{
 use muster_window::bridge::{
     AnyCall, Call, NodeBridge, Request,
     requests::{
-        Commit, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordRequests, Run, Sign,
-        SyncBeforeRemoval,
+        Commit, NoteHandouts, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordRequests, Run,
+        Sign, SyncBeforeRemoval,
     },
 };
 
@@ -168,6 +168,9 @@ impl FakeNodeState {
                 std::fs::write(it.file.as_ref().unwrap(), &report.bytes).unwrap();
                 (report, false)
             })
+            || self.answer(|node, it: NoteHandouts| {
+                node.sync_mut(it.workspace).handouts.add(it.handouts)
+            })
             || self.answer(|node, it: RecordRequests| node.record_requests(&it))
             || self.answer(|node, it: SyncBeforeRemoval| node.sync_with_online_peers(it.workspace))
     }
@@ -199,7 +202,15 @@ impl FakeNodeState {
                 exposure: RequestExposure::None,
             }
         }));
-        self.request_book()
+        let book = self.request_book();
+        self.sync_mut(request.workspace).contact_log =
+            Arc::new(RequestBook::clone(&book).into_log());
+        book
+    }
+
+    fn sync_mut(&mut self, workspace: WorkspaceId) -> &mut SyncState {
+        let synced = Arc::make_mut(&mut self.node_state).workspaces.get_mut(&workspace).unwrap();
+        &mut Arc::make_mut(synced).sync
     }
 
     fn request_book(&self) -> Arc<RequestBook> {

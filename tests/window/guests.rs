@@ -74,11 +74,13 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
     window.state_mut().state_mut().data_dir = Some(data_folder.path().to_owned());
     go_to(&mut window, Screen::Collect);
     wait_for(&mut window, "Draft not opened");
-    press(&mut window, "Ask 2 people");
+    // Her draft was opened, so only Omar is left to ask.
+    assert!(shows(&window, "Ask 1 person"));
+    press(&mut window, "Remind: Ida Berg");
     wait_for(&mut window, "Open again: Ida Berg");
-    press(&mut window, "I have sent only the ticked email");
-    wait_for(&mut window, "Remind: Ida Berg");
-    assert!(shows_text(&window, "Asked · ") && shows(&window, "Ask: Omar Said"));
+    press(&mut window, "I have sent this email");
+    wait_until(&mut window, |it| shows_text(it, "Asked · "));
+    assert!(shows(&window, "Remind: Ida Berg") && shows(&window, "Ask: Omar Said"));
 
     press(&mut window, "More for Ida Berg");
     press(&mut window, "Mark as declined");

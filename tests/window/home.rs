@@ -109,7 +109,7 @@ fn a_damaged_workspace_is_removed_after_a_question() {
 #[test]
 fn pressing_a_workspace_opens_its_overview() {
     let (mut window, _) = open(fake_node::several_workspaces());
-    press(&mut window, "Open Northwind Hospitals");
+    super::press_anywhere(&mut window, "Open Northwind Hospitals");
     let state = window.state().state();
     assert_eq!(state.workspace, Some(fake_node::workspace_id(1)));
     assert_eq!(state.screen, Screen::Collect);
@@ -145,8 +145,8 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
 #[test]
 fn the_only_owner_cannot_remove_a_workspace_that_others_are_in() {
     let (mut window, _) = open(fake_node::several_workspaces());
-    press(&mut window, "More about Harbour Logistics");
-    press(&mut window, "Remove Harbour Logistics from this device");
+    super::press_anywhere(&mut window, "More about Harbour Logistics");
+    super::press_anywhere(&mut window, "Remove Harbour Logistics from this device");
     let reason = "No owner would be left, and only the recovery code would help: make another member an owner first";
     assert!(shows(&window, reason));
     assert!(window.get_by_label("Remove").accesskit_node().is_disabled());
@@ -195,7 +195,7 @@ fn a_respondent_is_told_of_an_overdue_review_instead_of_nothing_being_due() {
             (other, NetworkMode::Off),
         ]));
         assert_eq!(super::shows_text(&window, "The next review of Acme is overdue"), is_overdue);
-        assert_eq!(shows(&window, "Nothing is due for you."), !is_overdue);
+        assert!(!shows(&window, "Nothing is due for you."));
     }
 }
 
@@ -211,7 +211,7 @@ fn a_respondents_answers_are_due_until_they_are_sent_whatever_the_due_date() {
             lane.submitted = is_sent.then(|| (fake_node::NOW, Vec::new()));
             let (mut window, _) = open(test.node_state());
             go_to(&mut window, Screen::Home);
-            assert_eq!(shows(&window, "Nothing is due for you."), is_sent, "{due:?}");
+            assert_eq!(shows(&window, "You have questions to answer"), !is_sent, "{due:?}");
             assert_eq!(super::shows_text(&window, "calendar"), due.is_some() && !is_sent);
         }
     }

@@ -138,7 +138,7 @@ fn the_note_is_in_sight_in_every_size_and_language() {
     for size in SMALL_SIZES.into_iter().chain([DEFAULT_SIZE]) {
         let (mut window, _) = open_sized(with_others(Secrecy::Open).node_state(), size);
         open_workspace_on(&mut window, Screen::Collect);
-        choose_for(&mut window, "Jonas Weber", "Enter or correct answers");
+        choose_for(&mut window, "Jonas Weber", "Interview them now");
         for language in [LanguageSetting::English, LanguageSetting::German] {
             window.state_mut().state_mut().settings.language = language;
             window.run();

@@ -273,7 +273,8 @@ fn an_invitation_that_names_an_earlier_way_is_repeated_when_it_is_sent_again() {
     for earlier in [by_folder, Ticket { hosts: Vec::new(), ..ticket() }] {
         let (mut window, fake_node) = invite_tom(online(with_invitation(|_| {})), earlier);
         press(&mut window, "Done");
-        press(&mut window, "Invite again: Tom");
+        assert!(shows(&window, "Not asked yet"), "it was neither written, copied nor saved");
+        press(&mut window, "Invite: Tom");
         reply::<MakeTickets>(
             &mut window,
             &fake_node,

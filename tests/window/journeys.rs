@@ -300,7 +300,7 @@ fn a_conflict_between_agreed_answers_is_resolved_in_the_window_for_both_devices(
     let mut window = open_offline(&devices.data_dir(LAPTOP));
     window.state_mut().state_mut().open(devices.workspace);
     window.run();
-    press(&mut window, "Conflicts");
+    crate::open_conflicts(&mut window);
     for reason in ["“as the plants see it”", "“as the offices see it”"] {
         assert!(shows_text(&window, reason), "{reason} is there to read");
     }

@@ -71,7 +71,7 @@ mod workspace_switch;
 use std::path::Path;
 
 use egui::Vec2;
-use egui_kittest::Harness;
+use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::{
     navigation::screen::Screen,
     text::advice::{Advice, english_refusal},
@@ -197,5 +197,11 @@ fn reply<R: Request>(
     fake_node.reply::<R>(reply);
     // A real node wakes the window.
     window.ctx.request_repaint();
+    window.run();
+}
+
+/// Presses “Conflicts” in the sidebar. The window may have opened on that page, because it has the next step.
+fn open_conflicts(window: &mut Harness<'_, App>) {
+    window.get_by_role_and_label(egui::accesskit::Role::Tab, "Conflicts").click();
     window.run();
 }

@@ -107,7 +107,7 @@ fn a_conflict_between_own_devices_is_resolved_for_both() {
     let [mara, _] = devices.sync();
     assert_eq!(mara.conflicts().len(), 1);
     let mut window = devices.open_window();
-    press(&mut window, "Conflicts");
+    crate::open_conflicts(&mut window);
     press_anywhere(&mut window, ": Level 2");
     wait_until(&mut window, |it| !shows_text(it, "Keep this"));
     assert!(shows_text(&window, "Not kept: Level 4"));

@@ -497,7 +497,7 @@ fn conflicting_values_of_an_action_are_listed_on_the_page_conflicts() {
             &[title("Count the keys"), due("2027-01-01"), due("2027-03-01")],
         );
         let (mut window, fake_node) = open_page(test_review.node_state());
-        press(&mut window, "Conflicts");
+        crate::open_conflicts(&mut window);
         assert!(shows(&window, "Due date of “Count the keys”"));
         let keep = window.get_by_label_contains("Keep that: 1 March 2027");
         if role == op::Role::Respondent {

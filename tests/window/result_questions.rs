@@ -138,7 +138,9 @@ fn an_unrated_essential_makes_rating_it_the_next_step() {
     for (state, screen) in
         [(ReviewState::Open, Screen::Answer), (ReviewState::Revealed, Screen::Discuss)]
     {
-        let review = review_with(state, |_| 3).clear_answer("technology.backup");
+        let mut review = review_with(state, |_| 3).clear_answer("technology.backup");
+        let own = review.review.assignments.get_mut(&review.workspace.me.unwrap()).unwrap();
+        own.insert("technology".parse().unwrap());
         let mut window = open_page(review.node_state());
         assert!(shows_text(&window, "No tier yet: Backup and restore needs a rating"));
         window.get_by_label("Rate it").click();
@@ -158,7 +160,7 @@ fn without_a_result_the_next_step_after_collecting_is_a_rating() {
     }
     let mut window = open_page(review.node_state());
     assert!(shows_text(&window, "No result"));
-    window.get_by_label("Rate it").click();
+    window.get_by_label("Discuss 41 questions").click();
     window.run();
     assert_eq!(window.state().state().screen, Screen::Discuss);
 }

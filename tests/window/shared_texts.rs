@@ -14,7 +14,7 @@ use muster_window::app::App;
 use super::{
     go_to, open_with_node,
     plan::edit_cell,
-    press, press_anywhere, press_key, press_shortcut, shows, shows_text,
+    press_anywhere, press_key, press_shortcut, shows, shows_text,
     two_devices::{self, LAPTOP, PAD, TwoDevices},
     wait_until,
 };
@@ -124,7 +124,7 @@ fn rival_summaries_get_the_conflict_card() {
     }
     devices.sync();
     let mut mara = devices.open_window_on(LAPTOP);
-    press(&mut mara, "Conflicts");
+    crate::open_conflicts(&mut mara);
     assert!(shows(&mara, "Two people changed this at the same time"));
     assert!(texts.iter().all(|it| shows_text(&mara, it)));
     let button = mara.get_by_label_contains("Keep that: ").accesskit_node().label().unwrap();

@@ -122,7 +122,7 @@ fn the_chart_shows_score_and_target() {
 fn concurrently_set_targets_get_the_card_of_a_conflict() {
     let (mut window, _) =
         open_page(test_review().target("staffing", 4, &[(JONAS, 3)]).node_state());
-    press(&mut window, "Conflicts");
+    crate::open_conflicts(&mut window);
     assert!(shows_text(&window, "Keep that"));
     assert!(shows_text(&window, "Jonas Weber"));
 }

@@ -2,10 +2,12 @@
 
 pub mod answer;
 pub mod asked;
+pub mod contact;
 pub mod delivery;
 pub mod file_status;
 pub mod interview;
 pub mod last_time;
 pub mod late;
+pub mod participant;
 pub mod participation;
 pub mod status;

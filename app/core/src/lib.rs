@@ -12,6 +12,7 @@ pub mod collect;
 pub mod discuss;
 pub mod import;
 pub mod navigation;
+pub mod next_step;
 pub mod people;
 pub mod plan;
 pub mod result;

@@ -4,17 +4,17 @@ pub mod guide;
 pub mod help;
 pub mod screen;
 
-use muster_base::time::Date;
 use muster_model::{
     control::{ReviewState, op::Secrecy},
     rights::Permission,
     snapshot::{Review, Workspace, progress::Progress},
 };
+use muster_system::local_time;
 
 use self::screen::Screen;
 use crate::{
-    collect::delivery::count_remaining,
-    plan::dates::{DatedSubject, own_dates},
+    next_step::{NextStep, Situation},
+    plan::dates::{DatedItem, own_dates},
 };
 
 /// The user's part in a review.
@@ -64,29 +64,8 @@ pub fn offered_pages(workspace: &Workspace, review: Option<&Review>) -> &'static
 }
 
 /// Returns the page with the user's next step.
-pub fn first_page(workspace: &Workspace, review: Option<&Review>) -> Screen {
-    let is_open = review.is_some_and(|it| it.state == ReviewState::Open);
-    match (UserPart::of(workspace), review) {
-        (UserPart::Alone, None) => Screen::NewReview,
-        (UserPart::Leads, None) => Screen::Collect,
-        (UserPart::TakesPart, None) => Screen::Answer,
-        (UserPart::Alone, Some(review))
-            if is_open && !own_progress(workspace, review).is_complete() =>
-        {
-            Screen::Answer
-        }
-        (UserPart::Leads, Some(_)) if is_open => Screen::Collect,
-        (UserPart::TakesPart, Some(review))
-            if is_open
-                || workspace.has_drafts(review)
-                || is_awaited(workspace, review)
-                    && own_progress(workspace, review).unanswered() > 0
-                || count_remaining(workspace, review) > 0 =>
-        {
-            Screen::Answer
-        }
-        (UserPart::Alone | UserPart::Leads | UserPart::TakesPart, Some(_)) => Screen::Result,
-    }
+pub fn first_page(situation: Situation<'_>, review: Option<&Review>) -> Screen {
+    NextStep::find(situation, review).page(UserPart::of(&situation.synced.workspace))
 }
 
 /// Returns whether the user takes part in `review` and has yet to send their answers. Those can count until it is finished.
@@ -117,17 +96,11 @@ pub fn own_progress(workspace: &Workspace, review: &Review) -> Progress {
     })
 }
 
-/// Returns whether the window opens on Home although `workspace` is the only one. It does if something is due that the
-/// first page wouldn't show, unless colleagues wait for the user's answers.
-pub fn starts_on_home(workspace: &Workspace, today: Date) -> bool {
-    if UserPart::of(workspace) == UserPart::TakesPart
-        && workspace
-            .current_review()
-            .is_some_and(|it| is_awaited(workspace, it) || workspace.has_drafts(it))
-    {
-        return false;
-    }
-    own_dates([workspace], today)
-        .iter()
-        .any(|it| it.is_due() && it.subject != DatedSubject::Answers)
+/// Returns whether the window opens on Home although there is only one workspace. It does between reviews, if a date is
+/// due that the page of the next step wouldn't show.
+pub fn starts_on_home(situation: Situation<'_>) -> bool {
+    let workspace = situation.synced.workspace.as_ref();
+    let review = workspace.current_review().map(AsRef::as_ref);
+    let dates = own_dates([workspace], local_time::local_day(situation.now));
+    dates.iter().any(DatedItem::is_due) && NextStep::find(situation, review).follows_review()
 }

@@ -1,7 +1,6 @@
 //! The use case that writes to respondents: requests, reminders and thanks, as mail drafts or sheets.
 
 pub mod answers;
-pub mod contact;
 pub mod outbox;
 pub mod people_list;
 pub(crate) mod question_text;
@@ -20,7 +19,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    collect::asked::find_sections,
+    collect::{asked::find_sections, contact::ContactStatus, participation},
     plan::telling,
     text::{
         advice::Advice,
@@ -46,7 +45,7 @@ use muster_system::{
 };
 use serde::Serialize;
 
-use self::{contact::ContactStatus, outbox::OutgoingFile, request::RequestContext};
+use self::{outbox::OutgoingFile, request::RequestContext};
 use crate::{form, mail::draft::MailDraft, response::sender::is_address};
 
 /// Asks members for their answers. Muster only writes the files; the user sends them.
@@ -169,10 +168,10 @@ impl Ask {
     /// Returns the notes about the drafts. Only guests get a sheet.
     pub fn requests(&self) -> Vec<AskedMember> {
         let is_sheet = matches!(self.target, AskTarget::Sheets(_));
-        let missing = request::missing(&self.workspace, &self.review, &self.framework);
+        let missing = participation::missing(&self.workspace, &self.review, &self.framework);
         let mut requests = Vec::new();
         for (member, address) in self.members.iter().cloned() {
-            let status = ContactStatus::new(&self.book, self.review.id, member);
+            let status = ContactStatus::new(&self.book.contacts, self.review.id, member);
             let sent = if self.purpose == AskPurpose::Reminder {
                 status.mark_as_sent(self.now)
             } else {
@@ -303,7 +302,7 @@ impl Ask {
         let workspace = &*self.workspace;
         let review = &*self.review;
         let framework = &self.framework.in_language(self.language.code());
-        let mut missing = request::missing(workspace, review, framework);
+        let mut missing = participation::missing(workspace, review, framework);
         missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
         let context = self.context(framework, requests);
         if self.purpose == AskPurpose::Thanks {

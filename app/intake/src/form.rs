@@ -37,10 +37,8 @@ use muster_sync::{
 use muster_system::output_files::Overwrite;
 
 use crate::ask::{
-    self, Ask, RequestFile, RequestsWritten,
-    outbox::OutgoingFile,
-    question_text,
-    request::{questions_for, spoken_name},
+    self, Ask, RequestFile, RequestsWritten, outbox::OutgoingFile, question_text,
+    request::spoken_name,
 };
 
 /// Returns the name of `tool`.
@@ -205,7 +203,7 @@ impl WriteForm {
         let mut parts: Vec<FormPart> = Vec::new();
         // Guests are in the order of joining, so a new one changes no other section.
         for guest in self.guests() {
-            let asked = questions_for(&self.review, framework, guest);
+            let asked = self.review.questions_asked_of(framework, guest);
             let questions: Vec<NodeId> = asked.iter().map(|it| it.id.clone()).collect();
             if questions.is_empty() || parts.iter().any(|it| it.questions == questions) {
                 continue;

@@ -12,7 +12,7 @@ use muster_model::{
     snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::Framework;
-use muster_sync::node::NodeHandle;
+use muster_sync::node::{NodeHandle, state::Handouts};
 use muster_system::output_files::{self, Overwrite};
 use serde::Serialize;
 
@@ -129,6 +129,12 @@ impl UseCase for ShareReport {
         if let Some(path) = &self.file {
             output_files::save_file(path, &report.bytes, self.overwrite)
                 .map_err(|err| CaseError::not_written(path, &err))?;
+        }
+        if !self.review.can_be_amended() {
+            let shared =
+                Handouts { shared_reviews: [self.review.id].into(), ..Handouts::default() };
+            // The page is saved. If this fails, as in a read-only workspace, Muster only goes on offering it.
+            drop(node.note_handouts(self.workspace.id, shared).await);
         }
         Ok((report, options.template.is_some()))
     }

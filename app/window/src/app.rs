@@ -143,7 +143,7 @@ impl App {
             });
         }
         let node_state = bridge.poll();
-        state.leave_missing_page(&node_state);
+        state.leave_missing_page(&node_state, bridge.now());
         state.open_single_workspace(&node_state, bridge.now());
         Self {
             bridge,
@@ -291,7 +291,7 @@ impl App {
         if was_loading && self.node_state.loading_count == 0 && self.state.screen == Screen::Home {
             self.state.open_single_workspace(&self.node_state, self.bridge.now());
         }
-        self.state.leave_missing_page(&self.node_state);
+        self.state.leave_missing_page(&self.node_state, self.bridge.now());
         self.follow_workspace();
         if fonts::report_missing_once() {
             let headline = tr!("shell-no-font");
@@ -302,7 +302,7 @@ impl App {
             self.perform(ctx, effect);
             self.follow_workspace();
         }
-        self.state.choose_first_page(&self.node_state);
+        self.state.choose_first_page(&self.node_state, self.bridge.now());
         if dialog::is_any_open(ctx) {
             self.state.toasts.prolong_undo(now);
         }

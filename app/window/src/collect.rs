@@ -20,18 +20,20 @@ use egui::Ui;
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::{UserPart, screen::Screen},
+    next_step::NextStep,
     setup::{folder, silence::Silence},
-    text::{i18n::tr, refusal},
+    text::{day::format_near_day, i18n::tr, refusal},
 };
 use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
 use muster_sync::{
     format::{request_book::RequestBook, ticket::verification_words},
     node::state::SyncedWorkspace,
 };
+use muster_system::local_time;
 
 use crate::{
     bridge::requests::ReadRequestBook,
-    page::{PageContext, answer_check, memo::PageMemo, remedies},
+    page::{PageContext, answer_check, memo::PageMemo, next_step, remedies},
     route::Remedy,
     task::Task,
     theme::{self, icon},
@@ -152,7 +154,10 @@ pub fn ui(
             feedback::warning_card(ui, &advice.headline, &advice.remedy);
         }
         answer_check::draw_alarms(ui, &page.answer_check);
-        draw_waiting_replies(ui, cx);
+        // As the next step, the unclear lines have the blue button.
+        if !matches!(*next_step::find(cx), NextStep::CheckReplies(_)) {
+            draw_waiting_replies(ui, cx);
+        }
         dimensions::ui(ui, cx, &page, &mut chosen);
         let is_long = page.rows.len() > people_table::MAX_WITHOUT_FILTER;
         if is_long {
@@ -259,7 +264,7 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &S
 
 fn draw_header(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, Drafts>,
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {
@@ -275,11 +280,17 @@ fn draw_header(
                 }
             });
         }
-        for offer in &page.buttons {
-            offer.draw(ui, Button::secondary(&offer.label), read_only, chosen);
+        // A person who works alone has come to this page to add others, whatever is next in their review.
+        let step_label =
+            if is_alone && cx.review().is_some() { None } else { next_step::label(cx) };
+        for offer in page.buttons.iter().filter(|it| Some(&it.label) != step_label.as_ref()) {
+            let is_main =
+                is_alone && cx.review().is_some() && offer.action == CollectAction::AddPeople;
+            let style = if is_main { Button::primary } else { Button::secondary };
+            offer.draw(ui, style(&offer.label).ignores_enter(), read_only, chosen);
         }
-        if let Some(offer) = &page.next {
-            offer.draw(ui, Button::primary(&offer.label).ignores_enter(), read_only, chosen);
+        if step_label.is_some() {
+            next_step::draw_button(ui, cx, None);
         }
     });
     ui.horizontal_wrapped(|ui| {
@@ -291,6 +302,19 @@ fn draw_header(
                 Button::icon_only(icon::CALENDAR, &offer.label)
             };
             offer.draw(ui, button, read_only, chosen);
+        }
+        // Nothing is blue, so the page says what it waits for.
+        let step = next_step::find(cx);
+        if let (NextStep::WaitForAnswers { people, until }, Some(review)) =
+            (step.as_ref(), cx.review())
+        {
+            let wait = if review.due == Some(*until) {
+                tr!("collect-waiting", n = *people)
+            } else {
+                let day = format_near_day(*until, local_time::local_day(cx.now));
+                tr!("step-why-wait", n = *people, day = day)
+            };
+            text::muted(ui, &wait);
         }
     });
     ui.add_space(theme::S);
@@ -310,7 +334,7 @@ fn draw_reply_hint(
     chosen: &mut Option<CollectAction>,
 ) {
     let is_expected =
-        |it: &data::CollectRow| it.stage.is_missing() && it.route.is_some() && it.gets_mail();
+        |it: &data::CollectRow| it.stage.is_missing() && it.route.is_some() && it.gets_mail;
     if !page.takes_replies || !page.rows.iter().any(is_expected) {
         return;
     }

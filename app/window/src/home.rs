@@ -1,8 +1,9 @@
-//! Home: everything that is due, a row for each workspace or site on this device, and those that can't be opened.
+//! Home: the next step of each site, everything that is due, a row for each workspace or site on this device, and those that can't be opened.
 
 pub mod data;
 mod due;
 mod sites;
+mod steps;
 
 use std::{collections::BTreeMap, path::PathBuf};
 
@@ -10,12 +11,13 @@ use egui::Ui;
 use muster_base::{ids::WorkspaceId, time::Date};
 use muster_core::{
     navigation::screen::Screen,
+    next_step::SiteStep,
     plan::dates::weekday,
     result::overview::SiteSummary,
     text::{i18n::tr, labels, refusal},
 };
 use muster_sync::format::bundle::Passphrase;
-use muster_system::local_time;
+use muster_system::{background::BackgroundState, local_time};
 
 use crate::{
     bridge::{
@@ -45,6 +47,8 @@ pub struct HomeDraft {
     /// Workspace to unlock, with the passphrase typed so far.
     unlocking: Option<(WorkspaceId, String)>,
     rows: BTreeMap<WorkspaceId, PageMemo<Date, Vec<SiteSummary>>>,
+    /// Keyed by the [time](crate::page::next_step::quarter_hour) and the state of background sync.
+    steps: BTreeMap<WorkspaceId, PageMemo<(u64, BackgroundState), Vec<SiteStep>>>,
     /// The calendar file, while it is being saved.
     calendar: Task<PathBuf, String>,
 }
@@ -67,15 +71,16 @@ pub fn ui(
     let subtitle = format!("{}, {}", weekday(today), labels::format_day(today));
     let head = PageHead { title: tr!("home-title"), subtitle: &subtitle };
     let mut adds = false;
-    let actions = |ui: &mut Ui| adds = Button::secondary(tr!("home-begin")).ui(ui).clicked();
+    let mut saves_dates = false;
+    let has_dates = agenda.dates.iter().any(|it| it.has_deadline) || !agenda.closed.is_empty();
+    let actions = |ui: &mut Ui| {
+        saves_dates = has_dates && Button::link(tr!("home-calendar")).ui(ui).clicked();
+        adds = Button::secondary(tr!("home-begin")).ui(ui).clicked();
+    };
     layout::page(ui, theme::WIDE, &head, actions, |ui| {
         if home.reading > 0 {
             feedback::waiting(ui, &tr!("home-reading", n = home.reading));
             text::small(ui, tr!("home-reading-about"));
-        }
-        if !cx.node_state.workspaces.is_empty() {
-            due::ui(ui, cx, agenda);
-            sites::ui(ui, cx);
         }
         for (id, path) in &home.locked {
             layout::card(ui, |ui| draw_locked_workspace(ui, cx, *id, path));
@@ -95,7 +100,19 @@ pub fn ui(
         if !cx.node_state.unopened.is_empty() {
             draw_restore_button(ui, cx);
         }
+        if !cx.node_state.workspaces.is_empty() {
+            let has_steps = steps::ui(ui, cx);
+            if !has_steps {
+                due::draw_nothing_due(ui, cx, agenda);
+            }
+            due::ui(ui, cx, agenda);
+            sites::ui(ui, cx);
+        }
     });
+    if saves_dates {
+        due::save_calendar(ui, cx, agenda);
+    }
+    due::finish_saving(cx);
     if adds {
         cx.push_effect(Effect::Go(Screen::Welcome));
     }

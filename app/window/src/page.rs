@@ -9,7 +9,6 @@
 //! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its draft.
 //! - `why_not` is the reason why a control is disabled; `None` enables the control.
 
-pub mod agenda;
 pub mod answer_check;
 pub mod background;
 pub mod cautions;
@@ -24,6 +23,7 @@ pub mod mapping;
 pub mod memo;
 pub mod menus;
 pub mod names;
+pub mod next_step;
 pub mod packs;
 pub mod question_list;
 pub mod recovery_code;
@@ -92,6 +92,8 @@ pub struct SharedDrafts {
     pub early_reading: early_reading::EarlyReadingDraft,
     /// Attached files that are being opened or saved.
     pub evidence: evidence::EvidenceDraft,
+    /// The next step in the review shown.
+    pub step: next_step::StepMemo,
     /// The frameworks on this device.
     pub packs: packs::FrameworkPacks,
     /// Use cases that are being carried out, in any workspace.

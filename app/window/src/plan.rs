@@ -17,6 +17,7 @@ use muster_base::{
 };
 use muster_core::{
     navigation::screen::Screen,
+    next_step::NextStep,
     plan::{PlanView, action_title::suggest_title, add_action::AddAction, telling},
     result::page::FurtherGaps,
     setup::defaults,
@@ -30,7 +31,7 @@ use muster_system::local_time;
 
 use crate::{
     command::Effect,
-    page::{PageContext, ShownReview, keys, memo::PageMemo},
+    page::{PageContext, ShownReview, keys, memo::PageMemo, next_step},
     route::Route,
     task::case_advice,
     theme::{self, icon},
@@ -240,15 +241,22 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
             }
         });
     }
+    let step = next_step::find(rows.cx);
     let has_actions = rows.plan().is_some_and(|it| !it.actions.is_empty());
-    if has_actions && rows.may_plan && Button::secondary(tr!("status-ask")).ui(ui).clicked() {
+    if has_actions
+        && rows.may_plan
+        && !matches!(*step, NextStep::AskStatus(_))
+        && Button::secondary(tr!("status-ask")).ui(ui).clicked()
+    {
         rows.cx.route(Route::AskStatus(None));
     }
     if rows.view.review.is_some()
-        && Button::primary(tr!("results-share-title")).ignores_enter().ui(ui).clicked()
+        && *step != NextStep::Share
+        && Button::secondary(tr!("results-share-title")).ignores_enter().ui(ui).clicked()
     {
         rows.cx.route(Route::Share);
     }
+    next_step::draw_button(ui, rows.cx, None);
 }
 
 /// Draws the menu entry that writes the email with the result and the plan, if there is anyone to tell.

@@ -19,8 +19,8 @@ use egui::Ui;
 use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
     brief::Brief,
-    navigation::{self, screen::Screen},
-    people::waiting::next_latecomer,
+    navigation::screen::Screen,
+    next_step::NextStep,
     result::{
         page::{BoardSummary, FurtherGaps},
         remarks,
@@ -28,15 +28,11 @@ use muster_core::{
     },
     text::i18n::tr,
 };
-use muster_model::{control::ReviewState, rights::Permission, snapshot::visible::Reading};
+use muster_model::{control::ReviewState, snapshot::visible::Reading};
 use muster_system::local_time;
 
 use crate::{
-    command::Effect,
-    page::{
-        PageContext, ShownReview, agenda::undecided_count, answer_check, memo::PageMemo, rights,
-    },
-    route::Route,
+    page::{PageContext, ShownReview, answer_check, memo::PageMemo, next_step, rights},
     theme::{self, icon},
     widgets::{Button, layout, text},
 };
@@ -143,7 +139,7 @@ pub fn ui(
     layout::column(ui, theme::WIDE, |ui| {
         answer_check::draw_warnings(ui, cx);
         if let Some(page) = page.as_ref() {
-            draw_head(ui, cx, shown, page);
+            draw_head(ui, cx, shown);
             notices::ui(ui, cx, shown, page);
             banner::ui(ui, cx, shown, page);
             let unfolded = &mut cx.drafts.page.questions;
@@ -158,25 +154,12 @@ pub fn ui(
             return;
         }
         layout::title_with_controls(ui, Screen::Result.title(), |ui| {
-            finish::draw_button(ui, cx, shown, Button::secondary, None);
+            finish::draw_button(ui, cx, shown, None);
         });
         notices::draw_unsent(ui, cx, shown);
-        let may_collect = workspace.may(Permission::Reveal(review.id)).is_ok();
-        let (sentence, next) = match (is_hidden, may_collect) {
-            (true, true) => {
-                (tr!("results-waiting"), Some((tr!("results-collect"), Screen::Collect)))
-            }
-            (true, false) => (tr!("results-waiting"), None),
-            (false, _) => {
-                let next = (tr!("results-answer-questions"), Screen::Answer);
-                let may_answer = workspace.may(Permission::Answer(review.id, None)).is_ok();
-                (tr!("results-nothing-yet"), may_answer.then_some(next))
-            }
-        };
-        let is_pressed =
-            layout::empty(ui, icon::SHIELD_CHECK, sentence, next.map(|(label, _)| label));
-        if let (true, Some((_, screen))) = (is_pressed, next) {
-            cx.push_effect(Effect::Go(screen));
+        let sentence = if is_hidden { tr!("results-waiting") } else { tr!("results-nothing-yet") };
+        if layout::empty(ui, icon::SHIELD_CHECK, sentence, next_step::label(cx).as_deref()) {
+            next_step::take(cx);
         }
         more::draw_without_result(ui, cx);
     });
@@ -199,90 +182,31 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws the title with the state of the signatures, and the buttons.
-fn draw_head(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
-    page: &ResultPage,
-) {
+fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let assessment = shown.workspace.assessments.get(&shown.review.assessment);
     let title = assessment.map(|it| it.title.as_str()).filter(|it| !it.is_empty());
     layout::title_with_controls(ui, title.unwrap_or(Screen::Result.title()), |ui| {
         text::optional(ui, text::muted, &notices::describe_state(shown));
         more::draw_menu(ui, cx, shown);
-        draw_actions(ui, cx, shown, &page.brief);
+        draw_actions(ui, cx, shown);
     });
 }
 
-/// Draws the buttons beside the title. The primary one is the next step: counting late answers, answering,
-/// discussing, finishing or sharing, or a new review after an imported one. A first estimate is only shared.
-fn draw_actions(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
-    brief: &Brief,
-) {
-    let ShownReview { workspace, review, .. } = shown;
-    let why_not = cx.drafts.page.editors.why_busy(review.id);
-    if sign_off::is_awaited(shown) {
-        sign_off::draw_button(ui, cx, shown);
-    }
-    // A report has no result while other people's answers are hidden, so the next step is to end collecting.
-    let is_early = workspace.reading(review) == Ok(Reading::Early);
-    let may_finish = workspace.may(Permission::CloseReview(review.id)).is_ok();
-    let next = brief.explanation.next_to_rate(review.state);
-    let to_rate = navigation::rating_page(workspace, review).zip(next);
-    let needs_answers = to_rate.is_some()
-        || (!brief.has_result()
-            && review.state == ReviewState::Open
-            && workspace.may(Permission::Answer(review.id, None)).is_ok());
-    let latecomer = next_latecomer(workspace, review);
-    let may_discuss = review.state == ReviewState::Revealed
-        && navigation::rating_page(workspace, review) == Some(Screen::Discuss);
-    let undecided = if may_discuss { undecided_count(workspace, review) } else { 0 };
-    let is_ready = !needs_answers && latecomer.is_none() && undecided == 0;
-    let needs_review = review.is_imported() && more::may_start_next(cx, shown);
-    let style = if may_finish || needs_answers || needs_review {
-        Button::secondary
-    } else {
-        Button::primary
-    };
-    if is_early {
-        if style(tr!("results-collect")).ignores_enter().ui(ui).clicked() {
-            cx.push_effect(Effect::Go(Screen::Collect));
-        }
-    } else if style(tr!("results-share-title")).ignores_enter().why_not(why_not).ui(ui).clicked() {
+/// Draws the buttons beside the title: the ways to share and to finish, and the next step.
+fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+    let why_not = cx.drafts.page.editors.why_busy(shown.review.id);
+    let step = next_step::find(cx);
+    // A report has no result while other people's answers are hidden.
+    let is_early = shown.workspace.reading(shown.review) == Ok(Reading::Early);
+    let share = Button::secondary(tr!("results-share-title")).ignores_enter().why_not(why_not);
+    if !is_early && *step != NextStep::Share && share.ui(ui).clicked() {
         cx.drafts.share.open();
     }
-    finish::draw_button(
-        ui,
-        cx,
-        shown,
-        if is_ready { Button::primary } else { Button::secondary },
-        why_not,
-    );
-    if let Some((label, subject)) = latecomer {
-        if Button::primary(&label).ignores_enter().why_not(cx.read_only()).ui(ui).clicked() {
-            cx.commit(&*subject.accept());
-        }
-    } else if let Some((screen, unrated)) = to_rate {
-        let name = tr!("why-rate");
-        if Button::primary(name).hint(&unrated.title).ignores_enter().ui(ui).clicked() {
-            why::go_to(cx, screen, &unrated.question);
-        }
-    } else if undecided > 0 {
-        if Button::primary(&tr!("collect-discuss", n = undecided)).ignores_enter().ui(ui).clicked()
-        {
-            cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Discuss)]);
-        }
-    } else if needs_answers
-        && Button::primary(tr!("results-answer-questions")).ignores_enter().ui(ui).clicked()
-    {
-        cx.push_effect(Effect::Go(Screen::Answer));
+    if *step != NextStep::Finish {
+        finish::draw_button(ui, cx, shown, why_not);
     }
-    if needs_review && Button::primary(tr!("new-review-next")).ignores_enter().ui(ui).clicked() {
-        cx.route(Route::NextReview);
-    }
+    let uses_summary = matches!(*step, NextStep::Share | NextStep::Finish);
+    next_step::draw_button(ui, cx, if uses_summary { why_not } else { None });
 }
 
 /// Opens the dialog that finishes the review shown.

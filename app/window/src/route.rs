@@ -3,12 +3,15 @@
 use std::path::PathBuf;
 
 use muster_base::ids::{ActionId, FrameworkHash, MemberId, NodeId, ReviewId, WorkspaceId};
+use muster_core::next_step::NextStep;
 use muster_intake::response::ReceivedResponse;
 use muster_model::{content::action::ActionOrigin, control::op::RenameTarget};
 
 /// A dialog or a place on another page, with the data that it is opened with.
 #[derive(Debug)]
 pub enum Route {
+    /// Takes a step in the review shown.
+    Step(NextStep),
     /// Selects the answers of a guest on Answer, or else the user's own.
     AnswersOf(Option<MemberId>),
     /// Unfolds a member's row on Collect.

@@ -15,6 +15,7 @@ pub mod routing;
 mod search;
 mod sidebar;
 mod status;
+mod steps;
 pub mod timeline;
 pub mod unsaved;
 mod versions;

@@ -16,6 +16,7 @@ use muster_base::{
 };
 use muster_core::{
     navigation::{self, screen::Screen},
+    next_step::Situation,
     setup::library,
     text::i18n::{Locale, SystemLocale},
 };
@@ -27,7 +28,7 @@ use muster_sync::node::{
     self,
     state::{NodeState, SyncedWorkspace},
 };
-use muster_system::{background::BackgroundState, data_location::DataLocation, local_time};
+use muster_system::{background::BackgroundState, data_location::DataLocation};
 
 use crate::state::{settings::WindowSettings, toasts::ToastList, undo::UndoHistory};
 
@@ -194,14 +195,14 @@ impl WindowState {
 
     /// Leaves a page that can't be shown any more, such as one of a workspace that was removed. Shows Home then, or
     /// Welcome if this device has no workspace, or Join if it waits to be admitted to its first one.
-    pub fn leave_missing_page(&mut self, node_state: &NodeState) {
+    pub fn leave_missing_page(&mut self, node_state: &NodeState, now: Timestamp) {
         if self.workspace.is_some_and(|it| !node_state.workspaces.contains_key(&it)) {
             self.workspace = None;
             self.review = None;
         }
         self.update_conflicts(node_state);
-        self.follow_new_review(node_state);
-        self.choose_first_page(node_state);
+        self.follow_new_review(node_state, now);
+        self.choose_first_page(node_state, now);
         let lacks_workspace = self.screen.needs_workspace() && self.workspace.is_none();
         let has_workspaces = !node_state.workspaces.is_empty() || node_state.loading_count > 0;
         let has_locked = node_state.unopened.iter().any(|it| it.locked.is_some());
@@ -220,8 +221,9 @@ impl WindowState {
 
     /// Leaves the result or the plan for the first page of a review that has just arrived, if that review doesn't
     /// offer them to the user yet, or waits for their answers.
-    fn follow_new_review(&mut self, node_state: &NodeState) {
-        let Some(workspace) = self.workspace(node_state) else { return };
+    fn follow_new_review(&mut self, node_state: &NodeState, now: Timestamp) {
+        let Some(situation) = self.situation(node_state, now) else { return };
+        let workspace = situation.synced.workspace.as_ref();
         let review = workspace.current_review().map(AsRef::as_ref);
         let before = std::mem::replace(&mut self.last_current_review, review.map(|it| it.id));
         let is_earlier =
@@ -233,7 +235,7 @@ impl WindowState {
                 || review.is_some_and(|it| navigation::is_awaited(workspace, it)))
         {
             self.question = None;
-            self.screen = navigation::first_page(workspace, review);
+            self.screen = navigation::first_page(situation, review);
         }
     }
 
@@ -255,9 +257,9 @@ impl WindowState {
         let mut all = node_state.workspaces.keys();
         if let (Some(only), None) = (all.next(), all.next()) {
             self.open(*only);
-            let today = local_time::local_day(now);
-            let real = self.workspace(node_state).filter(|it| !muster_demo::is_example(&it.name));
-            if real.is_some_and(|it| navigation::starts_on_home(it, today)) {
+            let situation = self.situation(node_state, now);
+            let real = situation.filter(|it| !muster_demo::is_example(&it.synced.workspace.name));
+            if real.is_some_and(navigation::starts_on_home) {
                 self.go(Screen::Home);
             }
         }
@@ -285,10 +287,25 @@ impl WindowState {
     }
 
     /// Goes to the page with the user's next step, if a workspace was just opened.
-    pub fn choose_first_page(&mut self, node_state: &NodeState) {
-        if let Some(workspace) = self.workspace(node_state).filter(|_| self.seeks_first_page) {
-            self.go(navigation::first_page(workspace, self.review(node_state).map(AsRef::as_ref)));
+    pub fn choose_first_page(&mut self, node_state: &NodeState, now: Timestamp) {
+        if self.seeks_first_page
+            && let Some(situation) = self.situation(node_state, now)
+        {
+            self.go(navigation::first_page(situation, self.review(node_state).map(AsRef::as_ref)));
         }
+    }
+
+    /// Returns the input of the next step in the workspace shown.
+    pub fn situation<'a>(
+        &self,
+        node_state: &'a NodeState,
+        now: Timestamp,
+    ) -> Option<Situation<'a>> {
+        Some(Situation {
+            synced: self.synced_workspace(node_state)?,
+            background: self.background,
+            now,
+        })
     }
 
     /// Returns whether the window has a sidebar. It has none where it would offer no other page or review.

@@ -29,6 +29,10 @@ collect-due = Fällig am { $day }
 collect-was-due = War fällig am { $day }
 collect-due-change = Frist ändern
 collect-due-set = Frist setzen
+collect-waiting = { $n ->
+    [one] Warten auf 1 Person
+   *[other] Warten auf { $n } Personen
+}
 collect-more = Mehr
 collect-more-for = Mehr zu { $name }
 collect-end = Sammeln beenden
@@ -89,9 +93,12 @@ collect-answer-too = Mitmachen
 collect-answer = Antworten
 collect-interview = Befragen
 collect-ask = Anschreiben
+collect-invite = Einladen
 collect-remind = Erinnern
 collect-revoke = Einladung zurückziehen
-collect-record = Antworten erfassen oder korrigieren
+collect-record = Antworten korrigieren
+collect-judge = Die Fragen selbst bewerten…
+collect-interview-now = Jetzt befragen
 collect-add-again = Wieder hinzufügen
 collect-former = Entfernt oder zurückgezogen ({ $n })
 collect-save-file = Datei mit den neuesten Änderungen speichern…

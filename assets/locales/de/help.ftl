@@ -1,7 +1,7 @@
 # Wozu jede Seite da ist, eine Zeile für den ersten Besuch, und ihre Tasten.
 
 help-welcome = Ermitteln Sie Ihre Stufe allein oder gemeinsam, nehmen Sie eine Einladung an, oder sehen Sie sich ein Beispiel an. Nichts davon nutzt das Netz.
-help-home = Alles, was fällig ist, und alle Organisationen auf diesem Gerät. Sie teilen keine Daten.
+help-home = Ihr nächster Schritt, alles Fällige und alle Organisationen auf diesem Gerät. Sie teilen keine Daten.
 help-join = Fügen Sie die erhaltene Einladung ein oder öffnen Sie ihre Datei.
 help-overview = Personen hinzufügen, Weg und Dimensionen wählen und sehen, wer noch fehlt. Danach das Sammeln beenden. Geräte und Rolle stehen in der Zeile der Person.
 help-new-review = Wählen Sie das Rahmenwerk und beginnen Sie. Fragen, Frist und Sichtbarkeit stehen unter „Mehr“.

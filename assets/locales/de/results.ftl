@@ -2,9 +2,7 @@
 
 results-no-review = Es gibt noch keinen Durchgang, also kein Ergebnis.
 results-nothing-yet = Das Ergebnis erscheint hier mit den ersten Antworten.
-results-answer-questions = Fragen beantworten
 results-waiting = Das Ergebnis erscheint hier, sobald das Sammeln beendet ist. Bis dahin bleiben die Antworten verborgen.
-results-collect = Weiter zu „Sammeln“
 results-edit-summary = Zusammenfassung bearbeiten
 results-write-summary = Zusammenfassung schreiben
 results-why = Warum dieses Ergebnis

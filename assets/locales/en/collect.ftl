@@ -29,6 +29,10 @@ collect-due = Due on { $day }
 collect-was-due = Was due on { $day }
 collect-due-change = Change due date
 collect-due-set = Set a due date
+collect-waiting = { $n ->
+    [one] Waiting for 1 person
+   *[other] Waiting for { $n } people
+}
 collect-more = More
 collect-more-for = More for { $name }
 collect-end = End collecting
@@ -89,9 +93,12 @@ collect-answer-too = Take part
 collect-answer = Answer
 collect-interview = Interview
 collect-ask = Ask
+collect-invite = Invite
 collect-remind = Remind
 collect-revoke = Withdraw the invitation
-collect-record = Enter or correct answers
+collect-record = Correct their answers
+collect-judge = Rate their questions myself…
+collect-interview-now = Interview them now
 collect-add-again = Add again
 collect-former = Removed or withdrawn ({ $n })
 collect-save-file = Save a file with the latest changes…

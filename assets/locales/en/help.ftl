@@ -1,7 +1,7 @@
 # What each page is for, and its keys. The manual prints these in English.
 
 help-welcome = Find your tier alone or with others, accept an invitation, or look at an example. Nothing here uses the network.
-help-home = Everything that is due, and all organisations on this device. They share no data.
+help-home = Your next step, everything that is due, and all organisations on this device. They share no data.
 help-join = Paste your invitation, or open its file.
 help-overview = Add people, choose how and what each of them answers, and see who is still missing. Then end collecting. A person's row has their devices and role.
 help-new-review = Choose the framework and start. Questions, due date and visibility are under “More”.

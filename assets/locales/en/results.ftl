@@ -2,9 +2,7 @@
 
 results-no-review = There is no review yet, so there is no result.
 results-nothing-yet = The result appears here with the first answers.
-results-answer-questions = Answer questions
 results-waiting = The result appears here once collecting has ended. Until then, answers stay hidden.
-results-collect = Go to Collect
 results-edit-summary = Edit the summary
 results-write-summary = Write a summary
 results-why = Why this result

@@ -100,6 +100,12 @@ impl Date {
         self.0.duration_since(EPOCH).as_hours() / 24
     }
 
+    /// Returns the day that is `days` later, limited to the years 1 to 9999.
+    #[must_use]
+    pub fn plus_days(self, days: i64) -> Self {
+        Self::of_days(self.days_since_epoch().saturating_add(days))
+    }
+
     /// Returns the same day `months` later, or the last day of that month if it is shorter. Returns `None` outside the
     /// years 1 to 9999.
     pub fn plus_months(self, months: i64) -> Option<Self> {

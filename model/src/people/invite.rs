@@ -39,6 +39,11 @@ impl Invitee {
         latest.map_or(Self::NewMember(role), |it| Self::DeviceOf(it.id))
     }
 
+    /// Returns the invitee of `invite`.
+    pub fn of(invite: &Invite) -> Self {
+        invite.member.map_or(Self::NewMember(invite.role), Self::DeviceOf)
+    }
+
     /// Returns the permission that the inviter needs.
     pub fn permission(self) -> Permission {
         match self {

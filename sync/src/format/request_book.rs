@@ -3,7 +3,7 @@
 //! Each request has a random secret, which gives the *code* that the reply has to contain. `replica::guest_requests`
 //! explains how requests are stored. The order of all fields and variants is the stored format.
 
-use std::fmt;
+use std::{collections::BTreeSet, fmt};
 
 use muster_base::{
     ids::{ActionId, MemberId, NodeId, ReviewId},
@@ -221,11 +221,39 @@ impl StatusRequest {
     }
 }
 
+/// The part of the [`RequestBook`] that says how far asking has come. It has no secret, address or words, so the node
+/// publishes it with every snapshot.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ContactLog {
+    /// In the order in which they were written.
+    pub contacts: Vec<ContactNote>,
+    /// The oldest first.
+    routes: Vec<RequestNote>,
+    /// The members who have a request in any review.
+    asked: BTreeSet<MemberId>,
+}
+
+impl ContactLog {
+    /// Returns the way that was last chosen for `guest`, in any review.
+    pub fn route(&self, guest: MemberId) -> Option<AnswerRoute> {
+        last_route(&self.routes, guest)
+    }
+
+    /// Returns whether `member` has a request in any review.
+    pub fn has_request(&self, member: MemberId) -> bool {
+        self.asked.contains(&member)
+    }
+}
+
+fn last_route(notes: &[RequestNote], guest: MemberId) -> Option<AnswerRoute> {
+    notes.iter().rfind(|it| it.member == guest).map(|it| it.route)
+}
+
 /// The requests of a workspace that this device can read.
 #[derive(Debug, Clone)]
 pub struct RequestBook {
     /// The oldest first.
-    requests: Vec<SentRequest>,
+    pub(crate) requests: Vec<SentRequest>,
     /// The oldest first.
     notes: Vec<RequestNote>,
     /// Texts with which facilitators began their requests, the oldest first.
@@ -278,7 +306,17 @@ impl RequestBook {
 
     /// Returns the way that was last chosen for `guest`, in any review.
     pub fn route(&self, guest: MemberId) -> Option<AnswerRoute> {
-        self.notes.iter().rfind(|it| it.member == guest).map(|it| it.route)
+        last_route(&self.notes, guest)
+    }
+
+    /// Returns the part that the node publishes.
+    pub fn into_log(self) -> ContactLog {
+        let mut contacts = self.contacts;
+        for note in &mut contacts {
+            note.entry.words.clear();
+        }
+        let asked = self.requests.iter().filter_map(|it| it.member).collect();
+        ContactLog { contacts, routes: self.notes, asked }
     }
 
     /// Returns the form that was last written for `review`.

@@ -37,6 +37,7 @@ use crate::{
         request_book::{AskedMember, AskedOwner, RequestBook, RequestSettings},
         ticket::Ticket,
     },
+    node::state::Handouts,
     replica::{Replica, VerifyReport},
     transport::{
         folder::{FolderError, FolderKind, Urgency},
@@ -745,6 +746,15 @@ impl NodeHandle {
         addresses: BTreeMap<String, String>,
     ) -> Result<(), CommandError> {
         self.run_in(workspace, |open| open.keep_email_addresses(addresses)).await
+    }
+
+    /// Adds to the invitations and pages that the user got from this device.
+    pub async fn note_handouts(
+        &self,
+        workspace: WorkspaceId,
+        handouts: Handouts,
+    ) -> Result<(), CommandError> {
+        self.run_in(workspace, |open| open.note_handouts(handouts)).await
     }
 
     /// Notes that a bundle was written to disk. From then on its [`submissions`](ExportedFile::submissions) count as

@@ -62,7 +62,9 @@ use crate::{
         join_request::JoinRequest,
         keys::identity::Identity,
         receipt::Receipt,
+        request_book::ContactLog,
     },
+    node::state::Handouts,
     replica::{Replica, Sealing, VerifyProblem, VerifyReport, WriteError},
     store::{StoreError, attachments::FileStore},
     transport::{
@@ -151,6 +153,9 @@ pub(super) struct OpenWorkspace {
     /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine reasons are left out.
     disconnects: BTreeMap<[u8; 32], DisconnectReason>,
     email_addresses: BTreeMap<String, String>,
+    /// As of `workspace`.
+    contact_log: Arc<ContactLog>,
+    handouts: Handouts,
     folder_totals: FolderSummary,
     precautions: safety::Precautions,
     /// State to publish, as of the last [`Self::process_changes`].
@@ -173,6 +178,7 @@ impl OpenWorkspace {
         let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
         let introduction = local_values::read_value(&mut replica, INTRODUCTION)?;
         let workspace = Arc::new(replica.snapshot_with_drafts());
+        let contact_log = Arc::new(replica.contact_log());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
         let synced = SyncedWorkspace {
             workspace: Visible::for_user(Arc::clone(&workspace)),
@@ -208,6 +214,8 @@ impl OpenWorkspace {
             introduction,
             disconnects: removed_by.into_iter().map(|it| (it, DisconnectReason::Removed)).collect(),
             email_addresses: BTreeMap::new(),
+            contact_log,
+            handouts: Handouts::default(),
             folder_totals: FolderSummary::default(),
             precautions: safety::Precautions::default(),
             synced: Arc::new(synced),
@@ -396,6 +404,7 @@ impl OpenWorkspace {
         self.settings = local_values::read_value(&mut self.replica, SETTINGS)?;
         self.read_exported_submissions()?;
         self.read_email_addresses()?;
+        self.read_handouts()?;
         self.read_join_progress()?;
         self.read_receipts()?;
         self.read_folders()
@@ -487,6 +496,8 @@ impl OpenWorkspace {
             network_problem: health.problem.or_else(|| self.network_problem.clone()),
             is_copy_online: self.network.as_ref().is_some_and(|it| it.peers.is_copy_online()),
             email_addresses: self.email_addresses.clone(),
+            contact_log: Arc::clone(&self.contact_log),
+            handouts: self.handouts.clone(),
             folder_totals: self.folder_totals,
         };
         SyncedWorkspace { workspace: self.visible(), sync }

@@ -10,7 +10,7 @@ use std::{
 };
 
 use muster_base::{
-    ids::{DeviceId, FileId, MemberId, ReviewId, WorkspaceId},
+    ids::{DeviceId, FileId, InviteId, MemberId, ReviewId, WorkspaceId},
     time::Timestamp,
     version::OtherFormat,
 };
@@ -19,6 +19,7 @@ use muster_model::{
     rights::Permission,
     snapshot::{Review, visible::Visible},
 };
+use serde::{Deserialize, Serialize};
 
 use self::{delivery::Delivery, unfinished::UnfinishedStep};
 use super::command::FolderSummary;
@@ -28,6 +29,7 @@ use crate::{
         direct_sync::{Consent, DirectSync, RelayOperator},
         receipt::Fingerprints,
         relay::Relay,
+        request_book::ContactLog,
     },
     replica::CodeAccess,
     store::KeyProtection,
@@ -248,8 +250,37 @@ pub struct SyncState {
     pub is_copy_online: bool,
     /// Email addresses by name that only this device keeps: those of people whom it has invited, and its inviter's.
     pub email_addresses: BTreeMap<String, String>,
+    /// The progress of asking people. It is empty for members who aren't facilitators.
+    pub contact_log: Arc<ContactLog>,
+    pub handouts: Handouts,
     /// Envelopes that went through folders since this process opened the workspace.
     pub folder_totals: FolderSummary,
+}
+
+/// Invitations and pages that the user got from this device to pass on. No other device knows of them.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Handouts {
+    /// The time at which the user last got each invitation; `None` if it was made, and not yet written, copied or saved.
+    pub invitations: BTreeMap<InviteId, Option<Timestamp>>,
+    /// The finished reviews of which a page was saved.
+    pub shared_reviews: BTreeSet<ReviewId>,
+}
+
+impl Handouts {
+    /// Describes the handing out of one invitation.
+    pub fn of_invitation(id: InviteId, at: Timestamp) -> Self {
+        Self { invitations: [(id, Some(at))].into(), ..Self::default() }
+    }
+
+    /// Adds `later`. An invitation that was handed out stays so.
+    pub fn add(&mut self, later: Self) {
+        for (id, at) in later.invitations {
+            let known = self.invitations.entry(id).or_default();
+            *known = at.max(*known);
+        }
+        self.shared_reviews.extend(later.shared_reviews);
+    }
 }
 
 impl SyncState {

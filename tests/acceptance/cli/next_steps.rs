@@ -2,10 +2,11 @@
 
 use std::fs;
 
+use muster_core::next_step::NextStep;
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::support::devices::Device;
+use crate::support::devices::{Device, Team};
 
 /// A person who reads nothing but the last line of each command.
 struct User {
@@ -40,6 +41,7 @@ impl User {
         loop {
             let next = self.next.clone().unwrap_or_else(|| panic!("no step after {steps:?}"));
             if next.starts_with(stop) {
+                self.check_status();
                 return steps;
             }
             assert!(steps.len() < 70, "the steps go round in a circle: {steps:?}");
@@ -56,6 +58,31 @@ impl User {
                 steps.push(args[..if args[0] == "review" { 2 } else { 1 }].join(" "));
             }
         }
+    }
+
+    /// Checks that `muster status` names the step that the window offers.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "these people meet no other step")]
+    fn check_status(&self) {
+        let step = self.device.next_step();
+        let expected = match step {
+            NextStep::AddPeople | NextStep::Invite(_) => "`muster invite ",
+            NextStep::Ask(_) | NextStep::Remind(_) | NextStep::Tell => "`muster ask",
+            NextStep::Answer | NextStep::Interview(_) => "`muster answer",
+            NextStep::Send => "`muster send`",
+            NextStep::EmailAnswers => "`muster export ",
+            NextStep::AcceptLate { .. } => "`muster resolve ",
+            NextStep::WaitForAnswers { .. } => "nothing. Waiting for ",
+            NextStep::WaitForOthers(_) => return,
+            NextStep::EndCollecting { .. } => "`muster review end`",
+            NextStep::Discuss(_) | NextStep::Rate { .. } => "`muster discuss`",
+            // The result is read before it is signed or shared.
+            NextStep::Finish | NextStep::Share | NextStep::ViewResult => "`muster result`",
+            NextStep::GiveOwners => "`muster action add ",
+            NextStep::StartNextReview => "`muster review open`",
+            _ => panic!("{step:?}"),
+        };
+        let status = self.device.run(&["--offline", "status"]).err;
+        assert!(status.contains(&format!("Next: {expected}")), "{step:?}: {status}");
     }
 
     /// Returns the path of the board summary. It is Markdown, so that tests can read it.
@@ -85,10 +112,9 @@ fn a_person_alone_gets_from_the_first_command_to_a_page_that_names_the_tier() {
     fs::remove_file(ana.page()).unwrap();
     ana.level = "2";
     assert_eq!(ana.follow_until("answer"), ["review edit"]);
-    assert_eq!(
-        without_answers(ana.follow_until("action add")),
-        ["result", "review finish", "report"]
-    );
+    assert_eq!(without_answers(ana.follow_until("report")), ["result", "review finish"]);
+    ana.run(&["report", &ana.page()]);
+    assert_eq!(ana.next, None, "a person alone has nobody to tell");
     assert_eq!(ana.device.review().id, estimate);
     let page = fs::read_to_string(ana.page()).unwrap();
     assert!(page.contains("is rated Early-Stage.") && !page.contains("Estimate"), "{page}");
@@ -103,7 +129,7 @@ fn a_leader_gets_from_invitations_to_slides_and_compares_the_next_review() {
     let path = |name: &str| temp_dir.path().join(name).to_str().unwrap().to_owned();
     fs::create_dir(path("shared")).unwrap();
     ana.run(&["init", "Harbour", "--me", "Ana"]);
-    ana.follow_until("answer");
+    ana.follow_until("invite");
     ana.run(&["folder", "add", &path("shared")]);
     let ticket = ana.run(&["invite", "Ben", "--out=-", "--dimensions", "staffing"]);
     ben.run(&["join", ticket.trim(), "--me", "Ben", "--folder", &path("shared")]);
@@ -117,15 +143,18 @@ fn a_leader_gets_from_invitations_to_slides_and_compares_the_next_review() {
     assert_eq!(ana.follow_until("review end"), ["answer"; 9]);
     let steps = ana.follow_until("result");
     assert_eq!(steps[..3], ["review end", "discuss", "agree"]);
-    assert_eq!(ana.follow_until("report"), ["result", "review finish"]);
+    assert_eq!(ana.follow_until("action add"), ["result", "review finish"]);
+    ana.run(&["action", "add", "Fix it", "--finding", "1", "--owner", "Ben"]);
+    ana.run(&["status"]);
+    assert_eq!(ana.follow_until("report"), ["ask", "result"]);
     ana.run(&["report", &path("slides.pptx")]);
     assert_eq!(
         ben.device.json(&["result"])["fingerprint"],
         ana.device.json(&["result"])["fingerprint"]
     );
 
-    ana.run(&["status"]);
-    assert_eq!(ana.follow_until("answer"), ["review open"]);
+    ana.run(&["review", "open"]);
+    assert_eq!(ana.follow_until("import"), ["ask"]);
     ben.run(&["status"]);
     assert_eq!(without_answers(ben.follow_until("status")), ["send"]);
     ana.run(&["review", "end"]);
@@ -142,7 +171,7 @@ fn a_distributed_team_needs_nothing_but_its_folder_for_the_second_review() {
     let mut others =
         ["Ben", "Cem", "Dana", "Eli", "Fay"].map(|it| (it, User::new(&temp_dir, it, "3")));
     ana.run(&["init", "Harbour", "--me", "Ana"]);
-    ana.follow_until("answer");
+    ana.follow_until("invite");
     ana.run(&["folder", "add", shared]);
     for (name, user) in &mut others {
         let ticket = ana.run(&["invite", name, "--out=-", "--dimensions", "staffing"]);
@@ -155,14 +184,26 @@ fn a_distributed_team_needs_nothing_but_its_folder_for_the_second_review() {
             assert_eq!(without_answers(user.follow_until("status")), ["send"]);
         }
         let steps = ana.follow_until("report");
-        assert_eq!(steps, ["status", "review end", "result", "review finish"]);
+        assert_eq!(steps, ["status", "review end", "result", "review finish", "ask", "result"]);
         let signed = ana.device.json(&["result"])["fingerprint"].clone();
         assert!(signed.is_string());
         assert!(
             others.iter().all(|(_, user)| user.device.json(&["result"])["fingerprint"] == signed)
         );
-        ana.run(&["status"]);
-        ana.follow_until("answer");
+        ana.run(&["review", "open"]);
+    }
+}
+
+#[test]
+fn late_answers_come_before_finishing_whatever_was_run_last() {
+    let Team { ana, ben, .. } = &Team::new(&[]);
+    ana.ok(&["--offline", "review", "end", "--yes"]);
+    ben.ok(&["--offline", "answer", "L1", "2"]);
+    ben.ok(&["--offline", "send", "--yes"]);
+    ana.sync_with(ben);
+    for command in ["status", "result", "discuss"] {
+        let output = ana.run(&["--offline", command]);
+        assert!(output.err.contains("Next: `muster resolve Ben`"), "{output:?}");
     }
 }
 

@@ -2,11 +2,11 @@
 
 use std::{fs, sync::Arc};
 
-use muster_core::text::i18n::Locale;
-use muster_intake::ask::{
-    Ask, AskPurpose, AskTarget,
-    contact::{ContactState, ContactStatus},
+use muster_core::{
+    collect::contact::{ContactState, ContactStatus},
+    text::i18n::Locale,
 };
+use muster_intake::ask::{Ask, AskPurpose, AskTarget};
 use muster_sync::{
     format::request_book::{AskedMember, ContactEntry, RequestBook, RequestSettings},
     node::clock,
@@ -30,7 +30,7 @@ pub(crate) fn request_book(device: &Device) -> Arc<RequestBook> {
 }
 
 fn status(device: &Device, name: &str) -> ContactStatus {
-    ContactStatus::new(&request_book(device), device.review().id, device.member(name))
+    ContactStatus::new(&request_book(device).contacts, device.review().id, device.member(name))
 }
 
 /// Returns the states of Ben and Jana.

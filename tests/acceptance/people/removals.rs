@@ -1,6 +1,6 @@
 //! Removals, reveals and closings by devices that haven't synced: nothing that they missed is lost.
 
-use muster_core::plan::dates::{DueStep, own_dates};
+use muster_core::next_step::NextStep;
 use serde_json::{Value, json};
 
 use crate::support::devices::{Device, Team};
@@ -383,15 +383,13 @@ fn a_restore_with_a_replaced_code_can_be_repeated_with_the_current_one() {
 #[test]
 fn the_action_of_a_former_member_needs_an_owner_instead_of_a_status() {
     let Team { ana, .. } = &Team::new(&["--open"]);
-    let today = muster_system::local_time::today();
-    ana.ok(&["--offline", "action", "add", "Hire", "--owner", "Ben", "--due", &today.to_string()]);
-    let step = || {
-        let dates = own_dates([ana.snapshot().workspace.as_ref()], today);
-        dates.iter().find(|it| it.title == "Hire").unwrap().step
-    };
-    assert!(matches!(step(), Some(DueStep::AskForStatus(_))));
+    let yesterday = muster_system::local_time::today().plus_days(-1).to_string();
+    ana.ok(&["--offline", "review", "finish", "--yes"]);
+    ana.ok(&["--offline", "action", "add", "Hire", "--owner", "Ben", "--due", &yesterday, "--yes"]);
+    ana.ok(&["--offline", "ask", "--thanks"]);
+    assert!(matches!(ana.next_step(), NextStep::AskStatus(_)));
     ana.ok(&["--offline", "member", "remove", "Ben", "--yes"]);
-    assert_eq!(step(), Some(DueStep::ChooseOwner));
+    assert_eq!(ana.next_step(), NextStep::GiveOwners);
 }
 
 #[test]

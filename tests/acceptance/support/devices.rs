@@ -8,6 +8,9 @@ use std::{
     process::{Child, ChildStdout, Command, Stdio},
 };
 
+use muster_core::next_step::{NextStep, Situation};
+use muster_sync::node::clock;
+use muster_system::background::BackgroundState;
 use muster_world::run_in_parallel;
 use serde_json::Value;
 use tempfile::TempDir;
@@ -270,6 +273,14 @@ impl Device {
     pub(crate) fn request_by_file(&self, ticket: &str, name: &str, file: &str) {
         self.ok(&["--offline", "join", ticket.trim(), "--me", name]);
         self.ok(&["export", file, "--force"]);
+    }
+
+    /// Returns the step that the window would offer in the current review.
+    pub(crate) fn next_step(&self) -> NextStep {
+        let synced = self.snapshot();
+        let situation =
+            Situation { synced: &synced, background: BackgroundState::Off, now: clock::now() };
+        NextStep::find(situation, synced.workspace.current_review().map(AsRef::as_ref))
     }
 
     /// Returns the path of the log, the database with all envelopes.

@@ -4,18 +4,17 @@ use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::MemberId;
 use muster_core::{
+    collect::{
+        contact::ContactStatus,
+        participation::{self, MissingRespondent},
+    },
     plan::telling,
     text::{i18n::tr, labels},
 };
 use muster_intake::{
-    ask::{
-        self, Ask, AskPurpose, AskTarget, RequestFile,
-        contact::ContactStatus,
-        request::{self, MissingRespondent},
-    },
+    ask::{self, Ask, AskPurpose, AskTarget, RequestFile},
     form::{self, WriteForm},
     mail::draft::MailDraft,
-    response::waiting,
 };
 use muster_model::{rights::Permission, snapshot::progress::required_questions};
 use muster_sync::{
@@ -214,7 +213,7 @@ impl Args {
             if let Some(sentence) = ask::describe_owners_outside(workspace, review, now) {
                 out.note(sentence)?;
             }
-            return Ok(telling::people_to_tell(workspace, review, book, now));
+            return Ok(telling::people_to_tell(workspace, review, &book.contacts, now));
         }
         let mut members = telling::people_concerned(workspace, review, now);
         if let Some(other) = named.iter().find(|it| !members.contains(it)) {
@@ -261,19 +260,22 @@ impl Args {
         out: &mut CliOutput,
     ) -> Result<Vec<MissingRespondent<'a>>, Failure> {
         let mut missing =
-            request::missing(context.workspace(), &context.review, &context.framework);
+            participation::missing(context.workspace(), &context.review, &context.framework);
         if self.names.is_empty() {
             let mut expected = Vec::new();
             for it in missing {
                 let name = &it.member.name;
-                let state = ContactStatus::new(book, context.review.id, it.member.id).state;
+                let state =
+                    ContactStatus::new(&book.contacts, context.review.id, it.member.id).state;
                 if it.has_submitted {
                     out.note(format!(
                         "{name} has answered in part. `muster ask \"{name}\"` asks the rest."
                     ))?;
                 } else if state.stops_mails() {
                     out.note(format!("{name} gets no email: {}", state.label().to_lowercase()))?;
-                } else if waiting::has_line_of(context.workspace(), &context.review, it.member.id) {
+                } else if participation::waiting_lines(context.workspace(), &context.review)
+                    .any(|line| line.member == it.member.id)
+                {
                     out.note(format!(
                         "{name} gets no email: their reply has lines for you to settle"
                     ))?;

@@ -23,7 +23,10 @@ use muster_model::{
 use muster_report::profile::ProfileText;
 use muster_sync::{
     format::{direct_sync::Consent, ticket::Ticket},
-    node::{clock, state::SyncedWorkspace},
+    node::{
+        clock,
+        state::{Handouts, SyncedWorkspace},
+    },
 };
 use muster_system::local_time;
 use serde_json::json;
@@ -131,6 +134,8 @@ pub(super) async fn run(
     for mut ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
         ticket.reply_to = ProfileText::Email.read(session.data_dir()).unwrap_or_default();
         hand_out(&ticket, file, out)?;
+        let handout = Handouts::of_invitation(ticket.invite_id(), clock::now());
+        session.node().note_handouts(workspace.id, handout).await?;
         if ticket.hosts.len() > 1 && ticket.folder.is_none() {
             // The other hosts take requests while this device is off, once they know the invitation.
             drop(session.node().sync_briefly(workspace.id, network::automatic::TIME_LIMIT).await);

@@ -39,6 +39,15 @@ pub(crate) fn file_command(
 }
 
 fn export_command(workspace: &Workspace, recipient: Option<MemberId>, stem: &str) -> String {
+    format!("`muster {}` writes the file.", export_arguments(workspace, recipient, stem))
+}
+
+/// Returns the command, without `muster`, that writes the changes for `recipient` to a file named after `stem`.
+pub(crate) fn export_arguments(
+    workspace: &Workspace,
+    recipient: Option<MemberId>,
+    stem: &str,
+) -> String {
     let name = recipient.map(|it| labels::member_name(workspace, it));
     // Without a name that the command understands, the file has everything.
     let is_unique = |name: &String| {
@@ -48,7 +57,7 @@ fn export_command(workspace: &Workspace, recipient: Option<MemberId>, stem: &str
     let option = name.map(|it| format!(" --for {}", quote_for_shell(Path::new(&it))));
     let option = option.unwrap_or_default();
     let file_name = FileKind::for_changes_of(workspace).file_name(stem);
-    format!("`muster export {file_name}{option}` writes the file.")
+    format!("export {file_name}{option}")
 }
 
 /// Describes where the user's submission in `review` is, or else who needs a file with the result. Names the commands

@@ -1,25 +1,27 @@
 //! The last line of a command on the path of a review: the command to run next.
 //!
-//! The step follows from the state of the review, and from what the user has just seen. It is a remark on standard
-//! error, and is left out with `--json`.
+//! [`NextStep`] decides the step. This module names its command, which can depend on what the user has just seen, and adds
+//! what only a terminal needs: staying online, and importing replies. The line goes to standard error, except with `--json`.
 
 use std::path::Path;
 
-use muster_base::ids::MemberId;
+use muster_base::ids::{MemberId, NodeId};
 use muster_core::{
-    brief::Brief, discuss::discussion::agenda, people::assignment, setup::folder::shared_folder,
+    discuss::discussion::agenda,
+    next_step::{NextStep, Situation},
+    people::assignment,
+    setup::folder::shared_folder,
     text::labels,
 };
 use muster_model::{
-    control::ReviewState,
-    rights::Permission,
-    snapshot::{Workspace, progress::required_questions},
+    control::ReviewState, rights::Permission, snapshot::progress::required_questions,
 };
-use muster_sync::format::address::NetworkMode;
+use muster_sync::{format::address::NetworkMode, node::clock};
+use muster_system::local_time;
 
 use crate::{
     arguments::find,
-    output::{CliOutput, failure::Failure, quote_for_shell},
+    output::{CliOutput, delivery::export_arguments, failure::Failure, quote_for_shell},
     session::{CliSession, ReviewContext},
 };
 
@@ -42,14 +44,20 @@ pub(crate) enum LastStep {
     Reported,
 }
 
-/// A command without `muster`, and the rest of a sentence that begins with it.
-struct NextStep {
-    command: String,
-    effect: String,
+/// The last line.
+enum Hint {
+    /// A command without `muster`, and the rest of a sentence that begins with it.
+    Run { command: String, effect: String },
+    /// A whole sentence: a wait, or a step that needs the app.
+    Say(String),
 }
 
-fn step(command: impl Into<String>, effect: impl Into<String>) -> NextStep {
-    NextStep { command: command.into(), effect: effect.into() }
+fn run(command: impl Into<String>, effect: impl Into<String>) -> Hint {
+    Hint::Run { command: command.into(), effect: effect.into() }
+}
+
+fn quote(word: &str) -> String {
+    quote_for_shell(Path::new(word))
 }
 
 /// Prints the step after `last`, if there is one.
@@ -61,102 +69,56 @@ pub(crate) fn print(
     if out.is_json() {
         return Ok(());
     }
-    let Some(NextStep { command, effect }) = find_step(session, last) else { return Ok(()) };
+    let (command, effect) = match find_hint(session, last) {
+        Some(Hint::Run { command, effect }) => (command, effect),
+        Some(Hint::Say(sentence)) => return out.note(format!("Next: {sentence}.")),
+        None => return Ok(()),
+    };
     let review = session.review_name().filter(|_| !command.starts_with("review open"));
     let mut words = vec![command];
     for (option, name) in [("--org", session.workspace_name()), ("--review", review)] {
-        words.extend(name.map(|it| format!("{option} {}", quote_for_shell(Path::new(it)))));
+        words.extend(name.map(|it| format!("{option} {}", quote(it))));
     }
     out.note(format!("Next: `muster {}` {effect}.", words.join(" ")))
 }
 
-fn find_step(session: &CliSession, last: &LastStep) -> Option<NextStep> {
+fn find_hint(session: &CliSession, last: &LastStep) -> Option<Hint> {
     let synced = session.synced_workspace().ok()?;
+    let situation =
+        Situation { synced: &synced, background: session.background(), now: clock::now() };
     if synced.workspace.reviews.is_empty() {
-        return first_review(&synced.workspace);
+        return match NextStep::find(situation, None) {
+            NextStep::OpenFirstReview => Some(run("review open", "starts a review")),
+            NextStep::Decide { .. } => Some(run("resolve", "lists what waits for your decision")),
+            _ => None,
+        };
     }
     let context = session.context().ok()?;
-    match context.review.state {
-        ReviewState::Open => while_collecting(&context, last),
-        ReviewState::Revealed => {
-            for_late_guest(&context, last).or_else(|| after_collecting(&context, last))
-        }
-        ReviewState::Closed => after_closing(context.workspace(), last),
-    }
+    let step = NextStep::find(situation, Some(&context.review));
+    let is_urgent = matches!(step, NextStep::AcceptLate { .. });
+    let follow_up = if is_urgent { None } else { follow_up(&context, last) };
+    follow_up.or_else(|| name_step(&context, &step, last))
 }
 
-fn first_review(workspace: &Workspace) -> Option<NextStep> {
-    workspace.may(Permission::OpenReview).ok()?;
-    Some(step("review open", "starts a review"))
-}
-
-fn while_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
+/// Returns the command that completes `last`. The window does these by itself, or in the same dialog.
+fn follow_up(context: &ReviewContext, last: &LastStep) -> Option<Hint> {
     let workspace = context.workspace();
     let review = &context.review;
-    let me = workspace.me?;
-    let leads = workspace.may(Permission::OpenReview).is_ok();
     let sync = &context.synced.sync;
-    if *last == LastStep::Invited && sync.mode != NetworkMode::Off && shared_folder(sync).is_none()
-    {
-        return Some(step("serve", "keeps you online, so that their answers reach you"));
-    }
-    if let Some(step) = for_guests(context, last) {
-        return Some(step);
-    }
-    if review.lanes.get(&me).is_some_and(|it| it.submitted.is_none()) {
-        if let Some(next) = next_question(context, me) {
-            let effect = if workspace.is_alone() {
-                "asks your questions; `muster invite NAME` shares them with a colleague"
-            } else {
-                "asks your questions"
-            };
-            return Some(if *last == LastStep::Answered { next } else { step("answer", effect) });
-        }
-        if workspace.awaited_members(review).contains(&me) {
-            return Some(step("send", "passes your answers on for discussion"));
-        }
-    }
-    if workspace.has_drafts(review) {
-        return Some(step("send", "passes your changes on"));
-    }
-    if workspace.is_alone() {
-        return after_collecting(context, last);
-    }
-    if !leads {
-        return (*last != LastStep::SawStatus)
-            .then(|| step("status", "shows where your answers are, and when the result is ready"));
-    }
-    let awaited = workspace.awaited_members(review).len();
-    let is_invitation_unused =
-        review.lanes.keys().all(|it| *it == me) || !workspace.invited_people(review).is_empty();
-    Some(match (awaited, last) {
-        (0, _) if is_invitation_unused => {
-            step("status", "shows who has joined; `muster review end` ends collecting without them")
-        }
-        (0, _) => step("review end", "ends collecting"),
-        (n, LastStep::SawStatus) => {
-            let people = labels::count(n, "person", "people");
-            step(
-                "ask",
-                format!(
-                    "writes to the {people} still missing; `muster review end` ends collecting without them"
-                ),
-            )
-        }
-        _ => step("status", "shows who has answered"),
-    })
-}
-
-/// Returns the step that continues the work with people who don't use Muster.
-fn for_guests(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
-    let workspace = context.workspace();
-    let mut members = context.review.lanes.keys();
+    workspace.may(Permission::Ask(review.id)).ok()?;
     match last {
-        LastStep::AddedGuest => {
-            Some(step("ask", "writes the emails, once you have added everyone"))
+        LastStep::Invited if sync.mode != NetworkMode::Off && shared_folder(sync).is_none() => {
+            Some(run("serve", "keeps you online, so that their answers reach you"))
         }
-        LastStep::WroteForm => Some(step("ask --link URL", "writes one email for all")),
-        LastStep::Asked if members.any(|it| workspace.is_guest(*it)) => Some(step(
+        LastStep::AddedGuest if has_late_guest_without_questions(context) => {
+            let effect = "gives them questions although collecting has ended; `muster ask NAME` then writes the email";
+            let has_areas = !assignment::offered_areas(&context.framework, review).is_empty();
+            let option = if has_areas { "--area AREA" } else { "--dimensions DIM" };
+            Some(run(format!("member edit NAME {option}"), effect))
+        }
+        LastStep::AddedGuest => Some(run("ask", "writes the emails, once you have added everyone")),
+        LastStep::WroteForm => Some(run("ask --link URL", "writes one email for all")),
+        LastStep::Asked if review.lanes.keys().any(|it| workspace.is_guest(*it)) => Some(run(
             "import FOLDER",
             "imports the replies you saved there; for a form, name its export",
         )),
@@ -175,89 +137,131 @@ fn for_guests(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
     }
 }
 
-/// Returns the step that asks a guest after the end of collecting.
-fn for_late_guest(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
-    context.workspace().may(Permission::Ask(context.review.id)).ok()?;
+fn has_late_guest_without_questions(context: &ReviewContext) -> bool {
     let assignments = &context.review.assignments;
     let mut guests =
         context.workspace().members.values().filter(|it| it.guest && it.removed.is_none());
-    let lacks_questions =
-        !assignments.is_empty() && guests.any(|it| !assignments.contains_key(&it.id));
-    if *last == LastStep::AddedGuest && lacks_questions {
-        let effect = "gives them questions although collecting has ended; `muster ask NAME` then writes the email";
-        let has_areas = !assignment::offered_areas(&context.framework, &context.review).is_empty();
-        let option = if has_areas { "--area AREA" } else { "--dimensions DIM" };
-        return Some(step(format!("member edit NAME {option}"), effect));
-    }
-    for_guests(context, last)
+    context.review.state == ReviewState::Revealed
+        && !assignments.is_empty()
+        && guests.any(|it| !assignments.contains_key(&it.id))
 }
 
-/// Returns the step that answers the first question that `member` still has to answer.
-fn next_question(context: &ReviewContext, member: MemberId) -> Option<NextStep> {
+/// Returns the command for `step`; `None` if the user has just taken a step that repeats.
+fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Option<Hint> {
+    let workspace = context.workspace();
+    let has_seen_result =
+        matches!(last, LastStep::SawResult | LastStep::Finished | LastStep::Reported);
+    let headline = || step.headline(workspace, Some(&context.review), local_time::today());
+    Some(match step {
+        NextStep::AcceptLate { name, .. } => {
+            run(format!("resolve {}", quote(name)), "lets their late answers count")
+        }
+        NextStep::Decide { .. } | NextStep::ResolveConflicts => {
+            run("resolve", "lists what waits for your decision")
+        }
+        NextStep::CheckReplies(_) => Hint::Say("check the unclear replies in the app".to_owned()),
+        NextStep::OpenFirstReview | NextStep::StartNextReview => {
+            run("review open", "starts the next review, the same as last time")
+        }
+        NextStep::AddPeople => {
+            run("invite NAME", "invites a colleague; `muster answer` starts without one")
+        }
+        NextStep::Ask(_) => run("ask", "writes to those who haven't been asked"),
+        NextStep::Remind(_) => run("ask --remind", "reminds those whose answers are missing"),
+        NextStep::Invite(invitations) | NextStep::RemindInvited(invitations) => {
+            let invite = workspace.invites.get(invitations.first()?)?;
+            run(format!("invite {}", quote(&invite.name)), "writes their invitation again")
+        }
+        NextStep::InviteBack(member) => run(
+            format!("invite {}", quote(&labels::member_name(workspace, *member))),
+            "invites them",
+        ),
+        NextStep::Answer if *last == LastStep::Answered => next_question(context, workspace.me?)?,
+        NextStep::Answer => run("answer", "asks your questions"),
+        NextStep::Send => run("send", "passes your answers on"),
+        NextStep::EmailAnswers => {
+            let facilitator = context.synced.sync.deliveries.get(&context.review.id)?.facilitator;
+            let command = export_arguments(workspace, Some(facilitator), "answers");
+            run(command, "writes a file with your answers, which you then email")
+        }
+        NextStep::Interview(guest) => next_question(context, *guest)?,
+        NextStep::WaitForAnswers { .. } if *last == LastStep::SawStatus => Hint::Say(format!(
+            "nothing. {}; `muster review end` ends collecting without them",
+            headline()
+        )),
+        NextStep::WaitForAnswers { .. } => run("status", "shows who has answered"),
+        NextStep::WaitForOthers(_) if *last == LastStep::SawStatus => return None,
+        NextStep::WaitForOthers(_) => {
+            run("status", "shows where the review stands, and when the result is ready")
+        }
+        NextStep::EndCollecting { .. } => run("review end", "ends collecting"),
+        NextStep::Rate { .. } | NextStep::Discuss(_) => name_decision(context, step, last)?,
+        NextStep::Finish if has_seen_result => {
+            run("review finish", "signs the result and finishes the review")
+        }
+        NextStep::Sign if has_seen_result => run("review sign", "adds your signature"),
+        NextStep::Share if *last == LastStep::Reported => {
+            workspace.is_first_estimate(&context.review).then(|| {
+                run(
+                    "review edit --questions all",
+                    "continues with all questions; the answers so far stay",
+                )
+            })?
+        }
+        NextStep::Share if has_seen_result => {
+            run("report FILE.pdf", "writes the board summary; FILE.pptx writes slides")
+        }
+        NextStep::ViewResult if has_seen_result => return None,
+        NextStep::Finish | NextStep::Sign | NextStep::Share | NextStep::ViewResult => {
+            run("result", "shows the result")
+        }
+        NextStep::GiveOwners => run(
+            "action add TITLE --finding NUMBER --owner NAME",
+            "gives a finding an owner; `muster report FILE.pdf` writes the board summary without",
+        ),
+        NextStep::Tell => run("ask --thanks", "tells everyone the result and their actions"),
+        NextStep::AskStatus(_) => {
+            Hint::Say("ask the owners of overdue actions for their status, in the app".to_owned())
+        }
+        NextStep::OwnActions(_) => run("action list", "lists the actions, with yours"),
+    })
+}
+
+/// Returns the command that rates or decides the first open question.
+fn name_decision(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Option<Hint> {
+    let name =
+        |question: &NodeId| Some(quote(&labels::short_name(context.framework.node(question)?)));
+    if let NextStep::Rate { question, .. } = step {
+        let is_alone = context.review.state == ReviewState::Open;
+        let command = if is_alone { "answer" } else { "agree" };
+        if is_alone || *last == LastStep::Discussed {
+            let command = format!("{command} {} LEVEL", name(question)?);
+            return Some(run(command, "rates a question without which there is no result"));
+        }
+    }
+    if *last != LastStep::Discussed {
+        return Some(run("discuss", "lists the questions to talk about"));
+    }
+    let all = agenda(context.workspace(), &context.review);
+    let (question, _) = all.into_iter().find(|(_, state)| state.is_pending())?;
+    Some(run(
+        format!("agree {} LEVEL", name(question)?),
+        "records what the group agreed on; `muster review finish` goes on without it",
+    ))
+}
+
+/// Returns the command that answers the first question that `member` still has to answer.
+fn next_question(context: &ReviewContext, member: MemberId) -> Option<Hint> {
     let review = &context.review;
     let framework = &context.framework;
-    let mut left = required_questions(framework, &review.questions_of(framework, member));
+    let mut left = required_questions(framework, &review.questions_asked_of(framework, member));
     left.retain(|it| review.answer_of(member, &it.id).is_none());
     let question = *left.first()?;
     let value = if framework.scale_of(question).is_some() { "LEVEL" } else { "WORDS" };
-    let mut command =
-        format!("answer {} {value}", quote_for_shell(Path::new(&labels::short_name(question))));
+    let mut command = format!("answer {} {value}", quote(&labels::short_name(question)));
     if context.workspace().me != Some(member) {
         let name = labels::member_name(context.workspace(), member);
-        command = format!("{command} --for {}", quote_for_shell(Path::new(&name)));
+        command = format!("{command} --for {}", quote(&name));
     }
-    Some(step(command, format!("answers the next question ({} left)", left.len())))
-}
-
-fn after_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
-    let review = &context.review;
-    let leads = context.workspace().may(Permission::OpenReview).is_ok();
-    let first = agenda(context.workspace(), review)
-        .into_iter()
-        .find(|(_, state)| leads && state.is_pending());
-    let pending = first.and_then(|(id, _)| context.framework.node(id));
-    let is_estimate = context.workspace().is_first_estimate(review);
-    let has_result = || Brief::new(context.workspace(), review).is_some_and(|it| it.has_result());
-    Some(match (last, pending) {
-        (LastStep::SawResult | LastStep::Reported, _) if !leads => return None,
-        // Signing would finish a review without a result.
-        (LastStep::SawResult | LastStep::Reported, Some(_)) if !has_result() => {
-            step("discuss", "lists the questions that still need a rating")
-        }
-        (LastStep::SawResult, _) if is_estimate => {
-            step("report FILE.pdf", "writes the board summary; FILE.pptx writes slides")
-        }
-        (LastStep::Reported, _) if is_estimate => step(
-            "review edit --questions all",
-            "continues with all questions; the answers so far stay",
-        ),
-        (LastStep::SawResult | LastStep::Reported, _) => {
-            step("review finish", "signs the result and finishes the review")
-        }
-        (LastStep::Discussed, Some(question)) => {
-            let name = quote_for_shell(Path::new(&labels::short_name(question)));
-            step(
-                format!("agree {name} LEVEL"),
-                "records what the group agreed on; `muster result` continues without it",
-            )
-        }
-        (_, Some(_)) => step("discuss", "lists the questions to talk about"),
-        (_, None) => step("result", "shows the result"),
-    })
-}
-
-fn after_closing(workspace: &Workspace, last: &LastStep) -> Option<NextStep> {
-    let leads = workspace.may(Permission::OpenReview).is_ok();
-    Some(match (last, leads) {
-        (LastStep::Finished | LastStep::SawResult, _) => {
-            step("report FILE.pdf", "writes the board summary; FILE.pptx writes slides")
-        }
-        (LastStep::Reported, true) => step(
-            "action add TITLE --finding NUMBER",
-            "plans an action; `muster finding list` shows the numbers",
-        ),
-        (LastStep::Reported, false) => return None,
-        (_, true) => step("review open", "starts the next review, the same as last time"),
-        (_, false) => step("result", "shows the result"),
-    })
+    Some(run(command, format!("answers the next question ({} left)", left.len())))
 }

@@ -100,6 +100,14 @@ pub fn agenda<'a>(workspace: &Workspace, review: &'a Review) -> Vec<(&'a NodeId,
     all
 }
 
+/// Returns the number of questions that the group still has to decide.
+pub fn count_undecided(workspace: &Workspace, review: &Review) -> usize {
+    if !review.can_be_amended() || review.is_secret() {
+        return 0;
+    }
+    agenda(workspace, review).iter().filter(|(_, state)| state.is_pending()).count()
+}
+
 /// Returns the kind of decision if `dissenters` of those who take part in `review` still disagree. Without a majority,
 /// and after interviews, it is the facilitator's.
 pub fn decision_with_dissent(review: &Review, question: &NodeId, dissenters: usize) -> Decision {

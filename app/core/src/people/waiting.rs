@@ -163,17 +163,19 @@ pub fn waiting_items(workspace: &Workspace) -> Vec<WaitingItem> {
     items
 }
 
-/// Returns the label and the subject of the button that lets a latecomer's answers count in `review`, if any wait for the user.
+/// Returns the name of a latecomer whose answers wait for the user in `review`, and the entry that lets them count.
 ///
-/// It comes before every other step, because signing leaves those answers out for good. A latecomer may still have to
-/// be accepted, because invitations expire when collecting ends. A request that waits for another reason needs a closer look.
-pub fn next_latecomer(workspace: &Workspace, review: &Review) -> Option<(String, WaitingSubject)> {
+/// A latecomer may still have to be accepted, because invitations expire when collecting ends. A request that waits for another reason needs a closer look.
+pub(crate) fn next_latecomer(
+    workspace: &Workspace,
+    review: &Review,
+) -> Option<(String, WaitingSubject)> {
     let mut members = review.lanes.keys().copied();
     if let Some(member) =
         members.find(|it| workspace.late_remedy(review, *it) == Some(LateRemedy::Accept))
     {
-        let label = tr!("collect-accept-of", name = plain_name(workspace, member));
-        return Some((label, WaitingSubject::LateAnswers { review: review.id, member }));
+        let name = plain_name(workspace, member);
+        return Some((name, WaitingSubject::LateAnswers { review: review.id, member }));
     }
     let invited = workspace.invited_people(review);
     let (&device, request) = workspace.requests.iter().find(|&(&device, request)| {
@@ -182,8 +184,7 @@ pub fn next_latecomer(workspace: &Workspace, review: &Review) -> Option<(String,
             && workspace.invites.get(&request.invite).is_some_and(|it| !it.needs_words())
             && workspace.may(Permission::DecideRequest(device)).is_ok()
     })?;
-    let label = tr!("collect-accept-person", name = workspace.requester_name(request));
-    Some((label, WaitingSubject::Request { device }))
+    Some((workspace.requester_name(request).to_owned(), WaitingSubject::Request { device }))
 }
 
 fn explain_request(workspace: &Workspace, request: &JoinRequest, invite: &Invite) -> String {

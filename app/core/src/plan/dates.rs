@@ -7,7 +7,7 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_model::{
-    content::action::{Action, ActionAssignee},
+    content::action::Action,
     control::ReviewState,
     snapshot::{Review, Workspace},
 };
@@ -31,30 +31,13 @@ pub enum DatedSubject {
     NextReview,
 }
 
-/// The user's next step for an item.
+/// The user's part in an item.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum DueStep {
-    MarkDone(ActionId),
-    CompleteRoutine(ActionId),
-    AskForStatus(ActionId),
-    ChooseOwner,
-    Answer,
-    Collect,
-    StartReview,
-}
-
-impl DueStep {
-    /// Returns the text of its button.
-    pub fn label(self) -> &'static str {
-        match self {
-            Self::MarkDone(_) | Self::CompleteRoutine(_) => tr!("home-step-done"),
-            Self::AskForStatus(_) => tr!("status-ask"),
-            Self::ChooseOwner => tr!("home-step-owner"),
-            Self::Answer => tr!("home-step-answer"),
-            Self::Collect => tr!("home-step-collect"),
-            Self::StartReview => tr!("home-step-start"),
-        }
-    }
+pub enum Duty {
+    /// They do the work, or record that a routine was done.
+    Do,
+    /// They see to it as a facilitator.
+    Oversee,
 }
 
 /// An action, routine or review with its date.
@@ -80,7 +63,7 @@ pub struct DatedItem {
     pub remark: String,
     /// `None` if it is not the user's business.
     #[serde(skip)]
-    pub step: Option<DueStep>,
+    pub duty: Option<Duty>,
     /// A number that grows whenever the item changes.
     #[serde(skip)]
     pub revision: usize,
@@ -94,19 +77,8 @@ pub struct DatedItem {
 impl DatedItem {
     /// Returns whether it is overdue, or due within a week. The user's own answers are due from the start.
     pub fn is_due(&self) -> bool {
-        self.days < DUE_DAYS || self.step == Some(DueStep::Answer)
-    }
-
-    /// Returns whether one step settles both items: a request for the status goes to all owners of a plan.
-    pub fn has_same_step(&self, other: &Self) -> bool {
-        let steps = (self.step, other.step);
-        self.workspace == other.workspace
-            && self.review == other.review
-            && matches!(
-                steps,
-                (Some(DueStep::AskForStatus(_)), Some(DueStep::AskForStatus(_)))
-                    | (Some(DueStep::ChooseOwner), Some(DueStep::ChooseOwner))
-            )
+        self.days < DUE_DAYS
+            || (self.subject == DatedSubject::Answers && self.duty == Some(Duty::Do))
     }
 
     /// Describes the day as seen from today: “12 days overdue”, “Today”, “Wednesday”.
@@ -147,7 +119,7 @@ pub fn calendar_dates<'a>(
             items.extend(site_dates(workspace, review, today));
         }
     }
-    items.retain(|it| it.step.is_some());
+    items.retain(|it| it.duty.is_some());
     items.sort_by(|a, b| (a.day, &a.site, &a.title).cmp(&(b.day, &b.site, &b.title)));
     items
 }
@@ -163,7 +135,7 @@ pub fn awaits_next_review(workspace: &Workspace, today: Date) -> bool {
 /// Returns all dates of the site whose latest review is `review`, including closed ones.
 pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<DatedItem> {
     let site = full_site_name(workspace, review.assessment);
-    let item = |subject, day: Date, title: &str, step| DatedItem {
+    let item = |subject, day: Date, title: &str, duty| DatedItem {
         workspace: workspace.id,
         assessment: review.assessment,
         review: review.id,
@@ -175,7 +147,7 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
         site: site.clone(),
         owner: String::new(),
         remark: String::new(),
-        step,
+        duty,
         revision: workspace.events.len(),
         changed: workspace.events.last().map_or(review.opened, |it| it.at),
         is_closed: false,
@@ -199,48 +171,42 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
             revision: action.history.len(),
             changed: action.history.iter().map(|it| it.written.at).max().unwrap_or_default(),
             is_closed: action.is_closed(),
-            ..item(subject(action.id), day, &action.title, action_step(workspace, action))
+            ..item(subject(action.id), day, &action.title, duty_for_action(workspace, action))
         });
     }
     if review.state == ReviewState::Open {
-        let step = answering_step(workspace, review);
-        let is_awaited = step == Some(DueStep::Answer) && !workspace.is_alone();
+        let duty = duty_for_answers(workspace, review);
+        let is_awaited = duty == Some(Duty::Do) && !workspace.is_alone();
         if let Some(day) = review.due.or(is_awaited.then_some(today)) {
             let title = tr!("home-answers-due", review = &review.title);
             items.push(DatedItem {
                 has_deadline: review.due.is_some(),
-                ..item(DatedSubject::Answers, day, &title, step)
+                ..item(DatedSubject::Answers, day, &title, duty)
             });
         }
     }
     if let Some(day) = next_review_day(workspace, review, today) {
-        let step = workspace.is_facilitating().then_some(DueStep::StartReview);
-        items.push(item(DatedSubject::NextReview, day, tr!("home-next-review"), step));
+        let duty = workspace.is_facilitating().then_some(Duty::Do);
+        items.push(item(DatedSubject::NextReview, day, tr!("home-next-review"), duty));
     }
     items
 }
 
-fn action_step(workspace: &Workspace, action: &Action) -> Option<DueStep> {
+fn duty_for_action(workspace: &Workspace, action: &Action) -> Option<Duty> {
     let is_own =
         action.is_assigned_to(workspace.me) || (action.owner.is_none() && workspace.is_alone());
-    if !is_own && !workspace.is_facilitating() {
-        return None;
+    if is_own || (action.routine.is_some() && workspace.is_facilitating()) {
+        Some(Duty::Do)
+    } else {
+        workspace.is_facilitating().then_some(Duty::Oversee)
     }
-    let has_left = |id| workspace.members.get(id).is_some_and(|it| it.removed.is_some());
-    Some(match (&action.routine, &action.owner) {
-        (Some(_), _) => DueStep::CompleteRoutine(action.id),
-        (None, _) if is_own => DueStep::MarkDone(action.id),
-        (None, Some(ActionAssignee::Member(id))) if has_left(id) => DueStep::ChooseOwner,
-        (None, Some(_)) => DueStep::AskForStatus(action.id),
-        (None, None) => DueStep::ChooseOwner,
-    })
 }
 
-fn answering_step(workspace: &Workspace, review: &Review) -> Option<DueStep> {
+fn duty_for_answers(workspace: &Workspace, review: &Review) -> Option<Duty> {
     if workspace.is_alone() || workspace.awaited_members(review).contains(&workspace.me?) {
-        Some(DueStep::Answer)
+        Some(Duty::Do)
     } else {
-        workspace.is_facilitating().then_some(DueStep::Collect)
+        workspace.is_facilitating().then_some(Duty::Oversee)
     }
 }
 

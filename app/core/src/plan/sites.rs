@@ -31,3 +31,9 @@ pub fn site_name(workspace: &Workspace, assessment: AssessmentId) -> String {
 pub(crate) fn full_site_name(workspace: &Workspace, assessment: AssessmentId) -> String {
     join_parts(&[&workspace.name, &site_name(workspace, assessment)])
 }
+
+/// Returns the review that the site of `last` is working on: an earlier one that is being corrected, or else `last`.
+pub fn review_in_hand<'a>(workspace: &'a Workspace, last: &'a Review) -> &'a Review {
+    let series = workspace.review_series(last);
+    series.into_iter().rfind(|it| it.is_being_corrected()).unwrap_or(last)
+}

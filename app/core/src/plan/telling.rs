@@ -10,7 +10,7 @@ use muster_model::{
     content::action::{Action, ActionAssignee, ActionEntry},
     snapshot::{Review, Workspace},
 };
-use muster_sync::format::request_book::{ContactEvent, Letter, RequestBook};
+use muster_sync::format::request_book::{ContactEvent, ContactNote, Letter};
 use muster_system::local_time;
 
 use super::PlanView;
@@ -41,11 +41,11 @@ pub fn people_concerned(workspace: &Workspace, review: &Review, now: Timestamp) 
 pub fn people_to_tell(
     workspace: &Workspace,
     review: &Review,
-    book: &RequestBook,
+    notes: &[ContactNote],
     now: Timestamp,
 ) -> Vec<MemberId> {
     let mut people = latest_news(workspace, review, now);
-    people.retain(|member, news| last_told(book, review.id, *member).is_none_or(|it| it < *news));
+    people.retain(|member, news| last_told(notes, review.id, *member).is_none_or(|it| it < *news));
     people.into_keys().collect()
 }
 
@@ -104,9 +104,9 @@ fn assigned_at(action: &Action, owner: MemberId, now: Timestamp) -> Timestamp {
 }
 
 /// Returns the time at which the user last opened or sent the email to `member`, unless that was taken back.
-fn last_told(book: &RequestBook, review: ReviewId, member: MemberId) -> Option<Timestamp> {
+fn last_told(notes: &[ContactNote], review: ReviewId, member: MemberId) -> Option<Timestamp> {
     let mut last = None;
-    for note in book.contacts.iter().filter(|it| it.review == review && it.member == member) {
+    for note in notes.iter().filter(|it| it.review == review && it.member == member) {
         match note.entry.event {
             ContactEvent::Opened(Letter::Thanks) | ContactEvent::Sent(Letter::Thanks) => {
                 last = Some(note);

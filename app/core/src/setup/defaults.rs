@@ -140,7 +140,7 @@ pub fn change_framework(
 }
 
 /// Returns the due date of a review that starts `today`: two weeks ahead.
-fn due_date(today: Date) -> Date {
+pub(crate) fn due_date(today: Date) -> Date {
     Date::of_days(today.days_since_epoch() + 14)
 }
 

@@ -12,6 +12,18 @@ pub fn format_near_day(day: Date, today: Date) -> String {
     text.trim_end_matches(&format!(" {}", today.parts().0)).to_owned()
 }
 
+/// Returns the time since `then` in words. `then` is the clock of the author's device, which may be wrong.
+pub fn format_ago(then: Timestamp, now: Timestamp) -> String {
+    let minutes = now.0.saturating_sub(then.0) / 60_000;
+    match minutes {
+        0 => tr!("state-just-now").to_owned(),
+        1..60 => tr!("state-minutes-ago", n = minutes),
+        60..1440 => tr!("state-hours-ago", n = minutes / 60),
+        1440..43_200 => tr!("state-days-ago", n = minutes / 1440),
+        _ => tr!("state-on-day", day = format_day_of(then)),
+    }
+}
+
 /// Names the month of `day`, with its year unless that is the year of `today`.
 pub fn format_month(day: Date, today: Date) -> String {
     let (year, month, _) = day.parts();

@@ -8,6 +8,7 @@ use std::{
 
 use muster_base::{ids::MemberId, time::Timestamp};
 use muster_core::{
+    collect::participation::MissingRespondent,
     import::file_kind::{FileKind, client_file_name},
     text::{i18n::tr, labels},
 };
@@ -15,7 +16,7 @@ use muster_report::CalendarReminder;
 use muster_sync::{format::request_book::Letter, store::disk};
 use muster_system::output_files::is_device_name;
 
-use super::request::{MissingRespondent, RequestContext, RequestText};
+use super::request::{RequestContext, RequestText};
 use crate::{
     form::uses_form,
     mail::{AttachedFile, draft::MailDraft},

@@ -2,21 +2,15 @@
 
 use std::{collections::BTreeMap, io, sync::Arc};
 
-use muster_base::{
-    ids::{MemberId, NodeId, ReviewId},
-    time::Date,
-};
+use muster_base::{ids::NodeId, time::Date};
 use muster_core::{
-    collect::last_time::last_answers,
+    collect::{last_time::last_answers, participation::MissingRespondent},
     text::{duration, i18n::tr, labels, promise},
 };
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
-    control::{Member, ReviewState},
-    snapshot::{
-        LaneAccess, Review, Workspace,
-        progress::{Progress, required_questions},
-    },
+    control::ReviewState,
+    snapshot::{Review, Workspace, progress::required_questions},
 };
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
@@ -25,32 +19,10 @@ use muster_scoring::{
 use muster_sync::format::request_book::{Letter, RequestBook};
 
 use super::question_text;
-use crate::{ask::contact::ContactStatus, status};
+use crate::status;
 
 /// Maximum number of required questions in the text of a mail. More are asked in an attached sheet.
 pub const MAX_IN_TEXT: usize = 20;
-
-/// A member with questions that have no answer yet.
-#[derive(Debug, Clone)]
-pub struct MissingRespondent<'a> {
-    pub member: &'a Member,
-    pub questions: Vec<&'a Node>,
-    pub has_submitted: bool,
-    /// Whether some of their answers have arrived.
-    pub has_begun: bool,
-}
-
-impl MissingRespondent<'_> {
-    /// Returns the kind of their next mail.
-    pub fn letter(&self, book: &RequestBook, review: ReviewId) -> Letter {
-        let state = ContactStatus::new(book, review, self.member.id).state;
-        if state.stops_mails() || (state.is_unsent() && !self.has_begun) {
-            Letter::Request
-        } else {
-            Letter::Reminder
-        }
-    }
-}
 
 /// Returns a name as it is said: `Ben Adler` for `Adler, Ben` from an address book.
 pub(crate) fn spoken_name(name: &str) -> String {
@@ -63,54 +35,6 @@ pub(crate) fn spoken_name(name: &str) -> String {
         Some((last, first)) if !last.contains(' ') && is_name(first) => format!("{first} {last}"),
         Some(_) | None => name.to_owned(),
     }
-}
-
-/// Returns the members who still have required questions to answer in `review`, in the order of joining. Their open
-/// questions are asked too.
-pub fn missing<'a>(
-    workspace: &'a Workspace,
-    review: &Review,
-    framework: &'a Framework,
-) -> Vec<MissingRespondent<'a>> {
-    let is_asked = |it: &&Member| it.may_answer() && Some(it.id) != workspace.me;
-    let mut members: Vec<&Member> = workspace.members.values().filter(is_asked).collect();
-    members.sort_by_key(|it| it.seniority);
-    let unanswered = |member: &'a Member| {
-        let lane = review.lanes.get(&member.id);
-        let mut questions = questions_for(review, framework, member.id);
-        let is_answered = |it: &NodeId| review.answer_of(member.id, it).is_some();
-        let progress = Progress::count(framework, &questions, is_answered);
-        questions.retain(|it| !is_answered(&it.id));
-        let is_sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
-        let has_submitted = has_submission(workspace, review, member);
-        // The number of answers in a sealed lane is unknown.
-        let is_done = progress.unanswered() == 0 || (is_sealed && has_submitted);
-        (!is_done).then_some(MissingRespondent {
-            member,
-            questions,
-            has_submitted,
-            has_begun: progress.answered > 0,
-        })
-    };
-    members.into_iter().filter_map(unanswered).collect()
-}
-
-/// Returns whether `member` has submitted. A guest whose answers were all taken back, as by undoing an import, hasn't.
-pub fn has_submission(workspace: &Workspace, review: &Review, member: &Member) -> bool {
-    let Some(lane) = review.lanes.get(&member.id) else { return false };
-    let is_emptied = member.guest
-        && workspace.shows_progress(review, lane)
-        && lane.answers.values().all(|it| it.now.answer.is_none());
-    lane.submitted.is_some() && !is_emptied
-}
-
-/// Returns the questions that a member is asked: those assigned, or all in a review without assignments.
-pub fn questions_for<'a>(
-    review: &Review,
-    framework: &'a Framework,
-    member: MemberId,
-) -> Vec<&'a Node> {
-    review.questions_asked_of(framework, member)
 }
 
 /// Subject and text of a request to one member.

@@ -5,12 +5,15 @@
 use std::collections::BTreeSet;
 
 use muster_base::ids::MemberId;
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    collect::contact::ContactState,
+    text::{i18n::tr, labels},
+};
 use muster_model::snapshot::Workspace;
 use muster_sync::format::request_book::{AskedMember, ContactEntry};
 
 use crate::{
-    ask::{contact::ContactState, request_code::RequestCodes},
+    ask::request_code::RequestCodes,
     mail::ReceivedMail,
     response::{IntakeContext, ReceivedResponse, UnreadReason},
 };

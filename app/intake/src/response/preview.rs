@@ -29,7 +29,6 @@ use muster_sync::node::command::{AttachedFile, AttachedTo};
 use serde::Serialize;
 
 use super::{AnswerChoice, AnswerDoubt, ReceivedAnswer, ReceivedResponse, UnreadLine};
-use crate::ask::request;
 
 /// Changes that received responses would make.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -540,7 +539,7 @@ impl RecordedAnswers<'_> {
         }
 
         let given: BTreeSet<&NodeId> = answers.iter().map(|it| &it.question).collect();
-        let mut unanswered = request::questions_for(review, framework, member);
+        let mut unanswered = review.questions_asked_of(framework, member);
         unanswered.retain(|it| !given.contains(&it.id) && self.answer(response, &it.id).is_none());
         let blank = unanswered.iter().map(|it| ReceivedAnswer::blank(it.id.clone())).collect();
         let order: BTreeMap<&NodeId, usize> =
@@ -562,7 +561,7 @@ impl RecordedAnswers<'_> {
         };
         let lane = review.lanes.get(&member);
         let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
-        let questions = request::questions_for(review, framework, member);
+        let questions = review.questions_asked_of(framework, member);
         let changes_nothing = preview.answers_to_store().next().is_none() && is_submitted;
         if changes_nothing || !response.has_answers() {
             return false;

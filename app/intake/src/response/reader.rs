@@ -521,7 +521,7 @@ impl ResponseReader<'_> {
             && let Some(review) = self.context.workspace.reviews.get(&review)
         {
             let all = questions.framework.questions();
-            let theirs = crate::ask::request::questions_for(review, &questions.framework, member);
+            let theirs = review.questions_asked_of(&questions.framework, member);
             let order = theirs.iter().filter_map(|one| all.iter().position(|it| it.id == one.id));
             reply.answers =
                 questions.asked.take_list(&mut reply.remarks, &order.collect::<Vec<_>>());

@@ -2,9 +2,9 @@
 //! synced, backed up and erased like notes.
 
 use muster_base::{ids::MemberId, names::printable_lines};
+use muster_core::collect::participation::waiting_lines;
 use muster_model::{
     content::free_text::{LineTopic, UnclearLine},
-    control::ReviewState,
     snapshot::{Review, Workspace},
 };
 use muster_scoring::answer::AnswerRoute;
@@ -15,22 +15,11 @@ use super::{ReceivedAnswer, ReceivedResponse, ResponseContext};
 /// Maximum length of a line that is kept, in characters.
 const MAX_LINE: usize = 2000;
 
-/// Returns the waiting lines about the questions of `review`, as the replies that they came in. An answer that was given
-/// since has settled its line.
+/// Returns the waiting lines about the questions of `review`, as the replies that they came in.
 pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedResponse> {
     let mut replies: Vec<ReceivedResponse> = Vec::new();
-    if review.state == ReviewState::Closed {
-        return replies;
-    }
-    for line in &review.dossier.unclear_lines {
+    for line in waiting_lines(workspace, review) {
         let LineTopic::Question(question, route) = &line.topic else { continue };
-        let stored = review.lanes.get(&line.member).and_then(|it| it.answers.get(question));
-        let given = stored
-            .and_then(|it| Some(it.now.answer.as_ref()?.recording?.sent.unwrap_or(it.now.at)));
-        let sender = workspace.members.get(&line.member);
-        if given >= Some(line.sent) || !sender.is_some_and(|it| it.guest && it.removed.is_none()) {
-            continue;
-        }
         let mut answer = ReceivedAnswer::unclear(question.clone(), &line.text);
         answer.entry.note = Some(line.text.clone());
         let reply = empty_reply(line, *route);
@@ -43,12 +32,6 @@ pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedRe
         }
     }
     replies
-}
-
-/// Returns whether a line of `member` about a question waits.
-pub fn has_line_of(workspace: &Workspace, review: &Review, member: MemberId) -> bool {
-    review.dossier.unclear_lines.iter().any(|it| it.member == member)
-        && about_questions(workspace, review).iter().any(|it| it.respondent == Some(member))
 }
 
 fn empty_reply(line: &UnclearLine, route: AnswerRoute) -> ReceivedResponse {

@@ -27,6 +27,7 @@ use muster_sync::{
             Attached, AttachedFile, BundleImportMode, Committed, ExportedFile, FolderSummary,
             ImportedBundle, JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, SyncSummary,
         },
+        state::Handouts,
     },
     replica::VerifyReport,
     transport::net::ProxyUrl,
@@ -83,6 +84,7 @@ requests! {
     MakeTickets { workspace: WorkspaceId, changeset: Changeset, invitations: Vec<InvitationTerms> }
         = make_tickets -> Vec<Ticket>;
     KeepEmailAddresses { workspace: WorkspaceId, addresses: BTreeMap<String, String> } = keep_email_addresses -> ();
+    NoteHandouts { workspace: WorkspaceId, handouts: Handouts } = note_handouts -> ();
     AnswerRequestFile { bytes: Vec<u8>, decision: JoinDecision } = answer_request_file -> JoinFile;
     ReadKeptCode { workspace: WorkspaceId } = kept_recovery_code -> Option<RecoverySecret>;
     ConfirmErasures { workspace: WorkspaceId, orders: Vec<EnvelopeId> } = confirm_erasures -> ();

@@ -4,7 +4,7 @@ use egui::{Context, Ui};
 use muster_base::ids::{InviteId, MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
-    people::{assignment, waiting::WaitingSubject},
+    people::assignment,
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{
@@ -49,7 +49,6 @@ pub enum CollectAction {
     Answer(Option<MemberId>),
     /// Submits the user's own answers.
     Submit(ReviewId),
-    Accept(WaitingSubject),
     /// Writes requests or reminders to these members.
     Ask(RequestMedium, Vec<MemberId>),
     ChooseReply,
@@ -148,7 +147,7 @@ impl Offer {
 }
 
 /// Carries out `action`, or opens its dialog.
-pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: CollectAction) {
+pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: CollectAction) {
     let Some(workspace) = cx.workspace() else { return };
     match action {
         CollectAction::AddPeople => cx.drafts.page.add.open(None),
@@ -168,7 +167,6 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Answer)]);
         }
         CollectAction::Submit(review) => cx.commit(&SubmitAnswers { review, guest: None }),
-        CollectAction::Accept(subject) => cx.commit(&*subject.accept()),
         CollectAction::Ask(medium, members) => ask::begin(ctx, cx, medium, members),
         CollectAction::ChooseReply => ask::choose_reply(ctx, cx),
         CollectAction::OpenFile => cx.route(Route::OpenFile),
@@ -179,7 +177,7 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
                 if is_assigned { (dimensions, Vec::new()) } else { (Vec::new(), dimensions) };
             assign(ctx, cx, member, add, remove);
         }
-        CollectAction::InviteAgain(id) => invite::invite_again(cx, id),
+        CollectAction::InviteAgain(id) => invite::invite_again(cx, &[id]),
         CollectAction::ChangeShare(member, share) => {
             if let Some(review) = cx.review() {
                 cx.commit(&workspace.change_share(review, member, &share));
@@ -209,8 +207,8 @@ pub(crate) fn end_collecting(cx: &mut PageContext<'_, Drafts>) {
 
 /// Asks `member` for their open questions, in the way in which they answer.
 pub(crate) fn ask_member(ctx: &Context, cx: &mut PageContext<'_, Drafts>, member: MemberId) {
-    let book = cx.drafts.page.requests.book.as_ref();
-    let action = if book.and_then(|it| it.route(member)) == Some(AnswerRoute::Interview) {
+    let route = cx.synced_workspace().and_then(|it| it.sync.contact_log.route(member));
+    let action = if route == Some(AnswerRoute::Interview) {
         CollectAction::Answer(Some(member))
     } else {
         CollectAction::Ask(RequestMedium::Mails, vec![member])

@@ -1,4 +1,4 @@
-//! Model of Collect: its rows, and the next step of the review.
+//! Model of Collect: its rows, buttons and menu.
 
 mod contact;
 mod roster;
@@ -11,10 +11,10 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    navigation::screen::Screen,
+    collect::participant::Roll,
     people::{
         assignment::LeftOut,
-        waiting::{WaitingItem, next_latecomer, waiting_items},
+        waiting::{WaitingItem, waiting_items},
     },
     text::{i18n::tr, labels, versions},
 };
@@ -31,13 +31,13 @@ use super::action::{CollectAction, Offer};
 use crate::{
     collect::ask::data::RequestMedium,
     page::{
-        agenda::undecided_count,
         answer_check::{AnswerCheck, LostChanges, lost_changes},
         rights::why_no_new_review,
     },
 };
 
-pub use row::{CollectRow, GUEST_ROUTES, RowStage, route_label};
+pub use muster_core::collect::participant::Stage;
+pub use row::{CollectRow, GUEST_ROUTES, route_label};
 
 /// Everything that the page is computed from.
 #[derive(Debug, Clone, Copy)]
@@ -46,7 +46,7 @@ pub struct CollectContext<'a> {
     pub workspace: &'a Workspace,
     pub review: &'a Review,
     pub framework: &'a Framework,
-    /// The requests to guests, once they are read.
+    /// The requests with the words of those who were asked, once they are read.
     pub book: Option<&'a RequestBook>,
     pub now: Timestamp,
 }
@@ -69,9 +69,7 @@ pub struct CollectPage {
     pub subtitle: String,
     /// The link that changes the due date.
     pub due: Option<Offer>,
-    /// The next step; `None` while the user can only wait.
-    pub next: Option<Offer>,
-    /// Further buttons of the header.
+    /// The buttons of the header. One of them may be the next step.
     pub buttons: Vec<Offer>,
     /// Rare actions.
     pub menu: Vec<Offer>,
@@ -133,7 +131,7 @@ impl CollectContext<'_> {
         let questions_of = |row: &CollectRow| -> BTreeSet<&NodeId> {
             framework.assigned_questions(&row.assigned).into_iter().map(|it| &it.id).collect()
         };
-        let taking_part = rows.iter().enumerate().filter(|(_, it)| it.stage != RowStage::Declined);
+        let taking_part = rows.iter().enumerate().filter(|(_, it)| it.stage != Stage::Declined);
         let people: Vec<_> = taking_part.map(|(index, it)| (index, questions_of(it))).collect();
         let dimensions = framework.dimensions().iter().filter_map(|dimension| {
             let asked = review
@@ -174,9 +172,9 @@ impl CollectPage {
     pub fn new(context: &CollectContext<'_>) -> Self {
         let CollectContext { workspace, review, .. } = *context;
         let dimensions = context.dimensions();
-        let rows = row::rows(context, &dimensions);
+        let roll = Roll::new(context.synced, review, context.framework, context.now);
+        let rows = row::rows(context, roll.participants(), &dimensions);
         let coverage = context.coverage(&rows);
-        let next = next_step(context, &rows);
         let mut buttons = Vec::new();
         if context.is_asking() && context.may(Permission::AddGuest) {
             buttons.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
@@ -185,16 +183,14 @@ impl CollectPage {
             buttons.push(Offer::new(ending_label(review), CollectAction::EndCollecting));
         }
         if context.is_collecting() && rows.iter().all(|it| it.is_me) {
-            buttons.extend(own_step(context, &rows));
+            buttons.extend(own_questions(context, &rows));
         }
-        buttons.retain(|it| Some(it) != next.as_ref());
         let due =
             if review.due.is_some() { tr!("collect-due-change") } else { tr!("collect-due-set") };
         let may_set_due = context.is_collecting() && context.may(Permission::SetDue(review.id));
         Self {
             subtitle: context.subtitle(),
             due: may_set_due.then(|| Offer::new(due, CollectAction::EditReview)),
-            next,
             buttons,
             menu: menu(context, &rows),
             coverage,
@@ -232,8 +228,6 @@ impl CollectPage {
         } else if let Some(reason) = why_no_new_review(workspace) {
             format!("{} {reason}.", tr!("collect-no-review"))
         } else {
-            page.next =
-                Some(Offer::new(tr!("rights-review-open"), CollectAction::Go(Screen::NewReview)));
             tr!("collect-no-review").to_owned()
         };
         if workspace.may(Permission::AddGuest).is_ok() {
@@ -252,89 +246,27 @@ pub fn ending_label(review: &Review) -> &'static str {
     }
 }
 
-/// Returns the step after collecting: the discussion, or the result if nothing is left to discuss.
-pub fn step_after_collecting(workspace: &Workspace, review: &Review) -> (String, Screen) {
-    let n = undecided_count(workspace, review);
-    if n == 0 {
-        (tr!("overview-result").to_owned(), Screen::Result)
-    } else {
-        (tr!("collect-discuss", n = n), Screen::Discuss)
-    }
-}
-
 fn members_where(rows: &[CollectRow], is_wanted: impl Fn(&CollectRow) -> bool) -> Vec<MemberId> {
     rows.iter().filter(|it| is_wanted(it)).filter_map(|it| it.member).collect()
 }
 
-/// Returns the offer to ask all who haven't been sent their questions, if there are any.
-fn first_request(rows: &[CollectRow]) -> Option<Offer> {
-    let members = members_where(rows, |it| it.stage == RowStage::NotAsked && it.gets_mail());
-    let label = tr!("collect-ask-all", n = members.len());
-    (!members.is_empty())
-        .then(|| Offer::new(label, CollectAction::Ask(RequestMedium::Mails, members)))
-}
-
 /// Returns the offer to remind all who were asked and aren't done, if there are any.
 fn reminder(rows: &[CollectRow]) -> Option<Offer> {
-    let members = members_where(rows, |it| it.stage == RowStage::Waiting && it.gets_mail());
+    let members = members_where(rows, |it| it.stage == Stage::Waiting && it.gets_mail);
     let label = tr!("collect-remind-all", n = members.len());
     (!members.is_empty())
         .then(|| Offer::new(label, CollectAction::Ask(RequestMedium::Mails, members)))
 }
 
-/// Returns the step to the user's own questions, unless they are done.
-fn own_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
+/// Returns the way to the user's own questions, unless they are done.
+fn own_questions(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
     rows.iter().find(|it| it.is_me && it.stage.is_missing())?;
-    if row::is_ready_to_submit(context) {
-        return Some(Offer::new(tr!("answer-send"), CollectAction::Submit(context.review.id)));
-    }
     let label = if context.has_user_begun() {
         tr!("collect-answer-on")
     } else {
         tr!("collect-answer-mine")
     };
     Some(Offer::new(label, CollectAction::Answer(None)))
-}
-
-/// Returns the most urgent step. Asking comes before the user's own work, so that the others can answer meanwhile.
-fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
-    if let Some((label, subject)) = next_latecomer(context.workspace, context.review) {
-        return Some(Offer::new(label, CollectAction::Accept(subject)));
-    }
-    if !context.is_collecting() {
-        let (label, screen) = step_after_collecting(context.workspace, context.review);
-        return first_request(rows).or_else(|| Some(Offer::new(label, CollectAction::Go(screen))));
-    }
-    let own = own_step(context, rows);
-    if !context.may(Permission::Reveal(context.review.id)) {
-        return own;
-    }
-    let has_answers = rows.iter().any(|it| it.stage == RowStage::Done);
-    if rows.iter().all(|it| it.is_me) && (!has_answers || context.workspace.is_alone()) {
-        return Some(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
-    }
-    if let Some(request) = first_request(rows) {
-        return Some(request);
-    }
-    if let Some(row) = rows.iter().find(|it| it.needs_invitation()) {
-        let label = tr!("continue-invite", name = &row.name);
-        return Some(Offer::new(label, row.step.clone()?.action));
-    }
-    if own.is_some() {
-        return own;
-    }
-    if let Some(row) = rows.iter().find(|it| it.stage.is_missing() && it.is_interviewed()) {
-        let label = tr!("collect-interview-with", name = &row.name);
-        return Some(Offer::new(label, CollectAction::Answer(row.member)));
-    }
-    // A guest who has replied may leave questions out.
-    let awaited = context.workspace.awaited_members(context.review);
-    let is_awaited =
-        |row: &CollectRow| row.route.is_none() || row.member.is_none_or(|it| awaited.contains(&it));
-    if rows.iter().any(|it| !it.is_me && it.stage.is_missing() && is_awaited(it)) {
-        return if context.is_overdue() { reminder(rows) } else { None };
-    }
-    has_answers.then(|| Offer::new(tr!("collect-end"), CollectAction::EndCollecting))
 }
 
 fn menu(context: &CollectContext<'_>, rows: &[CollectRow]) -> Vec<Offer> {
@@ -349,7 +281,7 @@ fn menu(context: &CollectContext<'_>, rows: &[CollectRow]) -> Vec<Offer> {
     if context.may(Permission::Ask(review)) {
         menu.extend(reminder(rows));
         let guests = members_where(rows, |it| {
-            it.stage.is_missing() && it.stage != RowStage::Blocked && it.route.is_some()
+            it.stage.is_missing() && it.stage != Stage::Blocked && it.route.is_some()
         });
         if !guests.is_empty() {
             menu.push(Offer::new(

@@ -3,11 +3,11 @@
 use egui::Ui;
 use muster_core::{
     caution::describe_caution,
+    collect::participation::waiting_lines,
     discuss::discussion,
-    navigation::screen::Screen,
+    navigation::{self, screen::Screen},
     text::{advice::Advice, i18n::tr, labels},
 };
-use muster_intake::response::waiting;
 use muster_model::{
     control::{ReviewState, op::Secrecy},
     review::Reveal,
@@ -18,7 +18,7 @@ use muster_sync::node::command::Committed;
 
 use super::{
     Drafts,
-    data::{self, CollectPage, RowStage},
+    data::{self, CollectPage, Stage},
 };
 use crate::{
     command::Effect,
@@ -105,7 +105,7 @@ fn draw_participation(
     page: &CollectPage,
     review: &Review,
 ) -> Vec<Advice> {
-    let done = page.rows.iter().filter(|it| it.stage == RowStage::Done).count();
+    let done = page.rows.iter().filter(|it| it.stage == Stage::Done).count();
     let missing: Vec<_> = page.rows.iter().filter(|it| it.stage.is_missing()).collect();
     if missing.is_empty() {
         text::body(ui, &tr!("collect-are-done", n = done, total = done));
@@ -122,10 +122,9 @@ fn draw_participation(
     let mut unclear = Vec::new();
     let mut silent = Vec::new();
     for row in others {
-        let has_line = cx
-            .workspace()
-            .zip(row.member)
-            .is_some_and(|(workspace, member)| waiting::has_line_of(workspace, review, member));
+        let has_line = cx.workspace().is_some_and(|workspace| {
+            waiting_lines(workspace, review).any(|it| Some(it.member) == row.member)
+        });
         let names = if has_line { &mut unclear } else { &mut silent };
         names.push(row.name.as_str());
     }
@@ -144,12 +143,17 @@ fn leave_when_written(
         None => return CollectDialog::Ending(task),
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(_)) => {
-            if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
-                let (_, next) = data::step_after_collecting(workspace, review);
-                let screen = if discussion::concerns(workspace, review).is_empty() {
-                    next
-                } else {
+            if let Some((situation, review)) =
+                cx.state.situation(cx.node_state, cx.now).zip(cx.review())
+            {
+                let workspace = &situation.synced.workspace;
+                // People's concerns are read before the result, even if nothing is left to decide.
+                let screen = if discussion::count_undecided(workspace, review) > 0
+                    || !discussion::concerns(workspace, review).is_empty()
+                {
                     Screen::Discuss
+                } else {
+                    navigation::first_page(situation, Some(review))
                 };
                 cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
             }

@@ -33,12 +33,15 @@ use muster_model::{
     snapshot::Workspace,
 };
 use muster_report::profile::ProfileText;
-use muster_sync::{format::ticket::Ticket, node::state::SyncedWorkspace};
+use muster_sync::{
+    format::ticket::Ticket,
+    node::state::{Handouts, SyncedWorkspace},
+};
 
 use super::{Drafts, SyncActivity};
 use crate::{
     bridge::{
-        requests::{KeepEmailAddresses, MakeTickets},
+        requests::{KeepEmailAddresses, MakeTickets, NoteHandouts},
         safety::SecureWorkspace,
     },
     command::Effect,
@@ -85,6 +88,8 @@ pub struct InviteDraft {
     mailed: BTreeSet<InviteId>,
     /// A ticket file that is being saved.
     saving: Task<PathBuf, String>,
+    /// The invitation in that file.
+    being_saved: Option<InviteId>,
     /// A mail that is being written, to open it.
     mailing: Task<(InviteId, PathBuf), String>,
 }
@@ -128,27 +133,41 @@ pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-/// Shows an invitation again. If its ticket has expired, is no longer known or names an earlier way of exchange, a new
+/// Shows invitations again. If a ticket has expired, is no longer known or names an earlier way of exchange, a new
 /// invitation repeats it. The earlier one stays valid.
-pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
-    let Some((workspace, invite)) = cx.workspace().and_then(|it| Some((it, it.invites.get(&id)?)))
-    else {
-        return;
-    };
-    let known = cx.drafts.invite.made.get(&id).zip(cx.synced_workspace());
-    if known.is_some_and(|(made, it)| data::names_way(&made.1, &it.sync))
-        && why_unusable(invite, cx.now).is_none()
-    {
-        cx.drafts.invite.shown = vec![id];
-        return;
+pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, invitations: &[InviteId]) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    let workspace = synced.workspace.as_ref();
+    let mut usable = Vec::new();
+    let mut wanted = Vec::new();
+    for invite in invitations.iter().filter_map(|it| workspace.invites.get(it)) {
+        let known = cx.drafts.invite.made.get(&invite.id);
+        if known.is_some_and(|(_, ticket)| data::names_way(ticket, &synced.sync))
+            && why_unusable(invite, cx.now).is_none()
+        {
+            usable.push(invite.id);
+            continue;
+        }
+        let name = invite.name.clone();
+        let recipient = Contact { name: name.clone(), address: address_of(cx, &name) };
+        let ticket = CreateTicket {
+            invitee: Invitee::of(invite),
+            name,
+            dimensions: invite.dimensions.clone(),
+        };
+        match data::ticket_terms(workspace, &ticket, cx.now) {
+            Ok(terms) => wanted.push(WantedInvitation { recipient, terms }),
+            Err(reason) => return cx.show_failure(Advice::new(reason, "")),
+        }
     }
-    let invitee = invite.member.map_or(Invitee::NewMember(invite.role), Invitee::DeviceOf);
-    let ticket =
-        CreateTicket { invitee, name: invite.name.clone(), dimensions: invite.dimensions.clone() };
-    let recipient = Contact { name: invite.name.clone(), address: address_of(cx, &invite.name) };
-    match data::ticket_terms(workspace, &ticket, cx.now) {
-        Ok(terms) => begin(cx, vec![WantedInvitation { recipient, terms }]),
-        Err(reason) => cx.show_failure(Advice::new(reason, "")),
+    cx.drafts.invite.shown = usable;
+    begin(cx, wanted);
+}
+
+/// Notes that the user has got the invitation `id`, to pass it on.
+fn note_handout(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
+    if let Some(workspace) = cx.state.workspace {
+        cx.send(NoteHandouts { workspace, handouts: Handouts::of_invitation(id, cx.now) });
     }
 }
 
@@ -247,6 +266,8 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
                 step.add_invitations(&tickets);
                 cx.effects.push(Effect::RecordUndo(step));
             }
+            let invitations = tickets.iter().map(|it| (it.invite_id(), None)).collect();
+            let handouts = Handouts { invitations, ..Handouts::default() };
             let mut addresses = BTreeMap::new();
             for (wanted, mut ticket) in making.into_iter().zip(tickets) {
                 ticket.reply_to = cx.state.read_profile(ProfileText::Email);
@@ -257,6 +278,7 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
                 draft.made.insert(ticket.invite_id(), (wanted.recipient, ticket));
             }
             cx.drafts.page.finish_adding();
+            cx.send(NoteHandouts { workspace: workspace.id, handouts });
             if !addresses.is_empty() {
                 cx.send(KeepEmailAddresses { workspace: workspace.id, addresses });
             }
@@ -270,6 +292,9 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
 fn finish_files(cx: &mut PageContext<'_, Drafts>) {
     match cx.drafts.invite.saving.take() {
         Some(Ok(path)) => {
+            if let Some(id) = cx.drafts.invite.being_saved.take() {
+                note_handout(cx, id);
+            }
             let headline = tr!("invite-saved", path = path.display().to_string());
             cx.push_effect(Effect::ShowSavedFile(
                 path,
@@ -283,6 +308,7 @@ fn finish_files(cx: &mut PageContext<'_, Drafts>) {
     match cx.drafts.invite.mailing.take() {
         Some(Ok((id, path))) => {
             cx.drafts.invite.mailed.insert(id);
+            note_handout(cx, id);
             cx.push_effect(Effect::OpenFile(path));
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, "")),
@@ -369,9 +395,11 @@ fn draw_ticket_buttons(
     if Button::icon_only(icon::DOWNLOAD, &name(save)).ui(ui).clicked() {
         let file = ticket_file(ticket);
         cx.drafts.invite.saving = files::save_bytes(ui.ctx(), &file.name, file.bytes);
+        cx.drafts.invite.being_saved = Some(id);
     }
     if Button::link(copy).name(&name(copy)).ui(ui).clicked() {
         cx.push_effect(Effect::Copy(invitation::letter(ticket), tr!("invite-letter")));
+        note_handout(cx, id);
     }
     let style = if next == Some(id) { Button::primary } else { Button::secondary };
     if cx.drafts.invite.mailed.contains(&id) {

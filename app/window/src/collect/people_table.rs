@@ -7,7 +7,7 @@ use muster_model::{control::ReviewState, people::sharing::Share};
 use super::{
     Drafts, NARROW_PAGE,
     action::{CollectAction, Offer},
-    data::{CollectPage, CollectRow, RowStage, route_label},
+    data::{CollectPage, CollectRow, Stage, route_label},
     draw_menu, person,
 };
 use crate::{
@@ -200,7 +200,7 @@ fn draw_row(
     let read_only = cx.read_only();
     let mut changed = None;
     let mut draw_details = |ui: &mut Ui| {
-        if row.stage == RowStage::Outside || page.dimensions.is_empty() {
+        if row.stage == Stage::Outside || page.dimensions.is_empty() {
             let width = widths.progress + widths.dimensions + widths.state;
             return line_cell(ui, width, |ui| drop(text::body_line(ui, &row.state)));
         }
@@ -301,7 +301,7 @@ fn draw_row_menu(
 fn draw_progress(ui: &mut Ui, row: &CollectRow) {
     if let Some(count) = row.progress {
         let colors = theme::colors(ui);
-        let ink = if row.stage == RowStage::Done {
+        let ink = if row.stage == Stage::Done {
             colors.good.ink
         } else if row.is_me || row.presence == Some(Presence::Online) {
             colors.accent
@@ -315,8 +315,8 @@ fn draw_progress(ui: &mut Ui, row: &CollectRow) {
 
 /// Draws the state as text, or as a chip if the user has to act. Screen readers add the progress.
 fn draw_state(ui: &mut Ui, row: &CollectRow) {
-    let needs_action = matches!(row.stage, RowStage::Blocked | RowStage::Late)
-        || (row.stage == RowStage::Unassigned && !row.is_me);
+    let needs_action = matches!(row.stage, Stage::Blocked | Stage::Late)
+        || (row.stage == Stage::Unassigned && !row.is_me);
     let name = match row.progress {
         Some(it) => {
             tr!("collect-count", state = &row.state, answered = it.answered, total = it.total)

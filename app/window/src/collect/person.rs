@@ -19,7 +19,7 @@ use muster_sync::format::request_book::AskedMember;
 use super::{
     Drafts,
     action::{self, CollectAction},
-    data::{CollectRow, RowStage},
+    data::{CollectRow, Stage},
     invite,
 };
 use crate::{
@@ -62,8 +62,8 @@ pub(super) fn ui(
     let Some(synced) = cx.synced_workspace() else { return };
     let Some(member) = row.member.and_then(|it| synced.workspace.members.get(&it)) else { return };
     let frame = Frame::new().inner_margin(MARGIN);
-    if !row.contact.words.is_empty() && row.stage != RowStage::Done {
-        frame.show(ui, |ui| text::small(ui, &tr!("labels-quoted", text = &row.contact.words)));
+    if !row.words.is_empty() && row.stage != Stage::Done {
+        frame.show(ui, |ui| text::small(ui, &tr!("labels-quoted", text = &row.words)));
     }
     if !cx.drafts.person.unfolded.contains(&member.id) {
         return;

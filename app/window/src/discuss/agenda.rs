@@ -5,7 +5,7 @@ use std::sync::Arc;
 use egui::{Align, Key, Label, Layout, RichText, Ui, UiBuilder, Vec2};
 use muster_base::ids::NodeId;
 use muster_core::{
-    discuss::discussion::{AgreementState, describe_stake},
+    discuss::discussion::{self, AgreementState, describe_stake},
     navigation::screen::Screen,
     text::i18n::tr,
 };
@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     command::Effect,
-    page::{PageContext, agenda::undecided_count, filter, keys, question_list::QuestionRows},
+    page::{PageContext, filter, keys, question_list::QuestionRows},
     theme::{self, icon},
     widgets::{Button, ToggleState, layout, text},
 };
@@ -129,7 +129,7 @@ fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &Curre
     let agenda = question.agenda;
     let Some((_, row)) = agenda.current_row() else { return };
     ui.horizontal(|ui| {
-        let n = cx.workspace().map_or(0, |it| undecided_count(it, question.review));
+        let n = cx.workspace().map_or(0, |it| discussion::count_undecided(it, question.review));
         let left = tr!("agree-to-decide", n = n);
         let mut parts = Vec::from_iter(cx.state.is_full_screen().then_some(left.as_str()));
         parts.push(&question.card.context);

@@ -21,10 +21,7 @@ use muster_scoring::{
     framework::{Framework, Node},
 };
 
-use crate::{
-    discuss::grid::data::{GridCard, NameDisplay, review_note},
-    page::agenda::undecided_count,
-};
+use crate::discuss::grid::data::{GridCard, NameDisplay, review_note};
 
 pub use card::{AgreeCard, QuestionComment, RecordedAgreement};
 pub use form::{AgreementChoice, AgreementForm};
@@ -65,7 +62,7 @@ impl DiscussPage {
         Self {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
-            undecided: undecided_count(workspace, review),
+            undecided: discussion::count_undecided(workspace, review),
             concerns: discussion::concerns(workspace, review).len(),
             has_checks: review
                 .questions(framework)

@@ -23,15 +23,10 @@ pub struct Agenda {
 }
 
 impl Agenda {
-    /// Collects the agenda. The invented dates of the example count only while it is shown, or alone on this device.
+    /// Collects the agenda.
     pub fn new<D>(cx: &PageContext<'_, D>) -> Self {
-        let all = &cx.node_state.workspaces;
-        let counts = |it: &&Workspace| {
-            !muster_demo::is_example(&it.name)
-                || all.len() == 1
-                || cx.state.workspace == Some(it.id)
-        };
-        let workspaces = all.values().map(|it| it.workspace.as_ref()).filter(counts);
+        let all = cx.node_state.workspaces.values();
+        let workspaces = all.map(|it| it.workspace.as_ref()).filter(|it| needs_attention(cx, it));
         let items = calendar_dates(workspaces, local_time::local_day(cx.now));
         let (closed, dates): (Vec<_>, Vec<_>) = items.into_iter().partition(|it| it.is_closed);
         Self { dates, closed }
@@ -46,6 +41,13 @@ impl Agenda {
         let due = self.dates.iter().filter(|it| it.is_due()).count();
         (due > 0).then(|| tr!("home-due-count", n = due))
     }
+}
+
+/// Returns whether the steps and dates of `workspace` count. The example's do only while it is shown, or alone on this device.
+pub(super) fn needs_attention<D>(cx: &PageContext<'_, D>, workspace: &Workspace) -> bool {
+    !muster_demo::is_example(&workspace.name)
+        || cx.node_state.workspaces.len() == 1
+        || cx.state.workspace == Some(workspace.id)
 }
 
 /// The workspaces that aren't open.

@@ -1,11 +1,11 @@
-//! The list on Home of everything that is due, with one button for each job.
+//! The list on Home of the actions and routines that are due.
 
 use egui::Ui;
 use muster_base::ids::ActionId;
 use muster_core::{
     import::file_kind::client_file_name,
     navigation::screen::Screen,
-    plan::dates::{DatedItem, DueStep, awaits_next_review},
+    plan::dates::{DatedItem, DatedSubject, Duty, awaits_next_review},
     text::{advice::Advice, i18n::tr},
 };
 use muster_model::{content::action::ActionState, plan::SetActionState};
@@ -28,41 +28,47 @@ const DAY_WIDTH: f32 = 150.0;
 /// Width from which the day is beside the title instead of above it.
 const MIN_WIDTH_FOR_COLUMNS: f32 = 600.0;
 
-/// Draws the section.
+/// Returns the rows. Answers and the next review have dates too, but their steps are on the cards.
+fn rows(agenda: &Agenda) -> Vec<&DatedItem> {
+    let is_work =
+        |it: &DatedItem| matches!(it.subject, DatedSubject::Action(_) | DatedSubject::Routine(_));
+    agenda.dates.iter().filter(|it| it.is_due() && is_work(it)).collect()
+}
+
+/// Draws the section, unless it is empty.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agenda) {
-    let rows: Vec<_> = agenda.dates.iter().filter(|it| it.is_due()).collect();
-    let mut saves = false;
-    let calendar = |ui: &mut Ui| {
-        let has_dates = agenda.dates.iter().any(|it| it.has_deadline) || !agenda.closed.is_empty();
-        saves = has_dates && Button::link(tr!("home-calendar")).ui(ui).clicked();
-    };
-    layout::section_with_actions(ui, tr!("home-due"), calendar, |ui| {
+    for name in awaited_reviews(cx) {
+        text::body(ui, &tr!("home-review-awaited", name = name));
+    }
+    let rows: Vec<_> = rows(agenda).into_iter().enumerate().collect();
+    if rows.is_empty() {
+        return;
+    }
+    layout::section(ui, tr!("home-due"), |ui| {
         layout::card(ui, |ui| {
-            let is_waiting = draw_awaited_reviews(ui, cx);
-            if rows.is_empty() && !is_waiting {
-                text::body(ui, tr!("home-nothing-due"));
-                if let Some(it) = agenda.dates.first() {
-                    text::small(
-                        ui,
-                        &tr!(
-                            "home-next-date",
-                            day = it.describe_day(),
-                            title = &it.title,
-                            site = &it.site
-                        ),
-                    );
-                }
-            }
-            let numbered: Vec<_> = rows.iter().enumerate().collect();
-            list::shortened(ui, tr!("home-due"), &numbered, MAX_ROWS, |ui, (index, row)| {
-                let is_repeated = rows.iter().take(*index).any(|it| it.has_same_step(row));
-                draw_row(ui, cx, *index, row, row.step.filter(|_| !is_repeated));
+            list::shortened(ui, tr!("home-due"), &rows, MAX_ROWS, |ui, (index, row)| {
+                draw_row(ui, cx, *index, row);
             });
         });
     });
-    if saves {
-        save_calendar(ui, cx, &[agenda.dates.as_slice(), agenda.closed.as_slice()].concat());
+}
+
+/// Says that nothing is due, and names the next date, unless the section has content.
+pub(super) fn draw_nothing_due(ui: &mut Ui, cx: &PageContext<'_, HomeDraft>, agenda: &Agenda) {
+    if !rows(agenda).is_empty() || !awaited_reviews(cx).is_empty() {
+        return;
     }
+    layout::card(ui, |ui| {
+        text::body(ui, tr!("home-nothing-due"));
+        if let Some(it) = agenda.dates.first() {
+            let day = it.describe_day();
+            text::small(ui, &tr!("home-next-date", day = day, title = &it.title, site = &it.site));
+        }
+    });
+}
+
+/// Reports the calendar file once it is saved.
+pub(super) fn finish_saving(cx: &mut PageContext<'_, HomeDraft>) {
     match cx.drafts.calendar.take() {
         Some(Ok(path)) => {
             let headline = tr!("home-calendar-saved", path = path.display().to_string());
@@ -77,22 +83,19 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
     }
 }
 
-/// Names the overdue reviews that others have to start. Returns whether there are any.
-fn draw_awaited_reviews(ui: &mut Ui, cx: &PageContext<'_, HomeDraft>) -> bool {
+/// Returns the names of the organisations whose overdue review others have to start.
+fn awaited_reviews<'a>(cx: &PageContext<'a, HomeDraft>) -> Vec<&'a String> {
     let today = local_time::local_day(cx.now);
     let all = &cx.node_state.workspaces;
-    let waiting: Vec<_> = all
-        .values()
+    all.values()
         .filter(|it| awaits_next_review(&it.workspace, today))
         .filter(|old| !all.values().any(|new| old.workspace.is_continued_in(&new.workspace)))
-        .collect();
-    for synced in &waiting {
-        text::body(ui, &tr!("home-review-awaited", name = &synced.workspace.name));
-    }
-    !waiting.is_empty()
+        .map(|it| &it.workspace.name)
+        .collect()
 }
 
-fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeDraft>, dates: &[DatedItem]) {
+pub(super) fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agenda) {
+    let dates = &[agenda.dates.as_slice(), agenda.closed.as_slice()].concat();
     let only_site = dates.first().filter(|first| dates.iter().all(|it| it.site == first.site));
     let owner = only_site.map_or(tr!("shell-muster"), |it| &it.site);
     // Not translated: a file extension.
@@ -101,13 +104,7 @@ fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeDraft>, dates: &[DatedIte
         files::save_bytes(ui.ctx(), &name, muster_report::write_dates(dates).into_bytes());
 }
 
-fn draw_row(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, HomeDraft>,
-    index: usize,
-    row: &DatedItem,
-    step: Option<DueStep>,
-) {
+fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, index: usize, row: &DatedItem) {
     let title = &row.title;
     if index > 0 {
         layout::rule(ui);
@@ -115,13 +112,9 @@ fn draw_row(
     let has_columns = ui.available_width() >= MIN_WIDTH_FOR_COLUMNS;
     let mut is_pressed = false;
     let button = |ui: &mut Ui| {
-        let Some(label) = step.map(DueStep::label) else { return };
-        let button = if index == 0 {
-            Button::primary(label).ignores_enter()
-        } else {
-            Button::secondary(label)
-        };
-        is_pressed = button.name(&format!("{label}: {title}")).ui(ui).clicked();
+        let label =
+            if row.duty == Some(Duty::Do) { tr!("home-step-done") } else { tr!("home-step-open") };
+        is_pressed = Button::secondary(label).name(&format!("{label}: {title}")).ui(ui).clicked();
     };
     ui.spacing_mut().interact_size.y = 36.0;
     layout::row_with_controls(ui, button, |ui| {
@@ -138,7 +131,7 @@ fn draw_row(
         });
     });
     if is_pressed {
-        take_step(cx, row);
+        act_on(cx, row);
     }
 }
 
@@ -150,24 +143,21 @@ fn draw_day(ui: &mut Ui, row: &DatedItem) -> f32 {
     status::chip(ui, icon, &row.describe_day(), pair).rect.width()
 }
 
-fn take_step(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem) {
-    let Some(step) = item.step else { return };
+/// Marks the user's own work as done, and shows that of others on Plan.
+fn act_on(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem) {
     // Undo and the dialogs work on the workspace shown.
     cx.push_effect(Effect::OpenSite(item.workspace, item.review));
-    let (screen, route) = match step {
-        DueStep::MarkDone(action) => {
+    let route = match item.subject {
+        DatedSubject::Action(action) if item.duty == Some(Duty::Do) => {
             mark_done(cx, item, action);
-            (Screen::Home, None)
+            return cx.push_effect(Effect::Go(Screen::Home));
         }
-        DueStep::CompleteRoutine(routine) => (Screen::Plan, Some(Route::CompleteRoutine(routine))),
-        DueStep::AskForStatus(action) => (Screen::Plan, Some(Route::AskStatus(Some(action)))),
-        DueStep::ChooseOwner => (Screen::Plan, None),
-        DueStep::Answer => (Screen::Answer, Some(Route::AnswersOf(None))),
-        DueStep::Collect => (Screen::Collect, None),
-        DueStep::StartReview => (Screen::Home, Some(Route::NextReview)),
+        DatedSubject::Action(action) => Route::EditAction(action),
+        DatedSubject::Routine(routine) => Route::CompleteRoutine(routine),
+        DatedSubject::Answers | DatedSubject::NextReview => return,
     };
-    cx.push_effect(Effect::Go(screen));
-    cx.effects.extend(route.map(Effect::Route));
+    cx.push_effect(Effect::Go(Screen::Plan));
+    cx.route(route);
 }
 
 fn mark_done(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem, action: ActionId) {

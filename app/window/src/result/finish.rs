@@ -85,15 +85,15 @@ enum Choice {
 }
 
 /// Draws the button that opens the dialog, if the user may finish the review.
-pub(super) fn draw_button<'a>(
+pub(super) fn draw_button(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
-    style: fn(&'a str) -> Button<'a>,
-    why_not: Option<&'a str>,
+    why_not: Option<&str>,
 ) {
-    let button =
-        style(tr!("results-finish-review")).ignores_enter().why_not(cx.read_only().or(why_not));
+    let button = Button::secondary(tr!("results-finish-review"))
+        .ignores_enter()
+        .why_not(cx.read_only().or(why_not));
     if shown.workspace.may(Permission::CloseReview(shown.review.id)).is_ok()
         && button.ui(ui).clicked()
     {

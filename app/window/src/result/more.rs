@@ -1,12 +1,12 @@
 //! The rarely needed parts of Result: its menu with two dialogs, the links to further steps, and the footer.
 
 use egui::Ui;
-use muster_core::text::i18n::tr;
+use muster_core::{next_step::NextStep, text::i18n::tr};
 use muster_model::{control::ReviewState, rights::Permission};
 
 use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, sign_off};
 use crate::{
-    page::{PageContext, remedies, rights},
+    page::{PageContext, next_step, remedies, rights},
     plan,
     route::{Remedy, Route},
     theme::{self, icon},
@@ -37,9 +37,10 @@ pub(super) fn draw_footer(
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
+    let step = next_step::find(cx);
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing.x = theme::L;
-        for (label, route) in offered_routes(cx, shown) {
+        for (label, route) in offered_routes(cx, shown, &step) {
             if Button::link(&label).ui(ui).clicked() {
                 cx.route(route);
             }
@@ -92,12 +93,15 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
 }
 
 /// Returns the steps that may follow a result.
-fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(String, Route)> {
-    let review = shown.review;
+fn offered_routes(
+    cx: &PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    step: &NextStep,
+) -> Vec<(String, Route)> {
     let routes = [
         (may_import_earlier(cx), tr!("tables-title"), Route::ChooseEarlierReview(None)),
         (
-            may_start_next(cx, shown) && !review.is_imported(),
+            may_start_next(cx, shown) && *step != NextStep::StartNextReview,
             tr!("new-review-next"),
             Route::NextReview,
         ),
@@ -112,7 +116,7 @@ fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(
     offered.chain(correct.map(|it| (it.label, Route::Remedy(it.remedy, it.review)))).collect()
 }
 
-pub(super) fn may_start_next(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
+fn may_start_next(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
     let ShownReview { workspace, review, .. } = shown;
     review.state == ReviewState::Closed
         && workspace.current_reviews().iter().any(|it| it.id == review.id)

@@ -4,18 +4,18 @@ pub mod data;
 
 use egui::Ui;
 use muster_base::ids::ReviewId;
-use muster_core::{result::sign_off::SignOffRowState, text::i18n::tr};
+use muster_core::{next_step::NextStep, result::sign_off::SignOffRowState, text::i18n::tr};
 use muster_model::{
     intent::Changeset,
     review::{AskToSign, SignOff},
     rights::Permission,
-    snapshot::signing::{self, SignOffProgress},
+    snapshot::signing::SignOffProgress,
 };
 
 use super::{Drafts, ShownReview};
 use crate::{
     command::Effect,
-    page::{PageContext, cautions},
+    page::{PageContext, cautions, next_step},
     theme::{self, icon},
     widgets::{Button, dialog, field, layout, people, prose, text},
 };
@@ -30,23 +30,22 @@ pub struct SignOffDraft {
     is_choosing: bool,
 }
 
-/// Returns whether the user is asked to sign the review, and can do so now.
-pub(super) fn is_awaited(shown: ShownReview<'_>) -> bool {
-    let ShownReview { workspace, review, .. } = shown;
-    let mut waiting =
-        workspace.sign_off(review.id).into_iter().flat_map(signing::SignOff::waiting_members);
-    !review.can_be_amended() && waiting.any(|it| workspace.me == Some(it))
-}
-
 /// Draws the button that opens the dialog for signing.
-pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let why_not = cx.why_not(Permission::SignOff(shown.review.id));
     let button = Button::secondary(tr!("results-sign")).name(tr!("results-sign-name"));
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {
+        begin_signing(cx);
+    }
+    text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
+}
+
+/// Opens the dialog for signing the review shown.
+pub(crate) fn begin_signing(cx: &mut PageContext<'_, Drafts>) {
+    if let Some(shown) = cx.shown() {
         cx.drafts.page.dialog = None;
         cx.drafts.page.sign_off.signing = Some(SignOff::suggested(shown.workspace, shown.review));
     }
-    text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
 }
 
 /// Draws the content of the dialog Signatures.
@@ -59,8 +58,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
     dialog::scrolled(ui, |ui| {
         draw_headline(ui, &panel);
         ui.horizontal_wrapped(|ui| {
-            // A member who is asked has the button on the page.
-            if !shown.review.can_be_amended() && !is_awaited(shown) {
+            // As the next step, it is on the page.
+            if !shown.review.can_be_amended() && *next_step::find(cx) != NextStep::Sign {
                 draw_button(ui, cx, shown);
             }
             let ask = Button::secondary(tr!("results-ask-name")).selected(is_choosing);

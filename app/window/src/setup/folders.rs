@@ -12,6 +12,7 @@ use muster_core::{
     },
     text::{
         advice::{self, Advice},
+        day::format_ago,
         i18n::tr,
     },
     use_case::Outcome,
@@ -31,7 +32,6 @@ use crate::{
     command::Effect,
     files,
     page::PageContext,
-    state::sync_status,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -303,7 +303,7 @@ fn draw_folder(
     draw_problem(ui, cx, status);
     if status.problem.is_none() {
         let silence = Silence { workspace, sync, now: cx.now };
-        let format_time = |at| sync_status::format_ago(at, cx.now);
+        let format_time = |at| format_ago(at, cx.now);
         text::body(ui, &folder::describe_state(silence, status, format_time));
         if let Some([sentence, message]) = folder::describe_missing_users(workspace, status) {
             ui.horizontal_wrapped(|ui| {

@@ -5,7 +5,7 @@ use muster_base::ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
     collect::late::DecisionFormatter,
     navigation::screen::Screen,
-    text::{i18n::tr, labels},
+    text::{day::format_ago, i18n::tr, labels},
 };
 use muster_model::snapshot::{LaneView, QuestionHistory, decisions::AgreementStatus};
 use muster_scoring::framework::Node;
@@ -14,7 +14,6 @@ use super::drafts::ShellContext;
 use crate::{
     bridge::requests::History,
     page::ShownReview,
-    state::sync_status,
     task::Task,
     theme,
     widgets::{feedback, layout, prose::prose, text},
@@ -81,7 +80,7 @@ fn draw_answer_history(
             }
 
             let from = labels::device_name(workspace, past.value.device);
-            let when = sync_status::format_ago(past.value.at, now);
+            let when = format_ago(past.value.at, now);
             let description = match (past.counts, past.is_late) {
                 (true, _) => tr!("details-counts", when = when, from = from),
                 (false, true) => tr!("details-late", when = when, from = from),
@@ -141,7 +140,7 @@ fn draw_agreement_history(
             let agreement = agreed.map(|it| formatter.describe_agreement(&past.question, it));
             let agreement = agreement.unwrap_or_else(|| tr!("labels-taken-back").to_owned());
             text::body(ui, &labels::capitalize(&agreement));
-            let when = sync_status::format_ago(past.at, now);
+            let when = format_ago(past.at, now);
             let from = past.by.map_or_else(|| tr!("explain-somebody").to_owned(), name);
             let description = match past.status {
                 AgreementStatus::Current => tr!("details-counts", when = when, from = from),

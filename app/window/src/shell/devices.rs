@@ -1,14 +1,16 @@
 //! The status line of a team, and the list of devices that it opens.
 
 use egui::{Popup, PopupCloseBehavior, RectAlign, ScrollArea, Ui};
-use muster_core::people::devices::{self, ComparedDevice, DeviceAgreement, DeviceRoute};
+use muster_core::{
+    people::devices::{self, ComparedDevice, DeviceAgreement, DeviceRoute},
+    text::day::format_ago,
+};
 use muster_model::control::Member;
 use muster_sync::node::state::SyncedWorkspace;
 
 use super::{demo, drafts::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
-    state::sync_status::format_ago,
     theme::{self, icon},
     widgets::{
         Button, layout,

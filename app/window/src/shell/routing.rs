@@ -2,7 +2,7 @@
 
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
 
-use super::{continuation, correct, drafts::ShellContext, dropped_files, versions};
+use super::{continuation, correct, drafts::ShellContext, dropped_files, steps, versions};
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
@@ -146,6 +146,7 @@ fn sync_activity(cx: &ShellContext<'_>) -> SyncActivity {
 /// Passes `route` to the page that it leads to.
 pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
     match route {
+        Route::Step(step) => steps::take(ctx, cx, step),
         Route::AnswersOf(guest) => cx.drafts.answer.show_answers_of(guest),
         Route::DevicesOf(member) => cx.drafts.collect.person.unfold(member),
         Route::OwnDevices => {

@@ -3,6 +3,7 @@
 use egui::{Frame, Panel, ScrollArea, TextStyle, Ui};
 use muster_core::{
     brief::settled_tier,
+    discuss::discussion,
     navigation::{self, UserPart, screen::Screen},
     text::i18n::tr,
 };
@@ -15,7 +16,7 @@ use muster_system::local_time;
 use super::{drafts::ShellContext, status};
 use crate::{
     command::{Effect, WindowCommand},
-    page::{agenda::undecided_count, menus},
+    page::menus,
     theme::{self, icon},
     widgets::{Button, layout, sidebar_item},
 };
@@ -156,7 +157,7 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
     } else if screen == Screen::Collect && review.can_be_amended() {
         left(review.late_submissions.len() + workspace.invited_people(review).len())
     } else if screen == Screen::Discuss && review.state == ReviewState::Revealed {
-        left(undecided_count(workspace, review))
+        left(discussion::count_undecided(workspace, review))
     } else if screen == Screen::Result {
         let tier = settled_tier(workspace, review)?;
         (tier.chars().count() <= MAX_BADGE).then(|| tier.to_owned())

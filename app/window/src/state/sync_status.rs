@@ -170,15 +170,3 @@ fn describe_folder(status: &FolderStatus, silence: Silence<'_>) -> StatusEntry {
         n => StatusEntry::new(Urgency::Risk, tr!("state-folder-skipped", state = state, n = n)),
     }
 }
-
-/// Returns the time since `then` in words. `then` is the clock of the author's device, which may be wrong.
-pub fn format_ago(then: Timestamp, now: Timestamp) -> String {
-    let minutes = now.0.saturating_sub(then.0) / 60_000;
-    match minutes {
-        0 => tr!("state-just-now").to_owned(),
-        1..60 => tr!("state-minutes-ago", n = minutes),
-        60..1440 => tr!("state-hours-ago", n = minutes / 60),
-        1440..43_200 => tr!("state-days-ago", n = minutes / 1440),
-        _ => tr!("state-on-day", day = format_day_of(then)),
-    }
-}

@@ -21,7 +21,7 @@ use crate::{
         clock,
         command::{CommandError, EmailFile},
         local_values,
-        state::delivery::is_facilitator,
+        state::{Handouts, delivery::is_facilitator},
     },
 };
 
@@ -29,6 +29,8 @@ use crate::{
 const MAX_EMAIL: usize = 10_000_000;
 /// Name of the local value with the addresses.
 const EMAIL_ADDRESSES: &str = "email addresses";
+/// Name of the local value with the [`Handouts`].
+const HANDOUTS: &str = "handouts";
 
 impl OpenWorkspace {
     /// Packs the log for the devices of `readers`, without attached files.
@@ -123,6 +125,19 @@ impl OpenWorkspace {
     pub(super) fn read_email_addresses(&mut self) -> Result<(), CommandError> {
         self.email_addresses = local_values::read_value(&mut self.replica, EMAIL_ADDRESSES)?;
         Ok(())
+    }
+
+    pub(super) fn read_handouts(&mut self) -> Result<(), CommandError> {
+        self.handouts = local_values::read_value(&mut self.replica, HANDOUTS)?;
+        Ok(())
+    }
+
+    pub(in crate::node) fn note_handouts(&mut self, new: Handouts) -> Result<(), CommandError> {
+        // Another process may have noted some since.
+        self.read_handouts()?;
+        self.handouts.add(new);
+        self.has_changed = true;
+        local_values::write_value(&mut self.replica, HANDOUTS, &self.handouts)
     }
 
     /// Keeps `addresses`, which are by name. Empty ones change nothing.

@@ -212,6 +212,7 @@ impl OpenWorkspace {
             match self.replica.read_fully(Replica::snapshot_with_drafts) {
                 Ok(workspace) => {
                     let previous = std::mem::replace(&mut self.workspace, Arc::new(workspace));
+                    self.contact_log = Arc::new(self.replica.contact_log());
                     if previous.name != self.workspace.name {
                         self.store_name();
                     }

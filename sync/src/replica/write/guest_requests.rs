@@ -25,8 +25,9 @@ use crate::{
         encoding::decode_exact,
         keys::ContentKey,
         request_book::{
-            AskedMember, AskedOwner, ContactEntry, ContactEvent, ContactNote, FormOutline,
-            RequestBook, RequestExposure, RequestNote, RequestSettings, SentRequest, StatusRequest,
+            AskedMember, AskedOwner, ContactEntry, ContactEvent, ContactLog, ContactNote,
+            FormOutline, RequestBook, RequestExposure, RequestNote, RequestSettings, SentRequest,
+            StatusRequest,
         },
     },
     replica::{
@@ -59,6 +60,34 @@ struct OpenedBatch {
 impl Replica {
     /// Returns the requests that this device can read, without those of removed reviews.
     pub fn request_book(&mut self) -> RequestBook {
+        let mut book = self.book_without_text();
+        let asked = book.requests.iter().filter_map(|it| Some((it.review, it.member?)));
+        let asked = asked.chain(book.contacts.iter().map(|it| (it.review, it.member)));
+        self.read_free_text(asked.map(|(review, it)| FreeTextScope::Confidential(review).of(it)));
+        for request in &mut book.requests {
+            let stream =
+                request.member.map(|it| FreeTextScope::Confidential(request.review).of(it));
+            let subject = Subject::Address(request.code());
+            if let Some(address) = stream.and_then(|it| self.state.views.latest_text(it, &subject))
+            {
+                address.clone_into(&mut request.address);
+            }
+        }
+        for note in &mut book.contacts {
+            let stream = FreeTextScope::Confidential(note.review).of(note.member);
+            let free_text = self.state.views.latest_text(stream, &Subject::Contact(note.id));
+            free_text.unwrap_or_default().clone_into(&mut note.entry.words);
+        }
+        book
+    }
+
+    /// Returns how far asking has come. It reads no stream that a snapshot doesn't need.
+    pub fn contact_log(&self) -> ContactLog {
+        self.book_without_text().into_log()
+    }
+
+    /// Returns the book without the members' addresses and words, which are free text.
+    fn book_without_text(&self) -> RequestBook {
         let mut requests = Vec::new();
         let mut notes = Vec::new();
         let mut status = Vec::new();
@@ -89,24 +118,7 @@ impl Replica {
         };
         requests.retain(is_kept);
         status.retain(|it| is_kept(&it.sent));
-        let asked = requests.iter().filter_map(|it| Some((it.review, it.member?)));
-        let asked = asked.chain(contacts.iter().map(|it| (it.review, it.member)));
-        self.read_free_text(asked.map(|(review, it)| FreeTextScope::Confidential(review).of(it)));
-        for request in &mut requests {
-            let stream =
-                request.member.map(|it| FreeTextScope::Confidential(request.review).of(it));
-            let subject = Subject::Address(request.code());
-            if let Some(address) = stream.and_then(|it| self.state.views.latest_text(it, &subject))
-            {
-                address.clone_into(&mut request.address);
-            }
-        }
         contacts.retain(|it| !self.control().erasure.erased.contains(&it.member));
-        for note in &mut contacts {
-            let stream = FreeTextScope::Confidential(note.review).of(note.member);
-            let free_text = self.state.views.latest_text(stream, &Subject::Contact(note.id));
-            free_text.unwrap_or_default().clone_into(&mut note.entry.words);
-        }
         let mut book = RequestBook::new(requests).with_notes(notes).with_openings(openings);
         book.has_unreadable = has_unreadable;
         book.status_requests = status;

@@ -4,10 +4,10 @@ use std::path::{Path, PathBuf};
 
 use muster_base::names::is_same_name;
 use muster_core::{
+    collect::contact::ContactState,
     import::merge::{OlderValues, first_day},
     text::{i18n::tr, labels},
 };
-use muster_intake::ask::contact::ContactState;
 use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
     preview::{IntakeObstacle, IntakePreview, PreviewedResponse},

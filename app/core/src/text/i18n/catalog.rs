@@ -81,6 +81,7 @@ const AREAS: &[MessageArea] = &[
     area!("slides"),
     area!("state"),
     area!("status"),
+    area!("step"),
     area!("succession"),
     area!("tables"),
     area!("targets"),

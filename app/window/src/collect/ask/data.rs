@@ -5,17 +5,14 @@ use muster_base::{
     time::{Date, Timestamp},
 };
 use muster_core::{
+    collect::{
+        contact::{ContactState, ContactStatus},
+        participation,
+    },
     plan::telling,
     text::{duration::Workload, i18n::tr, labels},
 };
-use muster_intake::{
-    ask::{
-        contact::{ContactState, ContactStatus},
-        describe_wrong_address, request,
-    },
-    form::uses_form,
-    status,
-};
+use muster_intake::{ask::describe_wrong_address, form::uses_form, status};
 use muster_model::snapshot::{Review, Workspace};
 use muster_sync::{
     format::request_book::{AskedOwner, Letter, RequestBook},
@@ -53,7 +50,7 @@ impl AskRow {
         member: MemberId,
         letter: Letter,
     ) -> Self {
-        let status = ContactStatus::new(book, review.id, member);
+        let status = ContactStatus::new(&book.contacts, review.id, member);
         Self {
             member: Some(member),
             name: labels::member_name(workspace, member),
@@ -97,7 +94,7 @@ pub fn rows_to_ask(
     members: &[MemberId],
 ) -> Vec<AskRow> {
     let Some(framework) = workspace.framework_of(review) else { return Vec::new() };
-    let missing = request::missing(workspace, review, framework).into_iter();
+    let missing = participation::missing(workspace, review, framework).into_iter();
     missing
         .filter(|it| members.contains(&it.member.id))
         .map(|it| AskRow {
@@ -115,7 +112,7 @@ pub fn rows_to_tell(
     book: &RequestBook,
     now: Timestamp,
 ) -> Vec<AskRow> {
-    let mut members = telling::people_to_tell(workspace, review, book, now);
+    let mut members = telling::people_to_tell(workspace, review, &book.contacts, now);
     if members.is_empty() {
         members = telling::people_concerned(workspace, review, now);
     }
@@ -123,7 +120,7 @@ pub fn rows_to_tell(
         let mut row = AskRow::of_member(workspace, review, book, member, Letter::Thanks);
         // An earlier draft may lack their latest actions.
         row.is_opened = false;
-        let state = ContactStatus::new(book, review.id, member).state;
+        let state = ContactStatus::new(&book.contacts, review.id, member).state;
         if state == ContactState::Bounced {
             row.has_field = true;
             state.label().clone_into(&mut row.workload);

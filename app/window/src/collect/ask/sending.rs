@@ -3,9 +3,12 @@
 use std::{sync::Arc, time::Duration};
 
 use egui::{Context, OpenUrl};
-use muster_core::text::i18n::{self, tr};
+use muster_core::{
+    collect::contact::ContactStatus,
+    text::i18n::{self, tr},
+};
 use muster_intake::{
-    ask::{Ask, AskPurpose, AskTarget, RequestFile, answers::EmailAnswers, contact::ContactStatus},
+    ask::{Ask, AskPurpose, AskTarget, RequestFile, answers::EmailAnswers},
     status::request::{self, AskStatus},
 };
 use muster_model::content::edit::Contact;
@@ -205,7 +208,7 @@ impl AskDialog {
     ) {
         let Some(review) = cx.review() else { return };
         let to_change = |member| {
-            let letter = ContactStatus::new(&self.book, review.id, member).draft?;
+            let letter = ContactStatus::new(&self.book.contacts, review.id, member).draft?;
             Some(AskedMember::noting(member, ContactEntry::new(event(letter), cx.now)))
         };
         let changes = rows.filter_map(|it| it.member).filter_map(to_change).collect();

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use muster_base::time::Timestamp;
 use muster_core::{
+    collect::participant::Participant,
     people::{devices, invite::open_invitation},
     setup::folder::shared_folder,
     text::{
@@ -14,12 +15,10 @@ use muster_core::{
 use muster_model::{
     control::{Invite, Member, op::RenameTarget},
     rights::Permission,
-    snapshot::Workspace,
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_system::local_time;
 
-use super::{CollectRow, RowStage};
+use super::{CollectRow, Stage};
 use crate::collect::{
     action::{CollectAction, Offer},
     member_actions::data::MemberAction,
@@ -36,7 +35,7 @@ pub(super) fn current_rows(synced: &SyncedWorkspace, now: Timestamp) -> Vec<Coll
     sort(
         members
             .map(|it| member_row(synced, it))
-            .chain(invites.map(|it| invitation_row(workspace, it, now))),
+            .chain(invites.map(|it| invitation_row(synced, it, now))),
     )
 }
 
@@ -62,7 +61,7 @@ pub(super) fn former_rows(
     sort(
         members
             .map(|it| member_row(synced, it))
-            .chain(invites.map(|it| invitation_row(workspace, it, now))),
+            .chain(invites.map(|it| invitation_row(synced, it, now))),
     )
 }
 
@@ -84,38 +83,29 @@ fn member_row(synced: &SyncedWorkspace, member: &Member) -> CollectRow {
         name: labels::member_label(&synced.workspace, member.id).name,
         is_me: synced.workspace.me == Some(member.id),
         seniority: member.seniority,
-        stage: RowStage::Outside,
+        stage: Stage::Outside,
         state: state.to_owned(),
         menu: member_menu(synced, member),
         ..CollectRow::default()
     }
 }
 
-pub(super) fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timestamp) -> CollectRow {
-    let is_author_gone = workspace.members.get(&invite.by).is_none_or(|it| it.removed.is_some());
-    let (stage, progress) = if invite.revoked && is_author_gone {
-        (
-            RowStage::Outside,
-            tr!("people-stranded-gone", by = labels::member_label(workspace, invite.by).name),
-        )
-    } else if invite.revoked {
-        (RowStage::Outside, tr!("collect-invitation-withdrawn").to_owned())
-    } else if invite.expires <= now {
-        (RowStage::NotAsked, tr!("collect-invitation-expired").to_owned())
-    } else if invite.expires == Invite::WHILE_COLLECTING {
-        (RowStage::Invited, tr!("collect-invited-plain").to_owned())
-    } else {
-        let day = labels::format_day(local_time::local_day(invite.expires));
-        (RowStage::Invited, tr!("collect-invited", day = day))
-    };
+pub(super) fn invitation_row(
+    synced: &SyncedWorkspace,
+    invite: &Invite,
+    now: Timestamp,
+) -> CollectRow {
+    let workspace = &synced.workspace;
+    let Participant { name, stage, state, .. } = Participant::invited(synced, invite, now);
+    let is_unsent = stage == Stage::NotAsked && invite.expires > now;
+    let label = if is_unsent { tr!("collect-invite") } else { tr!("people-deed-back") };
     let may_invite = workspace.may(Permission::Invite(invite.role)).is_ok();
     CollectRow {
         invitation: Some(invite.id),
-        name: invite.name.clone(),
+        name,
         stage,
-        state: progress,
-        step: may_invite
-            .then(|| Offer::new(tr!("people-deed-back"), CollectAction::InviteAgain(invite.id))),
+        state,
+        step: may_invite.then(|| Offer::new(label, CollectAction::InviteAgain(invite.id))),
         menu: (!invite.revoked)
             .then(|| Offer::for_invitation(workspace, invite))
             .into_iter()

@@ -11,6 +11,7 @@ use muster_core::{
     },
     setup::silence::peers,
     text::{
+        day::format_ago,
         i18n::tr,
         labels::{self, why_unusable},
     },
@@ -26,10 +27,7 @@ use muster_sync::{
 };
 use muster_system::local_time;
 
-use crate::{
-    collect::{action::Offer, member_actions::data::MemberAction},
-    state::sync_status,
-};
+use crate::collect::{action::Offer, member_actions::data::MemberAction};
 
 /// Content of an unfolded row.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -63,8 +61,7 @@ impl PersonDetails {
     /// Collects the details of `member`.
     pub fn new(synced: &SyncedWorkspace, member: &Member, now: Timestamp) -> Self {
         let SyncedWorkspace { workspace, sync } = synced;
-        let presence =
-            describe_presence(workspace, sync, member, |at| sync_status::format_ago(at, now));
+        let presence = describe_presence(workspace, sync, member, |at| format_ago(at, now));
         let is_peer = member.removed.is_none() && !member.guest && workspace.me != Some(member.id);
         let is_usable =
             |it: &&Invite| it.member == Some(member.id) && why_unusable(it, now).is_none();
@@ -111,7 +108,7 @@ fn device_row(
         _ if card.device == workspace.device => tr!("people-device-here").to_owned(),
         Some(PeerDevice { online: true, transport, .. }) => describe_online(*transport),
         Some(PeerDevice { last_seen: Some(at), .. }) => {
-            tr!("people-seen", ago = sync_status::format_ago(*at, now))
+            tr!("people-seen", ago = format_ago(*at, now))
         }
         Some(_) | None => tr!("people-never").to_owned(),
     };

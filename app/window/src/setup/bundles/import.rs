@@ -9,6 +9,7 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     collect::delivery,
     navigation::{self, screen::Screen},
+    next_step::Situation,
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
 };
 use muster_sync::{
@@ -175,7 +176,8 @@ fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> 
     let is_leading = synced.workspace.is_facilitating();
     let mut is_asked = false;
     if !is_leading && let Some(review) = synced.workspace.current_review() {
-        is_asked = navigation::first_page(&synced.workspace, Some(review)) == Screen::Answer;
+        let situation = Situation { synced, background: cx.state.background, now: cx.now };
+        is_asked = navigation::first_page(situation, Some(review)) == Screen::Answer;
         cx.push_effect(Effect::OpenSite(workspace, review.id));
     } else if cx.state.workspace != Some(workspace) || !cx.state.screen.needs_workspace() {
         cx.push_effect(Effect::Open(workspace));

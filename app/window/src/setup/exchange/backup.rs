@@ -6,7 +6,7 @@ use muster_core::{
         folder,
         safety::{backup_folders, is_backed_up_in},
     },
-    text::i18n::tr,
+    text::{day::format_ago, i18n::tr},
 };
 use muster_model::rights::Permission;
 use muster_sync::{
@@ -18,7 +18,6 @@ use crate::{
     page::{PageContext, rights::shown_safety},
     route::Route,
     setup::{Drafts, restore, safety},
-    state::sync_status::format_ago,
     theme::{
         self,
         icon::{self, Icon},

@@ -94,6 +94,7 @@ pub(super) fn show_when_written(
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(committed)) => {
             if let Some(workspace) = cx.workspace()
+                && let Some(situation) = cx.state.situation(cx.node_state, cx.now)
                 && let Some(id) =
                     review.or_else(|| defaults::opened_review(workspace, &committed.envelopes))
                 && let Some(review) = workspace.reviews.get(&id)
@@ -103,7 +104,7 @@ pub(super) fn show_when_written(
                     match (review.can_be_amended(), workspace.is_alone() && question.is_some()) {
                         (true, true) => Screen::Answer,
                         (true, false) => Screen::Collect,
-                        (false, _) => navigation::first_page(workspace, Some(review)),
+                        (false, _) => navigation::first_page(situation, Some(review)),
                     };
                 cx.drafts.answer.show_answers_of(None);
                 cx.effects.extend([

@@ -1,16 +1,16 @@
 //! The state of asking one person, computed from the notes that all facilitators share.
 //!
-//! Muster sends no mail, so a person counts as asked only when the user has said so.
+//! Muster sends no mail. Asking is done once the user has opened the draft, but the state is “Asked” only when they have
+//! said that they sent it.
 
 use muster_base::{
     ids::{MemberId, ReviewId},
     names::printable_lines,
     time::Timestamp,
 };
-use muster_core::text::i18n::tr;
-use muster_sync::format::request_book::{
-    ContactEntry, ContactEvent, ContactNote, Letter, RequestBook,
-};
+use muster_sync::format::request_book::{ContactEntry, ContactEvent, ContactNote, Letter};
+
+use crate::text::i18n::tr;
 
 /// Maximum length of the words that are kept with a state, in characters.
 const MAX_WORDS: usize = 500;
@@ -84,15 +84,17 @@ pub struct ContactStatus {
     pub draft: Option<Letter>,
     /// Whether the user has opened it.
     pub is_opened: bool,
+    /// The time at which the user last opened or sent a mail to the present address.
+    pub last_written: Option<Timestamp>,
     /// Id of the note that set the state.
     note: Option<u64>,
 }
 
 impl ContactStatus {
-    /// Computes the state of `member`.
-    pub fn new(book: &RequestBook, review: ReviewId, member: MemberId) -> Self {
+    /// Computes the state of `member` from all notes of the workspace.
+    pub fn new(notes: &[ContactNote], review: ReviewId, member: MemberId) -> Self {
         let notes: Vec<_> =
-            book.contacts.iter().filter(|it| it.review == review && it.member == member).collect();
+            notes.iter().filter(|it| it.review == review && it.member == member).collect();
         let mut status = Self::default();
         for note in &notes {
             if notes.iter().all(|it| it.entry.event != ContactEvent::TakenBack(note.id)) {
@@ -111,6 +113,9 @@ impl ContactStatus {
 
     fn apply(&mut self, note: &ContactNote) {
         let ContactEntry { event, at, words } = &note.entry;
+        if matches!(event, ContactEvent::Opened(_) | ContactEvent::Sent(_)) {
+            self.last_written = Some(*at);
+        }
         let state = match *event {
             ContactEvent::Drafted(letter) | ContactEvent::Opened(letter) => {
                 self.is_opened &= self.draft == Some(letter);
@@ -123,6 +128,10 @@ impl ContactStatus {
                 return;
             }
             ContactEvent::AddressChanged => {
+                // A draft that was never marked as sent may have had no address at all.
+                if self.state.is_unsent() {
+                    self.last_written = None;
+                }
                 self.draft = None;
                 self.is_opened = false;
                 return;
@@ -147,9 +156,15 @@ impl ContactStatus {
             state,
             since: Some(*at),
             words: words.clone(),
+            last_written: self.last_written,
             note: Some(note.id),
             ..Self::default()
         };
+    }
+
+    /// Returns whether the user has yet to write to the person, and nothing came from them or their mail server.
+    pub fn needs_request(&self) -> bool {
+        self.state.is_unsent() && self.last_written.is_none()
     }
 
     /// Returns the entry that says that the draft was sent, if there is one.
@@ -184,16 +199,16 @@ mod tests {
     fn status(events: &[ContactEvent]) -> ContactStatus {
         let review = ReviewId::from_bytes([0; _]);
         let member = MemberId::from_bytes([0; _]);
-        let mut book = RequestBook::new(Vec::new());
+        let mut notes = Vec::new();
         for (event, id) in events.iter().zip(0..) {
-            book.contacts.push(ContactNote {
+            notes.push(ContactNote {
                 id,
                 review,
                 member,
                 entry: ContactEntry::new(*event, Timestamp(id)),
             });
         }
-        ContactStatus::new(&book, review, member)
+        ContactStatus::new(&notes, review, member)
     }
 
     proptest! {
