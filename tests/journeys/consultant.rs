@@ -134,7 +134,6 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
 
     mara.click("Write a summary");
     mara.replace_text(SUMMARY);
-    mara.click("Save");
     mara.enter("Add a finding", "A finding of another client");
     mara.sees("A finding of another client");
     mara.window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::Z);

@@ -238,3 +238,50 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Nothing is due for you.");
     assert_no_warnings();
 }
+
+#[test]
+fn one_click_gives_the_findings_to_their_areas_and_one_email_tells_the_owners() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    mara.paste(&BY_MAIL.map(|it| format!("{it} <{it}@example.com>")).join("; "));
+    mara.give_names();
+    mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Finance"]);
+    mara.click_each(&["Email", "Add 5 people", "Ask 5 people"]);
+    mara.sees("The drafts are ready");
+    let replies = write_replies(&mara, 2);
+    mara.click("Close");
+    mara.drop_file(replies.path());
+    let read = |name| fs::read_to_string(replies.path().join(format!("{name}.eml"))).unwrap();
+    let answers: usize = BY_MAIL.map(|it| read(it).lines().count() - 3).iter().sum();
+    mara.click(&format!("Record {answers} answers"));
+    mara.click("Start answering");
+    mara.answer_all(2);
+    mara.click_each(&["Finish", "End collecting", "End now", "Finish review", "Sign and finish"]);
+    mara.sees("Start the next review");
+    mara.take_clicks();
+
+    mara.click("Plan");
+    mara.sees("suggested");
+    assert_eq!(mara.plan().actions().count(), 0, "a suggestion isn't stored");
+    mara.click("Confirm owners and dates");
+    mara.sees("The owners and dates are saved");
+    assert_eq!(mara.take_clicks(), 2);
+    let plan = mara.plan();
+    assert_eq!(
+        plan.actions().filter(|it| it.owner.is_some() && it.due > Some(plan.day)).count(),
+        5
+    );
+    let backup = plan.actions().find(|it| it.node == "technology.backup".parse().ok());
+    assert_eq!(backup.unwrap().owner_name, "Omar");
+
+    mara.click_each(&["More", "Tell everyone…", "In the browser"]);
+    let email = mara.copy("Email to Omar");
+    for action in plan.actions() {
+        let day = muster_core::text::labels::format_day(action.due.unwrap());
+        let (_, from_name) = email.split_once(&format!("\n\n{}\n", action.owner_name)).unwrap();
+        let own = from_name.split("\n\n").next().unwrap();
+        assert!(own.contains(&format!("- {} (due on {day})", action.title)), "{email}");
+    }
+    mara.sees("I have sent this email");
+}

@@ -110,7 +110,7 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     mara.click("Details of “Second factor and access rights”");
     mara.enter("Add an action to “Second factor and access rights”", "Lock the gate");
     mara.enter("Due: Lock the gate", "in 2 weeks");
-    mara.click_each(&["Add a routine", "Send a test emergency message"]);
+    mara.click_each(&["More", "Send a test emergency message"]);
     mara.enter("Due: Send a test emergency message", "in 3 weeks");
     mara.click("Home");
     mara.sees("Nothing is due for you.");

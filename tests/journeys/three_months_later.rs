@@ -156,7 +156,7 @@ fn a_pasted_status_reply_changes_nothing() {
     mara.sees("Share");
     assert!(mara.plan().actions().all(|it| it.asked.is_some() == (it.owner_name == "Tom")));
     mara.paste(&format!("Done\n\n{request}"));
-    mara.sees("doesn't read status replies");
+    mara.sees("Update the plan from the reply yourself");
     assert_eq!(mara.plan().counts().done, 0);
 }
 
@@ -187,7 +187,7 @@ fn pasted_cells_point_to_the_import_which_reads_them_as_they_were_meant() {
     mara.click("Find out: 16 questions, about 20 minutes");
     mara.answer_all(2);
     mara.click_each(&["See the result", "Plan"]);
-    mara.sees("Add a routine");
+    mara.sees("Add an action");
     let table = "Action,Deadline,Status,Cost\nMend the fence,15/02/2020,Open,£900\nVet drivers,01/03/2020,Done,8k\n";
     mara.paste(&table.replace(',', "\t"));
     mara.sees("To import actions");

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use egui::{Key, Modifiers};
+use egui_kittest::kittest::Queryable as _;
 use muster_core::{
     plan::{PlanAction, PlanFinding},
     text::labels,
@@ -107,11 +108,13 @@ fn an_accepted_risk_is_undone_or_reopened() {
 fn add_failed_check(mara: &mut User) {
     let framework = muster_core::setup::defaults::framework().unwrap();
     let question = framework.node(&"technology.backup".parse().unwrap()).unwrap();
-    mara.click_each(&["Add a check", &labels::question_subject(&framework, question)]);
+    mara.click_each(&["Result", "More details…", "Checks", "Choose a question to check"]);
+    mara.click(&labels::question_subject(&framework, question));
     mara.type_into("What you saw", "The tape was empty");
     mara.choose_level(1);
     mara.click("Save check");
     mara.sees("The check is saved. It counts for the rating from the next review on");
+    mara.click("Plan");
 }
 
 #[test]
@@ -169,4 +172,40 @@ fn the_unfolded_row_keeps_texts_and_comments() {
     for (field, text) in texts {
         assert_eq!(field_value(&mara.window, &format!("{field}: {FINDING}")), text);
     }
+}
+
+#[test]
+fn a_ticked_finding_keeps_its_place_until_the_page_is_left() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.assess_alone(2);
+    for (page, fixed) in [("Plan", 1), ("Result", 2)] {
+        mara.click(page);
+        mara.sees(&format!("{} open", 6 - fixed));
+        let findings = mara.plan().findings;
+        let ticks: Vec<_> =
+            findings.iter().map(|it| format!("Fixed: {}", it.finding.title)).collect();
+        let is_in_order = |mara: &User| {
+            ticks.iter().map(|it| mara.window.get_by_label(it).rect().top()).is_sorted()
+        };
+        assert!(is_in_order(&mara), "{page}");
+        mara.double_click(&ticks[0]);
+        assert_eq!(mara.plan().count_findings(), format!("{} open · {fixed} fixed", 5 - fixed));
+        assert!(is_in_order(&mara), "{page}");
+    }
+}
+
+#[test]
+fn a_double_click_changes_one_row_although_the_next_takes_its_place() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = sign_and_open_plan(home.path());
+    let me = mara.workspace().own_member().unwrap().name.clone();
+    let fixes: Vec<_> = mara.plan().findings.into_iter().take(2).map(|it| it.finding.fix).collect();
+    for (fix, day) in fixes.iter().zip(["2020-01-01", "2020-01-02"]) {
+        mara.choose_in_menu(&format!("Owner: {fix}"), &me);
+        mara.enter(&format!("Due: {fix}"), day);
+    }
+    mara.click("Home");
+    mara.double_click(&format!("Mark as done: {}", fixes[0]));
+    assert_eq!(mara.plan().counts().done, 1);
 }

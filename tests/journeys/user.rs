@@ -131,19 +131,35 @@ impl User {
         let control = find_control(&self.window, name);
         let pos =
             control.unwrap_or_else(|| panic!("“{name}” is gone: {}", self.read())).rect().center();
-        let button = |pressed| Event::PointerButton {
-            pos,
-            button: egui::PointerButton::Primary,
-            pressed,
-            modifiers: Modifiers::NONE,
-        };
-        self.window.input_mut().events.extend([
-            Event::PointerMoved(pos),
-            button(true),
-            button(false),
-        ]);
+        self.window.input_mut().events.extend(click_events(pos));
         self.window.step();
         self.clicks += 1;
+    }
+
+    /// Clicks twice in the place of the control called `name`. The window shows the effect of the first click in between.
+    pub(super) fn double_click(&mut self, name: &str) {
+        self.wait(name, |it| find_control(it, name).is_some());
+        find_control(&self.window, name).unwrap().scroll_to_me();
+        self.window.run_ok();
+        let pos = find_control(&self.window, name).unwrap().rect().center();
+        let ctx = self.window.ctx.clone();
+        let start = ctx.input(|it| it.time);
+        for time in [start + 1.0, start + 1.2].map(Some) {
+            let mut events = click_events(pos).to_vec();
+            let mut idle_frames = 0;
+            while idle_frames < 6 {
+                // As on a desktop, the events pass the window's queue.
+                let mut input = egui::RawInput { events, time, ..egui::RawInput::default() };
+                self.window.state_mut().receive(&ctx, &mut input);
+                self.window.input_mut().events.append(&mut input.events);
+                self.window.input_mut().time = time;
+                self.window.step();
+                events = Vec::new();
+                idle_frames = if self.window.state().is_idle(&ctx) { idle_frames + 1 } else { 0 };
+                thread::park_timeout(POLL_INTERVAL);
+            }
+        }
+        self.window.input_mut().time = None;
     }
 
     /// Runs the command called `name` from the palette.
@@ -513,6 +529,16 @@ fn is_blue(window: &Harness<'_, App>, control: &Node<'_>) -> bool {
 /// Returns the enabled control called `name`. Of several it returns the last, which is in the dialog if one is open.
 fn find_control<'a>(window: &'a Harness<'_, App>, name: &'a str) -> Option<Node<'a>> {
     enabled_controls(window, By::new().label(name)).next_back()
+}
+
+fn click_events(pos: egui::Pos2) -> [Event; 3] {
+    let button = |pressed| Event::PointerButton {
+        pos,
+        button: egui::PointerButton::Primary,
+        pressed,
+        modifiers: Modifiers::NONE,
+    };
+    [Event::PointerMoved(pos), button(true), button(false)]
 }
 
 /// Returns the control of `level`, whose name goes on with the level's text.

@@ -89,8 +89,9 @@ fn choosing_a_baseline_by_key_shows_a_message_that_offers_undo() {
 #[test]
 fn an_open_drop_down_scrolls_with_the_keyboard() {
     let (mut window, _) = open(revealed().answer_all(2).priya_disagrees(4).node_state());
-    open_question_on(&mut window, Screen::Plan, None);
-    tab_to(&mut window, "Add a check");
+    open_question_on(&mut window, Screen::Discuss, None);
+    press_anywhere(&mut window, "Checks");
+    tab_to(&mut window, "Choose a question to check");
     press_key(&mut window, Key::Enter);
     let framework = framework();
     let first = labels::question_subject(&framework, framework.questions()[0]);

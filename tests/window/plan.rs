@@ -247,7 +247,7 @@ fn a_wrong_amount_or_day_stays_in_its_cell_with_the_reason() {
         go_to(&mut window, screen);
         for (cell, text, reason) in [
             ("Cost", "€3.000", "is ambiguous"),
-            ("Cost", "3000", "Add the currency"),
+            ("Cost", "a lot", "an amount such as"),
             ("Due", "3/4/2027", "Enter a date like"),
             ("Due", "31 June 2027", "Enter a date like"),
         ] {
@@ -264,6 +264,73 @@ fn a_wrong_amount_or_day_stays_in_its_cell_with_the_reason() {
         }
     }
     assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn a_month_a_quarter_and_a_bare_amount_are_saved() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    let cells = [
+        ("Due", "end of March", "-03-31"),
+        ("Due", "Q2 2099", "2099-06-30"),
+        ("Cost", "3000", "cents: 300000"),
+    ];
+    for (cell, text, _) in cells {
+        edit_cell(&mut window, &format!("{cell}: Name an owner"), text, egui::Key::Enter);
+    }
+    assert_saved(&fake_node, &cells.map(|(.., saved)| saved));
+}
+
+/// Checks that the window requested one change for each of `parts`, which contains it.
+fn assert_saved(fake_node: &FakeNode, parts: &[&str]) {
+    let changes = changes(fake_node);
+    assert_eq!(changes.len(), parts.len(), "{changes:#?}");
+    for (change, part) in changes.iter().zip(parts) {
+        assert!(change.contains(part), "{part}: {change}");
+    }
+}
+
+/// Scrolls to the widget called `name`, and clicks it with the mouse.
+fn click(window: &mut Harness<'_, App>, name: &str) {
+    window.get_by_label(name).scroll_to_me();
+    window.run();
+    press(window, name);
+}
+
+#[test]
+fn a_day_is_chosen_in_the_calendar_with_the_mouse_or_the_arrow_keys() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    click(&mut window, "Due: Name an owner");
+    press(&mut window, "Next month");
+    press(&mut window, "29 February 2020");
+    assert!(!shows(&window, "Next month"));
+    click(&mut window, "Due: Name an owner");
+    for key in [egui::Key::ArrowDown, egui::Key::PageDown, egui::Key::ArrowRight, egui::Key::Tab] {
+        press_key(&mut window, key);
+    }
+    assert!(window.get_by_label("Cost: Name an owner").accesskit_node().is_focused());
+    assert_saved(&fake_node, &["2020-02-29", "2020-02-09"]);
+}
+
+#[test]
+fn typing_into_the_menu_of_owners_completes_a_name_but_no_abbreviation() {
+    let test_review = test_review();
+    let jonas = format!("{:?}", person(&test_review.workspace, JONAS));
+    let (mut window, fake_node) = open_page(test_review.node_state());
+    let type_owner = |window: &mut Harness<'_, App>, text: &str| {
+        click(window, "Owner: Name an owner");
+        window.event(egui::Event::Text(text.to_owned()));
+        window.run();
+    };
+    for text in ["web", "JO"] {
+        type_owner(&mut window, text);
+        press_key(&mut window, egui::Key::Enter);
+    }
+    type_owner(&mut window, "Jon");
+    press_key(&mut window, egui::Key::ArrowDown);
+    press_key(&mut window, egui::Key::Enter);
+    type_owner(&mut window, "Jo");
+    press(&mut window, "Someone else: Jo");
+    assert_saved(&fake_node, &[&jonas, "Named(\"JO\")", "Named(\"Jon\")", "Named(\"Jo\")"]);
 }
 
 #[test]
@@ -377,7 +444,7 @@ fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
             .find_map(|it| it.answers.get(&question)?.now.answer.clone())
     };
     wait_until(&mut window, |it| answer(it).is_some());
-    press_anywhere(&mut window, "Add a routine");
+    press_anywhere(&mut window, "More");
     press_anywhere(&mut window, "Restore an important system");
     wait_until(&mut window, |it| shows_text(it, "Done: Restore"));
     let state = |it: &Harness<'_, App>| {
@@ -460,6 +527,19 @@ fn a_respondent_can_read_but_not_change_the_plan() {
     press_anywhere(&mut window, "Done: Name an owner");
     let [change] = changes(&fake_node).try_into().unwrap();
     assert!(change.contains("Status(Done("), "{change}");
+}
+
+#[test]
+fn a_colleagues_last_page_leads_to_their_actions_once_the_review_is_finished() {
+    let mut test_review = test_review();
+    test_review.review.state = ReviewState::Closed;
+    set_own_role(&mut test_review.workspace, op::Role::Respondent);
+    let me = person(&test_review.workspace, MARA);
+    test_review.review.lanes.get_mut(&me).unwrap().submitted = Some((NOW, Vec::new()));
+    let (mut window, _) = open_sized(test_review.node_state(), DEFAULT_SIZE);
+    open_workspace_on(&mut window, Screen::Answer);
+    press(&mut window, "You own 1 action");
+    assert_eq!(window.state().state().screen, Screen::Plan);
 }
 
 #[test]

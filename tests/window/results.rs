@@ -199,23 +199,23 @@ fn before_the_reveal_a_respondent_sees_no_result_of_their_own_answers() {
 }
 
 #[test]
-fn a_summary_that_is_being_written_survives_another_page_and_a_failed_save() {
+fn a_summary_is_saved_however_it_is_left_and_survives_a_failed_save() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     let (mut window, fake_node) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Result);
     press_anywhere(&mut window, "Write a summary");
     super::type_into(&mut window, "Prepared by", "Dana Reyes");
-    for screen in [Screen::Plan, Screen::Result] {
-        super::go_to(&mut window, screen);
-    }
-    assert!(window.get_by_label("Finish review").accesskit_node().is_disabled());
-    super::press(&mut window, "Save");
+    assert!(fake_node.requested().is_empty(), "half a name isn't saved");
+    super::go_to(&mut window, Screen::Plan);
     let requested = fake_node.requested();
     assert!(requested[0].contains("Dana Reyes"), "{requested:?}");
     assert!(!requested[0].contains("Summary"), "only changed fields are saved");
     fake_node.reply::<Commit>(Err(Advice::new("The disk is full", "")));
     window.run_steps(3);
+    super::go_to(&mut window, Screen::Result);
     assert_eq!(super::typing::field_value(&window, "Prepared by"), "Dana Reyes");
+    super::press(&mut window, "Share");
+    assert_eq!(fake_node.requested().iter().filter(|it| it.contains("Dana Reyes")).count(), 2);
 }
 
 #[test]

@@ -72,9 +72,10 @@ fn type_text(window: &mut Window, text: &str) {
     window.run_steps(2);
 }
 
+/// Leaves the field, which saves it.
 fn save(window: &mut Window) {
-    window.get_by_label("Save").click_accesskit();
-    wait_until(window, |it| !shows(it, "Save"));
+    press_key(window, Key::Escape);
+    wait_until(window, |it| shows_text(it, "Edit the summary"));
 }
 
 fn unfold_finding(window: &mut Window) {

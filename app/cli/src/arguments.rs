@@ -16,9 +16,10 @@ pub(super) fn parse_day(text: &str) -> Result<Date, String> {
     day.ok_or_else(|| "enter a date like 2027-01-15, 15.1.2027 or “in 2 weeks”".to_owned())
 }
 
-/// Parses a due date. Within the next half-year, it needs no year.
+/// Parses a due date, which may also be a month or a quarter.
 pub(super) fn parse_due_day(text: &str) -> Result<Date, String> {
-    day::parse_due_day(text, local_time::today()).map_or_else(|| parse_day(text), Ok)
+    let day = day::parse_due_day(text, local_time::today());
+    day.ok_or_else(|| "enter a date like 2027-01-15, March, Q2 or “in 2 weeks”".to_owned())
 }
 
 /// Parses a duration like 30s, 5m, 12h or 7d into milliseconds; a bare number counts seconds.

@@ -8,6 +8,7 @@
 
 mod background;
 mod closing;
+mod double_click;
 mod input;
 mod news;
 mod perform;
@@ -378,6 +379,7 @@ impl App {
         self.close_guard.ui(ui, &mut cx.narrow(|it| &mut it.answer));
         dialog::return_focus(ui.ctx());
         focus::follow_next_pass(ui.ctx());
+        self.input.double_clicks.is_wanted = focus::wants_double_click(ui.ctx());
         self.store_drafts();
         if !self.effects.is_empty() || !self.input.is_empty() {
             ui.ctx().request_repaint();

@@ -290,7 +290,7 @@ fn draw_header(
             offer.draw(ui, style(&offer.label).ignores_enter(), read_only, chosen);
         }
         if step_label.is_some() {
-            next_step::draw_button(ui, cx, None);
+            next_step::draw_button(ui, cx);
         }
     });
     ui.horizontal_wrapped(|ui| {

@@ -29,6 +29,7 @@ pub mod question_list;
 pub mod recovery_code;
 pub mod remedies;
 pub mod rights;
+pub mod tell;
 pub mod use_case;
 
 use std::{mem::swap, sync::Arc};

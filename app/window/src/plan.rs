@@ -1,5 +1,6 @@
 //! Plan: the findings with their fixes, other actions and the routines, all edited in the row. Result shows the same rows.
 
+mod calendar;
 mod cells;
 mod details;
 mod dialogs;
@@ -10,7 +11,7 @@ pub mod targets;
 
 use std::collections::BTreeMap;
 
-use egui::{Key, Popup, Ui};
+use egui::{Key, Popup, ScrollArea, Ui};
 use muster_base::{
     ids::{ActionId, AssessmentId, Name, ReviewId},
     time::Date,
@@ -18,7 +19,12 @@ use muster_base::{
 use muster_core::{
     navigation::screen::Screen,
     next_step::NextStep,
-    plan::{PlanView, action_title::suggest_title, add_action::AddAction, telling},
+    plan::{
+        PlanView,
+        action_title::suggest_title,
+        add_action::AddAction,
+        owners::{OwnerSuggestion, suggest_owners},
+    },
     result::page::FurtherGaps,
     setup::defaults,
     text::{day::format_near_day, i18n::tr, labels::join_filled},
@@ -31,7 +37,7 @@ use muster_system::local_time;
 
 use crate::{
     command::Effect,
-    page::{PageContext, ShownReview, keys, memo::PageMemo, next_step},
+    page::{PageContext, ShownReview, keys, memo::PageMemo, next_step, tell},
     route::Route,
     task::case_advice,
     theme::{self, icon},
@@ -55,6 +61,8 @@ pub struct Drafts {
 #[derive(Debug, Default)]
 pub struct PlanDraft {
     view: PageMemo<(ReviewId, Date), PlanView>,
+    suggestions: PageMemo<(ReviewId, Date), Vec<OwnerSuggestion>>,
+    held: Option<findings::HeldRows>,
     cells: BTreeMap<AssessmentId, cells::CellEdits>,
     /// The action that was just typed, and the text typed since. Its owner gets that and the focus once its row appears.
     typed_action: Option<(ActionId, String)>,
@@ -117,7 +125,13 @@ fn with_rows(cx: &mut PageContext<'_, Drafts>, work: impl FnOnce(&mut Rows<'_, '
     let compute = || PlanView::new(shown.workspace, shown.review, today);
     let view = cx.drafts.page.view.get_or_compute(synced, (shown.review.id, today), compute);
     let may_plan = cx.why_not(Permission::ChangePlan).is_none();
-    work(&mut Rows { cx, shown, view: &view, may_plan });
+    let suggest = || suggest_owners(shown.workspace, &view);
+    let all = cx.drafts.page.suggestions.get_or_compute(synced, (shown.review.id, today), suggest);
+    // Result is shown to others, who would take a suggestion for a decision.
+    let screen = cx.state.screen;
+    let suggestions = if may_plan && screen == Screen::Plan { all.as_slice() } else { &[] };
+    cx.drafts.page.held.take_if(|it| it.page != (screen, shown.review.id));
+    work(&mut Rows { cx, shown, view: &view, may_plan, suggestions });
 }
 
 /// Adds an action with `origin` under a suggested title.
@@ -142,8 +156,9 @@ pub fn add_finding(cx: &mut PageContext<'_, Drafts>) {
     cx.push_effect(Effect::Go(Screen::Plan));
 }
 
-/// Saves the cells that were left open, because a page without the rows is shown.
+/// Saves the cells that were left open and lets the rows move, because a page without them is shown.
 pub fn save_open_cells(cx: &mut PageContext<'_, Drafts>) {
+    cx.drafts.page.held = None;
     if cx.drafts.page.cells.values().any(|it| !it.is_empty()) {
         with_rows(cx, |rows| {
             rows.save_all();
@@ -209,18 +224,11 @@ fn draw_plan(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
 fn draw_links(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     ui.spacing_mut().item_spacing.x = theme::XL;
     rows.draw_add_finding(ui);
-    let button = Button::link(tr!("notes-check")).ui(ui);
-    cells::draw_menu(ui, button, tr!("notes-check"), |ui| {
-        if let Some(question) = details::choose_question(ui, rows.shown.framework, None) {
-            rows.cx.route(Route::RecordCheck(question));
-        }
-    });
     let is_pressed = keys::pressed_key(ui.ctx(), rows.cx.state, &[Key::N]).is_some();
     if Button::link(tr!("plan-add")).key("N").ui(ui).clicked() || is_pressed {
         rows.begin_row(cells::NewRow { place: cells::RowPlace::OtherActions, entries: Vec::new() });
         ui.ctx().request_repaint();
     }
-    rows.draw_add_routine(ui);
 }
 
 fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
@@ -228,17 +236,8 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     if has_targets || rows.may_plan {
         let more = Button::icon_only(icon::ELLIPSIS, tr!("plan-menu")).ui(ui);
         Popup::menu(&more).show(|ui| {
-            if has_targets && picker::list_entry(ui, false, tr!("targets-targets")).clicked() {
-                rows.cx.drafts.page.shows_targets = true;
-            }
-            draw_tell_entry(ui, rows.cx);
-            if rows.may_plan {
-                if picker::list_entry(ui, false, tr!("plan-import")).clicked() {
-                    rows.cx.route(Route::ChooseActions);
-                }
-                ui.separator();
-                rows.draw_review_intervals(ui);
-            }
+            let height = ui.ctx().content_rect().height() * 0.85;
+            ScrollArea::vertical().max_height(height).show(ui, |ui| draw_menu_entries(ui, rows));
         });
     }
     let step = next_step::find(rows.cx);
@@ -256,18 +255,29 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     {
         rows.cx.route(Route::Share);
     }
-    next_step::draw_button(ui, rows.cx, None);
+    let style = if *step == NextStep::GiveOwners { Button::primary } else { Button::secondary };
+    let confirm = style(tr!("plan-confirm-suggestions")).ignores_enter();
+    if !rows.suggestions.is_empty() && confirm.ui(ui).clicked() {
+        rows.accept_suggestions();
+    }
+    next_step::draw_button(ui, rows.cx);
 }
 
-/// Draws the menu entry that writes the email with the result and the plan, if there is anyone to tell.
-pub(crate) fn draw_tell_entry<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
-    let Some(ShownReview { workspace, review, .. }) = cx.shown() else { return };
-    if cx.why_not(Permission::ImportReplies).is_none()
-        && !telling::people_concerned(workspace, review, cx.now).is_empty()
-        && picker::list_entry(ui, false, tr!("ask-result-offer")).clicked()
-    {
-        cx.route(Route::Thank);
-        ui.close();
+fn draw_menu_entries(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
+    let has_targets = defaults::offers_targets(rows.shown.framework, rows.shown.review);
+    if has_targets && picker::list_entry(ui, false, tr!("targets-targets")).clicked() {
+        rows.cx.drafts.page.shows_targets = true;
+    }
+    tell::draw_menu_entry(ui, rows.cx);
+    if rows.may_plan {
+        if picker::list_entry(ui, false, tr!("plan-import")).clicked() {
+            rows.cx.route(Route::ChooseActions);
+        }
+        ui.separator();
+        rows.draw_review_intervals(ui);
+        ui.separator();
+        text::caption(ui, tr!("plan-add-routine"));
+        rows.draw_routine_offers(ui);
     }
 }
 

@@ -154,7 +154,7 @@ pub fn ui(
             return;
         }
         layout::title_with_controls(ui, Screen::Result.title(), |ui| {
-            finish::draw_button(ui, cx, shown, None);
+            finish::draw_button(ui, cx, shown);
         });
         notices::draw_unsent(ui, cx, shown);
         let sentence = if is_hidden { tr!("results-waiting") } else { tr!("results-nothing-yet") };
@@ -194,19 +194,17 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'
 
 /// Draws the buttons beside the title: the ways to share and to finish, and the next step.
 fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    let why_not = cx.drafts.page.editors.why_busy(shown.review.id);
     let step = next_step::find(cx);
     // A report has no result while other people's answers are hidden.
     let is_early = shown.workspace.reading(shown.review) == Ok(Reading::Early);
-    let share = Button::secondary(tr!("results-share-title")).ignores_enter().why_not(why_not);
+    let share = Button::secondary(tr!("results-share-title")).ignores_enter();
     if !is_early && *step != NextStep::Share && share.ui(ui).clicked() {
         cx.drafts.share.open();
     }
     if *step != NextStep::Finish {
-        finish::draw_button(ui, cx, shown, why_not);
+        finish::draw_button(ui, cx, shown);
     }
-    let uses_summary = matches!(*step, NextStep::Share | NextStep::Finish);
-    next_step::draw_button(ui, cx, if uses_summary { why_not } else { None });
+    next_step::draw_button(ui, cx);
 }
 
 /// Opens the dialog that finishes the review shown.

@@ -48,6 +48,10 @@ answer-collecting = Die Antworten werden gesammelt
 answer-collected = Das Sammeln ist beendet
 answer-collected-means = Sie können das Ergebnis jetzt ansehen.
 answer-tier = Ergebnis: { $tier }
+answer-own-actions = { $n ->
+    [one] Sie sind für 1 Maßnahme zuständig
+   *[other] Sie sind für { $n } Maßnahmen zuständig
+}
 answer-tier-so-far = Vorläufiges Ergebnis: { $tier }
 answer-change = Antworten ändern
 answer-read = Fragen ansehen

@@ -12,7 +12,6 @@ report-preview-waiting = Die Vorschau wird erstellt
 report-logo = Logo
 report-logo-choose = Logo wählen
 report-logo-out = Entfernen
-report-logo-about = PNG oder JPEG
 
 report-file-full = bericht
 report-file-summary = kurzfassung

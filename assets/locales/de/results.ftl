@@ -9,7 +9,6 @@ results-why = Warum dieses Ergebnis
 results-more = Weitere Angaben…
 results-signatures = Freigaben
 results-findings-add = Feststellung hinzufügen
-results-findings-unsaved = Speichern oder verwerfen Sie zuerst Ihren Text
 results-findings-author-hint = Name, mit Funktion oder Firma
 results-findings-mark-hint = Zum Beispiel Vertraulich
 results-findings-title-hint = Die Wiederherstellung wurde nie geprobt

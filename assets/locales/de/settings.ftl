@@ -44,4 +44,4 @@ settings-profile-too-long = Der Name ist länger als { $n } Zeichen
 settings-profile-no-logo = { $path } eignet sich nicht als Logo
 settings-profile-no-logo-remedy = Wählen Sie ein PNG- oder JPEG-Bild mit höchstens 2 MiB
 settings-profile-file-remedy = Prüfen Sie den Pfad und seine Zugriffsrechte
-settings-profile-use = Sonst Logo und Vorlage aus den Einstellungen verwenden
+settings-profile-use = Logo und Vorlage aus den Einstellungen verwenden

@@ -28,3 +28,5 @@ status-table-ambiguous = { $title }: nicht aktualisiert, weil mehrere Zeilen ode
 status-table-routine = { $title }: nicht aktualisiert, weil es eine Routine ist
 status-table-resolution = Lösung
 status-reply-unread = { $name }: Muster liest keine Rückmeldungen zum Stand. Lesen Sie sie selbst und aktualisieren Sie dann den Plan
+status-reply-enter = Übertragen Sie die Antwort selbst in den Plan
+status-reply-enter-how = Haken Sie Erledigtes ab, und klicken Sie auf Termine oder Kosten, um sie zu ändern.

@@ -48,6 +48,10 @@ answer-collecting = Answers are being collected
 answer-collected = Collecting has ended
 answer-collected-means = You can see the result now.
 answer-tier = Result: { $tier }
+answer-own-actions = { $n ->
+    [one] You own 1 action
+   *[other] You own { $n } actions
+}
 answer-tier-so-far = Result so far: { $tier }
 answer-change = Change my answers
 answer-read = Read the questions

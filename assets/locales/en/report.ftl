@@ -12,7 +12,6 @@ report-preview-waiting = Preparing the preview
 report-logo = Logo
 report-logo-choose = Choose a logo
 report-logo-out = Remove
-report-logo-about = PNG or JPEG
 
 report-file-full = report
 report-file-summary = summary

@@ -9,7 +9,6 @@ results-why = Why this result
 results-more = More details…
 results-signatures = Signatures
 results-findings-add = Add a finding
-results-findings-unsaved = Save or cancel your text first
 results-findings-author-hint = Name, with job title or firm
 results-findings-mark-hint = For example, Confidential
 results-findings-title-hint = Backups have never been restored

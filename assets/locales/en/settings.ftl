@@ -44,4 +44,4 @@ settings-profile-too-long = The name is longer than { $n } characters
 settings-profile-no-logo = { $path } can't be used as a logo
 settings-profile-no-logo-remedy = Choose a PNG or JPEG image of at most 2 MiB
 settings-profile-file-remedy = Check the path and its permissions
-settings-profile-use = Otherwise use my logo and template from Settings
+settings-profile-use = Use my logo and template from Settings

@@ -28,3 +28,5 @@ status-table-ambiguous = { $title }: not updated, because several rows or action
 status-table-routine = { $title }: not updated, because it is a routine
 status-table-resolution = Resolution
 status-reply-unread = { $name }: Muster doesn't read status replies. Read it yourself, then update the plan
+status-reply-enter = Update the plan from the reply yourself
+status-reply-enter-how = Tick what is done, and click a date or cost to change it.

@@ -227,7 +227,7 @@ fn those_who_answered_hear_the_final_result_once_also_with_muster() {
 fn owners_are_told_all_their_actions_and_dates_and_again_after_getting_more() {
     let team = Team::new(&["--open"]);
     let Team { ana, ben, .. } = &team;
-    ana.ok(&["member", "add", "Jana Novak <jana@example.com>"]);
+    ana.ok(&["member", "add", "Jana Novak <jana@example.com>", "--area", "it"]);
     ben.ok(&["answer", "S1", "2"]);
     ben.sync_with(ana);
     ana.ok(&["review", "finish", "--yes"]);

@@ -101,6 +101,7 @@ fn an_owner_counts_as_asked_once_the_mail_is_sent_and_their_reply_records_nothin
     assert!(plan()["other_actions"][0]["asked"].is_string());
 
     assert!(request.contains("formlos") && request.contains("das Ergebnis"), "{request}");
+    assert!(!request.contains(&request_book(&ana).status_requests[0].sent.code()), "{request}");
     ana.ok(&["review", "open", "Second"]);
     let before = states(&ana);
     let mail = write_reply(&ana, "ben", 12, "1: erledigt\nL1: 4", &request);

@@ -40,6 +40,25 @@ fn names_cannot_be_swapped_under_a_signature() {
 }
 
 #[test]
+fn a_typo_in_a_name_is_corrected_under_a_signature_unless_it_gives_the_name_of_another() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["member", "edit", "me", "--name", "Ana Slvia"]);
+    for (name, level) in [("Tom", "1"), ("Tim", "5")] {
+        ana.ok(&["member", "add", name, "--dimensions", "leadership"]);
+        ana.ok(&["answer", "S2", level, "--for", name, "--via", "mail"]);
+    }
+    ana.ok(&["review", "finish", "--yes"]);
+    let signed = views(&ana);
+    for [from, to] in [["Tom", "Other"], ["Tim", "Tom"], ["Other", "Tim"]] {
+        ana.ok(&["member", "edit", from, "--name", to]);
+    }
+    assert_eq!(views(&ana), signed);
+    ana.ok(&["member", "edit", "me", "--name", "Ana Silva"]);
+    let report = ana.ok(&["report", "-"]);
+    assert!(report.contains("Ana Silva") && !report.contains("Slvia"), "{report}");
+}
+
+#[test]
 fn a_report_names_the_title_that_was_signed() {
     let (_folder, ana) = start_review(FRAMEWORK);
     ana.answer_and_finish();

@@ -76,6 +76,22 @@ fn check_planning_is_refused(respondent: &Device, id: &str) {
 }
 
 #[test]
+fn an_action_takes_ordinary_words_and_the_result_shows_the_decision() {
+    let Team { ana, .. } = &Team::new(&["--open"]);
+    ana.ok(&["member", "add", "Itzel Mora", "--area", "hr"]);
+    for (typed, owner) in [("IT", "IT"), ("it", "IT"), ("mora", "Itzel Mora"), ("me", "Ana")] {
+        let args = ["action", "add", typed, "--owner", typed, "--due", "Q2 2099", "--cost", "3000"];
+        let added = ana.json(&args);
+        assert_eq!((&added["owner_name"], &added["due"]), (&json!(owner), &json!("2099-06-30")));
+        assert_eq!(added["cost"]["cents"], 300_000);
+    }
+    ana.ok(&["answer", "S2", "2"]);
+    ana.ok(&["review", "edit", "--decision", "Fund night cover."]);
+    let result = ana.ok(&["result"]);
+    assert!(result.contains("Decision requested: Fund night cover."), "{result}");
+}
+
+#[test]
 fn the_owner_of_an_action_reports_its_progress() {
     let Team { ana, ben, .. } = &Team::new(&[]);
     let added =

@@ -3,19 +3,23 @@
 use clap::ValueEnum;
 use muster_base::ids::{ActionId, Name};
 use muster_core::{
-    plan::{PlanAction, PlanFinding, PlanTotal, PlanView},
+    plan::{
+        PlanAction, PlanFinding, PlanTotal, PlanView,
+        owners::{find_owner, list_owners},
+    },
     result::page::OpenItem,
     text::{
         labels::{self, join_filled},
-        money::{format_money, parse_typed_money},
+        money::{default_currency, format_money, parse_typed_money},
     },
 };
 use muster_model::{
     content::{
-        action::{Action, ActionAssignee, ActionEntry, PlanError},
+        action::{Action, ActionAssignee, ActionEntry, ActionPlan, PlanError},
         finding::{FindingEntry, FindingState},
     },
     rights::refusal::Refusal,
+    snapshot::Workspace,
 };
 use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
@@ -116,10 +120,10 @@ pub(crate) struct ActionOptions {
     /// A member, the name of another person, or none
     #[arg(long, value_name = "NAME")]
     owner: Option<String>,
-    /// Due date, or none
+    /// Due date, month or quarter, or none
     #[arg(long, value_name = "DAY")]
     due: Option<String>,
-    /// Cost, such as "3000 EUR", or none [default currency: that of the other costs]
+    /// Cost, such as "3000 EUR", or none [default currency: that of the other costs, or of your region]
     #[arg(long, value_name = "AMOUNT")]
     cost: Option<String>,
 }
@@ -131,10 +135,12 @@ impl ActionOptions {
         context: &ReviewContext,
         out: &mut CliOutput,
     ) -> Result<Vec<ActionEntry>, Failure> {
+        let workspace = context.workspace();
+        let plan = workspace.plans.get(&workspace.planned_in(&context.review)).map(AsRef::as_ref);
         let mut entries = Vec::new();
         if let Some(text) = &self.owner {
             entries.push(ActionEntry::Owner(
-                unless_none(text).map(|it| find_owner(context, it, out)).transpose()?,
+                unless_none(text).map(|it| read_owner(workspace, plan, it, out)).transpose()?,
             ));
         }
         if let Some(text) = &self.due {
@@ -145,10 +151,9 @@ impl ActionOptions {
             entries.push(ActionEntry::Due(due));
         }
         if let Some(text) = &self.cost {
-            let plan = context.workspace().plans.get(&context.review.assessment);
             let cost = parse_typed_money(
                 unless_none(text).unwrap_or_default(),
-                plan.and_then(|it| it.currency()),
+                default_currency(plan).as_ref(),
             );
             entries.push(ActionEntry::Cost(
                 cost.map_err(|why| Failure::usage(why, "Example: --cost \"3000 EUR\""))?,
@@ -162,18 +167,20 @@ fn unless_none(text: &str) -> Option<&str> {
     Some(text.trim()).filter(|it| !it.eq_ignore_ascii_case("none"))
 }
 
-fn find_owner(
-    context: &ReviewContext,
+/// Finds an owner as the window and an import do. Notes a new owner whose name is like a member's.
+fn read_owner(
+    workspace: &Workspace,
+    plan: Option<&ActionPlan>,
     name: &str,
     out: &mut CliOutput,
 ) -> Result<ActionAssignee, Failure> {
-    if let Ok(member) = find::member(context.workspace(), name) {
-        return Ok(ActionAssignee::Member(member.id));
-    }
-    if let Some(similar) = find::members_like(context.workspace(), name).first() {
+    let owner = find_owner(workspace, plan, name);
+    if !list_owners(workspace, plan).contains(&owner)
+        && let Some(similar) = find::members_like(workspace, name).first()
+    {
         out.note(format!("{name} is not a member; did you mean {}?", similar.name))?;
     }
-    Ok(ActionAssignee::Named(name.to_owned()))
+    Ok(owner)
 }
 
 pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<(), Failure> {

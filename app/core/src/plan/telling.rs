@@ -92,11 +92,12 @@ fn latest_news(
 
 /// Returns the time at which another member last gave `action` to `owner`, or gave it its first date.
 fn assigned_at(action: &Action, owner: MemberId, now: Timestamp) -> Timestamp {
-    let steps = action.history.iter().filter(|step| match &step.written.entry {
-        ActionEntry::Owner(it) => *it == Some(ActionAssignee::Member(owner)),
-        // A date usually moves because its owner said so.
-        ActionEntry::Due(Some(_)) => step.before.iter().all(|it| *it == ActionEntry::Due(None)),
-        _ => false,
+    let steps = action.history.iter().filter(|step| {
+        let entry = &step.written.entry;
+        // A later date usually comes from the owner.
+        let is_first_date = matches!(entry, ActionEntry::Due(Some(_)))
+            && step.before.iter().all(|it| *it == ActionEntry::Due(None));
+        is_first_date || *entry == ActionEntry::Owner(Some(ActionAssignee::Member(owner)))
     });
     let times = steps.filter(|it| it.written.by != Some(owner)).map(|it| it.written.at);
     // No email could be later than a time from a clock that is ahead.
@@ -107,12 +108,11 @@ fn assigned_at(action: &Action, owner: MemberId, now: Timestamp) -> Timestamp {
 fn last_told(notes: &[ContactNote], review: ReviewId, member: MemberId) -> Option<Timestamp> {
     let mut last = None;
     for note in notes.iter().filter(|it| it.review == review && it.member == member) {
-        match note.entry.event {
-            ContactEvent::Opened(Letter::Thanks) | ContactEvent::Sent(Letter::Thanks) => {
-                last = Some(note);
-            }
-            ContactEvent::TakenBack(id) if last.is_some_and(|it| it.id == id) => last = None,
-            _ => {}
+        let event = note.entry.event;
+        if let ContactEvent::Opened(Letter::Thanks) | ContactEvent::Sent(Letter::Thanks) = event {
+            last = Some(note);
+        } else if last.is_some_and(|it| event == ContactEvent::TakenBack(it.id)) {
+            last = None;
         }
     }
     last.map(|it| it.entry.at)

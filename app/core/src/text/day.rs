@@ -1,10 +1,15 @@
 //! Parses days in the notations that users type, and writes them briefly.
 
+use std::ops::RangeInclusive;
+
 use muster_base::time::{Date, Timestamp};
 pub use muster_formats::parse_day;
 use muster_system::local_time;
 
-use super::{i18n::tr, labels};
+use super::{
+    i18n::{Locale, tr, with_locale},
+    labels,
+};
 
 /// Formats a day with the name of its month, and with its year unless that is the year of `today`.
 pub fn format_near_day(day: Date, today: Date) -> String {
@@ -59,18 +64,82 @@ pub fn parse_relative_day(text: &str, today: Date) -> Option<Date> {
     }
 }
 
-/// Parses a due date as [`parse_relative_day`] does. Within the next half-year, it needs no year.
+/// Parses a due date as [`parse_relative_day`] does, or as the end of a month, quarter or year: `March`, `end of Q2`.
+/// Without a year, it is the next one.
 pub fn parse_due_day(text: &str, today: Date) -> Option<Date> {
-    let year = today.parts().0;
-    let near = today..=today.plus_months(6)?;
-    let mut with_year = (year..=year + 1).filter_map(|it| parse_day(&format!("{text} {it}")));
-    parse_relative_day(text, today).or_else(|| with_year.find(|it| near.contains(it)))
+    // A day of the last two months is more likely meant as overdue than for next year, so it needs its year.
+    let ahead = today..=today.plus_months(10)?;
+    parse_period_end(text, today)
+        .or_else(|| parse_relative_day(text, today))
+        .or_else(|| parse_without_year(text, &ahead))
 }
 
 /// Parses the day of a check as [`parse_relative_day`] does. Within the last five months, it needs no year.
 pub fn parse_past_day(text: &str, today: Date) -> Option<Date> {
-    parse_relative_day(text, today)
-        .or_else(|| parse_due_day(text, today.plus_months(-5)?).filter(|it| *it <= today))
+    let recent = today.plus_months(-5)?..=today;
+    parse_relative_day(text, today).or_else(|| parse_without_year(text, &recent))
+}
+
+fn parse_without_year(text: &str, range: &RangeInclusive<Date>) -> Option<Date> {
+    let years = range.start().parts().0..=range.end().parts().0;
+    years.filter_map(|it| parse_day(&format!("{text} {it}"))).find(|it| range.contains(it))
+}
+
+/// Parses a month, a quarter, a half-year or a year, and returns its last day. `mid March` is the 15th.
+fn parse_period_end(text: &str, today: Date) -> Option<Date> {
+    // Not translated: days are accepted in every language.
+    const FILLERS: [&str; 10] = ["by", "in", "the", "end", "of", "bis", "im", "zum", "ende", "des"];
+    let lower = text.to_lowercase();
+    let mut words: Vec<&str> = lower.split(|it: char| !it.is_alphanumeric()).collect();
+    words.retain(|it| !it.is_empty());
+    let has_end = words.iter().any(|it| matches!(*it, "end" | "ende"));
+    words.retain(|it| !FILLERS.contains(it));
+    let is_year = |it: &mut &str| it.len() == 4 && it.bytes().all(|byte| byte.is_ascii_digit());
+    let years: Vec<&str> = words.extract_if(.., is_year).collect();
+    let (this_year, this_month, _) = today.parts();
+    let (month, day) = match words[..] {
+        [] | ["year" | "jahres" | "jahr"] if has_end && words.len() + years.len() > 0 => (12, 31),
+        ["month" | "monats" | "monat"] if has_end => (this_month, 31),
+        ["monatsende"] => (this_month, 31),
+        ["mid" | "middle" | "mitte", name] => (find_month(name)?, 15),
+        [number @ ("1" | "2" | "3" | "4"), "quartal"]
+        | ["quarter" | "quartal", number @ ("1" | "2" | "3" | "4")] => {
+            (number.parse::<u8>().ok()? * 3, 31)
+        }
+        ["q1"] => (3, 31),
+        ["q2" | "h1"] => (6, 31),
+        ["q3"] => (9, 31),
+        ["q4" | "h2" | "jahresende"] => (12, 31),
+        [name] => (find_month(name)?, 31),
+        _ => return None,
+    };
+    let last_day_in = |year| (1..=day).rev().find_map(|it| Date::new(year, month, it));
+    match years[..] {
+        [] => {
+            last_day_in(this_year).filter(|it| *it >= today).or_else(|| last_day_in(this_year + 1))
+        }
+        [year] => last_day_in(year.parse().ok()?),
+        _ => None,
+    }
+}
+
+/// Returns the number of the month whose English or German name begins with `word`, which is in lower case.
+fn find_month(word: &str) -> Option<u8> {
+    if word.chars().count() < 3 {
+        return None;
+    }
+    let word = word.replace("ae", "ä");
+    [Locale::English, Locale::German].into_iter().find_map(|locale| {
+        let names = with_locale(locale, || tr!("labels-months").to_lowercase());
+        names.split(' ').zip(1..).find(|(name, _)| name.starts_with(&word)).map(|(_, it)| it)
+    })
+}
+
+/// Returns the last day of the month that is `months` after that of `day`.
+pub fn end_of_month(day: Date, months: i64) -> Option<Date> {
+    let (year, month, _) = day.parts();
+    let next = Date::new(year, month, 1)?.plus_months(months + 1)?;
+    Some(Date::of_days(next.days_since_epoch() - 1))
 }
 
 /// Returns both days that a text like `01/03/2027` can mean, the one with the day first before the other.
@@ -104,7 +173,6 @@ pub fn format_day_of(time: Timestamp) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::i18n::{Locale, with_locale};
 
     fn day(text: &str) -> Date {
         text.parse().unwrap()
@@ -168,9 +236,60 @@ mod tests {
     fn only_a_near_day_needs_no_year() {
         let parse = |text| parse_due_day(text, day("2026-12-30"));
         assert_eq!(["31 Jan", "31.1."].map(parse), [Some(day("2027-01-31")); 2]);
-        assert_eq!(["20 Dec", "3/4", "May"].map(parse), [None; 3]);
+        assert_eq!(["20 Dec", "3/4"].map(parse), [None; 2]);
+        assert_eq!(parse("15 September"), Some(day("2027-09-15")));
         let parse = |text| parse_past_day(text, day("2027-01-03"));
         assert_eq!(["20 Dec", "4 Jan"].map(parse), [Some(day("2026-12-20")), None]);
+    }
+
+    #[test]
+    fn a_month_or_quarter_means_its_next_last_day() {
+        let first = day("2027-01-01").days_since_epoch();
+        for today in (first..first + 2 * 365).step_by(5).map(Date::of_days) {
+            for months in 0..12 {
+                let last = end_of_month(today, months).unwrap();
+                let (year, month, _) = last.parts();
+                let [english, german] = [Locale::English, Locale::German]
+                    .map(|it| with_locale(it, || format_month(last, last)));
+                let mut texts = vec![
+                    format!("by the end of {english}"),
+                    format!("bis Ende {german} {year}"),
+                    english.chars().take(3).collect(),
+                    german,
+                ];
+                if month % 3 == 0 {
+                    let n = month / 3;
+                    texts.extend([
+                        format!("Q{n}"),
+                        format!("q{n}/{year}"),
+                        format!("{n}. Quartal"),
+                    ]);
+                }
+                for text in texts {
+                    assert_eq!(parse_due_day(&text, today), Some(last), "{text} on {today}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn other_periods_are_read_and_other_words_are_not() {
+        let parse = |text| parse_due_day(text, day("2027-03-20"));
+        for (text, expected) in [
+            ("Q1 2026", "2026-03-31"),
+            ("mid-March", "2028-03-15"),
+            ("Mitte Mai", "2027-05-15"),
+            ("end of the month", "2027-03-31"),
+            ("Jahresende", "2027-12-31"),
+            ("end of 2028", "2028-12-31"),
+            ("Maerz", "2027-03-31"),
+        ] {
+            assert_eq!(parse(text), Some(day(expected)), "{text}");
+        }
+        for text in ["Marketing", "decide", "Q5", "ma", "end", "2027", "May 2027 2028", "May June"]
+        {
+            assert_eq!(parse(text), None, "{text}");
+        }
     }
 
     #[test]

@@ -2,7 +2,56 @@
 
 use muster_base::money::{AmountError, CostTotal, Currency, Money};
 
+use muster_model::content::action::ActionPlan;
+
 use super::i18n::{self, Locale, tr};
+
+/// Currencies other than the euro, with the regions that use them.
+const REGIONS: [(&str, &str); 22] = [
+    ("$", "US CA AU NZ"),
+    ("GBP", "GB"),
+    ("CHF", "CH LI"),
+    ("SEK", "SE"),
+    ("NOK", "NO"),
+    ("DKK", "DK"),
+    ("ISK", "IS"),
+    ("PLN", "PL"),
+    ("CZK", "CZ"),
+    ("HUF", "HU"),
+    ("RON", "RO"),
+    ("TRY", "TR"),
+    ("UAH", "UA"),
+    ("ILS", "IL"),
+    ("INR", "IN"),
+    ("SGD", "SG"),
+    ("HKD", "HK"),
+    ("JPY", "JP"),
+    ("CNY", "CN"),
+    ("BRL", "BR"),
+    ("MXN", "MX"),
+    ("ZAR", "ZA"),
+];
+
+/// Returns the currency of a cost that is typed without one: that of the other costs in `plan`, or for the first, that of
+/// the computer's region. `None` if the plan has several.
+pub fn default_currency(plan: Option<&ActionPlan>) -> Option<Currency> {
+    if let Some(plan) = plan
+        && plan.work().any(|it| it.cost.is_some())
+    {
+        return plan.currency().cloned();
+    }
+    let read = |name| std::env::var(name).ok().filter(|it| !it.is_empty());
+    let locale = ["LC_ALL", "LC_MONETARY", "LANG"].into_iter().find_map(read);
+    currency_of_locale(&locale.or_else(muster_system::desktop::language).unwrap_or_default())
+}
+
+/// Returns the currency of a locale such as `de_CH.UTF-8`; the euro for any region that isn't listed.
+fn currency_of_locale(locale: &str) -> Option<Currency> {
+    let parts: Vec<&str> = locale.split(['_', '-', '.', '@']).skip(1).collect();
+    let listed =
+        REGIONS.iter().find(|(_, regions)| regions.split(' ').any(|it| parts.contains(&it)));
+    Currency::try_from(listed.map_or("EUR", |(code, _)| code).to_owned()).ok()
+}
 
 /// Returns the marks that separate thousands and decimals in the current language.
 fn marks() -> (char, char) {
@@ -60,6 +109,19 @@ pub fn parse_typed_money(text: &str, default: Option<&Currency>) -> Result<Optio
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_region_decides_the_currency_and_not_the_language() {
+        for (locale, code) in [
+            ("de_CH.UTF-8", "CHF"),
+            ("en-GB", "GBP"),
+            ("en_US", "$"),
+            ("en-IE", "EUR"),
+            ("C", "EUR"),
+        ] {
+            assert_eq!(currency_of_locale(locale).unwrap().code(), code, "{locale}");
+        }
+    }
 
     #[test]
     fn an_amount_may_have_a_dash_for_its_cents_and_a_word_for_its_currency() {

@@ -111,13 +111,13 @@ fn describe_work(workspace: &Workspace, work: &[&Action], today: Date) -> String
         }
         ActionAssignee::Named(_) => false,
     };
-    let mut owned: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut by_owner: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut unowned = Vec::new();
     for action in work {
         let line = format!("- {} ({})", action.title, describe_due(action.due, today));
         match &action.owner {
             Some(owner) if !has_left(owner) => {
-                owned.entry(owner_name(workspace, owner)).or_default().push(line);
+                by_owner.entry(owner_name(workspace, owner)).or_default().push(line);
             }
             Some(_) | None => unowned.push(line),
         }
@@ -126,12 +126,12 @@ fn describe_work(workspace: &Workspace, work: &[&Action], today: Date) -> String
         let more = unowned.split_off(MAX_ACTIONS).len();
         unowned.push(tr!("ask-result-more", n = more));
     }
-    if owned.is_empty() {
+    if by_owner.is_empty() {
         unowned.insert(0, tr!("ask-result-plan", n = work.len()));
         return unowned.join("\n");
     }
     let mut paragraphs = vec![tr!("ask-result-owners").to_owned()];
-    paragraphs.extend(owned.iter().map(|(name, lines)| format!("{name}\n{}", lines.join("\n"))));
+    paragraphs.extend(by_owner.iter().map(|(name, lines)| format!("{name}\n{}", lines.join("\n"))));
     if !unowned.is_empty() {
         paragraphs.push(format!("{}\n{}", tr!("ask-result-unowned"), unowned.join("\n")));
     }

@@ -51,6 +51,7 @@ use crate::{
         reply::{AskedQuestions, ParsedReply, ReplyAnswer, Statement},
     },
     status,
+    status::request::quotes_request,
 };
 
 /// Maximum size of a file, in bytes.
@@ -491,7 +492,8 @@ impl ResponseReader<'_> {
     fn is_status_reply(&self, subject: &str, texts: &[String]) -> bool {
         let written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let mut searched = written.take_while(|it| self.codes.find(it).is_none());
-        searched.any(|it| self.status_codes.find(it).is_some())
+        // Requests from Muster 0.4 have a code.
+        searched.any(|it| quotes_request(it) || self.status_codes.find(it).is_some())
     }
 
     /// Reads the answers that the sender typed.

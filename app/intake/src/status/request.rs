@@ -109,7 +109,6 @@ pub(crate) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = 
 /// Writes the mail for `request` in the current language.
 fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> MailDraft {
     let name = owner_name(workspace, &request.owner());
-    let code = request.sent.code();
     let today = local_time::local_day(request.written);
     let mut paragraphs = vec![
         tr!("ask-hello", name = spoken_name(&name)),
@@ -131,12 +130,22 @@ fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> 
     }
     let sender = workspace.own_member().map_or("", |it| it.name.as_str());
     paragraphs.push(format!("{}\n{sender}", tr!("ask-thanks")));
-    // The code keeps a reply from being read as answers to a review.
-    paragraphs.push(format!("{} {code}", tr!("ask-reference")));
-    let subject =
-        format!("{} [{code}]", tr!("status-mail-subject", organisation = &workspace.name));
+    let subject = tr!("status-mail-subject", organisation = &workspace.name);
     let text = RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
     MailDraft { name, address: address.to_owned(), text, attachment: None }
+}
+
+/// Returns whether `text` has the subject of a request for status, or quotes its question.
+pub(crate) fn quotes_request(text: &str) -> bool {
+    // Mail programs break quoted lines, and put marks before them.
+    let letters = |it: &str| it.chars().filter(|letter| letter.is_alphabetic()).collect::<String>();
+    let text = letters(text);
+    [Locale::English, Locale::German].into_iter().any(|locale| {
+        let phrases = i18n::with_locale(locale, || {
+            [tr!("status-mail-subject", organisation = ""), tr!("status-mail-how").to_owned()]
+        });
+        phrases.iter().any(|it| text.contains(&letters(it)))
+    })
 }
 
 /// Writes a mail draft for each owner. They count as asked once the user has [sent](mark_as_sent) it.

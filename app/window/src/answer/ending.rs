@@ -16,7 +16,7 @@ use muster_core::{
 use muster_model::{
     control::{Member, ReviewState},
     review::SubmitAnswers,
-    snapshot::Review,
+    snapshot::{Review, Workspace},
 };
 use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
 use muster_system::local_time;
@@ -350,6 +350,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         if email.is_none() && !is_open && style(tr!("agree-to-result")).ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Result));
         }
+        draw_own_actions(ui, cx, &synced.workspace, review);
         let label = if is_open && page.why_not.is_none() {
             tr!("answer-change")
         } else {
@@ -359,6 +360,23 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
             show_answers(cx, page);
         }
     });
+}
+
+/// Draws the link to the user's open actions, once the review is finished.
+fn draw_own_actions(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    workspace: &Workspace,
+    review: &Review,
+) {
+    let Some(plan) = workspace.plans.get(&workspace.planned_in(review)) else { return };
+    let n = plan.work().filter(|it| !it.is_closed() && it.is_assigned_to(workspace.me)).count();
+    if n > 0
+        && review.state == ReviewState::Closed
+        && Button::link(&tr!("answer-own-actions", n = n)).ui(ui).clicked()
+    {
+        cx.push_effect(Effect::Go(Screen::Plan));
+    }
 }
 
 /// Returns the headline and the sentence after collecting: the tier, and how many devices have it.

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use egui::{Event, Key, Modifiers, RawInput, os::OperatingSystem};
 
+use super::double_click::DoubleClickFilter;
+
 /// The part of the window that reads the next keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum KeyReader {
@@ -24,6 +26,9 @@ pub(super) struct InputQueue {
     delivered: Vec<Event>,
     /// Keys that are held down: maps each physical key to the logical key that it produced when it was pressed.
     held_keys: BTreeMap<Key, Key>,
+    pub(super) double_clicks: DoubleClickFilter,
+    /// Time of the latest input, in seconds.
+    now: f64,
 }
 
 impl InputQueue {
@@ -46,6 +51,8 @@ impl InputQueue {
         for event in self.delivered.drain(..).rev() {
             self.events.push_front(event);
         }
+        // egui advances its clock in the same way.
+        self.now = input.time.unwrap_or(self.now + f64::from(input.predicted_dt));
         self.add(arrived, os);
         input.events = self.next_events(reader);
         self.delivered.clone_from(&input.events);
@@ -62,7 +69,7 @@ impl InputQueue {
                 with_alt && os != OperatingSystem::Mac && matches!(event, Event::Text(_));
             with_alt = matches!(&event, Event::Key { pressed: true, modifiers, .. }
                 if modifiers.alt && !modifiers.ctrl);
-            if !is_stray {
+            if !is_stray && self.double_clicks.passes(&event, self.now) {
                 self.events.push_back(event);
             }
         }

@@ -7,8 +7,8 @@ use muster_base::ids::WorkspaceId;
 
 use super::App;
 use crate::{
-    answer, bridge::requests::ReadDraft, setup::settings, shell::unsaved::UnsavedText,
-    state::toasts::ToastKind, task::Task,
+    answer, bridge::requests::ReadDraft, result::editor, setup::settings,
+    shell::unsaved::UnsavedText, state::toasts::ToastKind, task::Task,
 };
 
 /// Stored drafts of each workspace that was opened.
@@ -86,6 +86,7 @@ impl App {
         let mut cx = self.page_context();
         answer::save_and_leave(&mut cx.for_answer());
         settings::save_and_leave(&mut cx.for_setup());
+        editor::save_and_leave(&mut cx.for_result());
         for effect in std::mem::take(&mut self.effects) {
             if effect.is_saved_before_closing() {
                 self.perform(ctx, effect);
@@ -100,6 +101,7 @@ impl App {
             }
             thread::sleep(POLL_INTERVAL);
         }
+        editor::finish_tasks(&mut self.page_context().for_result());
         // The page Answer normally confirms sent answers in a later frame. There is none, so they are confirmed here.
         let after_last_frame = f64::INFINITY;
         let saving = self.state.saving;

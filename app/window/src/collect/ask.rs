@@ -159,9 +159,10 @@ impl AskDialog {
         });
         let has_form = medium == RequestMedium::Mails && rows.iter().any(|it| it.shares_mail);
         let form = has_form.then(|| form::FormFields::new(&book, review.id));
-        let left_out = match medium {
-            RequestMedium::Thanks => describe_owners_outside(workspace, review, cx.now),
-            _ => None,
+        let left_out = if medium == RequestMedium::Thanks {
+            describe_owners_outside(workspace, review, cx.now)
+        } else {
+            None
         };
         let mut dialog = Self {
             left_out: left_out.unwrap_or_default(),

@@ -59,8 +59,8 @@ pub fn take<D>(cx: &mut PageContext<'_, D>) {
     }
 }
 
-/// Draws the blue button, unless the user can only wait. `why_not` is a reason of the page to disable it.
-pub fn draw_button<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, why_not: Option<&str>) {
+/// Draws the blue button, unless the user can only wait.
+pub fn draw_button<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let Some(label) = label(cx) else { return };
     let step = find(cx);
     let mut button = Button::primary(&label).ignores_enter();
@@ -82,7 +82,7 @@ pub fn draw_button<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, why_not: Option<
         )
     });
     let read_only = if only_shows { None } else { cx.read_only() };
-    if button.why_not(read_only.or(why_not)).ui(ui).clicked() {
+    if button.why_not(read_only).ui(ui).clicked() {
         take(cx);
     }
 }

@@ -3,18 +3,18 @@
 
 use std::collections::BTreeMap;
 
-use egui::{Color32, Key, Response, RichText, Ui};
+use egui::{Color32, Key, Modifiers, Popup, Response, RichText, Ui};
 use muster_base::ids::{ActionId, Name};
 use muster_core::{
     plan::{
         PlanAction, PlanTotal, PlanView,
-        owners::{find_owner, list_owners},
+        owners::{OwnerSuggestion, accept_suggestions, complete_owner, list_owners},
     },
     text::{
         day::{format_near_day, parse_due_day},
         i18n::tr,
         labels,
-        money::{format_money, parse_typed_money},
+        money::{default_currency, format_money, parse_typed_money},
     },
 };
 use muster_model::{
@@ -28,17 +28,22 @@ use muster_model::{
 };
 use muster_sync::format::randomness::new_action_id;
 
-use super::{Drafts, RowId, grid};
+use super::{Drafts, RowId, calendar::Calendar, grid};
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview},
     theme,
     widgets::{
-        cell, dialog, layout,
+        cell::{self, ChoiceLabel},
+        dialog, layout,
         people::{self, PersonBadge},
         picker, popup, text,
     },
 };
+
+/// Largest number of owners that are offered for a typed name, and the width of their list.
+const MAX_COMPLETIONS: usize = 8;
+const COMPLETION_WIDTH: f32 = 240.0;
 
 /// The cells that are being edited.
 pub(super) type CellEdits = BTreeMap<Cell, CellEdit>;
@@ -80,6 +85,9 @@ pub(super) struct CellEdit {
     /// Reason why `typed` wasn't saved.
     problem: Option<String>,
     new_row: Option<NewRow>,
+    calendar: Calendar,
+    /// Position of the marked owner among those that are offered for `typed`.
+    completion: usize,
 }
 
 /// A finding or an action that is added once it has a title.
@@ -169,6 +177,8 @@ pub(super) struct Rows<'a, 'b> {
     pub view: &'a PlanView,
     /// Whether the user may change the whole plan.
     pub may_plan: bool,
+    /// The suggestions that the rows show.
+    pub suggestions: &'a [OwnerSuggestion],
 }
 
 impl<'a> Rows<'a, '_> {
@@ -185,8 +195,19 @@ impl<'a> Rows<'a, '_> {
         self.cx.drafts.page.cells.entry(self.view.assessment).or_default()
     }
 
+    fn suggestion(&self, action: &PlanAction) -> Option<&'a OwnerSuggestion> {
+        self.suggestions.iter().find(|it| it.action == action.id)
+    }
+
+    /// Stores all suggested owners and dates, as one step to undo.
+    pub(super) fn accept_suggestions(&mut self) {
+        let changes = accept_suggestions(self.view, self.suggestions);
+        self.commit(&changes, tr!("plan-suggestions-confirmed"), "");
+    }
+
     /// Carries out `intent`, and offers to undo it in a message.
     pub(super) fn commit(&mut self, intent: &dyn Intent, headline: &str, subject: &str) {
+        self.hold_rows();
         let is_change = self.cx.prepare(intent).is_ok_and(|it| !it.is_empty());
         self.cx.commit(intent);
         if is_change {
@@ -233,15 +254,22 @@ impl<'a> Rows<'a, '_> {
     /// Draws the date of an open action, with its delay below.
     pub(super) fn draw_due(&mut self, ui: &mut Ui, action: &PlanAction) {
         let colors = theme::colors(ui);
+        let suggested = self.suggestion(action).and_then(|it| it.due);
+        let day = action.due.or(suggested);
         let text = CellText {
             subject: &action.title,
             value: &action.due.map(labels::format_day).unwrap_or_default(),
-            shown: &action
-                .due
-                .map_or_else(|| "–".to_owned(), |it| format_near_day(it, self.view.day)),
-            ink: if action.is_overdue() { colors.bad.ink } else { colors.ink },
+            shown: &day.map_or_else(|| "–".to_owned(), |it| format_near_day(it, self.view.day)),
+            ink: match suggested {
+                Some(_) => colors.muted,
+                None if action.is_overdue() => colors.bad.ink,
+                None => colors.ink,
+            },
         };
         self.draw_cell(ui, &Cell::Action(action.id, TypedField::Due), &text);
+        if suggested.is_some() {
+            draw_suggestion_mark(ui);
+        }
         grid::warning(ui, &action.describe_delay(self.view.day));
     }
 
@@ -274,11 +302,18 @@ impl<'a> Rows<'a, '_> {
         let colors = theme::colors(ui);
         let cell = Cell::Action(action.id, TypedField::Owner);
         let name = format!("{}: {}", cell.label(), action.title);
+        let suggested = self.suggestion(action).and_then(|it| it.owner);
         ui.horizontal_top(|ui| {
             if let Some((_, early)) =
                 self.cx.drafts.page.typed_action.take_if(|(id, _)| *id == action.id)
             {
                 cell::type_into(ui, early);
+            }
+            // Typing into the open menu goes on in the cell.
+            let menu = cell::menu_id(ui);
+            if Popup::is_id_open(ui.ctx(), menu) && cell::has_typed_text(ui) {
+                Popup::close_id(ui.ctx(), menu);
+                cell::type_into(ui, String::new());
             }
             self.edit_on_typing(ui, &cell, outsider_name(action));
             if self.draw_editor(ui, &cell, &name) {
@@ -292,17 +327,21 @@ impl<'a> Rows<'a, '_> {
                     .inner_margin(margin)
                     .show(ui, |ui| people::avatar(ui, badge, 24.0));
             }
-            let (shown, ink) = match &action.owner {
-                Some(it) => (labels::action_owner(workspace, it), colors.ink),
-                None if self.may_plan && action.is_open() => {
+            let (shown, ink) = match (&action.owner, suggested) {
+                (Some(it), _) => (labels::action_owner(workspace, it), colors.ink),
+                (None, Some(it)) => (labels::member_name(workspace, it), colors.muted),
+                (None, None) if self.may_plan && action.is_open() => {
                     (tr!("plan-set-owner").to_owned(), colors.accent)
                 }
-                None => ("–".to_owned(), colors.muted),
+                (None, None) => ("–".to_owned(), colors.muted),
             };
             if let Some(button) = self.draw_button(ui, &name, &shown, ink) {
                 draw_menu(ui, button, &name, |ui| self.draw_owners(ui, action));
             }
         });
+        if suggested.is_some() {
+            draw_suggestion_mark(ui);
+        }
     }
 
     fn draw_owners(&mut self, ui: &mut Ui, action: &PlanAction) {
@@ -386,17 +425,28 @@ impl<'a> Rows<'a, '_> {
             cell::focus_editor(ui, &edit.typed);
             ui.scroll_to_cursor(None);
         }
+        let was_focused = cell::has_focus(ui);
+        if was_focused {
+            self.move_choice(ui, key, &mut edit);
+        }
         let draw_field = if key.is_paragraph() { cell::paragraph_editor } else { cell::editor };
         let field = draw_field(ui, name, key.hint(), &mut edit.typed);
         // The click that opened the field was outside of it, and would take its focus away.
         if has_appeared && !cell::is_typed_into(ui) {
             cell::focus_editor(ui, &edit.typed);
         }
-        edit.problem.take_if(|_| field.changed());
+        if field.changed() {
+            edit.problem = None;
+            edit.calendar = Calendar::default();
+            edit.completion = 0;
+        }
+        // The choices would cover the reason.
+        let is_chosen =
+            was_focused && edit.problem.is_none() && self.draw_choices(&field, key, &mut edit);
         if edit.typed != edit.original {
             dialog::mark_unsaved_text(ui);
         }
-        let has_focus = ui.memory(|it| it.has_focus(field.id));
+        let has_focus = cell::has_focus(ui) && !is_chosen;
         let [is_entered, is_cancelled] = [Key::Enter, Key::Escape]
             .map(|key| !has_appeared && field.lost_focus() && ui.input(|it| it.key_pressed(key)));
         let is_new = edit.new_row.is_some();
@@ -422,6 +472,79 @@ impl<'a> Rows<'a, '_> {
             field.request_focus();
         }
         true
+    }
+
+    /// Returns the owners that are offered for a typed name.
+    fn completions(&self, typed: &str) -> Vec<ActionAssignee> {
+        if typed.trim().is_empty() {
+            return Vec::new();
+        }
+        let mut owners = complete_owner(self.shown.workspace, self.plan(), typed);
+        // The last one may be the typed name itself.
+        if owners.len() > MAX_COMPLETIONS {
+            owners.drain(MAX_COMPLETIONS - 1..owners.len() - 1);
+        }
+        owners
+    }
+
+    /// Lets the arrow keys move among the choices of the cell `key`.
+    fn move_choice(&self, ui: &Ui, key: &Cell, edit: &mut CellEdit) {
+        match key {
+            Cell::Action(_, TypedField::Due) => {
+                if edit.calendar.step(ui, &mut edit.typed, self.view.day) {
+                    edit.problem = None;
+                    cell::focus_editor(ui, &edit.typed);
+                }
+            }
+            Cell::Action(_, TypedField::Owner) => {
+                let count = |key| ui.input_mut(|it| it.count_and_consume_key(Modifiers::NONE, key));
+                let moved =
+                    (edit.completion + count(Key::ArrowDown)).saturating_sub(count(Key::ArrowUp));
+                edit.completion = moved.min(self.completions(&edit.typed).len().saturating_sub(1));
+            }
+            Cell::Action(..) | Cell::Finding(..) => {}
+        }
+    }
+
+    /// Draws the days or owners below `field`. Returns whether one was clicked.
+    fn draw_choices(&self, field: &Response, key: &Cell, edit: &mut CellEdit) -> bool {
+        match key {
+            Cell::Action(_, TypedField::Due) => {
+                let draw = |ui: &mut Ui| edit.calendar.ui(ui, &edit.typed, self.view.day);
+                let Some(day) = cell::choices(field, draw).flatten() else { return false };
+                edit.typed = labels::format_day(day);
+                true
+            }
+            Cell::Action(_, TypedField::Owner) if edit.typed != edit.original => {
+                let owners = self.completions(&edit.typed);
+                let draw = |ui: &mut Ui| self.draw_owner_choices(ui, &owners, &mut edit.completion);
+                !owners.is_empty() && cell::choices(field, draw) == Some(true)
+            }
+            Cell::Action(..) | Cell::Finding(..) => false,
+        }
+    }
+
+    /// Draws `owners`, of which one is `marked`. Returns whether one was clicked.
+    fn draw_owner_choices(
+        &self,
+        ui: &mut Ui,
+        owners: &[ActionAssignee],
+        marked: &mut usize,
+    ) -> bool {
+        let known = list_owners(self.shown.workspace, self.plan());
+        let mut is_clicked = false;
+        for (position, owner) in owners.iter().enumerate() {
+            let mut name = labels::action_owner(self.shown.workspace, owner);
+            if !known.contains(owner) {
+                name = tr!("plan-owner-new", name = name);
+            }
+            let label = ChoiceLabel::Line(&name);
+            if cell::choice(ui, &name, label, COMPLETION_WIDTH, position == *marked).clicked() {
+                *marked = position;
+                is_clicked = true;
+            }
+        }
+        is_clicked
     }
 
     /// Saves `edit`, or keeps it with the reason why that isn't possible.
@@ -452,18 +575,16 @@ impl<'a> Rows<'a, '_> {
         let entry = match field {
             TypedField::Title => ActionEntry::Title(text),
             TypedField::Description => ActionEntry::Description(text),
-            TypedField::Owner if text.is_empty() => ActionEntry::Owner(None),
             TypedField::Owner => {
-                ActionEntry::Owner(Some(find_owner(self.shown.workspace, self.plan(), &text)))
+                ActionEntry::Owner(self.completions(&text).into_iter().nth(edit.completion))
             }
             TypedField::Due if text.is_empty() => ActionEntry::Due(None),
             TypedField::Due => ActionEntry::Due(Some(
-                parse_due_day(&text, self.view.day).ok_or(tr!("labels-day-wrong"))?,
+                parse_due_day(&text, self.view.day).ok_or(tr!("plan-due-wrong"))?,
             )),
-            TypedField::Cost => ActionEntry::Cost(parse_typed_money(
-                &text,
-                self.plan().and_then(ActionPlan::currency),
-            )?),
+            TypedField::Cost => {
+                ActionEntry::Cost(parse_typed_money(&text, default_currency(self.plan()).as_ref())?)
+            }
             TypedField::Comment => {
                 let taken = self.cx.prepare(&self.view.change_action(id, Vec::new()))?;
                 return Ok(taken.then(self.cx.prepare(&CommentOnAction {
@@ -488,6 +609,11 @@ impl<'a> Rows<'a, '_> {
             }
         }
     }
+}
+
+/// Marks the value above as a suggestion.
+fn draw_suggestion_mark(ui: &mut Ui) {
+    grid::padded(ui, |ui| text::small(ui, tr!("plan-is-suggested")));
 }
 
 /// Returns the name of an owner who isn't a member; empty for any other.

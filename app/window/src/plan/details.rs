@@ -305,11 +305,7 @@ fn draw_links(ui: &mut Ui, links: impl FnOnce(&mut Ui)) {
 }
 
 /// Draws the questions with levels as the entries of a menu. Returns the one that the user chooses.
-pub(super) fn choose_question(
-    ui: &mut Ui,
-    framework: &Framework,
-    current: Option<&NodeId>,
-) -> Option<NodeId> {
+fn choose_question(ui: &mut Ui, framework: &Framework, current: Option<&NodeId>) -> Option<NodeId> {
     let mut chosen = None;
     for question in framework.questions().into_iter().filter(|it| it.scale.is_some()) {
         let subject = labels::question_subject(framework, question);

@@ -1,8 +1,10 @@
 //! The table of findings. A finding with one action is one row with one tick; further actions are indented rows.
 
 use egui::{TextStyle, Ui};
+use muster_base::ids::{Name, ReviewId};
 use muster_core::{
     brief::BriefFinding,
+    navigation::screen::Screen,
     plan::{PlanAction, PlanFinding, PlanTotal, Progress},
     text::{i18n::tr, labels},
 };
@@ -34,12 +36,56 @@ const SEVERITY_WIDTH: f32 = 76.0;
 /// Distance of a finding's title from the edge of its row.
 pub(super) const INDENT: f32 = theme::ROW + SEVERITY_WIDTH;
 
-impl Rows<'_, '_> {
+/// The places that the findings had when the user first changed one. They keep these until the page is left.
+#[derive(Debug)]
+pub(super) struct HeldRows {
+    pub page: (Screen, ReviewId),
+    rows: Vec<(Name, Group)>,
+}
+
+/// The part of the table that lists a finding.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Group {
+    State(FindingState),
+    Earlier,
+}
+
+impl Group {
+    fn of(row: &PlanFinding) -> Self {
+        if row.finding.is_past { Self::Earlier } else { Self::State(row.finding.state) }
+    }
+}
+
+impl<'a> Rows<'a, '_> {
+    /// Keeps all findings in their places, so that a change moves no other row under the pointer.
+    pub(super) fn hold_rows(&mut self) {
+        let page = (self.cx.state.screen, self.shown.review.id);
+        let rows = self.view.all_findings().map(|it| (it.finding.id.clone(), Group::of(it)));
+        self.cx.drafts.page.held.get_or_insert_with(|| HeldRows { page, rows: rows.collect() });
+    }
+
+    /// Returns the findings of `group`: those that are held there, and then new ones.
+    fn rows_in(&self, group: Group) -> Vec<&'a PlanFinding> {
+        let held = self.cx.drafts.page.held.as_ref().map_or(&[][..], |it| &it.rows);
+        let mut rows = Vec::new();
+        for row in self.view.all_findings() {
+            let place = held.iter().enumerate().find(|(_, (id, _))| *id == row.finding.id);
+            let (position, its_group) =
+                place.map_or((usize::MAX, Group::of(row)), |(position, (_, it))| (position, *it));
+            if its_group == group {
+                rows.push((position, row));
+            }
+        }
+        rows.sort_by_key(|&(position, _)| position);
+        rows.into_iter().map(|(_, row)| row).collect()
+    }
+
     pub(super) fn draw_findings(&mut self, ui: &mut Ui) {
         let view = self.view;
         let has_others =
             !view.other_actions.is_empty() || !self.new_rows(&RowPlace::OtherActions).is_empty();
-        let has_earlier = !view.earlier_findings.is_empty() || !view.earlier_actions.is_empty();
+        let earlier = self.rows_in(Group::Earlier);
+        let has_earlier = !earlier.is_empty() || !view.earlier_actions.is_empty();
         if view.findings.is_empty()
             && !has_others
             && !has_earlier
@@ -50,7 +96,7 @@ impl Rows<'_, '_> {
         let headings =
             [tr!("brief-finding"), tr!("plan-owner"), tr!("plan-due"), tr!("plan-field-cost")];
         grid::table(ui, grid::FINDINGS, &headings, |ui| {
-            for row in view.findings_in(FindingState::Open) {
+            for row in self.rows_in(Group::State(FindingState::Open)) {
                 self.draw_finding(ui, row);
             }
             self.draw_new_rows(ui, &RowPlace::Findings);
@@ -60,7 +106,7 @@ impl Rows<'_, '_> {
                 self.draw_new_rows(ui, &RowPlace::OtherActions);
             }
             for state in [FindingState::Accepted, FindingState::Fixed] {
-                for (nth, row) in view.findings_in(state).enumerate() {
+                for (nth, row) in self.rows_in(Group::State(state)).into_iter().enumerate() {
                     if nth == 0 {
                         grid::group_row(ui, labels::finding_state(state));
                     }
@@ -69,7 +115,7 @@ impl Rows<'_, '_> {
             }
             draw_total(ui, &view.total());
             if has_earlier {
-                self.draw_earlier(ui);
+                self.draw_earlier(ui, &earlier);
             }
         });
     }
@@ -82,7 +128,7 @@ impl Rows<'_, '_> {
         }
     }
 
-    fn draw_earlier(&mut self, ui: &mut Ui) {
+    fn draw_earlier(&mut self, ui: &mut Ui, findings: &[&PlanFinding]) {
         let page = &mut self.cx.drafts.page;
         // The row that was searched for isn't among those above.
         page.shows_earlier |= page.scrolls_to_row;
@@ -92,7 +138,7 @@ impl Rows<'_, '_> {
             });
         }
         grid::group_row(ui, tr!("plan-earlier"));
-        for row in &self.view.earlier_findings {
+        for row in findings {
             self.draw_finding(ui, row);
         }
         self.draw_other_actions(ui, &self.view.earlier_actions);
@@ -223,6 +269,7 @@ impl Rows<'_, '_> {
     }
 
     pub(super) fn change_finding(&mut self, finding: &BriefFinding, entry: FindingEntry) {
+        self.hold_rows();
         self.cx.commit(&ChangeFinding {
             review: self.shown.review.id,
             id: finding.id.clone(),

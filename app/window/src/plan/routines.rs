@@ -92,14 +92,8 @@ impl Rows<'_, '_> {
         });
     }
 
-    pub(super) fn draw_add_routine(&mut self, ui: &mut Ui) {
-        if self.may_plan {
-            let button = Button::link(tr!("plan-add-routine")).ui(ui);
-            draw_menu(ui, button, tr!("plan-add-routine"), |ui| self.draw_offers(ui));
-        }
-    }
-
-    fn draw_offers(&mut self, ui: &mut Ui) {
+    /// Draws the routines that can be added as the entries of a menu.
+    pub(super) fn draw_routine_offers(&mut self, ui: &mut Ui) {
         let framework = self.shown.framework;
         let due = Routine::first_day(self.view.day);
         for offer in offered_routines(framework, self.plan()) {

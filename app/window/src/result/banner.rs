@@ -221,10 +221,8 @@ fn draw_summary(
         ui.vertical(|ui| {
             ui.set_width(ui.available_width() - 180.0);
             if may_write {
-                if layout::row_button(ui, name, false, draw_words).clicked()
-                    && editor::may_open(cx, shown)
-                {
-                    editor::open_summary(ui, cx, shown, &page.brief);
+                if layout::row_button(ui, name, false, draw_words).clicked() {
+                    editor::toggle_summary(ui, cx, shown, &page.brief);
                 }
             } else if !words.is_empty() {
                 Frame::new().inner_margin(Margin::symmetric(8, 4)).show(ui, draw_words);

@@ -1,11 +1,13 @@
 //! The editor for the summary, which takes the place of its text on Result.
 //!
-//! **Invariant:** typed text stays until it is on disk or the user cancels, also while another page, review or workspace
-//! is shown, and between sessions. A summary that others save meanwhile is shown beside it.
+//! It saves when the user leaves its fields, the page or the window, so colleagues never get half a sentence.
+//!
+//! **Invariant:** typed text stays until it is on disk, also while another page, review or workspace is shown, and
+//! between sessions. A summary that others save meanwhile is shown beside it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use egui::Ui;
+use egui::{Id, Ui};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{brief::Brief, result::page::SUMMARY_ROOM, text::i18n::tr};
 use muster_model::{
@@ -32,7 +34,13 @@ use crate::{
 pub struct Editors {
     open: BTreeMap<ReviewId, Editor>,
     /// The texts that are being written to disk, by review.
-    saving: BTreeMap<ReviewId, Task<Committed>>,
+    saving: BTreeMap<ReviewId, (Fields, Task<Committed>)>,
+    /// The reviews whose text couldn't be written. The next attempt waits until the user has been in a field again.
+    failed: BTreeSet<ReviewId>,
+    /// The review whose editor was drawn last. Only text that the user has seen in this session is saved.
+    shown: Option<ReviewId>,
+    /// The reviews whose editor closes once its text is on disk.
+    closing: BTreeSet<ReviewId>,
 }
 
 /// Input for the summary.
@@ -52,16 +60,14 @@ struct Fields {
 }
 
 impl Editors {
-    /// Returns the reason why nothing else can be done with `review`: it has text that isn't saved.
-    pub(super) fn why_busy(&self, review: ReviewId) -> Option<&'static str> {
-        self.open
-            .get(&review)
-            .is_some_and(Editor::is_changed)
-            .then_some(tr!("results-findings-unsaved"))
+    pub(super) fn is_open(&self, review: ReviewId) -> bool {
+        self.open.contains_key(&review) && !self.closing.contains(&review)
     }
 
-    pub(super) fn is_open(&self, review: ReviewId) -> bool {
-        self.open.contains_key(&review)
+    fn note_saved(&mut self, review: ReviewId, saved: Fields) {
+        if let Some(editor) = self.open.get_mut(&review) {
+            editor.initial = saved;
+        }
     }
 
     /// Returns the editors with unsaved text for the reviews of `workspace`.
@@ -113,32 +119,69 @@ pub(super) fn may_write(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) ->
     cx.why_not(Permission::WriteFindings(shown.review.id)).is_none()
 }
 
-/// Returns whether another editor may open: no unsaved text would be lost.
-pub(super) fn may_open(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
-    may_write(cx, shown) && cx.drafts.page.editors.why_busy(shown.review.id).is_none()
-}
-
-pub(super) fn open_summary(
+/// Opens the editor, or saves and closes it.
+pub(super) fn toggle_summary(
     ui: &Ui,
     cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     brief: &Brief,
 ) {
+    ui.ctx().request_repaint();
+    if cx.drafts.page.editors.is_open(shown.review.id) {
+        return save_and_leave(cx);
+    }
     let [author, mark] = [JudgementKey::PreparedBy, JudgementKey::Marking]
         .map(|it| shown.review.settings.judged_text(&it).unwrap_or_default().to_owned());
     let texts = [brief.summary.clone(), author, mark];
     let typed = Fields { texts, ..Fields::default() };
-    cx.drafts.page.editors.open.insert(shown.review.id, Editor { initial: typed.clone(), typed });
-    ui.ctx().request_repaint();
+    let editors = &mut cx.drafts.page.editors;
+    editors.closing.remove(&shown.review.id);
+    editors.open.entry(shown.review.id).or_insert(Editor { initial: typed.clone(), typed });
 }
 
-/// Closes the editors whose text is on disk, and reports those whose text couldn't be written.
+/// Saves and closes the editor that was shown.
+pub fn save_and_leave(cx: &mut PageContext<'_, Drafts>) {
+    if let Some(review) = cx.drafts.page.editors.shown.take() {
+        cx.drafts.page.editors.closing.insert(review);
+        save(cx, review);
+    }
+}
+
+/// Begins to write the changed fields. If they are refused, the editor stays open and says why.
+fn save(cx: &mut PageContext<'_, Drafts>, review: ReviewId) {
+    let editors = &cx.drafts.page.editors;
+    let Some(editor) = editors.open.get(&review).filter(|it| it.is_changed()) else { return };
+    let is_saving = editors.saving.get(&review).is_some_and(|(sent, _)| *sent == editor.typed);
+    if is_saving || editors.failed.contains(&review) {
+        return;
+    }
+    let typed = editor.typed.clone();
+    match editor.prepare(cx, review) {
+        Ok(changeset) if changeset.is_empty() => cx.drafts.page.editors.note_saved(review, typed),
+        Ok(changeset) => {
+            let task = cx.commit_task(changeset);
+            cx.drafts.page.editors.saving.insert(review, (typed, task));
+        }
+        Err(_) => {}
+    }
+}
+
+/// Notes the texts that are on disk, reports those that couldn't be written, and closes the editors that were left.
 pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    for (review, mut task) in std::mem::take(&mut cx.drafts.page.editors.saving) {
+    for (review, (sent, mut task)) in std::mem::take(&mut cx.drafts.page.editors.saving) {
         match task.take() {
-            None => drop(cx.drafts.page.editors.saving.insert(review, task)),
-            Some(Ok(_)) => drop(cx.drafts.page.editors.open.remove(&review)),
-            Some(Err(failure)) => cx.show_failure(failure),
+            None => drop(cx.drafts.page.editors.saving.insert(review, (sent, task))),
+            Some(Ok(_)) => cx.drafts.page.editors.note_saved(review, sent),
+            Some(Err(failure)) => {
+                cx.drafts.page.editors.failed.insert(review);
+                cx.show_failure(failure);
+            }
+        }
+    }
+    let Editors { open, saving, closing, .. } = &mut cx.drafts.page.editors;
+    for review in closing.extract_if(.., |it| !saving.contains_key(it)) {
+        if open.get(&review).is_some_and(|it| !it.is_changed()) {
+            open.remove(&review);
         }
     }
 }
@@ -150,51 +193,53 @@ pub(super) fn draw_if_open(
     brief: &Brief,
 ) {
     let review = shown.review.id;
-    let Some(mut editor) = cx.drafts.page.editors.open.get(&review).cloned() else { return };
-    let is_saving = cx.drafts.page.editors.saving.contains_key(&review);
+    let editors = &mut cx.drafts.page.editors;
+    let open = editors.open.get(&review).filter(|_| editors.is_open(review));
+    let Some(mut editor) = open.cloned() else { return };
+    editors.shown = Some(review);
     let form = ui.push_id("editor", |ui| {
         ui.spacing_mut().item_spacing.y = theme::S;
-        if is_saving {
-            ui.disable();
-        }
         let is_opening = form::begin_anywhere(ui, ("editor", review));
-        draw_summary(ui, &mut editor, &brief.summary);
+        let mut fields = vec![draw_summary(ui, &mut editor, &brief.summary)];
         // The signature covers these.
         if shown.review.can_be_amended() {
             let [_, author, mark] = &mut editor.typed.texts;
             ui.columns_const(|[left, right]| {
-                field::field(
-                    left,
-                    tr!("brief-prepared-by"),
-                    tr!("results-findings-author-hint"),
-                    author,
-                );
-                field::field(right, tr!("brief-marking"), tr!("results-findings-mark-hint"), mark);
+                let hint = tr!("results-findings-author-hint");
+                fields.push(field::field(left, tr!("brief-prepared-by"), hint, author).id);
+                let hint = tr!("results-findings-mark-hint");
+                fields.push(field::field(right, tr!("brief-marking"), hint, mark).id);
             });
-            draw_strengths(ui, cx, shown, &mut editor, brief);
+            fields.extend(draw_strengths(ui, cx, shown, &mut editor, brief));
         }
-        let stays_open = ui.horizontal_wrapped(|ui| draw_save_and_cancel(ui, cx, review, &editor));
+        if editor.is_changed()
+            && let Err(reason) = editor.prepare(cx, review)
+        {
+            text::small(ui, &reason);
+        }
         if is_opening {
             ui.scroll_to_rect(ui.min_rect(), None);
         }
-        stays_open.inner
+        fields
     });
-    let open = &mut cx.drafts.page.editors.open;
-    if form.inner {
-        open.insert(review, editor)
+    cx.drafts.page.editors.open.insert(review, editor);
+    if ui.memory(|memory| form.inner.iter().any(|it| memory.has_focus(*it))) {
+        cx.drafts.page.editors.failed.remove(&review);
     } else {
-        open.remove(&review)
-    };
+        save(cx, review);
+    }
 }
 
-fn draw_summary(ui: &mut Ui, editor: &mut Editor, stored: &str) {
+/// Returns the id of the field.
+fn draw_summary(ui: &mut Ui, editor: &mut Editor, stored: &str) -> Id {
     let [typed, ..] = &mut editor.typed.texts;
     let [initial, ..] = &mut editor.initial.texts;
     if typed == initial {
         stored.clone_into(typed);
         stored.clone_into(initial);
     }
-    field::area(ui, tr!("report-section-summary"), tr!("results-findings-summary-hint"), 3, typed);
+    let hint = tr!("results-findings-summary-hint");
+    let field = field::area(ui, tr!("report-section-summary"), hint, 3, typed);
     // The scope keeps the ids of the fields below.
     ui.scope(|ui| {
         if !SUMMARY_ROOM.holds(typed) {
@@ -204,17 +249,19 @@ fn draw_summary(ui: &mut Ui, editor: &mut Editor, stored: &str) {
             feedback::note_card(ui, tr!("results-summary-changed"), stored);
         }
     });
+    field.id
 }
 
-/// Draws a field for each strength, and buttons that hide it or bring the hidden ones back.
+/// Draws a field for each strength, and buttons that hide it or bring the hidden ones back. Returns the ids of the fields.
 fn draw_strengths(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     editor: &mut Editor,
     brief: &Brief,
-) {
+) -> Vec<Id> {
     let review = shown.review.id;
+    let mut ids = Vec::new();
     if !brief.strengths.is_empty() {
         text::caption(ui, tr!("brief-strengths"));
     }
@@ -224,7 +271,7 @@ fn draw_strengths(
         }
         let wording = editor.typed.strengths.entry(it.question.clone()).or_default();
         ui.horizontal(|ui| {
-            field::short(ui, &it.to_string(), "", ui.available_width() / 2.0, wording);
+            ids.push(field::short(ui, &it.to_string(), "", ui.available_width() / 2.0, wording).id);
             if Button::icon_only(icon::EYE_OFF, &tr!("results-hide-strength", title = &it.title))
                 .ui(ui)
                 .clicked()
@@ -241,28 +288,5 @@ fn draw_strengths(
     if !texts.is_empty() && Button::link(tr!("results-show-hidden")).ui(ui).clicked() {
         cx.commit(&WriteJudgement { review, texts });
     }
-}
-
-/// Returns whether the editor stays open.
-fn draw_save_and_cancel(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    review: ReviewId,
-    editor: &Editor,
-) -> bool {
-    let changeset = editor.prepare(cx, review);
-    let why_not = changeset.as_ref().err().map(String::as_str);
-    let is_saved = Button::primary(tr!("files-save")).why_not(why_not).ui(ui).clicked();
-    let is_cancelled = Button::secondary(tr!("widgets-cancel")).ui(ui).clicked();
-    match changeset {
-        Ok(_) if is_saved && !editor.is_changed() => return false,
-        Ok(changeset) if is_saved && changeset.is_empty() => return false,
-        Ok(changeset) if is_saved => {
-            let task = cx.commit_task(changeset);
-            cx.drafts.page.editors.saving.insert(review, task);
-        }
-        Err(reason) if editor.is_changed() => drop(text::small(ui, &reason)),
-        Ok(_) | Err(_) => {}
-    }
-    !is_cancelled
+    ids
 }

@@ -85,15 +85,9 @@ enum Choice {
 }
 
 /// Draws the button that opens the dialog, if the user may finish the review.
-pub(super) fn draw_button(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
-    why_not: Option<&str>,
-) {
-    let button = Button::secondary(tr!("results-finish-review"))
-        .ignores_enter()
-        .why_not(cx.read_only().or(why_not));
+pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+    let button =
+        Button::secondary(tr!("results-finish-review")).ignores_enter().why_not(cx.read_only());
     if shown.workspace.may(Permission::CloseReview(shown.review.id)).is_ok()
         && button.ui(ui).clicked()
     {

@@ -6,8 +6,7 @@ use muster_model::{control::ReviewState, rights::Permission};
 
 use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, sign_off};
 use crate::{
-    page::{PageContext, next_step, remedies, rights},
-    plan,
+    page::{PageContext, next_step, remedies, rights, tell},
     route::{Remedy, Route},
     theme::{self, icon},
     widgets::{Button, dialog, layout, picker, popup, text},
@@ -54,7 +53,7 @@ pub(super) fn draw_footer(
 /// Draws the button that opens the menu.
 pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     popup::show(&Button::icon_only(icon::ELLIPSIS, tr!("results-more")).ui(ui), |ui| {
-        plan::draw_tell_entry(ui, cx);
+        tell::draw_menu_entry(ui, cx);
         if shown.review.respondents().len() > 1
             && picker::list_entry(ui, false, tr!("agree-all")).clicked()
         {
@@ -67,8 +66,9 @@ pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: Sh
                 ui.close();
             }
         }
-        // For a user who works alone, Discuss isn't in the sidebar.
-        if shown.workspace.is_alone()
+        // For a user who works alone, Discuss isn't in the sidebar. Between reviews, it has no tab for a first check.
+        let is_closed = shown.review.state == ReviewState::Closed;
+        if (shown.workspace.is_alone() || (is_closed && cx.why_not(Permission::Judge).is_none()))
             && picker::list_entry(ui, false, tr!("agree-checks")).clicked()
         {
             cx.route(Route::Checks);

@@ -1,6 +1,6 @@
 //! The dialog Share on Result and Plan: the choice of page, slides or report, with a preview.
 //!
-//! Language, logo, further formats, the plan by itself and the record, which names people, are behind “Options”.
+//! Language, further formats, the plan by itself and the record, which names people, are behind “Options”.
 
 pub mod data;
 mod options;
@@ -20,7 +20,6 @@ use muster_formats::slide_template::SlideTemplate;
 use muster_model::{intent::Changeset, plan::RequestDecision, rights::Permission};
 use muster_report::{
     ReportFormat, ReportKind,
-    logo::Logo,
     share::{ReportSaved, ShareReport},
 };
 use muster_sync::node::command::Committed;
@@ -71,8 +70,6 @@ pub struct ShareDraft {
     options: ReportForm,
     preview: preview::PagePreview,
     plan_file: plan_file::PlanExportDraft,
-    /// The dialog that chooses a logo: name of the file, and the logo.
-    logo_dialog: Task<(String, Logo), String>,
     /// The dialog that chooses a template for slides: name of the file, and the template.
     template_dialog: Task<(String, Arc<SlideTemplate>), String>,
     /// The report that the user asked for. It waits until the names that they typed are saved.
@@ -363,11 +360,6 @@ impl ShareDraft {
                 self.requested = None;
                 self.result = Some(Err(files::describe_failure(&failure)));
             }
-            None => {}
-        }
-        match self.logo_dialog.take() {
-            Some(Ok(logo)) => self.options.logo = Some(logo),
-            Some(Err(reason)) => self.result = Some(Err(reason)),
             None => {}
         }
         match self.template_dialog.take() {

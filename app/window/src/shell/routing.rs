@@ -62,6 +62,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     }
     if screen != Screen::Result {
         cx.drafts.result.page.leave();
+        result::editor::save_and_leave(&mut cx.for_result());
     }
     if !matches!(screen, Screen::Plan | Screen::Result) {
         plan::save_open_cells(&mut cx.for_plan());

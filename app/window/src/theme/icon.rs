@@ -47,6 +47,9 @@ pub const CHECK: Icon = Icon('\u{e06c}');
 /// `chevron-down`.
 pub const CHEVRON_DOWN: Icon = Icon('\u{e06d}');
 
+/// `chevron-left`.
+pub const CHEVRON_LEFT: Icon = Icon('\u{e06e}');
+
 /// `chevron-right`.
 pub const CHEVRON_RIGHT: Icon = Icon('\u{e06f}');
 

@@ -1,8 +1,9 @@
 //! Values of a table that are changed where they stand.
 
 use egui::{
-    Align, Color32, CursorIcon, Margin, Response, Role, Sense, Stroke, StrokeKind, TextEdit,
-    TextStyle, Ui, Vec2, WidgetInfo, text::CCursorRange, text_edit::TextEditState,
+    Align, Color32, CursorIcon, Margin, Popup, PopupCloseBehavior, Response, Role, Sense, Stroke,
+    StrokeKind, TextEdit, TextStyle, Ui, Vec2, WidgetInfo, text::CCursorRange,
+    text_edit::TextEditState,
 };
 
 use super::{ToggleState, focus, paint, text};
@@ -41,11 +42,27 @@ pub fn width_of(ui: &Ui, words: &str, style: TextStyle) -> f32 {
     paint::line(ui, words, style, f32::INFINITY).size().x + theme::L
 }
 
+/// Returns whether this cell has the focus.
+pub fn has_focus(ui: &Ui) -> bool {
+    let id = ui.make_persistent_id("cell");
+    ui.memory(|it| it.has_focus(id))
+}
+
 /// Returns whether text is typed while this cell has the focus. A space only presses its [`value`].
 pub fn is_typed_into(ui: &Ui) -> bool {
-    let id = ui.make_persistent_id("cell");
+    has_focus(ui) && has_typed_text(ui)
+}
+
+/// Returns whether text other than a space is typed in this frame.
+pub fn has_typed_text(ui: &Ui) -> bool {
     let is_text = |it: &egui::Event| matches!(it, egui::Event::Text(text) if text != " ");
-    ui.memory(|it| it.has_focus(id)) && ui.input(|it| it.events.iter().any(is_text))
+    ui.input(|it| it.events.iter().any(is_text))
+}
+
+/// Returns the id that egui gives to the menu of this cell's [`value`].
+pub fn menu_id(ui: &Ui) -> egui::Id {
+    // Not translated: an id.
+    ui.make_persistent_id("cell").with("popup")
 }
 
 /// Focuses this cell, and hands it text that was typed before it appeared.
@@ -124,5 +141,70 @@ pub fn pill(ui: &mut Ui, shown: &str, pair: ColorPair, menu: Option<&str>) -> Re
     paint::focus(ui, &response, theme::colors(ui));
     response.widget_info(|| WidgetInfo::labeled(Role::ComboBox, ui.is_enabled(), name));
     ui.ctx().accesskit_node_builder(response.id, |it| it.set_value(shown));
+    response.on_hover_cursor(CursorIcon::PointingHand)
+}
+
+/// Draws choices below the editor `field`, which keeps the focus while the user clicks among them.
+pub fn choices<R>(field: &Response, content: impl FnOnce(&mut Ui) -> R) -> Option<R> {
+    // Not translated: an id.
+    let id = field.id.with("choices");
+    let popup = Popup::from_response(field)
+        .id(id)
+        .sense(Sense::CLICK)
+        .gap(theme::XS)
+        .close_behavior(PopupCloseBehavior::IgnoreClicks);
+    let shown = popup.show(|ui| {
+        ui.spacing_mut().item_spacing = Vec2::ZERO;
+        ui.spacing_mut().interact_size.y = HEIGHT;
+        text::let_clicks_through(ui);
+        content(ui)
+    })?;
+    let pointer = field.ctx.input(|it| {
+        it.pointer.interact_pos().filter(|_| it.pointer.any_pressed() || it.pointer.any_released())
+    });
+    if pointer.is_some_and(|it| shown.response.rect.contains(it)) {
+        field.request_focus();
+    }
+    Some(shown.inner)
+}
+
+/// The content of a [`choice`].
+#[derive(Debug, Clone, Copy)]
+pub enum ChoiceLabel<'a> {
+    Line(&'a str),
+    /// A short text in the middle, in this colour.
+    Centred(&'a str, Color32),
+    Icon(icon::Icon),
+}
+
+/// One of the [`choices`], called `name`. The keyboard chooses from within the editor, so Tab passes it by.
+pub fn choice(
+    ui: &mut Ui,
+    name: &str,
+    label: ChoiceLabel<'_>,
+    width: f32,
+    on: impl Into<ToggleState>,
+) -> Response {
+    let colors = theme::colors(ui);
+    let is_on = on.into().is_on();
+    let (rect, response) = ui.allocate_exact_size(Vec2::new(width, theme::ROW), Sense::CLICK);
+    if is_on || response.hovered() {
+        let fill = if is_on { colors.accent } else { colors.hover };
+        ui.painter().rect_filled(rect, paint::corner(), fill);
+    }
+    let ink = |usual| if is_on { colors.on_accent } else { usual };
+    match label {
+        ChoiceLabel::Line(words) => {
+            let galley = paint::line(ui, words, TextStyle::Body, width - theme::L);
+            let start = rect.left_center() + Vec2::X * theme::S;
+            paint::start_at(ui.painter(), start, galley, ink(colors.ink));
+        }
+        ChoiceLabel::Centred(words, usual) => {
+            let font = TextStyle::Small.resolve(ui.style());
+            paint::centred(ui.painter(), rect.center(), words, font, ink(usual));
+        }
+        ChoiceLabel::Icon(icon) => paint::icon(ui.painter(), rect.center(), icon, 16.0, colors.ink),
+    }
+    response.widget_info(|| WidgetInfo::selected(Role::Button, true, is_on, name));
     response.on_hover_cursor(CursorIcon::PointingHand)
 }

@@ -129,3 +129,24 @@ pub fn is_typing(ctx: &Context) -> bool {
     let focused = ctx.memory(Memory::focused).map(TypingField);
     focused.is_some() && focused == ctx.data(|it| it.get_temp(Id::NULL))
 }
+
+/// The egui pass in which the pointer was over a widget that is clicked repeatedly. It is stored in egui's memory under
+/// `Id::NULL`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct RepeatedClicks(u64);
+
+/// Lets both halves of a double click reach `widget`, such as an arrow that turns pages.
+pub fn allow_double_click(widget: &Response) {
+    if widget.hovered() {
+        let now = RepeatedClicks(widget.ctx.cumulative_pass_nr());
+        widget.ctx.data_mut(|it| it.insert_temp(Id::NULL, now));
+    }
+}
+
+/// Returns whether the widget under the pointer [allows](allow_double_click) a double click, or is text, in which it
+/// selects a word. Called at the end of each pass.
+pub fn wants_double_click(ctx: &Context) -> bool {
+    let now = RepeatedClicks(ctx.cumulative_pass_nr());
+    ctx.output(|it| it.cursor_icon == egui::CursorIcon::Text)
+        || ctx.data(|it| it.get_temp(Id::NULL)) == Some(now)
+}

@@ -68,12 +68,17 @@ pub(super) fn print_screen(
     out.line("")?;
     let gaps = wrap(&page.gaps.describe());
     let grounds = wrap(&page.grounds);
-    let used: usize = [&note, &gaps, &grounds].map(|it| it.lines().count()).iter().sum();
+    let decision = match page.decision.as_str() {
+        "" => String::new(),
+        text => wrap(&format!("{}: {text}", tr!("brief-request"))),
+    };
+    let used: usize = [&note, &gaps, &decision, &grounds].map(|it| it.lines().count()).iter().sum();
     let lines = LIST_LINES.saturating_sub(used);
     let dimensions = lines.saturating_sub(MIN_FINDINGS).max(MIN_DIMENSIONS);
     print_some(&rows, dimensions, out)?;
     print_findings(page, lines.saturating_sub(rows.len().min(dimensions)).max(MIN_FINDINGS), out)?;
     out.lines(gaps.lines())?;
+    out.lines(decision.lines())?;
     out.line("")?;
     // The grounds count the judgements.
     if let Some(extent) =

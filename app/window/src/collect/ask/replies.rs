@@ -8,7 +8,9 @@ use muster_core::{
     navigation::screen::Screen,
     text::{advice::Advice, i18n::tr},
 };
-use muster_intake::response::{IntakeContext, ReceivedFiles, describe, read_files, read_pasted};
+use muster_intake::response::{
+    FileProblemReason, IntakeContext, ReceivedFiles, describe, read_files, read_pasted,
+};
 use muster_model::rights::Permission;
 use muster_sync::format::request_book::RequestBook;
 use muster_system::local_time;
@@ -193,10 +195,20 @@ fn show_replies(
     mut received: ReceivedFiles,
 ) -> Result<(), String> {
     let mut problems: Vec<String> = received.problems.iter().map(describe::file_problem).collect();
+    let has_other_problem =
+        received.problems.iter().any(|it| !matches!(it.reason, FileProblemReason::StatusReply));
     if cx.state.screen == Screen::Plan {
         let unknown =
             received.responses.extract_if(.., |it| !it.is_review_named && !it.has_answers());
         problems.extend(unknown.map(|it| tr!("status-reply-unread", name = &it.source)));
+    }
+    // Nothing went wrong: the user only has to take the next step themselves.
+    if received.responses.is_empty() && !problems.is_empty() && !has_other_problem {
+        let headline = tr!("status-reply-enter").to_owned();
+        let remedy = tr!("status-reply-enter-how").to_owned();
+        cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
+        cx.push_effect(Effect::Go(Screen::Plan));
+        return Ok(());
     }
     if received.responses.is_empty() {
         return Err(if problems.is_empty() {

@@ -48,8 +48,7 @@ impl RestQuestion<'_> {
                 (tr!("reply-nothing-else"), RestChoice::NothingElseChanged),
             ] {
                 let button = Button::secondary(label).ignores_enter().why_not(self.why_not).ui(ui);
-                // The second half of a double click would decide about the next reply, unread.
-                if button.clicked() && !button.double_clicked() {
+                if button.clicked() {
                     choice = Some(meaning);
                 }
             }

@@ -10,7 +10,7 @@ use muster_core::{
 };
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::snapshot::{Review, Workspace};
-use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo, share::ShareReport};
+use muster_report::{ReportFormat, ReportKind, ReportOptions, share::ShareReport};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
@@ -26,11 +26,9 @@ pub struct ReportForm {
     pub kind: ReportKind,
     /// Whether the full report compares the sites.
     pub compares_sites: bool,
-    /// The user's own logo, with the name of its file.
-    pub logo: Option<(String, Logo)>,
     /// Presentation that supplies the masters and layouts of the slides, with the name of its file.
     pub slide_template: Option<(String, Arc<SlideTemplate>)>,
-    /// Whether the logo and the template of this device's profile are used in the absence of those.
+    /// Whether the logo of this device's profile is used, and its template in the absence of that one.
     pub uses_profile: bool,
     /// Language of the report; `None` for the language of the window.
     pub language: Option<Locale>,
@@ -44,7 +42,6 @@ impl Default for ReportForm {
             format: ReportFormat::Pdf,
             kind: ReportKind::Page,
             compares_sites: false,
-            logo: None,
             slide_template: None,
             uses_profile: true,
             language: None,
@@ -69,7 +66,7 @@ impl ReportForm {
         let has_sites = self.kind == ReportKind::Report && self.compares_sites;
         ReportOptions {
             kind: if has_sites { ReportKind::ReportWithSites } else { self.kind },
-            logo: self.logo.as_ref().map(|(_, logo)| logo.clone()),
+            logo: None,
             template: self.slide_template.as_ref().map(|(_, template)| Arc::clone(template)),
             language: self.report_language(),
             version: self.version,

@@ -7,7 +7,7 @@ use muster_core::text::{
     i18n::{Locale, tr},
     labels,
 };
-use muster_report::{ReportFormat, ReportKind, logo::Logo, profile::ProfileFile, template};
+use muster_report::{ReportFormat, ReportKind, profile::ProfileFile, template};
 
 use super::{
     ShareDraft,
@@ -28,7 +28,6 @@ pub(super) fn ui(ui: &mut Ui, draft: &mut ShareDraft, data_dir: Option<&Path>) {
     if draft.options.kind == ReportKind::Record {
         return;
     }
-    draw_logo_choice(ui, draft);
     draw_template_choice(ui, draft);
     if data_dir.is_some_and(|dir| ProfileFile::ALL.iter().any(|it| it.find(dir).is_some())) {
         let uses_profile = &mut draft.options.uses_profile;
@@ -78,41 +77,21 @@ fn draw_language_choice(ui: &mut Ui, options: &mut ReportForm) {
     });
 }
 
-fn draw_logo_choice(ui: &mut Ui, draft: &mut ShareDraft) {
-    let texts = [tr!("report-logo"), tr!("report-logo-choose"), tr!("report-logo-about")];
-    if draw_file_choice(ui, texts, &mut draft.options.logo) {
-        draft.logo_dialog = files::open_with(ui.ctx(), texts[1], |path| {
-            let file = files::read_small_file(path)?;
-            let logo = Logo::new(file.bytes).map_err(|err| format!("{}: {err}", file.name))?;
-            Ok((file.name, logo))
-        });
+/// Draws the choice of a presentation whose design the slides use.
+fn draw_template_choice(ui: &mut Ui, draft: &mut ShareDraft) {
+    if draft.options.format != ReportFormat::Pptx {
+        return;
     }
-}
-
-/// Draws a section with the name of the `chosen` file. Returns whether the user wants to choose one.
-fn draw_file_choice<T>(
-    ui: &mut Ui,
-    [title, choose, about]: [&str; 3],
-    chosen: &mut Option<(String, T)>,
-) -> bool {
+    let choose = tr!("report-template-choose");
+    let chosen = &mut draft.options.slide_template;
     let draw = |ui: &mut Ui| {
         let is_pressed = Button::secondary(choose).icon(icon::FOLDER_OPEN).ui(ui).clicked();
-        text::muted(ui, chosen.as_ref().map_or(about, |(name, _)| name));
+        text::muted(ui, chosen.as_ref().map_or(tr!("report-template-about"), |(name, _)| name));
         chosen.take_if(|_| Button::ghost(tr!("report-logo-out")).ui(ui).clicked());
         is_pressed
     };
-    section(ui, title, |ui| ui.horizontal_wrapped(draw).inner)
-}
-
-/// Draws the choice of a presentation whose design the slides use.
-fn draw_template_choice(ui: &mut Ui, draft: &mut ShareDraft) {
-    let texts =
-        [tr!("report-template"), tr!("report-template-choose"), tr!("report-template-about")];
-    let options = &mut draft.options;
-    if options.format == ReportFormat::Pptx
-        && draw_file_choice(ui, texts, &mut options.slide_template)
-    {
-        draft.template_dialog = files::open_with(ui.ctx(), texts[1], |path| {
+    if section(ui, tr!("report-template"), |ui| ui.horizontal_wrapped(draw).inner) {
+        draft.template_dialog = files::open_with(ui.ctx(), choose, |path| {
             let template = template::read_template(path).map_err(|err| err.to_string())?;
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             Ok((name.into_owned(), Arc::new(template)))
