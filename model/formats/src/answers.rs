@@ -5,10 +5,14 @@
 //! and value, `values` gives each value a level, and `rows` makes the answers. `questions` makes a framework of a
 //! table's own questions, and `actions` reads its actions.
 //!
+//! Muster's own [`sheet`]s have known columns, and nothing in them is guessed. They share `ids`, `levels` and `cell` with
+//! all other tables.
+//!
 //! **Invariants:** every row below the headings that isn't blank is either taken or listed with its reason. A proposal
 //! that could be wrong has a [`TableDoubt`].
 
 mod actions;
+mod cell;
 mod columns;
 mod doubts;
 mod entries;
@@ -40,7 +44,7 @@ use muster_scoring::framework::Framework;
 pub use self::{
     actions::{ActionColumn, ActionRow, StatusWord, all_statuses},
     doubts::TableDoubt,
-    levels::{LevelChoice, MappedValue, SourceScale, means_dont_know},
+    levels::{LevelChoice, MappedValue, SourceScale, means_dont_know, states_other_level},
     mapping::{
         CellEdit, CellPosition, ColumnMeaning, QuestionsIn, Request, Requests, TabRange, TableKind,
         TableLayout, TableMapping,
@@ -53,7 +57,7 @@ pub use self::{
 pub(crate) use self::{entries::is_total, questions::import_questions};
 use self::{
     ids::IdIndex,
-    sheet::export::{self, ExportedSheet},
+    sheet::{SheetHeader, export},
 };
 use crate::{
     file::{
@@ -78,8 +82,8 @@ const MAX_ITEMS: usize = 5_000;
 pub struct TableFile {
     path: String,
     sheets: Vec<SourceTable>,
-    /// The sheet that Muster wrote, if there is exactly one.
-    export: Option<ExportedSheet>,
+    /// Name and columns of the sheet that Muster wrote, if there is exactly one.
+    export: Option<(String, SheetHeader)>,
     is_json: bool,
 }
 
@@ -91,10 +95,12 @@ impl TableFile {
         let converted = record.as_deref().map(|bytes| SourceFile { path: "", bytes });
         let mut sheets = table::read_tables(converted.as_ref().unwrap_or(file))?;
         unsupported::refuse_tables(file, &sheets)?;
-        let mut exports = sheets.iter().filter(|it| !it.hidden).filter_map(ExportedSheet::new);
+        let visible = sheets.iter().filter(|it| !it.hidden);
+        let mut exports =
+            visible.filter_map(|it| Some((it.name.clone(), SheetHeader::of_export(it)?)));
         let export = exports.next().filter(|_| exports.next().is_none());
         let own_tab = match &export {
-            Some(own) => own.names_respondents().then(|| own.name().to_owned()),
+            Some((name, header)) => header.has_column(sheet::RESPONDENT).then(|| name.clone()),
             None => sheets.iter().find(|it| is_report(&it.header)).map(|it| it.name.clone()),
         };
         sheets.retain(|it| !it.header.is_empty());
@@ -140,6 +146,14 @@ impl TableFile {
             row.cell(0) == "question" && row.cell(1) == "level" && row.cells.iter().all(is_own)
         };
         self.export.is_some() || self.rows(0).first().is_some_and(has_own_headings)
+    }
+
+    /// Returns the known columns of `layout`, if it is the table that Muster wrote.
+    fn export_header(&self, layout: &TableLayout) -> Option<&SheetHeader> {
+        let ((name, header), [range]) = (self.export.as_ref()?, layout.tabs.as_slice()) else {
+            return None;
+        };
+        (layout.kind == TableKind::Ratings && self.tab_name(range.tab) == name).then_some(header)
     }
 
     /// Returns whether the file needs a mapping, given the `reading` of the proposed one. Only a sheet of one person with

@@ -7,7 +7,7 @@ use muster_scoring::framework::Scale;
 use super::{
     AnswerTable, ColumnMeaning, QuestionsIn, REPORT_LEVEL, REPORT_SCORE, SourceScale, TableKind,
     TableLayout, TableMapping, TableReader, form, has_word, is_one_of, is_report, levels, most,
-    people, scales::MainScale, words,
+    people, scales::MainScale, sheet::SheetHeader, words,
 };
 use crate::table::TableRow;
 
@@ -150,7 +150,10 @@ impl TableReader<'_> {
                 people.into_iter().chain(table.survey_columns()).collect()
             }
             (_, QuestionsIn::Column(_) | QuestionsIn::Unknown) => {
-                ColumnProposer::new(self, &layout, &table).propose()
+                let mut proposer = ColumnProposer::new(self, &layout, &table);
+                let known = self.file.export_header(&layout).map(SheetHeader::meanings);
+                proposer.meanings.extend(known.into_iter().flatten());
+                proposer.propose()
             }
         };
         // Groups have scores only.
@@ -245,7 +248,9 @@ impl<'a> ColumnProposer<'a> {
     }
 
     fn propose(mut self) -> BTreeMap<usize, ColumnMeaning> {
-        self.meanings.extend(self.find_marks().into_iter().map(|it| (it, ColumnMeaning::Mark)));
+        if !self.meanings.values().any(ColumnMeaning::has_answers) {
+            self.meanings.extend(self.find_marks().into_iter().map(|it| (it, ColumnMeaning::Mark)));
+        }
         self.assign(ColumnMeaning::InScope, 0, |_, heading, _| {
             is_one_of(heading, "inscope imscope imgeltungsbereich")
         });

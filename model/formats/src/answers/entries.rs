@@ -8,7 +8,7 @@ use muster_scoring::framework::{Node, Scale};
 
 use super::{
     CellPosition, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, Request, RowPlace,
-    SkipReason, TableKind, TableMapping, TablePerson, TableReading, columns,
+    SkipReason, TableKind, TableMapping, TablePerson, TableReading, cell::AnswerCell, columns,
     expected::ExpectedAnswer, form, has_word, ids::IdMatch, is_one_of, levels, most, people,
     rows::EntryReader, single_line,
 };
@@ -125,12 +125,9 @@ impl<'a> EntryReader<'a> {
             entry.scale = entry.node().and_then(|it| self.main.of(it));
             entry.suffix = entry.scale.map(|it| self.main.suffix(it)).unwrap_or_default();
             entry.expected = entry.node().and_then(|it| expected.get(&it.id)).cloned();
-            if let Some((words, remark)) =
-                entry.scale.and_then(|it| levels::split_remark(it, &entry.words))
-            {
-                entry.note = levels::join_notes(remark, &entry.note);
-                entry.words = words.to_owned();
-            }
+            let cell = AnswerCell::new(entry.scale, &entry.words, &entry.note);
+            entry.words = cell.words;
+            entry.note = cell.note;
         }
         entries
     }

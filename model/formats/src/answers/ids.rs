@@ -44,6 +44,8 @@ pub(super) enum IdMatch {
 #[derive(Debug, Default)]
 pub(super) struct IdIndex<'a> {
     names: BTreeMap<String, Option<(&'a Node, IdMatch)>>,
+    /// By ids and references as they are written, which tells `A1` from `A.1`.
+    literal: BTreeMap<&'a str, Option<&'a Node>>,
     /// By the id without punctuation, as the code of a form's question has it.
     codes: BTreeMap<String, Option<&'a Node>>,
     /// The stems of each title and text, with the position of its question.
@@ -72,6 +74,8 @@ impl<'a> IdIndex<'a> {
                 let entry = index.codes.entry(words(name).collect()).or_insert(Some(question));
                 entry.take_if(|it| it.id != question.id);
             }
+            let twice = index.literal.contains_key(question.reference.as_str());
+            index.literal.insert(&question.reference, (!twice).then_some(question));
             index.add(question.id.as_str(), question, IdMatch::Id);
             index.add(&question.reference, question, IdMatch::Id);
             // The SAMM toolbox numbers the questions of each activity, although there is only one.
@@ -80,6 +84,7 @@ impl<'a> IdIndex<'a> {
             }
         }
         for question in questions {
+            index.literal.insert(question.id.as_str(), Some(question));
             for text in question.text.values().chain(question.title.values()) {
                 index.add(text, question, IdMatch::Wording);
             }
@@ -239,8 +244,24 @@ impl<'a> IdIndex<'a> {
 
     /// Returns the question that has `name` and nothing else.
     pub(super) fn find_exact(&self, name: &str) -> Option<(&'a Node, IdMatch)> {
+        if let Some(Some(question)) = self.literal.get(name).filter(|_| !name.is_empty()) {
+            return Some((question, IdMatch::Id));
+        }
         let key = Some(name).filter(|it| it.len() <= MAX_NAME).map(normalize)?;
         *self.names.get(&key).filter(|_| !key.is_empty())?
+    }
+
+    /// Like [`Self::find_exact`], without the matches that the user would have to confirm.
+    pub(super) fn find_certain(&self, name: &str) -> Option<&'a Node> {
+        // A text may be longer than any name in the table of another tool.
+        let by_long_text = || self.names.get(&normalize(name)).filter(|_| name.len() > MAX_NAME);
+        let (question, way) = self.find_exact(name).or_else(|| *by_long_text()?)?;
+        matches!(way, IdMatch::Id | IdMatch::Wording).then_some(question)
+    }
+
+    /// Returns whether several questions have `name`.
+    pub(super) fn is_ambiguous(&self, name: &str) -> bool {
+        !name.is_empty() && self.names.get(&normalize(name)).is_some_and(Option::is_none)
     }
 
     /// Splits a cell that lists several ids or ranges, such as `3.1.1, 3.1.4 - 3.1.6`, into one text for each question.

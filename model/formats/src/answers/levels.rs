@@ -3,6 +3,7 @@
 //! The label of a level, and a number on a known scale, are read with certainty. All else is a guess that the user confirms.
 
 mod numbers;
+mod second_level;
 mod status;
 
 use muster_base::{exact::Exact, ids::NodeId};
@@ -13,7 +14,7 @@ pub(super) use self::{
     numbers::NumberRule,
     status::{by_word, is_sentence, without_level, yes_or_no},
 };
-pub use self::{numbers::SourceScale, status::means_dont_know};
+pub use self::{numbers::SourceScale, second_level::states_other_level, status::means_dont_know};
 use super::{TableFile, is_one_of, sheet, words};
 use crate::table::cell_values;
 
@@ -68,11 +69,11 @@ impl LevelProposer<'_> {
         let number = leading_number(text);
         // On another scale, “3 - Defined” resembles a level only by chance.
         let is_stretched = number.is_some() && matches!(self.rule, NumberRule::Stretched(_));
-        if !is_stretched && let Some(level) = named_level(scale, text) {
-            return (LevelChoice::Level(level), true);
-        }
-        if let Some(choice) = without_level(text) {
-            return (choice, true);
+        match certain_choice(scale, text) {
+            Some(LevelChoice::Level(_)) if is_stretched => {}
+            Some(choice) => return (choice, true),
+            None if has_two_levels(scale, text) => return (LevelChoice::LeaveOut, false),
+            None => {}
         }
         let (level, is_certain) = match number {
             _ if text.contains(SEVERAL_MARKS) => (None, false),
@@ -117,6 +118,43 @@ impl LevelProposer<'_> {
     }
 }
 
+/// Returns the meaning of `text` if it needs no guess: the name of a level, “don't know” or “not applicable”.
+pub(super) fn certain_choice(scale: &Scale, text: &str) -> Option<LevelChoice> {
+    named_level(scale, text).map(LevelChoice::Level).or_else(|| without_level(text))
+}
+
+/// Returns whether `text` begins with one level and goes on to state another.
+fn has_two_levels(scale: &Scale, text: &str) -> bool {
+    /// Highest number of a level on the scales of other tools, apart from percentages.
+    const MAX_LEVEL: i64 = 10;
+
+    let ends = [", ", ";", "(", "–", "—", " - "].into_iter().filter_map(|it| text.find(it));
+    let Some(end) = ends.min() else { return false };
+    let number = leading_number(text);
+    let (start, rest) = text.split_at(end);
+    let own = named_level(scale, start.trim());
+    let is_other_number = |other: &str| {
+        let Ok(value) = cell_values::parse_decimal(other).unwrap_or_default().parse::<Exact>()
+        else {
+            return false;
+        };
+        // In “2 – Partial (0.5)” and “3 – Good (60%)”, the second number is the weight of the level.
+        let is_alike = ['%', '.'].iter().all(|it| start.contains(*it) || !other.contains(*it))
+            && (other.contains('%') || value <= Exact::whole(MAX_LEVEL));
+        is_alike && number.clone().or(own.map(Exact::count)).is_some_and(|it| it != value)
+    };
+    // The words right after a number are its name, perhaps on another scale.
+    let name = rest.trim_start_matches(|it: char| !it.is_alphanumeric()).to_lowercase();
+    let name = name.split([',', ';', ':', '(', ')']).next().unwrap_or_default().trim();
+    let is_other_label = |other: &str| {
+        let is_own_name = number.is_some() && name == other;
+        let level = named_level(scale, other).filter(|it| number != Some(Exact::count(*it)));
+        !is_own_name && level.is_some_and(|it| own != Some(it))
+    };
+    (number.is_some() || own.is_some())
+        && states_other_level(rest, |it| is_other_number(it) || is_other_label(it))
+}
+
 /// Returns whether the levels of `scale` are states, such as “Implemented”. No number stands for one by itself.
 pub(super) fn has_states(scale: &Scale) -> bool {
     scale.levels().any(|it| it.met.is_some())
@@ -150,16 +188,11 @@ pub(super) fn named_level(scale: &Scale, text: &str) -> Option<usize> {
 /// Splits a cell such as “Defined – since May” into its answer and a note. “Yes – partly” has two answers instead.
 pub(super) fn split_remark<'a>(scale: &Scale, text: &'a str) -> Option<(&'a str, &'a str)> {
     let (answer, remark) = [" — ", " – ", " - "].iter().find_map(|it| text.split_once(it))?;
-    let is_answer = named_level(scale, answer).is_some()
-        || without_level(answer).is_some()
-        || yes_or_no(answer).is_some();
-    let is_remark = named_level(scale, text).is_none() && !looks_like_level(scale, remark);
+    let is_answer = certain_choice(scale, answer).is_some() || yes_or_no(answer).is_some();
+    let is_remark = named_level(scale, text).is_none()
+        && !looks_like_level(scale, remark)
+        && !has_two_levels(scale, text);
     (is_answer && is_remark).then_some((answer, remark))
-}
-
-/// Puts the `remark` of a cell above the `note` of its row, which may be empty.
-pub(super) fn join_notes(remark: &str, note: &str) -> String {
-    format!("{remark}\n{note}").trim_end().to_owned()
 }
 
 /// Returns whether a level could be proposed for `text` alone.

@@ -5,19 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::exact::Exact;
 use muster_scoring::{
     answer::{Answer, AnswerValue, imported::SourceNumbers},
-    framework::{Node, OpenAnswerKind},
+    framework::Node,
 };
 
 use super::{
     AnswerKey, AnswerTable, ColumnMeaning, LevelChoice, MappedValue, QuestionsIn, SkipReason,
     SourceScale, TableAnswer, TableDoubt, TableKind, TableLayout, TableMapping, TableReader,
     TableReading,
+    cell::{AnswerCell, CellFault},
     columns::{self, ColumnProposer},
     entries::Entry,
     expected::ExpectedAnswer,
-    levels::NumberRule,
+    levels::{self, NumberRule},
     scales::MainScale,
-    sheet::{self, export::ExportedAnswer},
+    sheet::{self, RowFault, SheetHeader, SheetRow},
 };
 
 /// Reads the entries of one table with one mapping.
@@ -76,8 +77,8 @@ impl TableReader<'_> {
         let mut reader =
             EntryReader { reader: self, mapping, table: &table, main, entries: Vec::new() };
         reader.entries = reader.list_entries(&mut reading);
-        if let Some(answers) = self.exported_answers(mapping) {
-            reading = reader.read_export(answers);
+        if let Some(export) = self.unchanged_export(mapping).and_then(|it| reader.read_export(it)) {
+            reading = export;
         } else if mapping.layout.kind != TableKind::Actions {
             reader.check_titles();
             reader.assign_people(&mut reading);
@@ -101,28 +102,18 @@ impl TableReader<'_> {
         reading
     }
 
-    /// Returns the answers of Muster's own export by line, if the user has changed nothing but to leave the notes out.
-    fn exported_answers(
-        &self,
-        mapping: &TableMapping,
-    ) -> Option<BTreeMap<u64, Option<ExportedAnswer>>> {
-        let (sheet, [range]) = (self.file.export.as_ref()?, mapping.layout.tabs.as_slice()) else {
-            return None;
-        };
+    /// Returns the columns of Muster's own export, if the user has changed nothing but to leave the notes out.
+    fn unchanged_export(&self, mapping: &TableMapping) -> Option<&SheetHeader> {
+        let header = self.file.export_header(&mapping.layout)?;
         let mut proposed = self.propose(mapping.layout.clone()).columns;
         proposed.retain(|column, it| {
             *it != ColumnMeaning::Note(None) || mapping.columns.contains_key(column)
         });
-        let is_unchanged = mapping.layout.kind == TableKind::Ratings
-            && mapping.levels.is_empty()
+        let is_unchanged = mapping.levels.is_empty()
             && mapping.scale.is_none()
             && mapping.people.is_empty()
             && mapping.columns == proposed;
-        if is_unchanged && self.file.tab_name(range.tab) == sheet.name() {
-            sheet.read(self.framework)
-        } else {
-            None
-        }
+        is_unchanged.then_some(header)
     }
 }
 
@@ -319,30 +310,44 @@ impl EntryReader<'_> {
         });
     }
 
-    /// Reads one of Muster's own exports, given its `answers` by line.
-    fn read_export(&self, mut answers: BTreeMap<u64, Option<ExportedAnswer>>) -> TableReading {
+    /// Reads one of Muster's own exports; `None` if it has levels that the framework lacks, because these need a mapping.
+    fn read_export(&self, header: &SheetHeader) -> Option<TableReading> {
         let mut reading = TableReading { is_export: true, ..TableReading::default() };
         for entry in &self.entries {
-            let taken = match answers.remove(&entry.place.line.into()) {
-                Some(Some(it)) => self.take_exported(entry, it, &mut reading),
-                _ if entry.question.is_none() => Err(SkipReason::UnknownId),
-                Some(None) => Err(SkipReason::Refused),
-                None => Err(SkipReason::Unanswered),
+            let (tab, row) = self.table.rows.get(entry.cell.0)?;
+            let Some(question) = self.reader.questions.find_certain(entry.id) else {
+                reading.skip(SkipReason::UnknownId, &entry.place);
+                continue;
+            };
+            let name = header.cell(row, sheet::RESPONDENT).trim();
+            let key = ((!name.is_empty()).then(|| name.to_owned()), question.id.clone());
+            let mut faulty = self.reader.file.sheets.get(*tab)?.faulty.iter();
+            let is_faulty =
+                faulty.any(|it| it.line == row.line && header.name_at(it.column).is_some());
+            let read = SheetRow { framework: self.reader.framework, header, row, question }.read();
+            let taken = match read.map(|it| it.applied_to(None)) {
+                Err(RowFault { unclear: Some(_), .. }) => return None,
+                Ok(Ok(Some(_))) if reading.cells.contains_key(&key) => Err(SkipReason::Refused),
+                Ok(Ok(Some(answer))) if !is_faulty => {
+                    self.take_exported(entry, key, answer, &mut reading)
+                }
+                Ok(_) if !is_faulty => Err(SkipReason::Unanswered),
+                Ok(_) | Err(_) => Err(SkipReason::Refused),
             };
             if let Err(reason) = taken {
                 reading.skip(reason, &entry.place);
             }
         }
-        reading
+        Some(reading)
     }
 
     fn take_exported(
         &self,
         entry: &Entry<'_>,
-        exported: ExportedAnswer,
+        key: AnswerKey,
+        answer: Answer,
         reading: &mut TableReading,
     ) -> Result<(), SkipReason> {
-        let ExportedAnswer { respondent, question, answer } = exported;
         let has_notes = self.mapping.columns_of(&ColumnMeaning::Note(None)).next().is_some();
         let mut shown = TableAnswer {
             cell: entry.cell,
@@ -352,9 +357,9 @@ impl EntryReader<'_> {
             note: if has_notes { answer.note.clone() } else { String::new() },
             skipped: None,
         };
-        let key = (respondent.clone(), question.clone());
         let edited = self.apply_edit(&key, &mut shown);
-        reading.cells.insert(key, shown);
+        reading.cells.insert(key.clone(), shown);
+        let (respondent, question) = key;
         let Answer { value, note, .. } = edited?;
         let taken = Answer { basis: answer.basis_for(&value), value, note, ..answer };
         reading.content.answers.entry(respondent).or_default().insert(question, taken);
@@ -372,43 +377,35 @@ impl EntryReader<'_> {
             value.map_or((LevelChoice::LeaveOut, false), |it| (it.choice, it.is_certain));
         let words = entry.exclusion.as_deref().unwrap_or(&entry.words);
         let (text, _) = entry.value();
-        let mut note = entry.note.as_str();
+        let mut cell = AnswerCell { words: words.to_owned(), note: entry.note.clone() };
         let is_information = matches!(entry.expected, Some(ExpectedAnswer::Neither(_)));
         let is_form = self.mapping.layout.questions_in == QuestionsIn::Headings;
-        let value = match (entry.scale, choice) {
+        // Any other words answer an open question.
+        let is_unknown = entry.scale.is_none() && levels::means_dont_know(words);
+        let choice = if is_unknown { LevelChoice::DontKnow } else { choice };
+        let value = match choice {
             // A person who wrote only a comment has still said something.
             _ if words.is_empty() && is_form => Err(SkipReason::UnmappedValue),
             _ if words.is_empty() => Err(SkipReason::Unanswered),
-            (None, _) if super::levels::without_level(words) == Some(LevelChoice::DontKnow) => {
-                Ok(AnswerValue::DontKnow)
-            }
-            (None, _) => match &question.answer {
-                None | Some(OpenAnswerKind::Text) => Ok(AnswerValue::Text(words.to_owned())),
-                Some(kind) => sheet::parse_number_answer(kind, words)
-                    .map(AnswerValue::Number)
-                    .ok_or(SkipReason::Refused),
-            },
-            (Some(scale), LevelChoice::Level(number)) => {
-                let level = scale.level_by_number(number).ok_or(SkipReason::Refused);
-                level.map(|it| AnswerValue::Option(it.id.clone()))
-            }
-            (_, LevelChoice::NotApplicable) if is_information => {
+            LevelChoice::NotApplicable if is_information => {
                 Ok(AnswerValue::NotApplicable { reason: format!("{words} ({text})") })
             }
-            (_, LevelChoice::NotApplicable) => {
-                let reason = if note.is_empty() { words } else { std::mem::take(&mut note) };
-                Ok(AnswerValue::NotApplicable { reason: reason.to_owned() })
-            }
-            (_, LevelChoice::DontKnow) => Ok(AnswerValue::DontKnow),
-            _ if is_certain => Err(SkipReason::Unticked),
-            (_, LevelChoice::LeaveOut) => Err(SkipReason::UnmappedValue),
+            _ => cell.take_value(self.reader.framework, question, entry.scale, choice).map_err(
+                |fault| match (fault, choice) {
+                    (CellFault::NoLevel, LevelChoice::LeaveOut) if is_certain => {
+                        SkipReason::Unticked
+                    }
+                    (CellFault::NoLevel, LevelChoice::LeaveOut) => SkipReason::UnmappedValue,
+                    _ => SkipReason::Refused,
+                },
+            ),
         };
         let words = if text.is_empty() || is_information { words.to_owned() } else { text };
         TableAnswer {
             cell: entry.cell,
             words,
             is_overruled: false,
-            note: note.to_owned(),
+            note: cell.note,
             skipped: value.as_ref().err().copied(),
             value: value.ok(),
         }

@@ -17,6 +17,7 @@ pub(crate) mod export;
 mod header;
 mod questionnaire;
 mod row;
+mod rows;
 
 use std::{collections::BTreeMap, fmt};
 
@@ -29,11 +30,14 @@ use muster_scoring::{
     framework::{Framework, Node, OpenAnswerKind, Scale, ScaleOption},
 };
 
-pub(super) use self::header::has_own_headings;
 pub use self::{
     answer_workbook::write_workbook,
     entry::{AnswerEntry, AnswerSheet, BasisEntry},
     questionnaire::{QuestionnaireTexts, write_questionnaire},
+};
+pub(super) use self::{
+    header::{SheetHeader, has_own_headings},
+    row::{RowFault, SheetRow},
 };
 pub use super::language::SheetLanguage;
 pub use crate::table::workbook::saved::read_saving_time;
@@ -179,7 +183,7 @@ fn read_rows<'a>(
     bytes: &[u8],
     framework: &'a Framework,
     respondent: Option<&'a str>,
-) -> Result<row::AnswerSheetReader<'a>, Vec<SheetProblem>> {
+) -> Result<rows::AnswerSheetReader<'a>, Vec<SheetProblem>> {
     if bytes.len() > MAX_BYTES {
         let limit = MAX_BYTES >> 20;
         return Err(vec![SheetProblem::file_problem(
@@ -193,15 +197,15 @@ fn read_rows<'a>(
         tables.into_iter().map(|it| it.below_titles(header::is_header)).collect();
     let is_candidate = |it: &table::SourceTable| !it.hidden && header::is_header(&it.header);
     // A person may copy the sheet, change its columns and fill in only the copy.
-    let position = tables.iter().position(|it| is_candidate(it) && row::has_answers(it));
+    let position = tables.iter().position(|it| is_candidate(it) && rows::has_answers(it));
     let position = position.or_else(|| tables.iter().position(is_candidate));
     let Some(position) = position.or_else(|| tables.iter().position(|it| !it.hidden)) else {
         let hint = "export your answers first to get one that fits";
         return Err(vec![SheetProblem::file_problem("the workbook has no sheet with cells", hint)]);
     };
     let table = tables.remove(position);
-    let header = header::SheetHeader::new(&table)?;
-    let mut reader = row::AnswerSheetReader::new(framework, header, respondent);
+    let header = SheetHeader::new(&table)?;
+    let mut reader = rows::AnswerSheetReader::new(framework, header, respondent);
     let others = tables.into_iter().filter(|it| !it.header.is_empty());
     let (same, unread): (Vec<_>, Vec<_>) =
         others.partition(|it| !it.hidden && it.header == table.header);

@@ -692,3 +692,43 @@ fn a_zero_beside_a_status_without_a_rating_is_no_level() {
     let levels = answers.filter(|(_, it)| it.value.option().is_some());
     assert_eq!((levels.count(), reading.answers()), (2, 4), "{}", describe(&reading));
 }
+
+#[test]
+fn a_cell_with_two_levels_stays_open_in_a_table_and_in_a_sheet() {
+    let framework = shipped_framework("five-dimensions").unwrap();
+    let patterns = "@ (target), # (today)|@ (today), # (target)|@ - target, # today|\
+        @ – Ziel; heute #|@ (on paper), # in practice|@ – target, currently #";
+    for first in ["4", "Managed", "4 – Managed"] {
+        for (pattern, second) in patterns.split('|').flat_map(|it| [(it, "2"), (it, "Partial")]) {
+            let cell = pattern.replace('@', first).replace('#', second);
+            let text = format!("ID,Level\nL1,3\nL2,\"{cell}\"\n");
+            let reading = read("five-dimensions", &text);
+            assert_eq!((reading.answers(), reading.open_cells().count()), (1, 1), "{cell}");
+            let (read, _) = sheet::read_valid_rows(text.as_bytes(), &framework).unwrap();
+            assert_eq!((read.entries.len(), read.unclear.len()), (1, 1), "{cell}");
+        }
+    }
+    for cell in
+        ["4 (up from 2)", "4 (2 audits)", "4 (of 5)", "4 – Good (80%)", "Managed – 2 audits a year"]
+    {
+        let reading = read("five-dimensions", &format!("ID,Level\nL1,3\nL2,\"{cell}\"\n"));
+        assert_eq!(reading.answers(), 2, "{cell}");
+    }
+}
+
+#[test]
+fn a_sheet_and_a_table_read_the_same_cells_alike() {
+    let framework = shipped_framework("five-dimensions").unwrap();
+    let cells =
+        ["3", "Defined", "3 = Defined", "Defined – since May", "no idea", "N/A", "entfällt"];
+    for name in ["S1", "s-01", &framework.questions()[0].text["de"]] {
+        for cell in cells {
+            let text = format!("ID,Level,Comment\n\"{name}\",{cell},One site\n");
+            let table = read("five-dimensions", &text).content.answers.remove(&None);
+            let sheet = sheet::read_answers(text.as_bytes(), &framework).ok();
+            let sheet = sheet.map(|it| it.applied_to(&BTreeMap::new()).unwrap());
+            assert_eq!(table, sheet.map(BTreeMap::from_iter), "{text}");
+            assert!(table.is_some() || name != "S1", "{text}");
+        }
+    }
+}

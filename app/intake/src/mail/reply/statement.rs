@@ -3,7 +3,7 @@
 //! A leading number is a level, and the words after it are a note. The line stays open if the number is part of a word,
 //! a date, a range or another scale, or if it may count the next word. A word inside a sentence is never a level.
 
-use muster_formats::answers::means_dont_know;
+use muster_formats::answers::{means_dont_know, states_other_level};
 
 use super::{
     AnswerForm, AskedLevel, AskedQuestion,
@@ -219,8 +219,8 @@ fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
     with_note(Statement::Level(level), rest)
 }
 
-/// Returns whether the text after `level` offers a second one: “2 or 3”, “2, maybe 3”, “3 = Partial”. Other numbers in a
-/// note that is set off, as in “4, up from 3”, belong to the note.
+/// Returns whether the text after `level` offers a second one: “2 or 3”, “2, maybe 3”, “3 = Partial”,
+/// “4 (target), 2 (today)”. Other numbers in a note that is set off, as in “4, up from 3”, belong to the note.
 fn names_rival(rest: LineText<'_>, level: usize, levels: &[AskedLevel]) -> bool {
     let plain = words_of(rest.normalized());
     let words: Vec<&str> = plain.split_whitespace().collect();
@@ -231,11 +231,15 @@ fn names_rival(rest: LineText<'_>, level: usize, levels: &[AskedLevel]) -> bool 
         let is_linked = before.is_empty() || before.iter().rev().take(2).any(|it| is_link(it));
         has_number_of(rest, other) && (is_linked || !is_set_off(rest))
     };
-    let label = strip_label(rest.without_leading(SEPARATORS).without_leading(&['(']), levels);
-    levels.iter().enumerate().any(|(index, other)| index != level && is_rival(other))
-        || label.is_some_and(|(index, after)| {
-            index != level && after.without_leading(SEPARATORS).is_empty()
+    let is_stated = |other: &AskedLevel| {
+        let mut names = other.labels.iter().chain([&other.number]).filter(|it| !it.is_empty());
+        names.any(|name| {
+            let name = super::normalize(name).to_lowercase();
+            states_other_level(rest.normalized(), |it| it == name)
         })
+    };
+    let mut others = levels.iter().enumerate().filter(|&(index, _)| index != level);
+    others.any(|(_, other)| is_rival(other) || is_stated(other))
 }
 
 /// Like [`split_number`] for `3/5`, where 5 is the highest level. `4/5` may be a range.

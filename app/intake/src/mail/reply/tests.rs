@@ -247,3 +247,25 @@ fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
         ("S1: 1, March was bad", "S1=1 (March was bad)"),
     ]);
 }
+
+#[test]
+fn a_line_with_two_levels_stays_open() {
+    let patterns = "A (target), B (today)|A (today), B (target)|A - target, B today|A, currently B|\
+        A (Ziel), heute B|A; in practice B|A (on paper), B in practice|A, target: B|A (B)";
+    let names = [["1", "Ad hoc"], ["2", "Partial"], ["3", "Defined"]];
+    for (one, other) in [(0, 1), (1, 0), (2, 0), (2, 1)] {
+        for (first, second) in [(0, 0), (0, 1), (1, 0), (1, 1)] {
+            for pattern in patterns.split('|') {
+                let line = pattern.replace('B', "#").replace('A', names[one][first]);
+                let line = format!("S1: {}", line.replace('#', names[other][second]));
+                let read = summary(&asked(), &asked().parse_reply(&line));
+                assert!(read.starts_with("S1?"), "{line}: {read}");
+            }
+        }
+    }
+    assert_read(&[
+        ("S1: 3, up from 2", "S1=3 (up from 2)"),
+        ("S1: 3, we hired 2 people", "S1=3 (we hired 2 people)"),
+        ("S1: 3, with partial cover at night", "S1=3 (with partial cover at night)"),
+    ]);
+}

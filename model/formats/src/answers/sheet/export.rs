@@ -1,30 +1,11 @@
-//! Muster's own exports, with the answers of one or several people.
+//! The answers of a record in JSON, as a sheet.
 
-use std::collections::BTreeMap;
-
-use muster_base::ids::NodeId;
-use muster_scoring::{
-    answer::{Answer, AnswerBasis, AnswerValue},
-    framework::Framework,
-};
+use muster_scoring::answer::{AnswerBasis, AnswerValue};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{
-    COLUMNS, RESPONDENT, basis_cells, header::SheetHeader, row::AnswerSheetReader, whole_number,
-};
-use crate::table::{SourceTable, TableRow, cell};
-
-/// A sheet that has all of Muster's columns.
-#[derive(Debug, Clone)]
-pub(crate) struct ExportedSheet(SourceTable);
-
-/// The answer in one row.
-pub(crate) struct ExportedAnswer {
-    pub(crate) respondent: Option<String>,
-    pub(crate) question: NodeId,
-    pub(crate) answer: Answer,
-}
+use super::{COLUMNS, RESPONDENT, basis_cells, whole_number};
+use crate::table::cell;
 
 /// An answer in the JSON of a record.
 #[derive(Deserialize)]
@@ -34,56 +15,6 @@ struct RecordedAnswer {
     note: String,
     basis: AnswerBasis,
     evidence: Vec<String>,
-}
-
-impl ExportedSheet {
-    /// Returns `None` if `table` lacks one of the columns.
-    pub(crate) fn new(table: &SourceTable) -> Option<Self> {
-        let header = SheetHeader::new(table).ok()?;
-        COLUMNS.iter().all(|it| header.has_column(it)).then(|| Self(table.clone()))
-    }
-
-    pub(crate) fn name(&self) -> &str {
-        &self.0.name
-    }
-
-    pub(crate) fn names_respondents(&self) -> bool {
-        SheetHeader::new(&self.0).is_ok_and(|it| it.has_column(RESPONDENT))
-    }
-
-    /// Returns the valid answers by line, and `None` for each line with a problem. Returns nothing if the sheet has
-    /// levels that `framework` lacks, because these need a mapping.
-    pub(crate) fn read(
-        &self,
-        framework: &Framework,
-    ) -> Option<BTreeMap<u64, Option<ExportedAnswer>>> {
-        let header = SheetHeader::new(&self.0).ok()?;
-        let mut people: BTreeMap<&str, Vec<TableRow>> = BTreeMap::new();
-        for row in &self.0.rows {
-            people.entry(header.cell(row, RESPONDENT).trim()).or_default().push(row.clone());
-        }
-        let mut table = self.0.clone();
-        let mut answers = BTreeMap::new();
-        for (name, rows) in people {
-            table.rows = rows;
-            let mut reader =
-                AnswerSheetReader::new(framework, SheetHeader::new(&table).ok()?, None);
-            reader.read_tables(&table, &[]);
-            let (sheet, problems) = reader.into_parts();
-            if !sheet.unclear.is_empty() {
-                return None;
-            }
-            for (question, entry) in sheet.entries {
-                if let Ok(Some(answer)) = entry.applied_to(None) {
-                    let respondent = (!name.is_empty()).then(|| name.to_owned());
-                    answers
-                        .insert(entry.line, Some(ExportedAnswer { respondent, question, answer }));
-                }
-            }
-            answers.extend(problems.iter().map(|it| (it.line, None)));
-        }
-        Some(answers)
-    }
 }
 
 /// Converts the answers of a record in JSON to CSV; `None` for any other file. The signature isn't checked.

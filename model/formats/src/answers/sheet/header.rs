@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 
 use super::{COLUMNS, EXPORTED, RESPONDENT, REVIEW, SheetProblem};
 use crate::{
-    answers::language::answer_column,
+    answers::{ColumnMeaning, language::answer_column},
     table::{SourceTable, TableRow, cell, plain_header},
 };
 
@@ -55,8 +55,8 @@ const ORIGIN_COLUMNS: [&str; 3] = [RESPONDENT, REVIEW, EXPORTED];
 const QUESTION_TEXT: &str = "frage";
 
 /// Positions of the columns by name.
-#[derive(Debug)]
-pub(super) struct SheetHeader {
+#[derive(Debug, Clone)]
+pub(in crate::answers) struct SheetHeader {
     positions: BTreeMap<&'static str, usize>,
     /// Headings of columns that answers don't have.
     pub(super) unknown: Vec<String>,
@@ -153,18 +153,30 @@ impl SheetHeader {
         if problems.is_empty() { Ok(Self { positions, unknown }) } else { Err(problems) }
     }
 
+    /// Returns the header of `table` if it has all of Muster's columns.
+    pub(in crate::answers) fn of_export(table: &SourceTable) -> Option<Self> {
+        Self::new(table).ok().filter(|header| COLUMNS.iter().all(|it| header.has_column(it)))
+    }
+
+    /// Returns the columns that the tables of other tools have too.
+    pub(in crate::answers) fn meanings(&self) -> Vec<(usize, ColumnMeaning)> {
+        let shared = [("level", ColumnMeaning::Level(None)), ("note", ColumnMeaning::Note(None))];
+        let locate = |(column, meaning)| Some((*self.positions.get(column)?, meaning));
+        shared.into_iter().filter_map(locate).collect()
+    }
+
     /// Returns whether the sheet has this column.
-    pub(super) fn has_column(&self, column: &str) -> bool {
+    pub(in crate::answers) fn has_column(&self, column: &str) -> bool {
         self.positions.contains_key(column)
     }
 
     /// Returns the name of the column at `position`, if it is imported.
-    pub(super) fn name_at(&self, position: usize) -> Option<&'static str> {
+    pub(in crate::answers) fn name_at(&self, position: usize) -> Option<&'static str> {
         self.positions.iter().find(|(_, it)| **it == position).map(|(name, _)| *name)
     }
 
     /// Returns a cell without protection against formulas; empty if the sheet has no such column.
-    pub(super) fn cell<'a>(&self, row: &'a TableRow, column: &str) -> &'a str {
+    pub(in crate::answers) fn cell<'a>(&self, row: &'a TableRow, column: &str) -> &'a str {
         self.positions.get(column).map_or("", |it| cell::unguard_cell(row.cell(*it)))
     }
 
