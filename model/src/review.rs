@@ -13,6 +13,7 @@ mod import_answers;
 mod invited;
 mod keep_value;
 mod leave_out;
+mod merge;
 mod notes;
 mod open;
 mod record_answers;
@@ -35,6 +36,7 @@ pub use self::{
     import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
     keep_value::KeepValue,
     leave_out::LeaveOut,
+    merge::MergeReviews,
     notes::{WithdrawFreeText, WriteNote},
     open::{Assign, OpenReview, ReviewedAssessment},
     record_answers::{AddEvidence, ClearAnswers, GuestSource, RecordAnswers},

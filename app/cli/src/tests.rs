@@ -13,7 +13,7 @@ use crate::{CliArgs, help, parse};
 const TREE: &str = "\
 init invite join questions answer send status sync serve discuss agree check result report \
 import export ask resolve restore verify doctor config demo
-review: open list edit end finish sign correct import delete
+review: open list edit end finish sign correct import merge delete
 member: list add edit accept remove erase hand-over
 finding: list add edit delete
 action: list add edit delete

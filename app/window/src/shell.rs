@@ -8,6 +8,7 @@ pub mod details;
 mod devices;
 pub mod drafts;
 pub mod dropped_files;
+mod duplicates;
 pub mod erasures;
 mod guide;
 mod overlays;
@@ -129,6 +130,7 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     draw_banner(ui, cx);
     versions::draw_needed_update(ui, cx);
     draw_missed_news(ui, cx);
+    duplicates::draw_notice(ui, cx);
     erasures::ui(ui, cx);
     if cx.state.details && cx.state.screen.shows_a_question() {
         Panel::right("details")

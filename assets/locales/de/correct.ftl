@@ -54,3 +54,6 @@ correct-superseded = Fassung { $n }, freigegeben am { $day }, ist nicht mehr die
 correct-choose-version = Fassung
 correct-no-version = Dieser Durchgang hat keine freigegebene Fassung { $n }
 correct-compared-before = Der Vergleich ist der freigegebene. „{ $title }“ wurde seither berichtigt oder entfernt
+correct-started-twice = „{ $title }“ wurde zweimal gestartet. Die Antworten können auf beide verteilt sein.
+correct-merge = Zusammenführen
+correct-merge-waits = Der andere Durchgang „{ $title }“ enthält noch Antworten von { $names }. Muster bietet auch dort das Zusammenführen an.

@@ -54,3 +54,6 @@ correct-superseded = Version { $n }, signed on { $day }, is no longer the latest
 correct-choose-version = Version
 correct-no-version = This review has no signed version { $n }
 correct-compared-before = The comparison is as signed. “{ $title }” has since been corrected or removed
+correct-started-twice = “{ $title }” was started twice, so answers may be split.
+correct-merge = Merge the two
+correct-merge-waits = The other “{ $title }” still has answers from { $names }. Muster offers them the same merge.

@@ -4,11 +4,13 @@ use muster_base::ids::ReviewId;
 
 use crate::{
     content::edit::Edit,
+    control::ReviewState,
     intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{NamedItem, Refusal},
     },
+    snapshot::Workspace,
 };
 
 /// Hides a review on every device, with its answers, agreed answers and comments. Actions stay, and so do targets
@@ -35,21 +37,33 @@ impl Intent for RemoveReview {
 /// # Errors
 ///
 /// - the refusals of [`Permission::RestoreReview`], such as [`Refusal::EndedReviewNeedsOwner`]
-/// - [`Refusal::NameTaken`] if another review has taken its title
+/// - [`Refusal::NameTaken`] if another review has taken its title, unless both are collecting
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RestoreReview {
-    /// A removed review whose title no other review of the series has taken.
+    /// A removed review.
     pub review: ReviewId,
+}
+
+impl Workspace {
+    /// Refuses to restore the removed review `id` if another one has taken its title.
+    pub fn check_restored_title(&self, id: ReviewId) -> Result<(), Refusal> {
+        let removed = self.removed_reviews.get(&id).ok_or(Refusal::NoReview)?;
+        // Answers to a duplicate may arrive after its removal. It comes back, so that they can be merged too.
+        let twin = self.reviews.get(&self.replacement_of(id));
+        let can_merge = removed.state == ReviewState::Open
+            && twin.is_some_and(|it| it.state == ReviewState::Open);
+        if self.has_review(removed.assessment, &removed.title) && !can_merge {
+            return Err(Refusal::name_taken(NamedItem::Review, &removed.title));
+        }
+        Ok(())
+    }
 }
 
 impl Intent for RestoreReview {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::RestoreReview(self.review))?;
-        let removed = workspace.removed_reviews.get(&self.review).ok_or(Refusal::NoReview)?;
-        if workspace.has_review(removed.assessment, &removed.title) {
-            return Err(Refusal::name_taken(NamedItem::Review, &removed.title));
-        }
+        workspace.check_restored_title(self.review)?;
         Ok(Changeset::new(context, vec![Edit::RestoreReview(self.review)]))
     }
 }
@@ -58,10 +72,7 @@ impl Intent for RestoreReview {
 mod tests {
     use super::*;
     use crate::{
-        control::{
-            ReviewState,
-            op::{Role, Secrecy},
-        },
+        control::op::{Role, Secrecy},
         intent::tests::{REVIEW, TestWorkspace},
     };
 

@@ -94,7 +94,6 @@ fn of_two_reviews_with_the_same_title_one_can_be_removed_and_restored() {
         ["2026 H3", "2027 H1"]
     );
     let restore = RestoreReview { review: ben.review_id("2027 H1") };
-    assert!(ben.refusal(&restore).contains("already"), "its title is taken");
     ben.ok(&["review", "edit", "--review", "2027 H1", "--title", "2027 H2"]);
     ben.commit(&restore);
     ben.sync_with(&ana);
@@ -127,6 +126,100 @@ fn an_answer_names_its_review_if_several_are_open_and_equal_titles_give_a_warnin
         assert!(output.contains("2 open reviews have the same title"), "{output}");
     }
     assert!(ana.run(&answer).err.contains("In “2027 H1” ("), "the id tells them apart");
+}
+
+/// Returns the respondent, question and level of each answer that `device` reads in its current review.
+fn levels_on(device: &Device) -> Vec<String> {
+    let synced = device.snapshot();
+    let review = device.review();
+    let mut levels = Vec::new();
+    for lane in review.lanes.values() {
+        for question in lane.answers.keys() {
+            let answer = review.answer_of(lane.member, question).unwrap();
+            let name = &synced.workspace.members[&lane.member].name;
+            levels.push(format!(
+                "{name} {question} {} {}",
+                answer.value.option().unwrap(),
+                answer.note
+            ));
+        }
+    }
+    levels.sort();
+    levels
+}
+
+#[test]
+fn a_review_that_was_started_twice_is_merged_and_every_answer_stays_its_persons() {
+    for secrecy in ["--open", "--blind"] {
+        let (temp_dir, ana, ben) = workspace_with_typos();
+        ana.ok(&["member", "add", "Gus <gus@example.org>", "--yes"]);
+        ben.sync_with(&ana);
+        let mut opened = Vec::new();
+        for (device, own, guests) in [(&ana, "1", "S3"), (&ben, "2", "S4")] {
+            let open =
+                ["review", "open", "2027 H2", "--assign", "me=all", "--assign", "Gus=staffing"];
+            device.ok(&[&open[..], &[secrecy]].concat());
+            device.ok(&["answer", "S1", own, "--note", "Mine"]);
+            device.ok(&["send", "--yes"]);
+            device.ok(&["answer", guests, "3", "--for", "Gus", "--via", "mail"]);
+            device.ok(&["answer", "S2", own, "--for", "Gus", "--via", "mail"]);
+            let sheets = temp_dir.path().join(format!("mail-{own}"));
+            device.ok(&["ask", "Gus", "--out", sheets.to_str().unwrap()]);
+            opened.push((device.review().id, sheets));
+        }
+        ben.sync_with(&ana);
+        let [merge] = ana.snapshot().workspace.duplicate_reviews()[..] else { panic!() };
+        let is_anas = merge.duplicate == opened[0].0;
+        let (holder, other) = if is_anas { (&ana, &ben) } else { (&ben, &ana) };
+
+        // The duplicate stays while it has answers that only their author can copy.
+        assert_eq!(other.json(&["review", "merge"])["waits_for"].as_array().unwrap().len(), 1);
+        assert!(other.prepare(&merge).unwrap().is_empty());
+        holder.sync_with(other);
+        holder.ok(&["review", "merge"]);
+        other.sync_with(holder);
+        assert_eq!(
+            values_of(&other.json(&["review", "list"])["reviews"], "title"),
+            ["2026 H3", "2027 H2"]
+        );
+
+        // It can come back for answers that arrive later.
+        other.commit(&RestoreReview { review: merge.duplicate });
+        assert_eq!(other.snapshot().workspace.duplicate_reviews(), [merge]);
+        other.ok(&["review", "merge"]);
+        holder.sync_with(other);
+
+        // A reply to the request from the duplicate arrives in the kept review.
+        let drafts = std::fs::read_dir(&opened[usize::from(!is_anas)].1).unwrap().flatten();
+        let draft = drafts.map(|it| it.path()).find(|it| it.extension().unwrap() == "eml").unwrap();
+        let request = std::fs::read_to_string(draft).unwrap().replace("\r\n ", " ");
+        let subject = request.lines().find(|it| it.starts_with("Subject:")).unwrap();
+        let reply = temp_dir.path().join("reply.eml");
+        std::fs::write(&reply, format!("From: gus@example.org\n{subject}\n\nS5: 4\n")).unwrap();
+        holder.ok(&["import", reply.to_str().unwrap(), "--yes"]);
+        ben.sync_with(&ana);
+
+        ana.ok(&["review", "end", "--review", "2027 H2", "--yes"]);
+        for _ in 0..2 {
+            ben.sync_with(&ana);
+        }
+        let framework = crate::support::reviewing::load_framework(FRAMEWORK);
+        let id = |name: &str| {
+            &framework.questions().into_iter().find(|it| it.reference == name).unwrap().id
+        };
+        let mut expected = [
+            format!("Dr. Anna Roth {} level1 Mine", id("S1")),
+            format!("Benn {} level2 Mine", id("S1")),
+            format!("Gus {} level2 ", id("S2")),
+            format!("Gus {} level3 ", id("S3")),
+            format!("Gus {} level3 ", id("S4")),
+            format!("Gus {} level4 ", id("S5")),
+        ];
+        expected.sort();
+        assert_eq!([levels_on(&ana), levels_on(&ben)], [&expected; 2].map(|it| it.to_vec()));
+        let restore = RestoreReview { review: merge.duplicate };
+        assert!(ana.refusal(&restore).contains("already"), "its title is taken");
+    }
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod end;
 mod finish;
 mod import;
 mod list;
+mod merge;
 mod open;
 mod sign;
 
@@ -25,6 +26,7 @@ pub(crate) enum Command {
     Sign(sign::Args),
     Correct(correct::Args),
     Import(import::Args),
+    Merge(merge::Args),
     Delete(delete::Args),
 }
 
@@ -43,6 +45,7 @@ impl Command {
             Self::Sign(args) => sign::run(args, session, out).await,
             Self::Correct(args) => correct::run(args, session, out).await,
             Self::Import(args) => import::run(args, session, out).await,
+            Self::Merge(_) => merge::run(session, out).await,
             Self::Delete(args) => delete::run(args, session, out).await,
         }
     }

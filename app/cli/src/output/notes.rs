@@ -36,13 +36,15 @@ pub(crate) fn same_titles(workspace: &Workspace) -> Vec<String> {
         ids.entry((site, it.title.to_lowercase())).or_default().push(it.id.short());
     }
     ids.retain(|_, ids| ids.len() > 1);
+    let mergeable: Vec<String> =
+        workspace.duplicate_reviews().iter().map(|it| it.kept.short()).collect();
     let warn = |ids: Vec<String>| {
-        format!(
-            "{} open reviews have the same title: {}. Agree on one of them, and answer there with --review ID. \
-             `muster review delete ID` removes the other",
-            ids.len(),
-            ids.join(", ")
-        )
+        let remedy = if ids.iter().any(|it| mergeable.contains(it)) {
+            "`muster review merge` brings their answers together"
+        } else {
+            "Agree on one of them, and answer there with --review ID. `muster review delete ID` removes the other"
+        };
+        format!("{} open reviews have the same title: {}. {remedy}", ids.len(), ids.join(", "))
     };
     ids.into_values().map(warn).collect()
 }

@@ -510,7 +510,7 @@ impl ResponseReader<'_> {
         let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let found = written.find_map(|it| self.codes.find(it));
         let request = found.map(|(request, _)| request);
-        let review = request.map_or(self.context.review, |it| it.review);
+        let review = request.map_or(self.context.review, |it| self.asked_review(it));
         let Some(questions) = self.questions(review) else {
             self.add_problem(origin.source, FileProblemReason::NoFramework);
             return None;
@@ -601,7 +601,7 @@ impl ResponseReader<'_> {
         }
         let titles = sheet::read_titles(bytes);
         let request = titles.iter().find_map(|it| self.codes.find(it)).map(|(request, _)| request);
-        let review = request.map_or(self.context.review, |it| it.review);
+        let review = request.map_or(self.context.review, |it| self.asked_review(it));
         let Some(questions) = self.questions(review) else {
             return self.add_problem(origin.source, FileProblemReason::NoFramework);
         };
@@ -656,10 +656,16 @@ impl ResponseReader<'_> {
         }
     }
 
+    /// Returns the review of `request`, or the one that it was merged into.
+    fn asked_review(&self, request: &SentRequest) -> ReviewId {
+        self.context.workspace.replacement_of(request.review)
+    }
+
     /// Returns the unfinished review of the same assessment, if that of `request` is finished.
     fn later_review(&self, request: &SentRequest) -> Option<ReviewId> {
         let workspace = self.context.workspace;
-        let asked = workspace.reviews.get(&request.review).filter(|it| !it.can_be_amended())?;
+        let asked =
+            workspace.reviews.get(&self.asked_review(request)).filter(|it| !it.can_be_amended())?;
         let last = workspace.last_review(workspace.assessments.get(&asked.assessment)?);
         let mut series = std::iter::successors(last, |it| workspace.review_before(it));
         series.find(|it| it.can_be_amended()).map(|it| it.id)
@@ -722,8 +728,9 @@ impl ResponseReader<'_> {
         let IntakeContext { requests, now, .. } = self.context;
         let at = origin.sent.or(origin.modified).unwrap_or(now).min(now);
         let on = local_time::local_day(at).min(self.context.today);
-        let review =
-            request.map_or(self.context.review, |it| self.later_review(it).unwrap_or(it.review));
+        let review = request.map_or(self.context.review, |it| {
+            self.later_review(it).unwrap_or_else(|| self.asked_review(it))
+        });
         let respondent = identify_respondent(requests, request, review, origin.delivery);
         ReceivedResponse {
             source: origin.source.to_owned(),

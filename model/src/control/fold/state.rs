@@ -338,6 +338,22 @@ impl ControlState {
         self.reviews.get(&id).map(AsRef::as_ref).filter(|it| it.removed.is_none())
     }
 
+    /// Returns whether the codes of the requests for review `id` are valid. They end with its removal, unless it was the
+    /// duplicate of a review that stays.
+    pub fn takes_replies(&self, id: ReviewId) -> bool {
+        let Some(review) = self.reviews.get(&id) else { return false };
+        let Some(removal) = &review.removed else { return true };
+        let subject = |review: &FoldedReview| {
+            self.assessments.get(&review.assessment).map(|it| (it.framework, &it.title, &it.scope))
+        };
+        self.reviews.values().any(|it| {
+            it.removed.is_none()
+                && it.opened <= removal.at
+                && muster_base::names::is_same_name(&it.title, &review.title)
+                && subject(it) == subject(review)
+        })
+    }
+
     /// Returns the keys that the lane of `member` in `review` may be sealed with; none before one was announced.
     pub fn lane_keys(&self, review: ReviewId, member: MemberId) -> &[KeyId] {
         let lane = self.reviews.get(&review).and_then(|it| it.lanes.get(&member));

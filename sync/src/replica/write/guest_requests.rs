@@ -58,7 +58,7 @@ struct OpenedBatch {
 }
 
 impl Replica {
-    /// Returns the requests that this device can read, without those of removed reviews.
+    /// Returns the requests that this device can read, without those of removed reviews that weren't merged into another.
     pub fn request_book(&mut self) -> RequestBook {
         let mut book = self.book_without_text();
         let asked = book.requests.iter().filter_map(|it| Some((it.review, it.member?)));
@@ -113,7 +113,7 @@ impl Replica {
             }
         }
         let is_kept = |request: &SentRequest| {
-            self.control().review(request.review).is_some()
+            self.control().takes_replies(request.review)
                 && request.member.is_none_or(|it| !self.control().erasure.erased.contains(&it))
         };
         requests.retain(is_kept);

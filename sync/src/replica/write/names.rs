@@ -80,10 +80,7 @@ impl Replica {
 
     /// Brings a removed review back, unless another one took its title.
     pub(super) fn restore_review(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
-        let folded = self.control().reviews.get(&review).ok_or(Refusal::NoReview)?;
-        let assessment = folded.assessment;
-        let title = folded.title.clone();
-        self.check_review_title(assessment, &title)?;
+        self.snapshot().check_restored_title(review)?;
         self.write_one(ControlOp::RestoreReview { review }, now)
     }
 }
