@@ -224,8 +224,14 @@ impl egui::DroppedFile for Dropped {
 
 /// Drops the file or folder at `path` on the window.
 pub fn drop_file(harness: &mut Harness<'_, App>, path: &Path) {
-    let dropped = Arc::new(Dropped(path.to_owned()));
-    harness.input_mut().dropped_files.push(dropped);
+    drop_files(harness, &[path.to_owned()]);
+}
+
+/// Drops several files at once.
+pub fn drop_files(harness: &mut Harness<'_, App>, paths: &[PathBuf]) {
+    for path in paths {
+        harness.input_mut().dropped_files.push(Arc::new(Dropped(path.clone())));
+    }
     harness.run_steps(1);
     harness.input_mut().dropped_files.clear();
     harness.run_steps(1);

@@ -17,6 +17,7 @@ mod collect_rows;
 mod conflicts;
 mod corrections;
 mod delivery;
+mod desktop;
 mod devices;
 mod discuss;
 mod discuss_grid;

@@ -33,6 +33,7 @@ use data::{
     SaveTrigger,
 };
 
+pub(crate) use attached::attach_chosen_file;
 pub use attached::attach_dropped;
 pub use draft::AnswerDraft;
 pub use ending::{has_unsent_input, is_ready_to_send, send};
@@ -149,7 +150,6 @@ fn update_draft(
 ) {
     let place = question.map(|it| it.place);
     cx.drafts.attached.place = place.cloned();
-    attached::attach_chosen_file(cx);
     evidence::poll_file_tasks(ctx, cx);
     // Input for a question that is no longer shown is saved immediately.
     save_typed(cx, ctx.input(|it| it.time), |it, _| Some(it) != place);

@@ -413,10 +413,21 @@ impl App {
         }
     }
 
-    /// Remembers the inner size of the window for the next start.
-    pub fn remember_size(&mut self, width: f32, height: f32) {
-        if !self.state.is_full_screen() {
-            self.state.settings.size = Some((width, height));
+    /// Remembers the size of the window for the next start, and whether it is maximised.
+    pub fn remember_size(&mut self, ctx: &egui::Context) {
+        let viewport = ctx.input(|it| it.viewport().clone());
+        // A minimised or full-screen window says nothing about the one that the user returns to.
+        if self.state.is_full_screen()
+            || viewport.fullscreen == Some(true)
+            || viewport.minimized == Some(true)
+        {
+            return;
+        }
+        let settings = &mut self.state.settings;
+        settings.is_maximised = viewport.maximized == Some(true);
+        if !settings.is_maximised {
+            let size = ctx.content_rect().size() * ctx.zoom_factor();
+            settings.size = Some((size.x, size.y));
         }
     }
 

@@ -204,6 +204,7 @@ fn run_eframe(
             count_frames: options.count_frames,
             marked_dir: read_only.is_none().then(|| options.node.data_dir.clone()),
             has_first_size: settings.size.is_none(),
+            is_to_maximise: settings.is_maximised,
         });
         Ok(window)
     };
@@ -309,6 +310,7 @@ fn native_options(settings: &WindowSettings) -> eframe::NativeOptions {
         .with_title("Muster")
         .with_app_id("muster")
         .with_inner_size([width, height])
+        .with_maximized(settings.is_maximised)
         .with_min_inner_size([640.0, 480.0]);
     eframe::NativeOptions {
         viewport: match eframe::icon_data::from_png_bytes(ICON) {
@@ -349,6 +351,8 @@ struct EframeWindow {
     marked_dir: Option<PathBuf>,
     /// Whether the window has its first size, which wasn't compared with the monitor yet.
     has_first_size: bool,
+    /// Whether the window is maximised as soon as it is visible.
+    is_to_maximise: bool,
 }
 
 impl eframe::App for EframeWindow {
@@ -369,10 +373,15 @@ impl eframe::App for EframeWindow {
             && let Some(monitor) = ui.input(|it| it.viewport().monitor_size)
             && monitor.y < FIRST_SIZE.1 + BARS_HEIGHT
         {
+            self.is_to_maximise = true;
+        }
+        // The window is hidden until its first frame is drawn, and X11 doesn't maximise a hidden window.
+        if self.is_to_maximise && ui.ctx().cumulative_frame_nr() == 0 {
+            ui.ctx().request_repaint();
+        } else if std::mem::take(&mut self.is_to_maximise) {
             ui.ctx().send_viewport_cmd(egui::ViewportCommand::Maximized(true));
         }
-        let size = ui.ctx().content_rect().size() * ui.ctx().zoom_factor();
-        self.app.remember_size(size.x, size.y);
+        self.app.remember_size(ui.ctx());
         self.app.ui(ui);
         if self.count_frames {
             print_frame(self.app.frames());

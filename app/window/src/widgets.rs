@@ -30,6 +30,7 @@ pub mod status;
 pub mod strip;
 pub mod table;
 pub mod text;
+mod text_edit;
 pub mod toast;
 
 pub use button::Button;

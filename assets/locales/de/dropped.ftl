@@ -1,8 +1,14 @@
 # dropped
 
-dropped-no-use = { $name } lässt sich hier nicht verwenden
-dropped-only-first = Nur die erste Datei wurde verwendet; { $n } weitere nicht
-dropped-one-by-one = Legen Sie die Dateien einzeln ab
+dropped-no-use = { $n ->
+    [one] { $name } lässt sich hier nicht verwenden
+   *[other] Diese Dateien lassen sich hier nicht verwenden: { $name }
+}
+dropped-no-use-many = Diese Dateien lassen sich hier nicht verwenden: { $names } und { $n } weitere
+dropped-waiting = { $n ->
+    [one] Danach wird eine weitere Datei geöffnet
+   *[other] Danach werden { $n } weitere Dateien geöffnet
+}
 dropped-takes-answer = Eine Abgleichsdatei oder ein Nachweis zur aktuellen Antwort
 dropped-takes-join = Eine Abgleichsdatei oder eine Einladung zum Beitreten
 dropped-takes-welcome = Eine Tabelle, eine Abgleichsdatei oder eine Einladung (.muster-ticket) zum Beitreten

@@ -23,3 +23,6 @@ widgets-filter-hint = Nach Wort filtern ({ $keys })
 widgets-sort-by = Nach „{ $column }“ sortieren
 widgets-ascending = Aufsteigend sortiert
 widgets-descending = Absteigend sortiert
+widgets-cut = Ausschneiden
+widgets-paste = Einfügen
+widgets-select-all = Alles auswählen

@@ -1,8 +1,14 @@
 # dropped
 
-dropped-no-use = { $name } can't be used here
-dropped-only-first = Only the first file was used; { $n } more ignored
-dropped-one-by-one = Drop them one at a time
+dropped-no-use = { $n ->
+    [one] { $name } can't be used here
+   *[other] These files can't be used here: { $name }
+}
+dropped-no-use-many = These files can't be used here: { $names } and { $n } more
+dropped-waiting = { $n ->
+    [one] One more file opens after this one
+   *[other] { $n } more files open after this one
+}
 dropped-takes-answer = A sync file, or evidence for the current answer
 dropped-takes-join = A sync file or an invitation
 dropped-takes-welcome = A table, a sync file or an invitation (.muster-ticket)

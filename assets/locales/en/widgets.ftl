@@ -23,3 +23,6 @@ widgets-filter-hint = Filter by word ({ $keys })
 widgets-sort-by = Sort by “{ $column }”
 widgets-ascending = Sorted ascending
 widgets-descending = Sorted descending
+widgets-cut = Cut
+widgets-paste = Paste
+widgets-select-all = Select all

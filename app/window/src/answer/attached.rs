@@ -28,11 +28,23 @@ use crate::{
 
 /// The file that is being attached.
 #[derive(Debug, Default)]
-pub(super) struct AttachmentDraft {
+pub(crate) struct AttachmentDraft {
     /// The current answer, which receives dropped files.
     pub(super) place: Option<AnswerPlace>,
     /// A file that is being chosen or read, and the answer that it belongs to.
     chosen_file: Option<(AnswerPlace, Task<FileContent, String>)>,
+}
+
+impl AttachmentDraft {
+    /// Returns whether an answer is shown that a dropped file can be attached to.
+    pub(crate) fn has_answer(&self) -> bool {
+        self.place.is_some()
+    }
+
+    /// Returns whether a file is on its way. It is passed on in any frame, also after the page was left.
+    pub(crate) fn is_reading(&self) -> bool {
+        self.chosen_file.is_some()
+    }
 }
 
 /// Draws the attachments, and the button that adds one.
@@ -124,7 +136,7 @@ fn expected_kind(
 }
 
 /// Passes a chosen file to the node once it is read. Called in every frame.
-pub(super) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerDraft>) {
+pub(crate) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerDraft>) {
     let chosen = cx.drafts.attached.chosen_file.take_if(|(_, it)| !it.poll().is_running());
     if let Some((place, mut reading)) = chosen {
         match reading.take() {

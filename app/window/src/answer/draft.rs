@@ -74,7 +74,7 @@ pub struct AnswerDraft {
     pub(super) is_stepping: bool,
     /// Whether the answer field gets the focus as soon as no dialog is open.
     pub(super) awaits_focus: bool,
-    pub(super) attached: AttachmentDraft,
+    pub(crate) attached: AttachmentDraft,
     pub(super) scroll: QuestionScroll,
     pub(super) page: PageMemo<AnswerPageKey, AnswerPage>,
     /// The page model with the current question included, if the filter hides it.

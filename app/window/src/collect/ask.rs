@@ -27,7 +27,7 @@ use super::Drafts;
 use crate::{bridge::requests::ReadRequestBook, files, page::PageContext, task::Task};
 use data::{AskRow, MailPart, RequestMedium};
 
-pub use replies::{accepts_dropped, choose_reply, open_reply, receive_pasted, receive_replies};
+pub use replies::{choose_reply, open_reply, receive_pasted, receive_replies};
 
 /// State of asking, and of reading replies.
 #[derive(Debug, Default)]

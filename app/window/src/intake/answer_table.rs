@@ -70,6 +70,10 @@ struct CheckedImport {
 }
 
 impl AnswerTableDraft {
+    pub(crate) fn is_reading(&self) -> bool {
+        !matches!(self.reading, Task::Idle)
+    }
+
     /// Returns whether a table is shown in place of `screen`.
     pub(crate) fn covers(&self, screen: Screen) -> bool {
         self.form.as_ref().is_some_and(|it| it.screen == screen)

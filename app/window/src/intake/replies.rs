@@ -101,9 +101,11 @@ pub fn show(
     cx.drafts.replies.history = cx.call(ReadGuestHistory { workspace });
     let draft = &mut cx.drafts.replies;
     responses.retain(|new| !draft.responses.iter().any(|it| it.is_same_reply(new)));
+    // While the page is open, it also keeps naming the earlier files that had no reply.
+    draft.problems.retain(|it| !draft.responses.is_empty() && !problems.contains(it));
+    draft.problems.extend(problems);
     draft.selected = draft.responses.len();
     draft.responses.append(&mut responses);
-    draft.problems = problems;
     draft.preview = None;
     draft.shows_all_questions = false;
     draft.shows_whole_text = false;

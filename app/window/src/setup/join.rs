@@ -57,6 +57,13 @@ pub struct JoinDraft {
     joining: Task<Outcome<JoinState>>,
 }
 
+impl JoinDraft {
+    /// Returns whether the page has an invitation, or says why a file is none.
+    pub(crate) fn has_content(&self) -> bool {
+        !matches!(self.opening, Task::Idle) || !self.text.is_empty() || self.problem.is_some()
+    }
+}
+
 /// Returns whether `text` contains a ticket, or is a damaged one. Welcome uses it to recognise a ticket that was pasted
 /// into a field for a name.
 pub fn is_ticket(text: &str) -> bool {

@@ -173,12 +173,19 @@ pub(crate) fn begin_with_table(cx: &mut PageContext<'_, Drafts>, path: PathBuf) 
     begin(cx, Beginning::Table(path));
 }
 
+impl WelcomeDraft {
+    /// Returns whether a workspace is being created, and isn't shown yet.
+    pub(crate) fn is_beginning(&self) -> bool {
+        self.creating.is_running() || self.created.is_some()
+    }
+}
+
 /// Creates a workspace. Names that aren't known yet get a placeholder.
 fn begin(cx: &mut PageContext<'_, Drafts>, beginning: Beginning) {
     if let Some(reason) = &cx.state.read_only {
         return cx.show_warning(tr!("shell-no-change"), &capitalize(reason));
     }
-    if cx.drafts.welcome.creating.is_running() || cx.drafts.welcome.created.is_some() {
+    if cx.drafts.welcome.is_beginning() {
         return;
     }
     let name = cx.drafts.welcome.name.trim().to_owned();

@@ -3,11 +3,11 @@
 //! Muster's own files are accepted on every page, also inside emails. The meaning of other files depends on the page:
 //! evidence on Answer, a framework on New review, actions on Plan, and
 //! replies of guests or an earlier review on most other pages.
+//!
+//! **Invariant:** each file gets its turn, or is named in an error. The next one waits until the user has left the page or
+//! dialog of the one before.
 
-use std::{
-    collections::VecDeque,
-    path::{Path, PathBuf},
-};
+use std::{collections::VecDeque, path::PathBuf};
 
 use egui::Ui;
 use muster_core::{
@@ -18,7 +18,7 @@ use muster_core::{
         i18n::tr,
     },
 };
-use muster_intake::mail::unpack::UnpackedFiles;
+use muster_intake::{mail::unpack::UnpackedFiles, response};
 
 use super::drafts::ShellContext;
 use crate::{
@@ -29,9 +29,10 @@ use crate::{
     intake::answer_table,
     page::rights,
     setup::{bundles, frameworks, join_file, restore, welcome},
+    state::toasts::ToastKind,
     task::Task,
     theme,
-    widgets::text,
+    widgets::{dialog, text},
 };
 
 /// The way in which files have reached the window.
@@ -43,46 +44,142 @@ pub(super) enum Origin {
     Replies,
 }
 
-/// Files that wait to be opened, because Muster's own are opened one after the other.
+/// Files that wait for their turn.
 #[derive(Debug, Default)]
-pub struct FileQueue(VecDeque<(Origin, Task<UnpackedFiles, String>)>);
+pub struct FileQueue(VecDeque<Batch>);
 
-/// Opens `paths`. Emails and folders are searched for Muster's own files first.
+/// Files that have arrived together.
+#[derive(Debug)]
+struct Batch {
+    origin: Origin,
+    /// The page on which they arrived.
+    screen: Screen,
+    files: Task<SortedFiles, String>,
+    turn: Turn,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Turn {
+    /// The user has just given these files, so the first may replace the page of an earlier one.
+    First,
+    Later,
+    /// Like `Later`, and the user was told that files wait.
+    Announced,
+}
+
+/// The files of a batch that aren't opened yet.
+#[derive(Debug)]
+struct SortedFiles {
+    unpacked: UnpackedFiles,
+    /// Those of the other files that share the page of replies: emails, and sheets with the code of a request.
+    replies: Vec<PathBuf>,
+}
+
+impl SortedFiles {
+    fn read(paths: &[PathBuf]) -> Result<Self, String> {
+        let unpacked = UnpackedFiles::read(paths).map_err(|err| advice::io_message(&err))?;
+        let is_reply = |path: &&PathBuf| match OpenedFile::recognise(path) {
+            // A single table is told from a sheet when it is read.
+            OpenedFile::Table => paths.len() > 1 && response::is_reply(path),
+            content => content == OpenedFile::Replies,
+        };
+        let replies = unpacked.others.iter().filter(is_reply).cloned().collect();
+        Ok(Self { unpacked, replies })
+    }
+
+    fn count(&self) -> usize {
+        self.unpacked.own.len() + self.unpacked.others.len()
+    }
+}
+
+/// The use that a page has for a file that isn't Muster's own. Files are opened in this order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum FileUse {
+    Unusable,
+    Evidence,
+    Invitation,
+    Framework,
+    Table,
+    ByContent,
+    /// Last, because its page replaces the one on which the files were dropped.
+    Reply,
+}
+
+/// Opens `paths` in turn. Emails and folders are searched for Muster's own files first.
 pub(super) fn receive(
     ctx: &egui::Context,
     cx: &mut ShellContext<'_>,
     paths: Vec<PathBuf>,
     origin: Origin,
 ) {
-    if paths
-        .iter()
-        .all(|it| matches!(OpenedFile::recognise(it), OpenedFile::Table | OpenedFile::Other))
-    {
-        return open_others(ctx, cx, paths, origin);
+    let needs_no_search = matches!(paths.as_slice(), [path]
+        if matches!(OpenedFile::recognise(path), OpenedFile::Table | OpenedFile::Other));
+    let files = if needs_no_search {
+        Task::Done(SortedFiles::read(&paths))
+    } else {
+        Task::spawn(ctx.clone(), move || Some(SortedFiles::read(&paths)))
+    };
+    let batch = Batch { origin, screen: cx.state.screen, files, turn: Turn::First };
+    let is_busy = is_reading(cx);
+    let queue = &mut cx.drafts.file_queue.0;
+    // Several files that are opened at once arrive one by one.
+    if is_busy || queue.iter().any(|it| it.turn == Turn::First) {
+        queue.push_back(Batch { turn: Turn::Later, ..batch });
+    } else {
+        queue.push_front(batch);
     }
-    let unpack = move || Some(UnpackedFiles::read(&paths).map_err(|err| advice::io_message(&err)));
-    cx.drafts.file_queue.0.push_back((origin, Task::spawn(ctx.clone(), unpack)));
+    advance_queue(ctx, cx);
+}
+
+/// Returns whether a file is being read, or has a dialog that the next one would take.
+fn is_reading(cx: &mut ShellContext<'_>) -> bool {
+    let drafts = &mut cx.drafts;
+    drafts.setup.bundles.is_open()
+        || drafts.setup.join_file.is_open()
+        || drafts.setup.join.opening.poll().is_running()
+        || drafts.setup.welcome.is_beginning()
+        || drafts.setup.frameworks.import.is_reading()
+        || drafts.intake.answer_table.is_reading()
+        || drafts.collect.ask.is_reading()
+        || drafts.answer.attached.is_reading()
+}
+
+/// Returns whether a file has a page or dialog that the user hasn't left. The page of replies takes any number of files.
+fn is_file_shown(ctx: &egui::Context, cx: &ShellContext<'_>) -> bool {
+    let screen = cx.state.screen;
+    let setup = &cx.drafts.setup;
+    dialog::is_any_open(ctx)
+        || setup.restore.is_some()
+        || screen == Screen::Join && setup.join.has_content()
+        || setup.frameworks.import.covers(screen)
+        || cx.drafts.intake.answer_table.covers(screen)
 }
 
 /// Opens the next file of the queue, once the previous one is dealt with.
 fn advance_queue(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
-    let setup = &mut cx.drafts.setup;
-    if setup.bundles.is_open()
-        || setup.join_file.is_open()
-        || setup.join.opening.poll().is_running()
-    {
+    if cx.drafts.file_queue.0.is_empty() || is_reading(cx) {
         return;
     }
+    let is_shown = is_file_shown(ctx, cx);
     let queue = &mut cx.drafts.file_queue.0;
-    let Some((origin, mut task)) = queue.pop_front_if(|(_, task)| !task.poll().is_running()) else {
+    let Some(mut batch) = queue.pop_front_if(|it| !it.files.poll().is_running()) else { return };
+    if is_shown && batch.turn != Turn::First {
+        let n = batch.files.value().map_or(0, SortedFiles::count);
+        let is_new = std::mem::replace(&mut batch.turn, Turn::Announced) == Turn::Later;
+        queue.push_front(batch);
+        if is_new && n > 0 {
+            let headline = tr!("dropped-waiting", n = n);
+            cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, String::new()));
+        }
         return;
-    };
-    match task.take() {
-        Some(Ok(files)) if files.own.is_empty() => open_others(ctx, cx, files.others, origin),
+    }
+    match batch.files.take() {
+        // The attachments of emails are deleted here, after the last one was read.
+        Some(Ok(files)) if files.count() == 0 => {}
         Some(Ok(mut files)) => {
-            let path = files.own.remove(0);
-            queue.push_front((origin, Task::Done(Ok(files))));
-            open_by_content(ctx, cx, path);
+            open_next(ctx, cx, &batch, &mut files);
+            let rest = Batch { files: Task::Done(Ok(files)), turn: Turn::Later, ..batch };
+            cx.drafts.file_queue.0.push_front(rest);
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(tr!("bundles-cant"), sentence)),
         None => {}
@@ -90,21 +187,72 @@ fn advance_queue(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
     ctx.request_repaint();
 }
 
-fn open_others(
+/// Takes the next file out of `files` and opens it. Replies are taken together, and so are unusable files.
+fn open_next(
     ctx: &egui::Context,
     cx: &mut ShellContext<'_>,
-    paths: Vec<PathBuf>,
-    origin: Origin,
+    batch: &Batch,
+    files: &mut SortedFiles,
 ) {
-    match origin {
-        _ if paths.is_empty() => {}
-        Origin::Dropped => open_on_page(ctx, cx, paths),
-        Origin::Opened => {
-            for path in paths {
-                open_by_content(ctx, cx, path);
+    if !files.unpacked.own.is_empty() {
+        return open_by_content(ctx, cx, files.unpacked.own.remove(0));
+    }
+    let others = std::mem::take(&mut files.unpacked.others).into_iter();
+    let mut others: Vec<(FileUse, PathBuf)> =
+        others.map(|it| (find_use(cx, batch, &it, &files.replies), it)).collect();
+    others.sort_by_key(|(purpose, _)| *purpose);
+    let Some((purpose, path)) = others.first().cloned() else { return };
+    let is_shared = matches!(purpose, FileUse::Reply | FileUse::Unusable);
+    let count = if is_shared { others.iter().filter(|(it, _)| *it == purpose).count() } else { 1 };
+    let mut paths: Vec<PathBuf> = others.into_iter().map(|(_, path)| path).collect();
+    files.unpacked.others = paths.split_off(count);
+    match purpose {
+        FileUse::Unusable => warn_unusable(cx, &paths),
+        FileUse::Evidence => answer::attach_dropped(ctx, &mut cx.for_answer(), path),
+        FileUse::Invitation => open_ticket(ctx, cx, path),
+        FileUse::Framework => import_framework(ctx, cx, path),
+        FileUse::Table => read_answers(ctx, cx, path),
+        FileUse::ByContent => open_by_content(ctx, cx, path),
+        FileUse::Reply => ask::receive_replies(ctx, &mut cx.for_collect(), paths),
+    }
+}
+
+/// Returns the use that the page shown has for the file at `path`.
+fn find_use(cx: &ShellContext<'_>, batch: &Batch, path: &PathBuf, replies: &[PathBuf]) -> FileUse {
+    let is_reply = replies.contains(path);
+    let extension = extension_of(path);
+    // Not translated: file extensions.
+    let is_mail = matches!(extension.as_deref(), Some("eml" | "msg" | "mbox"));
+    let is_text = extension.as_deref() == Some("txt");
+    let is_table = is_table(path);
+    match (batch.origin, cx.state.screen) {
+        (Origin::Replies, _) => FileUse::Reply,
+        (Origin::Opened, _) => FileUse::ByContent,
+        (Origin::Dropped, Screen::Home) if is_mail && cx.workspace().is_some() => FileUse::Reply,
+        (Origin::Dropped, Screen::Home) => FileUse::ByContent,
+        (Origin::Dropped, Screen::Welcome) if is_table => FileUse::ByContent,
+        (Origin::Dropped, Screen::Welcome) if is_text => FileUse::Invitation,
+        (Origin::Dropped, Screen::Join) if !is_table => FileUse::Invitation,
+        (Origin::Dropped, Screen::NewReview) if is_table => FileUse::Table,
+        (Origin::Dropped, Screen::NewReview) => FileUse::Framework,
+        // A file that was dropped on another page must never become evidence.
+        (Origin::Dropped, Screen::Answer) if batch.screen != Screen::Answer => {
+            if is_reply || is_table { FileUse::ByContent } else { FileUse::Unusable }
+        }
+        (Origin::Dropped, Screen::Answer) if cx.drafts.answer.attached.has_answer() => {
+            FileUse::Evidence
+        }
+        (
+            Origin::Dropped,
+            Screen::Collect | Screen::Discuss | Screen::Conflicts | Screen::Result | Screen::Plan,
+        ) if is_reply || is_table => {
+            if is_reply {
+                FileUse::Reply
+            } else {
+                FileUse::Table
             }
         }
-        Origin::Replies => ask::receive_replies(ctx, &mut cx.for_collect(), paths),
+        (Origin::Dropped, _) => FileUse::Unusable,
     }
 }
 
@@ -120,53 +268,6 @@ pub fn handle_dropped(ui: &Ui, cx: &mut ShellContext<'_>) {
     let dropped = ui.ctx().input_mut(|it| std::mem::take(&mut it.raw.dropped_files));
     let paths: Vec<PathBuf> = dropped.iter().map(|it| it.path().to_owned()).collect();
     receive(ui.ctx(), cx, paths, Origin::Dropped);
-}
-
-/// Opens files that aren't Muster's own, according to the page shown.
-fn open_on_page(ctx: &egui::Context, cx: &mut ShellContext<'_>, paths: Vec<PathBuf>) {
-    let screen = cx.state.screen;
-    let Some(path) = paths.first().cloned() else { return };
-    if ask::accepts_dropped(screen, &paths) {
-        return if !is_table(&path) || paths.len() > 1 {
-            ask::receive_replies(ctx, &mut cx.for_collect(), paths);
-        } else {
-            read_answers(ctx, cx, path);
-        };
-    }
-    // Not translated: file extensions.
-    let is_mail =
-        |it: &PathBuf| matches!(extension_of(it).as_deref(), Some("eml" | "msg" | "mbox"));
-    if screen == Screen::Home && cx.workspace().is_some() && paths.iter().all(is_mail) {
-        return ask::receive_replies(ctx, &mut cx.for_collect(), paths);
-    }
-    // Not translated: file extensions.
-    match (screen, extension_of(&path).as_deref()) {
-        (Screen::Home, _) => open_by_content(ctx, cx, path),
-        (Screen::Welcome, _) if is_table(&path) => {
-            welcome::begin_with_table(&mut cx.for_setup(), path);
-        }
-        (Screen::NewReview, _) if is_table(&path) => read_answers(ctx, cx, path),
-        (Screen::NewReview, _) => import_framework(ctx, cx, path),
-        (Screen::Join, _) | (Screen::Welcome, Some("txt")) => open_ticket(ctx, cx, path),
-        (Screen::Answer, _) => answer::attach_dropped(ctx, &mut cx.for_answer(), path),
-        (
-            Screen::Welcome
-            | Screen::Collect
-            | Screen::Discuss
-            | Screen::Conflicts
-            | Screen::Result
-            | Screen::Plan
-            | Screen::Settings,
-            _,
-        ) => {
-            warn_unusable_file(cx, &path, screen);
-        }
-    }
-    if paths.len() > 1 {
-        let n = paths.len() - 1;
-        let headline = tr!("dropped-only-first", n = n);
-        cx.show_warning(&headline, tr!("dropped-one-by-one"));
-    }
 }
 
 /// Reads a table of answers: an earlier review or a reply.
@@ -236,11 +337,18 @@ fn open_ticket(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
     cx.push_effect(Effect::Go(Screen::Join));
 }
 
-/// Warns that the file at `path` can't be used here, and names the kinds of files that `screen` accepts.
-fn warn_unusable_file(cx: &mut ShellContext<'_>, path: &Path, screen: Screen) {
-    let name = path.file_name().map(|it| it.to_string_lossy().into_owned());
-    let headline = tr!("dropped-no-use", name = name.unwrap_or_default());
-    cx.show_warning(&headline, accepted_files(screen));
+/// Warns that the files at `paths` can't be used here, and names the kinds of files that the page accepts.
+fn warn_unusable(cx: &mut ShellContext<'_>, paths: &[PathBuf]) {
+    /// Most files that the warning names.
+    const MAX_NAMED: usize = 5;
+
+    let names = paths.iter().map(|it| it.file_name().unwrap_or_default().to_string_lossy());
+    let name = names.take(MAX_NAMED).collect::<Vec<_>>().join(", ");
+    let headline = match paths.len().saturating_sub(MAX_NAMED) {
+        0 => tr!("dropped-no-use", name = name, n = paths.len()),
+        more => tr!("dropped-no-use-many", names = name, n = more),
+    };
+    cx.show_warning(&headline, accepted_files(cx.state.screen));
 }
 
 /// Returns a sentence about the files that can be dropped on `screen`.

@@ -52,6 +52,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     }
     cx.shared.filter.enter_page(screen);
     new_review::continue_opening(&mut cx.for_setup());
+    answer::attach_chosen_file(&mut cx.for_answer());
     dropped_files::handle_dropped(ui, cx);
     answer_table::finish_tasks(ui.ctx(), &mut cx.for_intake());
     // Each page has its own scroll position in each workspace, and Result in each review.

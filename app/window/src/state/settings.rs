@@ -30,8 +30,9 @@ pub struct WindowSettings {
     pub mail_way: MailWay,
     /// Size of text in percent.
     pub text_percent: u16,
-    /// Inner size of the window in points.
+    /// Inner size of the window in points, while it isn't maximised.
     pub size: Option<(f32, f32)>,
+    pub is_maximised: bool,
     /// Name of this device, as entered last.
     pub device: String,
     /// Name of the user, as entered last.
@@ -101,6 +102,7 @@ impl Default for WindowSettings {
             mail_way: MailWay::default(),
             text_percent: 100,
             size: None,
+            is_maximised: false,
             device: String::new(),
             me: String::new(),
         }

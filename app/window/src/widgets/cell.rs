@@ -2,11 +2,13 @@
 
 use egui::{
     Align, Color32, CursorIcon, Margin, Popup, PopupCloseBehavior, Response, Role, Sense, Stroke,
-    StrokeKind, TextEdit, TextStyle, Ui, Vec2, WidgetInfo, text::CCursorRange,
-    text_edit::TextEditState,
+    StrokeKind, TextStyle, Ui, Vec2, WidgetInfo, text::CCursorRange, text_edit::TextEditState,
 };
 
-use super::{ToggleState, focus, paint, text};
+use super::{
+    ToggleState, paint, text,
+    text_edit::{self, FieldKind},
+};
 use crate::theme::{self, ColorPair, icon};
 
 /// Room between a value and the edge of its cell.
@@ -85,29 +87,26 @@ pub fn focus_editor(ui: &Ui, typed: &str) {
 
 /// The field in which a [`value`] is changed.
 pub fn editor(ui: &mut Ui, name: &str, hint: &str, typed: &mut String) -> Response {
-    let field = ui.add(fit_to_cell(ui, TextEdit::singleline(typed), hint));
-    focus::track_typing(field, typed).accessible_name(name)
+    add_field(ui, FieldKind::Line, hint, typed).accessible_name(name)
 }
 
 /// An [`editor`] whose text wraps. Enter leaves it, and Shift+Enter begins a new line.
 pub fn paragraph_editor(ui: &mut Ui, name: &str, hint: &str, typed: &mut String) -> Response {
-    let new_line = egui::KeyboardShortcut::new(egui::Modifiers::SHIFT, egui::Key::Enter);
-    let field = ui.add(fit_to_cell(
-        ui,
-        TextEdit::multiline(typed).desired_rows(1).return_key(new_line),
-        hint,
-    ));
+    let field = add_field(ui, FieldKind::Lines, hint, typed);
     if field.has_focus() && ui.input(|it| it.key_pressed(egui::Key::Enter) && !it.modifiers.shift) {
         field.surrender_focus();
     }
-    focus::track_typing(field, typed).accessible_name(name)
+    field.accessible_name(name)
 }
 
-fn fit_to_cell<'t>(ui: &Ui, edit: TextEdit<'t>, hint: &str) -> TextEdit<'t> {
-    edit.id(ui.make_persistent_id("cell"))
-        .hint_text(text::hint(ui, hint))
-        .margin(Margin::symmetric(PADDING, 3))
-        .desired_width(ui.available_width())
+fn add_field(ui: &mut Ui, kind: FieldKind, hint: &str, typed: &mut String) -> Response {
+    let id = ui.make_persistent_id("cell");
+    let width = ui.available_width();
+    let new_line = egui::KeyboardShortcut::new(egui::Modifiers::SHIFT, egui::Key::Enter);
+    text_edit::add(ui, kind, text::hint(ui, hint), typed, |edit| {
+        let edit = edit.id(id).margin(Margin::symmetric(PADDING, 3)).desired_width(width);
+        if kind == FieldKind::Lines { edit.desired_rows(1).return_key(new_line) } else { edit }
+    })
 }
 
 /// A checkbox at the beginning of a row.

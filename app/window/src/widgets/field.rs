@@ -3,12 +3,15 @@
 use std::collections::BTreeSet;
 
 use egui::{
-    Color32, Margin, Response, TextEdit, TextStyle, Ui, text::CCursorRange,
+    Color32, Id, Margin, Response, TextEdit, TextStyle, Ui, text::CCursorRange,
     text_edit::TextEditState,
 };
 use muster_core::text::i18n::tr;
 
-use super::{ToggleState, feedback, focus, form, text};
+use super::{
+    ToggleState, feedback, form, text,
+    text_edit::{self, FieldKind},
+};
 use crate::theme;
 
 /// Most characters in a field of several lines.
@@ -18,17 +21,22 @@ const MAX_PASTED: usize = 1_000_000;
 
 /// A field of one line.
 pub fn field(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Response {
-    labelled(ui, label, |ui| {
-        let edit = TextEdit::singleline(value).hint_text(text::hint(ui, hint)).char_limit(2000);
-        focus::track_typing(add_wide(ui, label, edit), value)
-    })
+    add_line(ui, FieldKind::Line, label, hint, value)
 }
 
 /// A field of one line for a secret: its characters are hidden.
 pub fn secret(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Response {
+    add_line(ui, FieldKind::Secret, label, hint, value)
+}
+
+fn add_line(ui: &mut Ui, kind: FieldKind, label: &str, hint: &str, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
-        let edit = TextEdit::singleline(value).hint_text(text::hint(ui, hint)).char_limit(2000);
-        focus::track_typing(add_wide(ui, label, edit.password(true)), value)
+        let width = ui.available_width();
+        add_to_form(ui, label, |ui, id| {
+            text_edit::add(ui, kind, text::hint(ui, hint), value, |it| {
+                wide(it, width).id(id).char_limit(2000)
+            })
+        })
     })
 }
 
@@ -45,40 +53,45 @@ pub fn bare_area(
     rows: usize,
     value: &mut String,
 ) -> Response {
-    let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(MAX_CHARS);
-    let response = add_wide(ui, label, edit.desired_rows(rows));
+    let width = ui.available_width();
+    let response = add_to_form(ui, label, |ui, id| {
+        text_edit::add(ui, FieldKind::Lines, text::hint(ui, hint), value, |it| {
+            wide(it, width).id(id).char_limit(MAX_CHARS).desired_rows(rows)
+        })
+    });
     if value.len() >= MAX_CHARS && value.chars().count() >= MAX_CHARS {
         feedback::warning_card(ui, tr!("widgets-field-full"), tr!("widgets-field-full-remedy"));
     }
-    focus::track_typing(response, value)
+    response
 }
 
 /// A field of several lines for a list or pasted text. Enter submits the form instead of beginning a line.
 pub fn pasted(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
-        let edit =
-            TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(MAX_PASTED);
-        let response = add_wide(ui, label, edit.desired_rows(rows).return_key(None));
+        let width = ui.available_width();
+        let response = add_to_form(ui, label, |ui, id| {
+            text_edit::add(ui, FieldKind::Lines, text::hint(ui, hint), value, |it| {
+                wide(it, width).id(id).char_limit(MAX_PASTED).desired_rows(rows).return_key(None)
+            })
+        });
         form::track_plain_enter(ui, &response);
-        focus::track_typing(response, value)
+        response
     })
 }
 
-/// Adds a field to the form, across the available width.
-fn add_wide(ui: &mut Ui, label: &str, edit: TextEdit<'_>) -> Response {
-    let width = ui.available_width();
-    add_to_form(ui, label, edit.margin(Margin::symmetric(10, 7)).desired_width(width))
+fn wide(edit: TextEdit<'_>, width: f32) -> TextEdit<'_> {
+    edit.margin(Margin::symmetric(10, 7)).desired_width(width)
 }
 
 /// Adds a field to the form.
 ///
 /// Its id depends only on its label, so that it keeps the focus if something appears above it.
-fn add_to_form(ui: &mut Ui, label: &str, edit: TextEdit<'_>) -> Response {
+fn add_to_form(ui: &mut Ui, label: &str, add: impl FnOnce(&mut Ui, Id) -> Response) -> Response {
     let id = ui.make_persistent_id(label);
     if form::takes_focus(ui) {
         ui.memory_mut(|it| it.request_focus(id));
     }
-    let response = ui.add(edit.id(id));
+    let response = add(ui, id);
     form::track_field(ui, &response);
     response
 }
@@ -93,9 +106,12 @@ pub fn short(ui: &mut Ui, name: &str, hint: &str, width: f32, value: &mut String
         state.cursor.set_char_range(Some(CCursorRange::select_all_str(value)));
         state.store(ui.ctx(), id);
     }
-    let edit = TextEdit::singleline(value).hint_text(text::hint(ui, hint)).char_limit(2000);
-    let edit = edit.margin(Margin::symmetric(10, 5)).desired_width(width);
-    focus::track_typing(add_to_form(ui, name, edit), value).accessible_name(name)
+    let field = add_to_form(ui, name, |ui, id| {
+        text_edit::add(ui, FieldKind::Line, text::hint(ui, hint), value, |it| {
+            it.id(id).char_limit(2000).margin(Margin::symmetric(10, 5)).desired_width(width)
+        })
+    });
+    field.accessible_name(name)
 }
 
 /// A field of a form that looks like text in `style` until it is pointed at. Screen readers say `name`.
@@ -108,27 +124,27 @@ pub fn inline(
 ) -> Response {
     let colors = theme::colors(ui);
     let ink = if style == TextStyle::Small { colors.muted } else { colors.ink };
-    let edit =
-        TextEdit::singleline(value).hint_text(text::hint(ui, hint).text_style(style.clone()));
-    let edit = edit.font(style).text_color(ink).background_color(Color32::TRANSPARENT);
-    let edit =
-        edit.char_limit(2000).margin(Margin::symmetric(4, 1)).desired_width(ui.available_width());
+    let hint = text::hint(ui, hint).text_style(style.clone());
+    let width = ui.available_width();
     let field = ui.scope(|ui| {
         ui.spacing_mut().interact_size.y = 0.0;
         ui.visuals_mut().widgets.inactive.bg_stroke.color = Color32::TRANSPARENT;
-        add_to_form(ui, name, edit)
+        add_to_form(ui, name, |ui, id| {
+            text_edit::add(ui, FieldKind::Line, hint, value, |edit| {
+                let edit = edit.font(style).text_color(ink).background_color(Color32::TRANSPARENT);
+                edit.id(id).char_limit(2000).margin(Margin::symmetric(4, 1)).desired_width(width)
+            })
+        })
     });
-    focus::track_typing(field.inner, value).accessible_name(name)
+    field.inner.accessible_name(name)
 }
 
 /// A field of one line without a visible label, outside of forms. Screen readers say `name`.
 pub fn bare(ui: &mut Ui, name: &str, hint: &str, width: f32, value: &mut String) -> Response {
-    let edit = TextEdit::singleline(value)
-        .hint_text(text::hint(ui, hint))
-        .margin(Margin::symmetric(10, 5))
-        .desired_width(width)
-        .char_limit(2000);
-    focus::track_typing(ui.add(edit), value).accessible_name(name)
+    let field = text_edit::add(ui, FieldKind::Line, text::hint(ui, hint), value, |it| {
+        it.margin(Margin::symmetric(10, 5)).desired_width(width).char_limit(2000)
+    });
+    field.accessible_name(name)
 }
 
 /// A widget with a label above it.

@@ -4,7 +4,6 @@ use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Event};
 use muster_core::{
-    import::open_file::OpenedFile,
     navigation::screen::Screen,
     text::{advice::Advice, i18n::tr},
 };
@@ -47,29 +46,20 @@ pub(super) enum ReplySource {
     Pasted(String),
 }
 
-/// Returns whether files that are dropped on `screen` are replies: their types fit, and the page has no other use for
-/// them.
-pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
-    let takes_replies = match screen {
-        Screen::Collect | Screen::Discuss | Screen::Conflicts | Screen::Result | Screen::Plan => {
-            true
-        }
-        Screen::Answer
-        | Screen::Home
-        | Screen::Join
-        | Screen::NewReview
-        | Screen::Settings
-        | Screen::Welcome => false,
-    };
-    let is_reply = |path: &PathBuf| {
-        matches!(OpenedFile::recognise(path), OpenedFile::Table | OpenedFile::Replies)
-    };
-    takes_replies && paths.iter().all(is_reply)
+impl super::AskDraft {
+    /// Returns whether replies are being read. Further files have to wait.
+    pub(crate) fn is_reading(&self) -> bool {
+        matches!(self.replies, ReadingStage::Waiting(..) | ReadingStage::Reading(_))
+    }
 }
 
 /// Reads replies from files and folders, and shows what they would change.
 pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_, Drafts>, paths: Vec<PathBuf>) {
-    cx.drafts.ask.replies = ReadingStage::Received(ReplySource::Files(paths));
+    match &mut cx.drafts.ask.replies {
+        // Files that arrive before the reading begins share a preview.
+        ReadingStage::Received(ReplySource::Files(earlier)) => earlier.extend(paths),
+        stage => *stage = ReadingStage::Received(ReplySource::Files(paths)),
+    }
     ctx.request_repaint();
 }
 
@@ -102,13 +92,7 @@ pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf
         let headline = tr!("ask-open-workspace").to_owned();
         cx.push_effect(Effect::ShowMessage(ToastKind::Warning, headline, String::new()));
     }
-    // Several files that are opened at once arrive one by one, and share a preview.
-    let mut paths = Vec::new();
-    if let ReadingStage::Received(ReplySource::Files(earlier)) = &mut cx.drafts.ask.replies {
-        paths.append(earlier);
-    }
-    paths.push(path);
-    receive_replies(ctx, cx, paths);
+    receive_replies(ctx, cx, vec![path]);
 }
 
 /// Takes the next step, if it is due.

@@ -57,9 +57,14 @@ pub struct ImportDraft {
 }
 
 impl ImportDraft {
+    pub(crate) fn is_reading(&mut self) -> bool {
+        self.opening.poll().is_running()
+    }
+
     /// Returns whether an import is shown in place of `screen`.
     pub fn covers(&self, screen: Screen) -> bool {
-        let is_open = self.opening.is_running() || self.result.is_some() || self.problem.is_some();
+        let is_open =
+            !matches!(self.opening, Task::Idle) || self.result.is_some() || self.problem.is_some();
         is_open && self.screen == screen
     }
 }
