@@ -144,22 +144,6 @@ fn a_guest_is_invited_to_muster_at_the_address_from_the_list() {
 }
 
 #[test]
-fn undo_gives_back_exactly_the_questions_that_were_taken_away() {
-    let home = tempfile::tempdir().unwrap();
-    let mut mara = User::start(home.path());
-    add_people(&mut mara, "Email");
-    let before = shares(&mut mara);
-    for dimension in ["Leadership", "Processes", "Measurement"] {
-        mara.click(&format!("People for {dimension}"));
-        mara.click(&format!("Ida Berg: {dimension}"));
-        assert_ne!(shares(&mut mara), before);
-        mara.window.key_press(Key::Escape);
-        mara.window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
-        assert_eq!(shares(&mut mara), before, "{dimension}");
-    }
-}
-
-#[test]
 fn an_area_is_changed_later_and_the_lead_gets_what_is_left() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());

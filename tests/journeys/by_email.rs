@@ -139,8 +139,9 @@ fn a_second_invitation_opens_its_own_review_and_keeps_the_answers_that_never_arr
     reply(join(&team, &invite_ben(&team)), 2);
     sign(&mut team.start("Mara"), 2);
     let mut mara = start_next(&team);
-    mara.click_each(&["People for Staffing", "Ask someone new…"]);
+    mara.click("Add people");
     mara.type_into("Paste names and addresses", "Ben");
+    mara.choose_in_menu("Questions for Ben", "Only Staffing");
     mara.type_into("Your email address", "mara@example.com");
     mara.click("Add 1 person");
     let invitation = mara.send_email("Write email: Ben");

@@ -17,7 +17,7 @@ fn pasted_people_get_the_questions_of_their_jobs_also_next_time() {
     mara.sees("7 questions · ");
     mara.sees("Uma needs an area");
     mara.click_each(&["Choose Other for the rest", "Add 5 people"]);
-    mara.sees("Measurement · 3 people");
+    mara.sees("More for Uma");
     let workspace = mara.workspace();
     let framework = workspace.framework_of(workspace.current_review().unwrap()).unwrap();
     for (name, area) in

@@ -8,13 +8,9 @@ use super::{User, team::Team};
 /// Mara adds Ben, to ask him about staffing.
 pub(super) fn add_ben(team: &Team) -> User {
     let mut mara = team.start("Mara");
-    mara.click_each(&[
-        "Assess with others",
-        "Start review",
-        "People for Staffing",
-        "Ask someone new…",
-    ]);
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Paste names and addresses", "Ben <ben@example.com>");
+    mara.choose_in_menu("Questions for Ben", "Only Staffing");
     mara.give_names();
     mara.click("Add 1 person");
     mara
@@ -142,10 +138,10 @@ fn other_dimensions_for_an_invited_person_replace_the_invitation() {
     let team = Team::online();
     invite_ben(&team);
     let mut mara = team.start("Mara");
-    mara.click_each(&["People for Leadership", "Ben: Leadership"]);
-    assert!(mara.copy("Copy: Ben").contains("18 questions"));
+    mara.choose_in_menu("Questions for Ben", "All questions");
+    assert!(mara.copy("Copy: Ben").contains("46 questions"));
     let open = mara.workspace().invites.values().filter(|it| it.is_open());
-    assert_eq!(open.map(|it| it.dimensions.len()).collect::<Vec<_>>(), [2]);
+    assert_eq!(open.map(|it| it.dimensions.len()).collect::<Vec<_>>(), [5]);
 }
 
 #[test]

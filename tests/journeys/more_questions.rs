@@ -18,16 +18,16 @@ fn nobody_is_called_done_while_added_questions_are_open() {
     let team = team_with_answers();
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
-    mara.click_each(&["People for Technology", "Ben: Technology"]);
+    mara.choose_in_menu("Questions for Ben", "All questions");
     mara.sees("Partly done");
     mara.sees("Remind: Ben");
     drop(mara);
     team.work_a_day();
 
     let mut ben = team.start("Ben");
-    ben.sees("10 questions have no answer");
+    ben.sees("38 questions have no answer");
     assert!(!ben.read().contains("Your part is done"));
-    ben.follow_blue(&["Answer the remaining 10 questions"]);
+    ben.follow_blue(&["Answer the remaining 38 questions"]);
     ben.answer_all(2);
     ben.follow_blue(&["Send my answers"]);
     drop(ben);

@@ -148,26 +148,6 @@ fn after_two_days_without_delivery_the_next_step_is_an_email() {
 }
 
 #[test]
-fn a_dimension_that_is_left_without_people_is_marked_and_gets_another_person() {
-    let team = Team::online();
-    for (name, invitation) in COLLEAGUES.into_iter().zip(invite(&team)) {
-        team.accept(name, &invitation);
-    }
-    team.work_a_day();
-    let mut mara = team.start("Mara");
-    mara.click_each(&["People for Measurement", "Mara Okonjo: Measurement"]);
-    mara.sees("Measurement · No one yet");
-    assert!(super::user::warnings().contains("Measurement"));
-    mara.click("Cleo: Measurement");
-    mara.window.key_press(egui::Key::Escape);
-    mara.sees("Measurement · 1 person");
-    drop(mara);
-    team.work_a_day();
-    assert_eq!(COLLEAGUES.map(|it| answer(&mut team.start(it), 3)), [11, 15]);
-    sign(&team, Some(3), "Strategic");
-}
-
-#[test]
 fn someone_who_forgets_send_is_noticed_by_both_sides_and_can_still_change_his_mind() {
     let team = Team::online();
     let [invitation, _] = invite(&team);

@@ -210,7 +210,7 @@ fn the_reveal_names_who_gave_two_answers_without_showing_them() {
 #[test]
 fn a_respondent_can_neither_add_people_nor_end_collecting() {
     let (window, _) = open_page(as_role(blind(), Role::Respondent).node_state());
-    for control in ["End collecting", "Add people", "Remind: Li Na", "People for Staffing"] {
+    for control in ["End collecting", "Add people", "Remind: Li Na", "Questions for Li Na"] {
         assert!(!shows(&window, control), "{control}");
     }
 }
@@ -291,18 +291,6 @@ fn a_device_that_is_not_admitted_yet_shows_its_verification_words() {
         &window,
         &format!("An owner still has to accept you. Compare these words with them: {words}")
     ));
-}
-
-#[test]
-fn the_first_assignment_leaves_the_others_all_their_questions() {
-    let mut test_review = blind();
-    test_review.review.assignments.clear();
-    let (mut window, fake_node) = open_page(test_review.node_state());
-    press(&mut window, "People for Staffing");
-    press(&mut window, "Jonas Weber: Staffing");
-    let requested = fake_node.requested();
-    assert_eq!(requested.len(), PEOPLE.len() + 1, "{requested:#?}");
-    assert!(requested[PEOPLE.len()].contains(r#"add: [], remove: [Name("staffing")]"#));
 }
 
 #[test]

@@ -28,7 +28,7 @@ use muster_window::app::App;
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, NOW, set_own_role},
-    open, open_sized, open_workspace_on, press, press_anywhere, shows, shows_text,
+    open, open_sized, open_workspace_on, press, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, level, person},
 };
 
@@ -149,19 +149,14 @@ fn guests_and_removed_members_are_not_counted() {
 }
 
 #[test]
-fn collect_shows_who_is_online_and_offers_a_dimension_without_people() {
-    let (mut window, fake_node) = open(collecting(Secrecy::Open));
+fn collect_shows_who_is_online() {
+    let (mut window, _) = open(collecting(Secrecy::Open));
     open_workspace_on(&mut window, Screen::Collect);
     for (name, presence) in [("Jonas Weber", "online"), ("Li Na", "Not connected")] {
         let avatar = window.get_by_role_and_label(egui::Role::Image, name);
         assert_eq!(avatar.accesskit_node().description().as_deref(), Some(presence));
     }
     assert!(shows(&window, "Answering now · 1 of 18"));
-    assert_eq!(window.query_all_by_label("4 people").count(), 2);
-    press(&mut window, "People for Measurement");
-    press_anywhere(&mut window, "Li Na: Measurement");
-    let request = fake_node.requested().pop().unwrap();
-    assert!(request.contains("Assign") && request.contains("measurement"), "{request}");
 }
 
 #[test]

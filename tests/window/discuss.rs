@@ -28,7 +28,9 @@ use super::{
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to, open, open_sized, open_workspace_on, press, press_anywhere, press_key, press_shortcut,
     reply, shows, shows_text,
-    test_review::{JONAS, LI_NA, MARA, PRIYA, TestReview, framework, level, node_id, person},
+    test_review::{
+        JONAS, LI_NA, MARA, PEOPLE, PRIYA, TestReview, framework, level, node_id, person,
+    },
     type_into,
 };
 
@@ -149,6 +151,24 @@ fn the_question_that_was_answered_last_does_not_open_the_discussion() {
 }
 
 #[test]
+fn a_note_on_a_gap_that_everyone_agrees_on_is_among_the_concerns() {
+    let noted = |n, note: &str| Answer { note: note.to_owned(), ..level(n) };
+    let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(4);
+    let review =
+        (0..PEOPLE.len()).fold(review, |it, who| it.answer(who, "technology.backup", level(1)));
+    let review = review
+        .answer(JONAS, "technology.backup", noted(1, "No restore has ever worked"))
+        .answer(JONAS, "leadership.budget", noted(4, "We have all we need"));
+    let (mut window, _) = open_page(review);
+    press(&mut window, "Concerns: 1");
+    assert!(
+        shows_text(&window, "No restore has ever worked") && !shows_text(&window, "all we need")
+    );
+    press_anywhere(&mut window, "Full screen");
+    assert!(!shows_text(&window, "No restore has ever worked"));
+}
+
+#[test]
 fn concerns_have_a_tab_of_their_own() {
     let framework = framework();
     let question = framework.questions().into_iter().find(|it| it.scale.is_none()).unwrap();
@@ -157,6 +177,9 @@ fn concerns_have_a_tab_of_their_own() {
     assert!(!shows(&window, "Notes"));
     press(&mut window, "Concerns: 1");
     assert!(shows_text(&window, "The night shift is alone") && shows(&window, "Jonas Weber"));
+    // The tick stands beside the answer, and no second list repeats it.
+    assert!(shows(&window, "Quote in the report: The night shift is alone"));
+    assert!(!shows(&window, "Quote in the report"));
 }
 
 #[test]

@@ -5,7 +5,6 @@ pub mod action;
 pub(crate) mod add;
 pub mod ask;
 pub mod data;
-mod dimensions;
 mod ending;
 pub mod invite;
 pub mod member_actions;
@@ -14,10 +13,10 @@ pub mod person;
 mod questions;
 mod waiting;
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use egui::Ui;
-use muster_base::ids::{MemberId, NodeId, ReviewId};
+use muster_base::ids::ReviewId;
 use muster_core::{
     navigation::{UserPart, screen::Screen},
     next_step::NextStep,
@@ -73,10 +72,6 @@ pub struct CollectDraft {
     /// The dialog that leaves questions out, while it is open.
     leave_out: Option<questions::LeaveOutForm>,
     requests: KnownRequests,
-    /// Assignments that aren't saved yet: whether a dimension is assigned to a member.
-    pending: BTreeMap<(MemberId, NodeId), bool>,
-    /// Time of the frame with the last of them, in seconds since the window was opened.
-    sent_at: f64,
     /// Whether the table also lists former members and withdrawn invitations.
     shows_former: bool,
     /// Keyed by the review, the minute and the version of the requests.
@@ -132,9 +127,6 @@ pub fn ui(
     update_requests(ui, cx, synced);
     let now = cx.now;
     let draft = &mut cx.drafts.page;
-    if cx.state.saving == 0 && ui.input(|it| it.time) > draft.sent_at {
-        draft.pending.clear();
-    }
     let key = (review.id, now.0 / 60_000, draft.requests.version);
     let page = draft.page.get_or_compute(synced, key, || {
         let synced = &Arc::clone(synced).with_names_of(review);
@@ -158,7 +150,6 @@ pub fn ui(
         if !matches!(*next_step::find(cx), NextStep::CheckReplies(_)) {
             draw_waiting_replies(ui, cx);
         }
-        dimensions::ui(ui, cx, &page, &mut chosen);
         let is_long = page.rows.len() > people_table::MAX_WITHOUT_FILTER;
         if is_long {
             draw_reply_hint(ui, cx, &page, &mut chosen);
@@ -189,6 +180,7 @@ pub fn ui(
 fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
+    text::optional(ui, text::muted, &page.unassigned);
     remedies::draw_links(ui, cx, &[Remedy::Correct, Remedy::DiscardCorrection]);
     if let Some(advice) = silence.describe_silent(review) {
         text::muted(ui, &format!("{}. {}", advice.headline, advice.remedy));

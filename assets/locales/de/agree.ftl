@@ -98,6 +98,7 @@ agree-check-seen = Was Sie gesehen haben
 agree-check-seen-hint = Steht mit Ihrem Namen im Bericht und kann in der Zusammenfassung erscheinen
 agree-check-day = Prüfdatum
 agree-quote = Im Bericht zitieren
+agree-notes-on-findings = Notizen zu den Feststellungen
 agree-quote-about = Der Bericht zitiert nur, was Sie ankreuzen, und zwar ohne Namen. Lassen Sie weg, was die Person verraten würde: Ein Zitat lässt sich nicht löschen.
 agree-stake-exclusion = die vereinbarte Begründung steht im Bericht
 agree-check-next-review = Die Prüfung ist gespeichert. Für die Einstufung zählt sie ab dem nächsten Durchgang

@@ -74,13 +74,13 @@ collect-not-delivered = Noch keine Antworten
 collect-unfinished = Nicht abgeschlossen
 collect-answering = In Arbeit
 collect-answering-now = Antwortet gerade
-collect-ask-someone = Weitere Person fragen…
 collect-add-replies = Antworten hinzufügen…
 collect-you = Sie
 collect-invitation-replaced = Senden Sie { $name } diese neue Einladung. Sie ersetzt die alte.
-collect-unassigned = { $n } nicht zugeteilt
-collect-no-one = Noch niemand
-collect-people-for = Personen für { $title }
+collect-unassigned = { $n ->
+    [one] Eine Frage in { $titles } ist niemandem zugewiesen.
+   *[other] { $n } Fragen in { $titles } sind niemandem zugewiesen.
+}
 collect-ready = Beantwortet, nicht gesendet
 collect-send = Senden
 collect-not-begun = Nicht begonnen

@@ -98,6 +98,7 @@ agree-check-seen = What you saw
 agree-check-seen-hint = Shown in the report with your name; the board summary may quote it
 agree-check-day = Check date
 agree-quote = Quote in the report
+agree-notes-on-findings = Colleagues' notes on the findings
 agree-quote-about = The report quotes only what you tick, without a name. Quotes can't be erased, so avoid any that identify their author.
 agree-stake-exclusion = the report prints the agreed reason
 agree-check-next-review = The check is saved. It counts for the rating from the next review on

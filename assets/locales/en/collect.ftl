@@ -74,13 +74,13 @@ collect-not-delivered = No answers yet
 collect-unfinished = Not finished
 collect-answering = Answering
 collect-answering-now = Answering now
-collect-ask-someone = Ask someone new…
 collect-add-replies = Add replies…
 collect-you = you
 collect-invitation-replaced = Send { $name } this new invitation. It replaces the old one.
-collect-unassigned = { $n } unassigned
-collect-no-one = No one yet
-collect-people-for = People for { $title }
+collect-unassigned = { $n ->
+    [one] One question in { $titles } is unassigned.
+   *[other] { $n } questions in { $titles } are unassigned.
+}
 collect-ready = Answered, not sent
 collect-send = Send
 collect-not-begun = Not started

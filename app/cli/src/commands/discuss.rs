@@ -55,10 +55,20 @@ pub(super) async fn run(
     if !args.all && !unlisted.is_empty() {
         out.line(format!("{unlisted} See `muster discuss --all`."))?;
     }
-    let concerns = discussion::concerns(workspace, review);
+    let all = discussion::concerns(workspace, review);
+    let concerns: Vec<&str> =
+        all.iter().filter(|it| it.noted_on.is_none()).map(|it| it.text).collect();
     if !concerns.is_empty() {
         out.line("What keeps people up at night (`muster finding add` starts a finding)")?;
         out.lines(concerns.iter().map(|it| format!("    {}", it.replace(['\r', '\n'], " "))))?;
+    }
+    let notes: Vec<_> = all.iter().filter_map(|it| Some((it.noted_on?, it.text))).collect();
+    if let Some(framework) = workspace.framework_of(review).filter(|_| !notes.is_empty()) {
+        out.line("Colleagues' notes on the findings")?;
+        for (question, text) in &notes {
+            let title = framework.node(question).map_or("", |it| framework.short_title(it));
+            out.line(format!("    {title}: {}", text.replace(['\r', '\n'], " ")))?;
+        }
     }
     out.lines(promise::describe_unread_notes(workspace, review))?;
     if review.sealed {

@@ -1,6 +1,6 @@
 //! Questions that the group should discuss, and the state of their agreed answers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{MemberId, NodeId};
 use muster_model::{
@@ -167,23 +167,55 @@ pub fn describe_judgement(
     Some(tr!("agree-is-judgement"))
 }
 
-/// Returns the answers to the closing question, sorted and without their authors. Only facilitators get them.
-pub fn concerns<'a>(workspace: &Workspace, review: &'a Review) -> Vec<&'a str> {
-    let question = workspace.framework_of(review).and_then(|it| it.closing_question());
-    let Some(question) = question.filter(|_| workspace.is_facilitating()) else {
+/// Words of a respondent that the facilitator should read before deciding on findings. They never have a name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Concern<'a> {
+    /// The question of a finding, for a note on it; `None` for an answer to the closing question.
+    pub noted_on: Option<&'a NodeId>,
+    pub text: &'a str,
+}
+
+/// Returns the answers to the closing question, and then colleagues' notes on the questions of open findings. People who
+/// agree on a gap never meet its question in Discuss. Only facilitators get them.
+pub fn concerns<'a>(workspace: &Workspace, review: &'a Review) -> Vec<Concern<'a>> {
+    let Some(framework) = workspace.framework_of(review).filter(|_| workspace.is_facilitating())
+    else {
         return Vec::new();
     };
-    let mut texts = Vec::new();
+    let closing = framework.closing_question().map(|it| &it.id);
+    let mut concerns = Vec::new();
+    let mut notes: BTreeMap<&NodeId, BTreeSet<&str>> = BTreeMap::new();
     for lane in review.scored_lanes() {
-        let answer = lane.counted.get(&question.id).and_then(|it| it.now.answer.as_ref());
-        if let Some(AnswerValue::Text(text)) = answer.map(|it| &it.value)
-            && !text.is_empty()
-        {
-            texts.push(text.as_str());
+        for (question, state) in lane.counted.iter() {
+            let Some(answer) = &state.now.answer else { continue };
+            // The user wrote their own notes, and usually those of interviews.
+            let is_colleagues = workspace.me != Some(lane.member)
+                && answer.recording.is_none_or(|it| it.route != AnswerRoute::Interview);
+            match &answer.value {
+                AnswerValue::Text(text) if closing == Some(question) && !text.is_empty() => {
+                    concerns.push(Concern { noted_on: None, text });
+                }
+                _ if is_colleagues && !answer.note.trim().is_empty() => {
+                    notes.entry(question).or_default().insert(&answer.note);
+                }
+                _ => {}
+            }
         }
     }
-    texts.sort_unstable();
-    texts
+    concerns.sort_unstable();
+    if notes.is_empty() {
+        return concerns;
+    }
+    let list = workspace.findings(review);
+    // While the review is secret, the findings are those of the one before.
+    let is_rated = list.rated.is_some_and(|it| it.id == review.id);
+    for finding in list.findings.iter().filter(|it| is_rated && it.state().is_open()) {
+        for (question, texts) in finding.questions.iter().filter_map(|it| notes.remove_entry(it)) {
+            concerns
+                .extend(texts.into_iter().map(|text| Concern { noted_on: Some(question), text }));
+        }
+    }
+    concerns
 }
 
 /// Returns an intent for each person who could be asked the unrated `question`. It includes the other unrated questions of

@@ -40,6 +40,22 @@ fn is_news(event: &HistoryLine) -> bool {
         )
 }
 
+/// Returns whether `event` is bookkeeping, or a step that Collect shows anyway. It isn't worth a message.
+pub fn is_routine(event: &HistoryLine) -> bool {
+    event.reject_reason.is_none()
+        && matches!(
+            event.what.kind,
+            EventKind::AnnouncedKey(_)
+                | EventKind::PassedKey(..)
+                | EventKind::SetKey
+                | EventKind::ChangedKey
+                | EventKind::RecordsFor(_)
+                | EventKind::Assigned { .. }
+                | EventKind::Submitted(_)
+                | EventKind::DeliveredReply(..)
+        )
+}
+
 /// Returns a sentence for each announced event by other people that is in `current` and not in `before`.
 pub fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<String> {
     if before.events.len() >= current.events.len() {

@@ -4,7 +4,6 @@ use egui::{Context, Ui};
 use muster_base::ids::{InviteId, MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
-    people::assignment,
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{
@@ -35,8 +34,6 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CollectAction {
     AddPeople,
-    /// Adds people who answer this dimension.
-    AddPeopleFor(NodeId),
     LeaveOut,
     /// Brings a removed guest back. Their answers count again in reviews that are still collecting.
     AddAgain(MemberId),
@@ -58,11 +55,10 @@ pub enum CollectAction {
     Note(AskedMember),
     /// Revokes an invitation, and adds its recipient as a guest who answers in this way.
     ReplaceInvitation(InviteId, AnswerRoute),
-    /// Assigns dimensions to a member, or takes them away.
+    /// Assigns dimensions to a member who has none.
     Assign {
         member: MemberId,
         dimensions: Vec<NodeId>,
-        is_assigned: bool,
     },
     InviteAgain(InviteId),
     /// Gives a member other questions. The user gets those that are left without a person.
@@ -150,8 +146,7 @@ impl Offer {
 pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: CollectAction) {
     let Some(workspace) = cx.workspace() else { return };
     match action {
-        CollectAction::AddPeople => cx.drafts.page.add.open(None),
-        CollectAction::AddPeopleFor(dimension) => cx.drafts.page.add.open(Some(dimension)),
+        CollectAction::AddPeople => cx.drafts.page.add.open(),
         CollectAction::LeaveOut => cx.drafts.page.leave_out = Some(LeaveOutForm::default()),
         CollectAction::AddAgain(guest) => {
             let name = labels::member_name(workspace, guest);
@@ -172,10 +167,10 @@ pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
         CollectAction::OpenFile => cx.route(Route::OpenFile),
         CollectAction::Note(change) => record_contact(cx, change),
         CollectAction::ReplaceInvitation(id, route) => add::replace_invitation(cx, id, route),
-        CollectAction::Assign { member, dimensions, is_assigned } => {
-            let (add, remove) =
-                if is_assigned { (dimensions, Vec::new()) } else { (Vec::new(), dimensions) };
-            assign(ctx, cx, member, add, remove);
+        CollectAction::Assign { member, dimensions } => {
+            if let Some(review) = cx.review() {
+                cx.commit(&Assign::exactly(review, member, dimensions));
+            }
         }
         CollectAction::InviteAgain(id) => invite::invite_again(cx, &[id]),
         CollectAction::ChangeShare(member, share) => {
@@ -240,31 +235,4 @@ pub(crate) fn record_contacts(
         });
         cx.drafts.page.requests.saving.push(task);
     }
-}
-
-/// Changes the assignment of `member`, and shows that before it is saved.
-fn assign(
-    ctx: &Context,
-    cx: &mut PageContext<'_, Drafts>,
-    member: MemberId,
-    add: Vec<NodeId>,
-    remove: Vec<NodeId>,
-) {
-    let (Some(workspace), Some(review), Some(framework)) =
-        (cx.workspace(), cx.review(), cx.framework())
-    else {
-        return;
-    };
-    let draft = &mut cx.drafts.page;
-    let mut all = if draft.pending.is_empty() {
-        assignment::make_explicit(workspace, framework, review)
-    } else {
-        Vec::new()
-    };
-    draft.sent_at = ctx.input(|it| it.time);
-    for (nodes, is_assigned) in [(&add, true), (&remove, false)] {
-        draft.pending.extend(nodes.iter().map(|it| ((member, it.clone()), is_assigned)));
-    }
-    all.push(Assign { review: review.id, member, add, remove });
-    cx.commit(&all);
 }

@@ -4,7 +4,7 @@ mod row;
 mod rows;
 
 use egui::Ui;
-use muster_base::ids::{InviteId, NodeId};
+use muster_base::ids::InviteId;
 use muster_core::{
     people::add_people::{AddPeople, KnownPeople},
     text::{advice::Advice, i18n::tr, labels},
@@ -127,9 +127,9 @@ struct Additions {
 }
 
 impl AddDraft {
-    pub(super) fn open(&mut self, dimension: Option<NodeId>) {
+    pub(super) fn open(&mut self) {
         self.form = Some(AddForm {
-            list: rows::PeopleList::new(dimension),
+            list: rows::PeopleList::new(),
             own_share: None,
             own_address: None,
             height_below: 0.0,
@@ -142,7 +142,7 @@ impl AddDraft {
 }
 
 pub(crate) fn open(cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.add.open(None);
+    cx.drafts.page.add.open();
 }
 
 /// Draws the dialog while it is open. It keeps its input, hidden, until the invitations are made.

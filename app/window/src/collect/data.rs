@@ -51,17 +51,6 @@ pub struct CollectContext<'a> {
     pub now: Timestamp,
 }
 
-/// A dimension with the people who are asked any of its questions.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DimensionPeople {
-    pub id: NodeId,
-    pub title: String,
-    /// Indices into [`CollectPage::rows`].
-    pub rows: Vec<usize>,
-    /// Number of its required questions that none of them has.
-    pub unassigned: usize,
-}
-
 /// The page.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct CollectPage {
@@ -79,8 +68,8 @@ pub struct CollectPage {
     pub former: Vec<CollectRow>,
     /// Id and title of the dimensions with questions in this review.
     pub dimensions: Vec<(NodeId, String)>,
-    /// Empty once people can no longer be asked.
-    pub coverage: Vec<DimensionPeople>,
+    /// A sentence on the questions that no one is asked. It is usually empty, because the lead gets them.
+    pub unassigned: String,
     pub left_out: Vec<LeftOut>,
     pub waiting: Vec<WaitingItem>,
     pub answer_check: AnswerCheck,
@@ -123,31 +112,23 @@ impl CollectContext<'_> {
         asked.map(|it| (it.id.clone(), self.framework.localized(&it.text).to_owned())).collect()
     }
 
-    fn coverage(&self, rows: &[CollectRow]) -> Vec<DimensionPeople> {
+    fn describe_unassigned(&self, rows: &[CollectRow]) -> String {
         let Self { framework, review, .. } = *self;
-        if !self.is_asking() {
-            return Vec::new();
+        if !self.is_collecting() || !self.may(Permission::Assign(review.id)) {
+            return String::new();
         }
-        let questions_of = |row: &CollectRow| -> BTreeSet<&NodeId> {
-            framework.assigned_questions(&row.assigned).into_iter().map(|it| &it.id).collect()
-        };
-        let taking_part = rows.iter().enumerate().filter(|(_, it)| it.stage != Stage::Declined);
-        let people: Vec<_> = taking_part.map(|(index, it)| (index, questions_of(it))).collect();
-        let dimensions = framework.dimensions().iter().filter_map(|dimension| {
-            let asked = review
-                .settings
-                .asked_among(framework, muster_core::setup::framework::questions_below(dimension));
-            let rows = people.iter().filter(|(_, own)| asked.iter().any(|it| own.contains(&it.id)));
-            let mut unassigned = required_questions(framework, &asked);
-            unassigned.retain(|it| people.iter().all(|(_, own)| !own.contains(&it.id)));
-            (!asked.is_empty()).then(|| DimensionPeople {
-                unassigned: unassigned.len(),
-                id: dimension.id.clone(),
-                title: framework.short_title(dimension).to_owned(),
-                rows: rows.map(|(index, _)| *index).collect(),
-            })
-        });
-        dimensions.collect()
+        let taking_part = rows.iter().filter(|it| it.stage != Stage::Declined);
+        let assigned = taking_part.flat_map(|it| framework.assigned_questions(&it.assigned));
+        let assigned: BTreeSet<&NodeId> = assigned.map(|it| &it.id).collect();
+        let mut rest = required_questions(framework, &review.questions(framework));
+        rest.retain(|it| !assigned.contains(&it.id));
+        let dimensions = rest.iter().filter_map(|it| labels::dimension_of(framework, &it.id));
+        let mut titles: Vec<&str> = dimensions.map(|(_, it)| framework.short_title(it)).collect();
+        titles.dedup();
+        if rest.is_empty() {
+            return String::new();
+        }
+        tr!("collect-unassigned", n = rest.len(), titles = labels::join_names(&titles))
     }
 
     fn subtitle(&self) -> String {
@@ -174,7 +155,7 @@ impl CollectPage {
         let dimensions = context.dimensions();
         let roll = Roll::new(context.synced, review, context.framework, context.now);
         let rows = row::rows(context, roll.participants(), &dimensions);
-        let coverage = context.coverage(&rows);
+        let unassigned = context.describe_unassigned(&rows);
         let mut buttons = Vec::new();
         if context.is_asking() && context.may(Permission::AddGuest) {
             buttons.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
@@ -193,7 +174,7 @@ impl CollectPage {
             due: may_set_due.then(|| Offer::new(due, CollectAction::EditReview)),
             buttons,
             menu: menu(context, &rows),
-            coverage,
+            unassigned,
             left_out: LeftOut::of(context.framework, review),
             waiting: waiting_items(workspace),
             answer_check: AnswerCheck::new(workspace, review),

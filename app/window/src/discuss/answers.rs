@@ -1,6 +1,7 @@
 //! Draws what people answered: on the levels of the current question, and in words.
 
-use egui::Ui;
+use egui::{Role, Ui, WidgetInfo};
+use muster_base::ids::NodeId;
 use muster_core::text::{i18n::tr, labels};
 use muster_model::{findings::PickQuotation, rights::Permission};
 
@@ -76,45 +77,80 @@ pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page:
     );
 }
 
+/// Draws each text once. One that the report can quote has its tick.
 fn draw_open_answers(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
+    let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
+    let title = |id: &NodeId| framework.node(id).map_or("", |it| framework.short_title(it));
+    let may_quote = !page.quotable.is_empty() && super::checks::may_judge(cx, review);
+    let mut quotable = if may_quote { page.quotable.clone() } else { Vec::new() };
     layout::column(ui, theme::PAGE, |ui| {
-        for card in &page.in_words {
-            text::heading(ui, &card.text);
-            for answer in &card.answers {
-                draw_words(ui, answer);
+        // A whole meeting sees the full screen.
+        if !page.notes.is_empty() && !cx.state.is_full_screen() {
+            text::heading(ui, tr!("agree-notes-on-findings"));
+            for notes in page.notes.chunk_by(|one, next| one.0 == next.0) {
+                text::caption(ui, notes.first().map_or("", |(question, _)| title(question)));
+                for (_, note) in notes {
+                    prose(ui, note);
+                }
             }
             ui.add_space(theme::L);
         }
-        draw_quotations(ui, cx, page);
+        for (question, card) in &page.in_words {
+            text::heading(ui, &card.text);
+            let mut texts = quotable.iter_mut().find(|(it, _)| it == question).map(|(_, it)| it);
+            for answer in &card.answers {
+                let is_answer =
+                    |text: &String, _: &mut bool| tr!("labels-quoted", text = text) == answer.text;
+                let quote = texts.as_mut().and_then(|it| it.extract_if(.., is_answer).next());
+                draw_words(ui, answer, |ui| {
+                    if let Some(quote) = quote {
+                        draw_quote_tick(ui, cx, tr!("agree-quote"), question, quote);
+                    }
+                });
+            }
+            ui.add_space(theme::L);
+        }
+        // These are from interviews, or were quoted before their answer changed.
+        quotable.retain(|(_, texts)| !texts.is_empty());
+        if !quotable.is_empty() {
+            text::heading(ui, tr!("agree-quote"));
+        }
+        if may_quote {
+            text::muted(ui, tr!("agree-quote-about"));
+        }
+        for (question, texts) in quotable {
+            text::caption(ui, title(&question));
+            for (text, is_quoted) in texts {
+                let label = tr!("labels-quoted", text = &text);
+                draw_quote_tick(ui, cx, &label, &question, (text, is_quoted));
+            }
+        }
     });
 }
 
-/// Draws a tick for each answer that the report can quote.
-fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
-    let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
-    if page.quotable.is_empty() || !super::checks::may_judge(cx, review) {
-        return;
-    }
-    text::heading(ui, tr!("agree-quote"));
-    text::muted(ui, tr!("agree-quote-about"));
-    for (question, texts) in &page.quotable {
-        text::caption(ui, framework.node(question).map_or("", |it| framework.short_title(it)));
-        for (text, was_quoted) in texts {
-            if let Some(is_quoted) =
-                field::tick(ui, &tr!("labels-quoted", text = text), *was_quoted)
-            {
-                cx.commit(&PickQuotation {
-                    review: review.id,
-                    question: question.clone(),
-                    text: text.clone(),
-                    is_quoted,
-                });
-            }
-        }
+/// Draws the tick that lets the report quote a text. `quote` is that text, and whether it is quoted.
+fn draw_quote_tick(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    label: &str,
+    question: &NodeId,
+    quote: (String, bool),
+) {
+    let (text, mut is_quoted) = quote;
+    let tick = field::bare_tick(ui, &mut is_quoted, label);
+    let name = format!("{}: {text}", tr!("agree-quote"));
+    tick.widget_info(|| WidgetInfo::selected(Role::CheckBox, true, is_quoted, &name));
+    if let Some(review) = cx.review().filter(|_| tick.changed()) {
+        cx.commit(&PickQuotation {
+            review: review.id,
+            question: question.clone(),
+            text,
+            is_quoted,
+        });
     }
 }
 
-fn draw_words(ui: &mut Ui, answer: &GridAnswer) {
+fn draw_words(ui: &mut Ui, answer: &GridAnswer, draw_tick: impl FnOnce(&mut Ui)) {
     ui.horizontal_top(|ui| {
         people::avatar(ui, badge(answer), 24.0);
         layout::stack(ui, 2.0, |ui| {
@@ -126,6 +162,7 @@ fn draw_words(ui: &mut Ui, answer: &GridAnswer) {
                 prose(ui, &answer.note);
             }
             text::small(ui, &answer.who.name);
+            draw_tick(ui);
         });
     });
 }

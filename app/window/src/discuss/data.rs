@@ -35,10 +35,12 @@ pub struct DiscussPage {
     pub undecided: usize,
     /// Whether any question has a check.
     pub has_checks: bool,
-    /// Number of answers to the closing question that the user is shown.
+    /// Number of answers to the closing question, and of `notes`, that the user is shown.
     pub concerns: usize,
+    /// Colleagues' notes on the questions of open findings.
+    pub notes: Vec<(NodeId, String)>,
     /// The answered questions that have no levels.
-    pub in_words: Vec<GridCard>,
+    pub in_words: Vec<(NodeId, GridCard)>,
     /// The texts that the report can quote, by question, each with whether it does.
     pub quotable: Vec<(NodeId, BTreeMap<String, bool>)>,
 }
@@ -54,21 +56,29 @@ impl DiscussPage {
         let questions = framework.questions().into_iter().filter(|it| it.scale.is_none());
         let cards = questions.filter_map(|it| {
             let card = GridCard::new(workspace, review, &it.id, names)?;
-            Some(GridCard { text: framework.localized(&it.text).to_owned(), ..card })
+            Some((
+                it.id.clone(),
+                GridCard { text: framework.localized(&it.text).to_owned(), ..card },
+            ))
         });
         let remark = review_note(workspace, review).unwrap_or_default();
         let unread = promise::describe_unread_notes(workspace, review).unwrap_or_default();
+        let concerns = discussion::concerns(workspace, review);
         let quotable = quotable_answers(workspace, framework, review).into_iter();
         Self {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
             undecided: discussion::count_undecided(workspace, review),
-            concerns: discussion::concerns(workspace, review).len(),
+            concerns: concerns.len(),
+            notes: concerns
+                .iter()
+                .filter_map(|it| Some((it.noted_on?.clone(), it.text.to_owned())))
+                .collect(),
             has_checks: review
                 .questions(framework)
                 .iter()
                 .any(|it| review.check_of(&it.id).is_some()),
-            in_words: cards.filter(|it| !it.answers.is_empty()).collect(),
+            in_words: cards.filter(|(_, it)| !it.answers.is_empty()).collect(),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! List of events in a workspace, the latest first. It never contains answers.
+//! List of events in a workspace, the latest first. It never contains answers, or the routine work of devices.
 
 use egui::Ui;
 use muster_core::text::{explain, i18n::tr, labels, news};
@@ -8,7 +8,8 @@ use crate::widgets::{layout, list, text};
 
 /// Draws the latest `max` events, each with its day and time, and offers the others.
 pub fn ui(ui: &mut Ui, workspace: &Workspace, max: usize) {
-    let events: Vec<&HistoryLine> = workspace.events.iter().rev().collect();
+    let events: Vec<&HistoryLine> =
+        workspace.events.iter().rev().filter(|it| !news::is_routine(it)).collect();
     list::shortened(ui, tr!("shell-bell-workspace"), &events, max, |ui, event| {
         layout::rule(ui);
         let time = labels::format_moment(event.at);

@@ -1,7 +1,6 @@
 //! The people to add as editable rows, and the user's own share below them.
 
 use egui::{Event, Ui};
-use muster_base::ids::NodeId;
 use muster_core::{
     people::{
         add_people::{KnownPeople, ListedPerson},
@@ -38,8 +37,6 @@ pub(super) struct PeopleList {
     typed: String,
     /// Number of rows that no longer follow the field.
     settled: usize,
-    /// The dimension for which people are sought.
-    dimension: Option<NodeId>,
     /// The way of answering that was chosen for all, and that new rows get; `None` for Muster.
     pub(super) route: Option<AnswerRoute>,
     /// Role of those who answer in Muster.
@@ -61,12 +58,11 @@ pub(super) struct ListView<'a> {
 }
 
 impl PeopleList {
-    pub(super) fn new(dimension: Option<NodeId>) -> Self {
+    pub(super) fn new() -> Self {
         Self {
             rows: Vec::new(),
             typed: String::new(),
             settled: 0,
-            dimension,
             route: None,
             role: Role::Respondent,
             is_collecting: true,
@@ -184,10 +180,7 @@ impl PeopleList {
         let field = field::bare_area(ui, name, hint, 1, &mut self.typed).accessible_name(name);
         if field.changed() {
             self.rows.truncate(self.settled);
-            for mut person in people_list::parse(&self.typed) {
-                if let Some(dimension) = &self.dimension {
-                    person.share = Some(Share::Chosen(vec![dimension.clone()]));
-                }
+            for person in people_list::parse(&self.typed) {
                 if !self.rows.iter().any(|it| people_list::is_repeat(&it.person, &person)) {
                     self.rows.push(Row { person, route: self.route });
                 }

@@ -219,7 +219,7 @@ fn member_step(
     let review = context.review.id;
     if person.stage == Stage::Unassigned && can_assign(context, member) {
         let dimensions = dimensions.iter().map(|(id, _)| id.clone()).collect();
-        let action = CollectAction::Assign { member, dimensions, is_assigned: true };
+        let action = CollectAction::Assign { member, dimensions };
         let label =
             if person.is_me { tr!("collect-answer-too") } else { tr!("collect-assign-all") };
         return Some(Offer::new(label, action));
