@@ -12,6 +12,7 @@
 
 mod caution;
 pub mod clock_check;
+mod team;
 
 #[cfg(test)]
 pub(crate) mod tests;
@@ -25,7 +26,7 @@ use muster_scoring::{
     framework::Framework,
 };
 
-pub use self::caution::Caution;
+pub use self::{caution::Caution, team::usual_due_date};
 use crate::{content::edit::Edit, rights::refusal::Refusal, snapshot::Workspace};
 
 /// Everything that an intent is judged by.
@@ -75,20 +76,25 @@ impl Intent for Box<dyn Intent> {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Changeset {
     edits: Vec<Edit>,
+    /// Number of edits at the end that follow from the others, because another person gets questions.
+    implied: usize,
     cautions: Vec<Caution>,
 }
 
 impl Changeset {
     /// Creates a changeset. It has a caution if an edit can't be undone and the clock is far from the history.
-    pub(crate) fn new(context: &IntentContext<'_>, edits: Vec<Edit>) -> Self {
+    pub(crate) fn new(context: &IntentContext<'_>, mut edits: Vec<Edit>) -> Self {
         let doubt =
             edits.iter().find_map(|it| context.workspace.clock_doubt_before(it, context.now));
-        Self { edits, cautions: doubt.map(Caution::Clock).into_iter().collect() }
+        let following = team::implied_edits(context, &edits);
+        let implied = following.len();
+        edits.extend(following);
+        Self { edits, implied, cautions: doubt.map(Caution::Clock).into_iter().collect() }
     }
 
     /// Creates a changeset that no intent has checked. It is for undo, which restores earlier values, and for tests.
     pub fn unchecked(edits: Vec<Edit>) -> Self {
-        Self { edits, cautions: Vec::new() }
+        Self { edits, implied: 0, cautions: Vec::new() }
     }
 
     /// Adds cautions, the most important first.
@@ -99,9 +105,23 @@ impl Changeset {
 
     /// Appends `next`, so that both are written in one transaction. Both have to be prepared from the same snapshot.
     #[must_use]
-    pub fn then(mut self, next: Self) -> Self {
+    pub fn then(mut self, mut next: Self) -> Self {
+        // Implied edits are written once and last, so that they don't split a batch of guests.
+        let mut implied = self.take_implied();
+        for edit in next.take_implied() {
+            if !implied.contains(&edit) {
+                implied.push(edit);
+            }
+        }
+        self.implied = implied.len();
         self.edits.extend(next.edits);
+        self.edits.extend(implied);
         self.with_cautions(next.cautions)
+    }
+
+    fn take_implied(&mut self) -> Vec<Edit> {
+        let count = std::mem::take(&mut self.implied);
+        self.edits.split_off(self.edits.len().saturating_sub(count))
     }
 
     /// Returns the edits in the order in which they are written.

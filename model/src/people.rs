@@ -8,6 +8,7 @@ mod change_member;
 mod erase;
 mod hand_over;
 mod invite;
+mod invite_guest;
 pub mod sharing;
 
 pub use self::{
@@ -18,4 +19,5 @@ pub use self::{
     erase::{EraseMember, EraseNotes},
     hand_over::MakeOwner,
     invite::{CreateTicket, DecideRequest, InvitationTerms, Invitee, RevokeInvitation},
+    invite_guest::InviteGuest,
 };

@@ -377,17 +377,6 @@ fn product_code(prefix: &str) -> Vec<(String, String)> {
     sources.map(|it| (it.path, without_tests(&it.code))).collect()
 }
 
-/// Returns whether `line` decides something by a role. Naming, listing or passing one on doesn't count.
-fn tests_role(line: &str) -> bool {
-    let is_compared = ["<", ">", "<=", ">=", "==", "!="].iter().any(|sign| {
-        line.contains(&format!(" {sign} Role::")) || line.contains(&format!(" {sign} Some(Role::"))
-    });
-    let is_ranked = line.contains("role <") || line.contains("role >");
-    let is_pattern = line.contains("matches!(") && mentions(line, "Role::");
-    let is_toolkit = line.contains("egui::");
-    !is_toolkit && (is_compared || is_ranked || is_pattern || mentions(line, "my_role"))
-}
-
 /// Returns whether an event ends with a message without placeholders. `call` is the text after `tracing::`.
 fn has_literal_message(call: &str) -> bool {
     let [fields, message, rest] = call.splitn(3, '"').collect::<Vec<_>>()[..] else { return false };
@@ -415,18 +404,19 @@ fn messages_of_events_are_literals() {
     }
 }
 
+/// Clippy finds these by type, however they are spelled. A front end's file replaces the root's, so it must repeat that.
 #[test]
-fn front_ends_test_no_role() {
-    assert!(tests_role("if workspace.my_role() < Some(Role::Facilitator) {"));
-    assert!(tests_role("match (workspace.my_role(), review.state) {"));
-    assert!(!tests_role("labels::role(member.role)"));
-    let mut problems = Vec::new();
-    for (path, code) in product_code("app/") {
-        problems.extend(
-            code.lines().filter(|it| tests_role(it)).map(|it| format!("{path}: {}", it.trim())),
-        );
+fn the_lints_of_both_front_ends_forbid_reading_a_role() {
+    let read = |folder: &str| fs::read_to_string(root().join(folder).join(".clippy.toml")).unwrap();
+    let window = read("app/window");
+    assert_eq!(window, read("app/cli"));
+    for line in read(".").lines() {
+        assert!(window.lines().any(|it| it == line), "the front ends lack: {line}");
     }
-    assert!(problems.is_empty(), "ask `muster_model::rights` instead:\n{}", problems.join("\n"));
+    for item in ["Workspace::is_facilitating", "Workspace::my_role", "Member::role", "Invite::role"]
+    {
+        assert!(window.contains(&format!("::{item}\"")), "{item} is allowed");
+    }
 }
 
 /// `Visible` has no secret answers, so no view needs a check. These names would get round it, or repeat its rule.

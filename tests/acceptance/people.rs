@@ -3,6 +3,7 @@
 mod guests;
 mod impersonation;
 mod join_file;
+mod joining_in;
 mod membership;
 mod names;
 mod removal_notices;

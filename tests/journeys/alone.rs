@@ -94,10 +94,17 @@ fn an_estimate_is_continued_with_colleagues_in_the_same_review() {
     mara.click("See the result");
     mara.sees("Estimate");
     assert!(!mara.read().contains("Finish review"));
-    mara.click("Continue with colleagues");
-    mara.sees("Add people");
-    mara.click("My answers");
-    mara.sees("16 of 46");
+    mara.click("Assess with others");
+    mara.follow_blue(&["Add people"]);
+    mara.sees("With colleagues, the review keeps your answers and asks all 46 questions");
+    mara.paste("Ida Berg <ida@example.com>");
+    mara.give_names();
+    // The short form has no question for HR.
+    mara.click_each(&["HR: Ida Berg", "Email"]);
+    mara.follow_blue(&["Add 1 person"]);
+    mara.sees("Not asked yet");
+    let review = mara.workspace().current_review().unwrap();
+    assert!(review.due.is_some() && !review.is_short_form());
     assert_eq!(mara.workspace().reviews.len(), 1);
 }
 
@@ -108,7 +115,7 @@ fn colleagues_can_be_asked_after_finishing_without_answering_again() {
     mara.assess_alone(3);
     mara.click("Finish review");
     mara.give_names();
-    mara.click_each(&["Sign and finish", "Continue with colleagues"]);
+    mara.click_each(&["Sign and finish", "Ask more people"]);
     mara.sees("Add people");
     mara.click("My answers");
     mara.sees("0 changed, 46 as in");

@@ -137,10 +137,14 @@ fn a_guest_is_invited_to_muster_at_the_address_from_the_list() {
     let team = super::team::Team::online();
     let mut mara = team.start("Mara");
     add_people(&mut mara, "Email");
-    mara.click_each(&["More for Tom Hale", "Muster", "Create the invitation"]);
+    mara.click_each(&["More for Tom Hale", "Muster"]);
     mara.print_code();
     let email = std::fs::read_to_string(mara.send_email("Write email: Tom Hale")).unwrap();
     assert!(email.contains("<tom@example.com>"), "{email}");
+    assert!(!mara.read().contains("six words"));
+    mara.click("Done");
+    assert_eq!(shares(&mut mara), "Ida Berg 8, Mara Okonjo 33, Tom Hale 11");
+    assert!(!mara.read().contains("removed"), "{}", mara.read());
 }
 
 #[test]

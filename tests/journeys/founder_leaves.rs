@@ -240,5 +240,6 @@ fn in_a_new_organisation_the_next_step_invites_a_colleague_who_used_muster() {
     mara.click("Create and copy");
     mara.sees("It was signed by");
     mara.click_each(&["Start the next review", "Invite Ben"]);
-    mara.sees("Invite Ben to answer with Muster?");
+    mara.print_code();
+    mara.sees("You compare six words");
 }

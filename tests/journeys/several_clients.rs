@@ -146,17 +146,11 @@ fn an_interviewee_who_is_invited_later_stays_one_person() {
     mara.click("Add people");
     mara.type_into("Paste names and addresses", "Ben");
     mara.sees("Already added");
-    mara.click_each(&[
-        "Remove Ben from the list",
-        "Cancel",
-        "More for Ben",
-        "Muster",
-        "Create the invitation",
-    ]);
+    mara.click_each(&["Remove Ben from the list", "Cancel", "More for Ben", "Muster"]);
     mara.click("Continue");
     mara.print_code();
     mara.sees("Copy: Ben");
     let workspace = mara.workspace();
-    let ben = workspace.members.values().find(|it| it.guest).unwrap().id;
-    assert_eq!(workspace.invites.values().map(|it| it.member).collect::<Vec<_>>(), [Some(ben)]);
+    assert_eq!(workspace.invited_people(workspace.current_review().unwrap()), ["Ben"]);
+    assert!(workspace.members.values().all(|it| !it.guest || it.removed.is_some()));
 }

@@ -445,7 +445,7 @@ fn one_click_starts_the_next_review() {
 fn no_review_starts_beside_an_estimate_with_answers() {
     let estimate = TestReview::begin(Secrecy::Open, ReviewState::Open).short_form().answer_all(1);
     let (mut window, fake_node) = open_new_review_page(estimate.node_state());
-    assert!(shows_text(&window, "Your estimate becomes the first review"));
+    assert!(shows_text(&window, "Signing needs all 46 questions"));
     press(&mut window, "Continue with all questions");
     assert!(fake_node.requested()[0].contains("Baselines"), "{:?}", fake_node.requested());
 }

@@ -187,6 +187,7 @@ pub(super) async fn make_ticket(
         dimensions: Vec::new(),
         expires: clock::now().plus_millis(3_600_000),
         name: name.to_owned(),
+        implied: Changeset::default(),
     };
     host.make_ticket(workspace, ticket).await.unwrap()
 }

@@ -1,5 +1,6 @@
 //! The pages that the user is offered, by their role and the stage of the review, and the page that opens first.
 
+pub mod content;
 pub mod guide;
 pub mod help;
 pub mod screen;

@@ -11,4 +11,5 @@ pub mod make_owner;
 pub mod marked_devices;
 pub mod member;
 pub mod members;
+pub mod team;
 pub mod waiting;

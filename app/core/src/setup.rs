@@ -3,6 +3,7 @@
 pub mod add_folder;
 pub mod continue_workspace;
 pub mod defaults;
+pub mod example;
 pub mod folder;
 pub mod framework;
 pub mod library;

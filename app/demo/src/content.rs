@@ -1,7 +1,5 @@
 //! The four people of the fictional company Saltmere Ferries, with their answers.
 
-/// Name of the workspace.
-pub(super) const EXAMPLE_WORKSPACE: &str = "Example: Saltmere Ferries";
 /// Title of the assessment.
 pub(super) const ASSESSMENT: &str = "Security programme";
 /// Scope of the assessment.

@@ -20,7 +20,6 @@ use muster_core::text::{
     advice::{self, Advice},
     i18n::tr,
 };
-use muster_model::{rights::refusal::Refusal, snapshot::Workspace};
 use muster_sync::node::command::CommandError;
 
 pub use self::{
@@ -69,16 +68,6 @@ impl DemoError {
             ),
         }
     }
-}
-
-/// Returns whether a workspace with this name is the example.
-pub fn is_example(name: &str) -> bool {
-    name == content::EXAMPLE_WORKSPACE
-}
-
-/// Checks that `workspace` may be deleted from this device. The example always may, because its members are invented.
-pub fn may_delete(workspace: &Workspace) -> Result<(), Refusal> {
-    if is_example(&workspace.name) { Ok(()) } else { workspace.may_delete_copy() }
 }
 
 /// Returns whether the window can open on a display.

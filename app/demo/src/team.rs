@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, path::Path};
 
 use muster_base::ids::WorkspaceId;
-use muster_core::setup::defaults;
+use muster_core::{setup::defaults, setup::example};
 use muster_model::{
     control::op::Role,
     intent::IntentContext,
@@ -19,7 +19,7 @@ use muster_sync::{
 use super::{
     DemoError,
     answers::{default_framework, find_node},
-    content::{ASSESSMENT, DemoPerson, EXAMPLE_WORKSPACE, PEOPLE, SCOPE},
+    content::{ASSESSMENT, DemoPerson, PEOPLE, SCOPE},
     device::{DemoDevice, DemoNetwork, find_member},
 };
 
@@ -35,8 +35,7 @@ impl Team {
     pub(super) async fn create(dir: &Path) -> Result<Self, DemoError> {
         let [founder, others @ ..] = &PEOPLE;
         let facilitator = DemoDevice::start(dir, founder, DemoNetwork::Loopback).await?;
-        let [name, me, device] =
-            [EXAMPLE_WORKSPACE, founder.name, founder.device].map(str::to_owned);
+        let [name, me, device] = [example::NAME, founder.name, founder.device].map(str::to_owned);
         let created = facilitator.run(async |node| node.create_workspace(name, me, device).await);
         let workspace = created.await?.workspace;
         let title = ASSESSMENT.to_owned();

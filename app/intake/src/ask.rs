@@ -346,12 +346,15 @@ fn save_all(
     files: &[OutgoingFile],
     overwrite: Overwrite,
 ) -> Result<Vec<PathBuf>, CaseError> {
-    if overwrite == Overwrite::Never
-        && let Some(path) = files.iter().map(|it| folder.join(&it.name)).find(|it| it.exists())
-    {
+    let overwrite_of = |file: &OutgoingFile| {
+        // Every request has the review's calendar entry, so an earlier one to other people has left it here.
+        if outbox::is_calendar_entry(&folder.join(&file.name)) { true.into() } else { overwrite }
+    };
+    let kept = files.iter().filter(|it| overwrite_of(it) == Overwrite::Never);
+    if let Some(path) = kept.map(|it| folder.join(&it.name)).find(|it| it.exists()) {
         return Err(CaseError::FileExists(path));
     }
-    files.iter().map(|it| save(folder.join(&it.name), it, overwrite)).collect()
+    files.iter().map(|it| save(folder.join(&it.name), it, overwrite_of(it))).collect()
 }
 
 pub(crate) fn save(

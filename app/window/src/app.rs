@@ -35,6 +35,7 @@ use muster_sync::{
 pub use self::closing::close_without_asking;
 use muster_core::{
     navigation::screen::Screen,
+    people::waiting,
     text::{
         advice::{self, Advice},
         i18n::{self, SystemLocale, tr},
@@ -472,8 +473,9 @@ impl App {
         match event {
             NodeEvent::JoinRequested { workspace, name, admitted, .. } => {
                 let synced = self.node_state.workspaces.get(&workspace);
-                if !admitted && synced.is_some_and(|it| !it.workspace.is_facilitating()) {
-                    // Only facilitators decide.
+                if !admitted
+                    && synced.is_some_and(|it| !waiting::is_told_of_requests(&it.workspace))
+                {
                     return;
                 }
                 let (headline, remedy) = if admitted {

@@ -18,12 +18,14 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_base::ids::ReviewId;
 use muster_core::{
-    navigation::{UserPart, screen::Screen},
+    navigation::{UserPart, content, screen::Screen},
     next_step::NextStep,
-    setup::{folder, silence::Silence},
+    people::team,
+    setup::silence::Silence,
     text::{day::format_near_day, i18n::tr, refusal},
 };
 use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
+use muster_scoring::answer::AnswerRoute;
 use muster_sync::{
     format::{request_book::RequestBook, ticket::verification_words},
     node::state::SyncedWorkspace,
@@ -33,7 +35,7 @@ use muster_system::local_time;
 use crate::{
     bridge::requests::ReadRequestBook,
     page::{PageContext, answer_check, memo::PageMemo, next_step, remedies},
-    route::Remedy,
+    route::{Remedy, Route},
     task::Task,
     theme::{self, icon},
     widgets::{Button, feedback, layout, popup, text},
@@ -140,6 +142,12 @@ pub fn ui(
     layout::column(ui, theme::WIDE, |ui| {
         draw_header(ui, cx, &page, &mut chosen);
         waiting::ui(ui, cx, &page.waiting);
+        if cx.why_not(Permission::SetBaselines(Some(review.id))).is_none()
+            && let Some(sentence) = team::describe_short_form(&synced.workspace, review)
+            && feedback::notice(ui, &sentence, Some(tr!("correct-full")))
+        {
+            cx.route(Route::Remedy(Remedy::AllQuestions, review.id));
+        }
         answer_check::draw_lost_changes(ui, cx, &page.lost);
         let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now };
         if let Some(advice) = silence.describe_unreadable(review) {
@@ -181,19 +189,23 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPag
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
     text::optional(ui, text::muted, &page.unassigned);
-    remedies::draw_links(ui, cx, &[Remedy::Correct, Remedy::DiscardCorrection]);
+    let mut wanted = vec![Remedy::Correct, Remedy::DiscardCorrection];
+    if review.state == ReviewState::Closed && synced.workspace.is_alone() {
+        // The user came here to assess with others, whom a finished review can't ask.
+        wanted.push(Remedy::AskOthers);
+    }
+    remedies::draw_links(ui, cx, &wanted);
     if let Some(advice) = silence.describe_silent(review) {
         text::muted(ui, &format!("{}. {}", advice.headline, advice.remedy));
     }
+    // An estimate isn't signed. Adding people continues it, and the notice above the table does for a team.
     if review.state == ReviewState::Open
+        && !synced.workspace.is_first_estimate(review)
         && let Err(refused) = synced.workspace.may(Permission::CloseReview(review.id))
     {
         text::muted(ui, &format!("{}.", refusal::headline(&refused)));
-        remedies::draw_links(ui, cx, &[Remedy::AllQuestions]);
     }
-    if synced.workspace.is_facilitating()
-        && let Some(sentence) = folder::unconfirmed_key(&synced.workspace, &synced.sync)
-    {
+    if let Some(sentence) = content::remark_on_keys(synced) {
         text::muted(ui, &sentence);
     }
     invite::draw_code_reminder(ui, cx, synced);
@@ -263,7 +275,7 @@ fn draw_header(
     let read_only = cx.read_only();
     // The title is that of the entry in the sidebar.
     let is_alone = cx.workspace().is_some_and(|it| UserPart::of(it) == UserPart::Alone);
-    let title = if is_alone { tr!("shell-ask-others") } else { Screen::Collect.title() };
+    let title = if is_alone { tr!("welcome-others") } else { Screen::Collect.title() };
     layout::title_with_controls(ui, title, |ui| {
         if !page.menu.is_empty() {
             draw_menu(ui, tr!("collect-more"), read_only, |ui| {
@@ -329,6 +341,11 @@ fn draw_reply_hint(
         |it: &data::CollectRow| it.stage.is_missing() && it.route.is_some() && it.gets_mail;
     if !page.takes_replies || !page.rows.iter().any(is_expected) {
         return;
+    }
+    let has_form =
+        page.rows.iter().any(|it| it.route == Some(AnswerRoute::WebPage) && it.stage.is_missing());
+    if has_form {
+        text::muted(ui, tr!("collect-drop-form"));
     }
     let offer = Offer::new(tr!("collect-choose-files"), CollectAction::ChooseReply);
     ui.horizontal_wrapped(|ui| {

@@ -14,6 +14,7 @@ use muster_core::{
     next_step::SiteStep,
     plan::dates::weekday,
     result::overview::SiteSummary,
+    setup::example,
     text::{i18n::tr, labels, refusal},
 };
 use muster_sync::format::bundle::Passphrase;
@@ -198,7 +199,7 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
         cx.drafts.removing = None;
         return;
     }
-    let refused = synced.and_then(|it| muster_demo::may_delete(&it.workspace).err());
+    let refused = synced.and_then(|it| example::may_delete(&it.workspace).err());
     let reason = refused.map(|it| refusal::headline(&it));
     let why_not = reason.as_deref();
     let result = dialog::show(ui, tr!("home-remove-dialog"), 460.0, |ui| {

@@ -25,7 +25,7 @@ use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_core::{
     collect::{delivery, late},
     navigation::screen::Screen,
-    setup::silence::Silence,
+    setup::{example, silence::Silence},
     text::{explain, i18n::tr, labels, unfinished},
 };
 use muster_sync::node::state::SyncedWorkspace;
@@ -175,7 +175,7 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| demo::draw_banner(ui, cx, synced));
     } else if let Some(workspace) = cx.workspace()
         && cx.state.screen == Screen::Result
-        && muster_demo::is_example(&workspace.name)
+        && example::is_example(workspace)
     {
         panel.show(ui, |ui| {
             if feedback::notice(ui, tr!("shell-example"), Some(tr!("shell-example-remove"))) {

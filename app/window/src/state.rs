@@ -17,7 +17,7 @@ use muster_base::{
 use muster_core::{
     navigation::{self, screen::Screen},
     next_step::Situation,
-    setup::library,
+    setup::{example, library},
     text::i18n::{Locale, SystemLocale},
 };
 use muster_demo::{Colleagues, DemoWindow};
@@ -258,7 +258,7 @@ impl WindowState {
         if let (Some(only), None) = (all.next(), all.next()) {
             self.open(*only);
             let situation = self.situation(node_state, now);
-            let real = situation.filter(|it| !muster_demo::is_example(&it.synced.workspace.name));
+            let real = situation.filter(|it| !example::is_example(&it.synced.workspace));
             if real.is_some_and(navigation::starts_on_home) {
                 self.go(Screen::Home);
             }

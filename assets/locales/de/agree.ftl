@@ -105,6 +105,7 @@ agree-check-next-review = Die Prüfung ist gespeichert. Für die Einstufung zäh
 agree-on-named = „{ $label }“ festhalten
 agree-stake-unknown = niemand wusste es
 agree-stake-unanswered = niemand hat geantwortet
+agree-stake-waiting = vielleicht warten Antworten
 agree-stake-check = weicht von der letzten Prüfung ab
 agree-stake-agreement = weicht von der letzten Einigung ab
 agree-stake-judgement = weiterhin Einschätzung der Leitung

@@ -150,6 +150,7 @@ ask-form-people = { $n ->
     [one] 1 Person erhält den Link
    *[other] { $n } Personen erhalten den Link
 }
+ask-own-emails = Per E-Mail gefragt, ohne Formular
 ask-was-due = Die Frist war am { $day }, aber ich kann Ihre Antworten noch berücksichtigen.
 ask-remind-subject = Erinnerung: { $subject }
 ask-remind-none = von Ihnen habe ich noch keine Antworten erfasst, und Ihre Einschätzung ist mir weiterhin wichtig. Falls Sie schon geantwortet haben, ist diese E-Mail hinfällig.

@@ -47,7 +47,6 @@ correct-framework-first = Wählen Sie ein Rahmenwerk
 correct-framework-now = Neu beginnen
 correct-full = Mit allen Fragen fortfahren
 correct-full-synonyms = Kurzform, Langform, mehr Fragen
-correct-ask-others = Mit anderen fortfahren
 correct-ask-more = Weitere Personen fragen
 correct-restore-remedy = Benennen Sie den anderen Durchgang zuerst unter „Durchgang bearbeiten“ um.
 correct-superseded = Fassung { $n }, freigegeben am { $day }, ist nicht mehr die neueste. Maßnahmen haben den heutigen Stand

@@ -130,8 +130,6 @@ people-back-warning = { $n ->
    *[other] { $name } hat noch { $n } aktive Geräte. Entfernen Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
 }
 people-back-button = Einladung erstellen
-people-take-over-title = { $name } einladen, selbst mit Muster zu antworten?
-people-take-over-means = { $name } behält alle bisherigen Antworten. Andere können dann keine Antworten mehr für { $name } erfassen.
 people-recover-means = Mit dem Code gehören Sie zur Leitung und öffnen alle Antworten. Alle Mitglieder sehen, wer zur Leitung gehört.
 people-replace-code-title = Einen neuen Wiederherstellungscode erstellen?
 people-replace-code-means = Der alte Code öffnet dann nur noch frühere Kopien.

@@ -5,7 +5,6 @@ shell-back = Zurück
 shell-workspace-menu = Menü der Organisation
 shell-review-menu = Menü des Durchgangs
 shell-show-review = { $title } anzeigen
-shell-ask-others = Andere befragen
 shell-my-devices = Personen und Geräte
 shell-count = { $n }/{ $of }
 shell-step-left = noch { $n }

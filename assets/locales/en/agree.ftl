@@ -105,6 +105,7 @@ agree-check-next-review = The check is saved. It counts for the rating from the 
 agree-on-named = Record “{ $label }”
 agree-stake-unknown = nobody knew
 agree-stake-unanswered = nobody answered
+agree-stake-waiting = answers may be waiting
 agree-stake-check = differs from the last check
 agree-stake-agreement = differs from the last agreement
 agree-stake-judgement = still the lead's judgement

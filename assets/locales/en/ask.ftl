@@ -144,6 +144,7 @@ ask-form-people = { $n ->
     [one] 1 person gets the link
    *[other] { $n } people get the link
 }
+ask-own-emails = Asked by email, without the form
 ask-was-due = Answers were due on { $day }, but I can still use yours.
 ask-remind-subject = Reminder: { $subject }
 ask-remind-none = I haven’t recorded any answers from you yet, and would still like your view. If you have replied already, please ignore this email.

@@ -47,7 +47,6 @@ correct-framework-first = Choose a framework
 correct-framework-now = Start again
 correct-full = Continue with all questions
 correct-full-synonyms = short form, full form, more questions
-correct-ask-others = Continue with colleagues
 correct-ask-more = Ask more people
 correct-restore-remedy = Rename that review first, under “Edit review”.
 correct-superseded = Version { $n }, signed on { $day }, is no longer the latest. Actions are shown as of today

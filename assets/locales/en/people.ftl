@@ -129,8 +129,6 @@ people-back-warning = { $n ->
    *[other] { $name } has { $n } active devices. Remove any lost device, or anyone who finds it can read future changes.
 }
 people-back-button = Create the invitation
-people-take-over-title = Invite { $name } to answer with Muster?
-people-take-over-means = { $name } keeps all answers given so far. Others can no longer record answers for { $name }.
 people-recover-means = The code makes you an owner and opens all answers. All members can see who is an owner.
 people-replace-code-title = Create a new recovery code?
 people-replace-code-means = The old code then opens only earlier copies.

@@ -5,7 +5,6 @@ shell-back = Back
 shell-workspace-menu = Organisation menu
 shell-review-menu = Review menu
 shell-show-review = Show { $title }
-shell-ask-others = Ask others
 shell-my-devices = People and devices
 shell-count = { $n } of { $of }
 shell-step-left = { $n } left

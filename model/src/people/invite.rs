@@ -32,14 +32,16 @@ impl Invitee {
     pub const DEFAULT: Self = Self::NewMember(Role::Respondent);
 
     /// Returns the person called `name`: the member, guest or former member of that name, or else a new one with `role`.
+    /// A removed guest without answers or actions counts as new.
     pub fn named(workspace: &Workspace, name: &str, role: Role) -> Self {
-        let known =
-            workspace.members.values().filter(|it| !it.is_erased && is_same_name(&it.name, name));
+        let known = workspace.members.values().filter(|it| {
+            !it.is_erased && is_same_name(&it.name, name) && !workspace.has_left_no_work(it)
+        });
         let latest = known.max_by_key(|it| (it.removed.is_none(), it.seniority));
         latest.map_or(Self::NewMember(role), |it| Self::DeviceOf(it.id))
     }
 
-    /// Returns the invitee of `invite`.
+    /// Returns the holder of `invite`.
     pub fn of(invite: &Invite) -> Self {
         invite.member.map_or(Self::NewMember(invite.role), Self::DeviceOf)
     }
@@ -90,7 +92,7 @@ pub struct CreateTicket {
     pub name: String,
 }
 
-/// An invitation that lacks only its id. The fields are those of [`Edit::Invite`].
+/// An invitation that lacks only its id. Most fields are those of [`Edit::Invite`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvitationTerms {
     /// Role of the holder.
@@ -103,6 +105,8 @@ pub struct InvitationTerms {
     pub expires: Timestamp,
     /// Name of the invited person.
     pub name: String,
+    /// Edits that are written with the invitation, because it asks another person.
+    pub implied: Changeset,
 }
 
 impl CreateTicket {
@@ -132,14 +136,19 @@ impl CreateTicket {
         } else {
             context.now.plus_millis(Self::DEFAULT_DAYS * 86_400_000)
         };
-        Ok(InvitationTerms { role, member, dimensions, expires, name })
+        let implied = if self.invitee.takes_dimensions() {
+            Changeset::for_newcomer(context, &dimensions)
+        } else {
+            Changeset::default()
+        };
+        Ok(InvitationTerms { role, member, dimensions, expires, name, implied })
     }
 }
 
 impl InvitationTerms {
     /// Returns the edit that writes the invitation with the id of its ticket.
     pub fn into_edit(self, invite: InviteId) -> Edit {
-        let Self { role, member, dimensions, expires, name } = self;
+        let Self { role, member, dimensions, expires, name, .. } = self;
         Edit::Invite { invite, role, member, dimensions, expires, name }
     }
 }

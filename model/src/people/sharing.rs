@@ -93,6 +93,12 @@ impl Workspace {
         self.share_out_replacing(Some(Holder::Invited(name)), &[share], OwnShare::Usual)
     }
 
+    /// Returns the change of the user's questions if `guest` is invited instead, with the same `nodes`.
+    pub(super) fn own_share_beside(&self, guest: MemberId, nodes: Vec<NodeId>) -> Vec<Assign> {
+        let share = [Share::Chosen(nodes)];
+        self.share_out_replacing(Some(Holder::Member(guest)), &share, OwnShare::Usual).own
+    }
+
     fn share_out_replacing(
         &self,
         replaced: Option<Holder<'_>>,
@@ -175,7 +181,7 @@ struct Sharing<'a> {
     framework: &'a Framework,
     /// The framework's questions, without the one that all people get. All are shared out, because a review can grow.
     all: Questions<'a>,
-    /// Those that the review asks now.
+    /// Those that the review asks of a team.
     asked: Questions<'a>,
     /// The questions of each person but the user.
     others: Vec<Questions<'a>>,
@@ -202,10 +208,12 @@ impl<'a> Sharing<'a> {
                 .filter(|it| !framework.is_closing_question(it))
                 .collect()
         };
+        let team_review = workspace.reviews.get(&review.id).map(|it| workspace.as_team_review(it));
+        let asked = team_review.as_deref().unwrap_or(review).questions(framework);
         let mut sharing = Self {
             framework,
             all: without_closing(framework.questions()),
-            asked: without_closing(review.questions(framework)),
+            asked: without_closing(asked),
             others: Vec::new(),
             own: Questions::new(),
             answered: Questions::new(),

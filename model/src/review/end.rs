@@ -42,6 +42,8 @@ impl Intent for Reveal {
             edits = own.into_edits();
             awaited.retain(|it| *it != me);
         }
+        // Their answers may be here already, so the caution about invited people names them.
+        awaited.retain(|it| workspace.request_of(*it).is_none());
         edits.push(Edit::Reveal(review.id));
         let changeset = Changeset::new(context, edits);
         let missing = about(awaited, Caution::UnsubmittedCount);
@@ -99,8 +101,10 @@ pub(super) fn unsettled_at_closing(workspace: &Workspace, review: &Review) -> Ve
 /// Returns cautions about answers that have an unresolved conflict, were lost with a removed device, or can only be
 /// decrypted by a device that hasn't synced yet. The first two can be fixed only while the review is open.
 fn unfinished_answers(workspace: &Workspace, review: &Review) -> Vec<Caution> {
-    let mut cautions =
-        Vec::from_iter(about(workspace.invited_people(review), Caution::StillInvited));
+    let mut invited = workspace.invited_people(review);
+    let requests = review.lanes.keys().filter_map(|it| workspace.request_of(*it));
+    invited.extend(requests.map(|it| it.name.clone()));
+    let mut cautions = Vec::from_iter(about(invited, Caution::StillInvited));
     if review.state == ReviewState::Open {
         cautions.extend(about(review.members_with_conflicts(), Caution::UndecidedAnswers));
     }

@@ -62,6 +62,7 @@ impl Intent for FinishReview {
         let marked = workspace.marked_devices_in(review).first().map(|it| it.mark.member);
         let mut awaited = workspace.awaited_members(review);
         awaited.retain(|it| workspace.me != Some(*it) && review.state == ReviewState::Open);
+        awaited.retain(|it| workspace.request_of(*it).is_none());
         Ok(Changeset::new(context, edits)
             .with_cautions(marked.map(Caution::UnapprovedDevice))
             .with_cautions(about(awaited, Caution::UnsubmittedAtClosing))

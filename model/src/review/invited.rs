@@ -6,7 +6,7 @@ use muster_base::{
 };
 
 use crate::{
-    control::{Invite, ReviewState, op::Role},
+    control::{Invite, JoinRequest, ReviewState, op::Role},
     snapshot::{Review, Workspace},
 };
 
@@ -58,6 +58,18 @@ impl Workspace {
         }
         names.sort();
         names
+    }
+
+    /// Returns the request to join of `member`, if they are a guest or have lost their devices. Their answers may wait with it.
+    pub fn request_of(&self, member: MemberId) -> Option<&JoinRequest> {
+        // A further device doesn't hold up the answers of the first.
+        if self.members.get(&member)?.own_devices().next().is_some() {
+            return None;
+        }
+        let is_theirs = |request: &&JoinRequest| {
+            self.invites.get(&request.invite).is_some_and(|it| it.member == Some(member))
+        };
+        self.requests.values().find(is_theirs)
     }
 
     /// Returns the dimensions and questions in the invitation of `member`, if they joined during `review` and have no

@@ -131,6 +131,19 @@ impl OpenReview {
         Ok(())
     }
 
+    /// Returns the first estimate with answers that has to be continued in place of this review.
+    pub fn estimate_to_continue<'a>(&self, workspace: &'a Workspace) -> Option<&'a Review> {
+        let last = self.assessment.last_review(workspace)?;
+        if self.date.is_none()
+            && workspace.is_first_estimate(last)
+            && !last.respondents().is_empty()
+        {
+            Some(last)
+        } else {
+            None
+        }
+    }
+
     /// Checks everything but the due date, and returns the edit that opens the review without a date.
     pub(super) fn checked_edit(&self, context: &IntentContext<'_>) -> Result<Edit, Refusal> {
         let workspace = context.workspace;
@@ -175,11 +188,7 @@ impl Intent for OpenReview {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         let mut edit = self.checked_edit(context)?;
-        if let Some(last) = self.assessment.last_review(workspace)
-            && self.date.is_none()
-            && workspace.is_first_estimate(last)
-            && !last.respondents().is_empty()
-        {
+        if self.estimate_to_continue(workspace).is_some() {
             return Err(Refusal::EstimateToContinue);
         }
         if let Some(day) = self.date {

@@ -1,7 +1,9 @@
 //! The first estimate: a series that begins with the short form.
 //!
 //! **Invariant:** it isn't signed, and no later review is compared with it. It grows into the first review by asking
-//! all questions. Only 0.3.0 signed estimates.
+//! all questions, at the latest when another person gets some. Only 0.3.0 signed estimates.
+
+use std::sync::Arc;
 
 use super::{Review, Workspace};
 
@@ -22,5 +24,21 @@ impl Workspace {
             && !review.is_being_corrected()
             && review.is_short_form()
             && self.review_before(review).is_none()
+    }
+
+    /// Returns `review` with the questions that it asks once another person takes part.
+    pub fn as_team_review(&self, review: &Arc<Review>) -> Arc<Review> {
+        let mut review = Arc::clone(review);
+        if self.is_first_estimate(&review) {
+            Arc::make_mut(&mut review).settings.baselines = None;
+        }
+        review
+    }
+
+    /// Returns whether `review` is a first estimate in which other people already have questions, as 0.4.0 allowed.
+    pub fn is_team_estimate(&self, review: &Review) -> bool {
+        self.is_first_estimate(review)
+            && (review.lanes.keys().any(|it| Some(*it) != self.me)
+                || !self.invited_people(review).is_empty())
     }
 }

@@ -478,6 +478,7 @@ impl NodeHandle {
         changeset: Changeset,
         invitations: Vec<InvitationTerms>,
     ) -> Result<Vec<Ticket>, CommandError> {
+        let changeset = invitations.iter().fold(changeset, |all, it| all.then(it.implied.clone()));
         let tickets = self
             .run(move |actor| actor.make_tickets(workspace, changeset.into_edits(), invitations))
             .await?;

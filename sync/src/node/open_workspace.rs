@@ -478,6 +478,7 @@ impl OpenWorkspace {
         let folders = self.folder_statuses();
         let sync = SyncState {
             deliveries: self.deliveries(&peers, &folders),
+            waiting_replies: self.replica.waiting_replies(),
             joining: self.join_status(&folders),
             mode: self.mode,
             switches: self.switches(),

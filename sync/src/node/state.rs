@@ -240,6 +240,8 @@ pub struct SyncState {
     pub pending_erasures: Vec<PendingErasure>,
     /// Whereabouts of the user's submissions in open reviews, and of late ones that can still be accepted.
     pub deliveries: BTreeMap<ReviewId, Delivery>,
+    /// Devices that ask to join, and whose answers are on this device.
+    pub waiting_replies: Vec<DeviceId>,
     /// Reason why the workspace is read-only, if so.
     pub read_only: Option<String>,
     /// Damage found when the workspace was opened, and its repair.

@@ -364,6 +364,8 @@ fn both_sides_learn_that_an_invitation_is_old_even_if_the_next_review_is_open() 
     let devices = OfflineDevices::new();
     let OfflineDevices { ana, ben, .. } = &devices;
     let file = devices.file("answers.muster-request");
+    // The first invitation would replace a date that has passed.
+    devices.ticket(&["Cleo", "--dimensions", "staffing"]);
     ana.ok(&["review", "edit", "--due", "2020-01-15", "--yes"]);
     let joined = ben.ok(&["join", &devices.ticket(&["Ben", "--dimensions", "leadership"])]);
     assert!(joined.contains("asked for answers by 15 January 2020"), "{joined}");

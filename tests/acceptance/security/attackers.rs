@@ -95,6 +95,7 @@ impl TestNode {
 
             expires: clock::now().plus_millis(valid_ms),
             name: name.to_owned(),
+            implied: Changeset::default(),
         };
         let workspace = self.snapshot().id;
         self.node.make_ticket(workspace, ticket).await.unwrap()

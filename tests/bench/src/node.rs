@@ -9,7 +9,7 @@ use muster_base::{
 use muster_model::{
     content::edit::Edit,
     control::op::Role,
-    intent::{Changeset, Intent, IntentContext},
+    intent::{Changeset, Changeset, Intent, IntentContext},
     people::InvitationTerms,
     snapshot::Workspace,
 };
@@ -191,6 +191,7 @@ impl Device {
             dimensions: self.framework.dimensions().iter().map(|it| it.id.clone()).collect(),
             expires: clock::now().plus_millis(3_600_000),
             name: "Newcomer".to_owned(),
+implied: Changeset::default(),
         };
         let ticket = self.node.make_ticket(self.workspace, invitation).await.unwrap();
         let node = start_node(data_dir, NetworkMode::Loopback).await;

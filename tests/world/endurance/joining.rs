@@ -15,6 +15,7 @@ use muster_model::{
         Invite,
         op::{Role, Secrecy},
     },
+    intent::Changeset,
     people::InvitationTerms,
     snapshot::Workspace,
 };
@@ -125,6 +126,7 @@ fn invitation(name: &str, role: Role, member: Option<MemberId>) -> InvitationTer
         dimensions,
         expires: Invite::WHILE_COLLECTING,
         name: name.to_owned(),
+        implied: Changeset::default(),
     }
 }
 

@@ -285,6 +285,14 @@ pub(crate) fn member<'a>(workspace: &'a Workspace, wanted: &str) -> Result<&'a M
     pick_match("member", wanted, all, fits, |it| format!("{} ({})", it.name, it.id.short()))
 }
 
+/// Returns the full name of the invited person who hasn't joined yet.
+pub(crate) fn invitee(workspace: &Workspace, wanted: &str) -> Result<String, Failure> {
+    let invited = workspace.invites.values().filter(|it| workspace.awaits_newcomer(it));
+    let names: Vec<&str> = invited.map(|it| it.name.as_str()).collect();
+    let fits = |name: &&str| match_any_word(name, wanted);
+    pick_match("invited person", wanted, names, fits, |it| (*it).to_owned()).map(str::to_owned)
+}
+
 /// Returns the members that an unknown name may refer to: it is part of their name, or a misspelling.
 pub(crate) fn members_like<'a>(workspace: &'a Workspace, wanted: &str) -> Vec<&'a Member> {
     let wanted = wanted.trim().to_lowercase();

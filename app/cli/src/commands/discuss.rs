@@ -2,7 +2,7 @@
 
 use muster_core::{
     discuss::{
-        discussion::{self, describe_stake, describe_unlisted},
+        discussion::{self, describe_unlisted},
         disputed::DisputedQuestion,
     },
     text::{labels, promise},
@@ -78,7 +78,7 @@ pub(super) async fn run(
 }
 
 fn print_question(question: &DisputedQuestion<'_>, out: &mut CliOutput) -> Result<(), Failure> {
-    let stake = question.stake.map(|it| labels::capitalize(describe_stake(it)));
+    let stake = question.reason.map(labels::capitalize);
     let mut lines = Vec::from_iter(question.outcome.clone().or(stake));
     if !question.spread.is_empty() {
         lines.push(question.spread.join(". "));

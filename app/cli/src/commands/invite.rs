@@ -8,17 +8,14 @@ use muster_core::{
         add_people::ListedPerson,
         invitation,
         invite::{InvitePerson, open_invitation, switch_before_inviting},
+        team,
     },
     setup::folder::shared_folder,
     text::i18n::tr,
 };
 use muster_intake::ask::people_list;
 use muster_model::{
-    content::edit::Contact,
-    control::op::Role,
-    intent::IntentContext,
-    people::{Invitee, RevokeInvitation},
-    snapshot::Workspace,
+    content::edit::Contact, intent::IntentContext, people::RevokeInvitation, snapshot::Workspace,
 };
 use muster_report::profile::ProfileText;
 use muster_sync::{
@@ -47,7 +44,8 @@ use crate::{
 /// Send the file to that person only. They can answer right away, whether or not you are online. Members can see all results.
 /// The invitation ends when you withdraw it, remove the person or finish the review.
 ///
-/// A member, guest or former member of that name gets a new device and keeps their answers. You compare six words before you accept it.
+/// A member or former member of that name gets a new device and keeps their answers, as does a guest who has answers or
+/// actions. You compare six words before you accept it.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster invite \"Ben, Head of IT\"\n  muster invite Cleo --area hr\n  muster invite me"
@@ -73,6 +71,11 @@ pub(crate) struct Args {
 }
 
 impl Args {
+    /// Returns the arguments that replace the invitation of `name`.
+    pub(super) fn replacing(name: String, role: Option<RoleArgument>, share: ShareOptions) -> Self {
+        Self { name, role, share, out: None, withdraw: false, yes: false }
+    }
+
     pub(crate) fn withdraws(&self) -> bool {
         self.withdraw
     }
@@ -93,9 +96,7 @@ pub(super) async fn run(
         return withdraw(session, workspace, &name, out).await;
     }
     let mut listed = people_list::parse_person(&name);
-    if Invitee::named(workspace, &name, Role::Respondent) != Invitee::DEFAULT
-        || open_invitation(workspace, &name).is_some()
-    {
+    if InvitePerson::is_known(workspace, &name) {
         // A known name stays whole, even if a part of it looks like a job title.
         let contact = Contact { name, address: String::new() };
         listed = ListedPerson { contact, ..ListedPerson::default() };
@@ -115,9 +116,9 @@ pub(super) async fn run(
         choices.complete(workspace, people, args.yes.into(), out)?;
     }
     let (terms, edits) = person.prepare(&context)?;
-    if terms.member.is_some()
-        && (person.role.is_some_and(|it| it != terms.role) || person.share.is_some())
-    {
+    let is_known = terms.member.is_some()
+        || workspace.members.values().any(|it| it.removed.is_none() && it.name == terms.name);
+    if is_known && (person.role.is_some_and(|it| it != terms.role) || person.share.is_some()) {
         out.note(format!(
             "{} keeps their role and questions. `muster member edit` changes them.",
             terms.name
@@ -131,6 +132,7 @@ pub(super) async fn run(
     file.map_or(Ok(()), |it| check_replaceable(it, workspace, &terms.name))?;
     prepare_network(session, &synced, args.yes.into(), out).await?;
     safety::hand_over_code(session, &synced, out).await?;
+    let implied = team::describe_implied(workspace, &terms.implied);
     for mut ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
         ticket.reply_to = ProfileText::Email.read(session.data_dir()).unwrap_or_default();
         hand_out(&ticket, file, out)?;
@@ -141,7 +143,7 @@ pub(super) async fn run(
             drop(session.node().sync_briefly(workspace.id, network::automatic::TIME_LIMIT).await);
         }
     }
-    Ok(())
+    implied.iter().try_for_each(|it| out.note(format!("{it}.")))
 }
 
 /// Refuses to overwrite any file but an earlier invitation of the same person.

@@ -6,7 +6,7 @@ use muster_core::{
         late::offer_late_answers,
         status::{RespondentStatus, ReviewStatus},
     },
-    people::{assignment::LeftOut, members},
+    people::{assignment::LeftOut, members, team},
     text::{explain, labels},
 };
 use muster_model::{
@@ -112,6 +112,7 @@ fn person_row(person: &RespondentStatus<'_>) -> Vec<String> {
         .submitted
         .map_or_else(|| "no".to_owned(), |it| local_time::local_day(it).to_string());
     let mut remarks = Vec::from_iter(person.alarm.map(str::to_owned));
+    remarks.extend(person.request.map(labels::lower_first));
     if person.removed {
         remarks.push("removed".to_owned());
     }
@@ -148,6 +149,11 @@ fn print_remarks(
         delivery::describe(&context.synced, review, session.background())
             .or_else(|| describe_refusal(&context.synced)),
     )?;
+    if workspace.may(Permission::SetBaselines(Some(review.id))).is_ok()
+        && let Some(sentence) = team::describe_short_form(workspace, review)
+    {
+        out.line(format!("{sentence} `muster review edit --questions all` asks them."))?;
+    }
     if let Some((sentence, _)) = offer_late_answers(workspace, review) {
         out.line(format!(
             "{sentence} `muster answer QUESTION --confirm` uses one in this review."

@@ -71,8 +71,7 @@ pub(crate) fn describe(
 }
 
 fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
-    let is_example = muster_demo::is_example(&synced.workspace.name);
-    let note = delivery::describe_unsent_result(synced, review).filter(|_| !is_example)?;
+    let note = delivery::describe_unsent_result(synced, review)?;
     let stem = match ResultPart::of(&synced.workspace, review)? {
         ResultPart::Request => "result",
         ResultPart::Signature => "signature",

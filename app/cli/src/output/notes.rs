@@ -6,7 +6,10 @@ use muster_base::{
     ids::{DeviceId, NodeId, WorkspaceId},
     time::Date,
 };
-use muster_core::{people::assignment, text::labels};
+use muster_core::{
+    people::{assignment, waiting},
+    text::labels,
+};
 use muster_model::{
     control::ReviewState,
     snapshot::{Review, Workspace, participation::AnswerCount},
@@ -111,7 +114,10 @@ pub(crate) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
             format!("{}: {name} joined", workspace_name(workspace))
         }
         NodeEvent::JoinRequested { workspace, name, admitted: false, .. } => {
-            format!("{}: {name} asks to join. See `muster resolve`", workspace_name(workspace))
+            let is_told = find(workspace).is_none_or(|it| waiting::is_told_of_requests(it));
+            // `muster serve` logs every event, but only sends those who decide to the list.
+            let remedy = if is_told { ". See `muster resolve`" } else { "" };
+            format!("{}: {name} asks to join{remedy}", workspace_name(workspace))
         }
         NodeEvent::Relay { workspace, status } => {
             let text = muster_core::setup::network_mode::describe_relay_status(*status);

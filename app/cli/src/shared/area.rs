@@ -52,6 +52,10 @@ pub(crate) struct ShareOptions {
 }
 
 impl ShareOptions {
+    pub(crate) fn new(area: Option<AreaArgument>, dimensions: Vec<String>) -> Self {
+        Self { area, dimensions }
+    }
+
     /// Returns the share that the options name, if they do.
     pub(crate) fn find(&self, workspace: &Workspace) -> Result<Option<Share>, Failure> {
         let Some(area) = self.area.map(Area::from) else {
@@ -74,7 +78,8 @@ impl ShareChoices {
     /// Returns the choices of the latest open review with assignments. Without one, no person needs an area.
     pub(crate) fn new(workspace: &Workspace) -> Option<Self> {
         let (review, framework) = workspace.reviews_to_share().into_iter().next()?;
-        Some(Self::of(framework, review))
+        let review = workspace.as_team_review(workspace.reviews.get(&review.id)?);
+        Some(Self::of(framework, &review))
     }
 
     /// Returns the choices of `review`.

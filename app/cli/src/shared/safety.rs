@@ -3,7 +3,10 @@
 use std::{path::Path, sync::Arc};
 
 use muster_core::{
-    setup::safety::{SafetyFinding, WorkspaceSafety, check_code_file, is_code_overdue},
+    setup::safety::{
+        SafetyFinding, WorkspaceSafety, check_code_file, is_code_overdue,
+        shows_code_before_inviting,
+    },
     tr,
 };
 use muster_sync::{
@@ -89,10 +92,8 @@ pub(crate) fn print_status(
     synced: &SyncedWorkspace,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    if muster_demo::is_example(&synced.workspace.name) {
-        return Ok(());
-    }
-    let safety = WorkspaceSafety { synced, location: &DataLocation::of(session.data_dir()) };
+    let location = DataLocation::of(session.data_dir());
+    let Some(safety) = WorkspaceSafety::of(synced, &location) else { return Ok(()) };
     if is_code_overdue(synced) {
         remind_of_code(out)?;
     }
@@ -108,9 +109,8 @@ pub(crate) async fn take_due_steps(
     let location = DataLocation::of(session.data_dir());
     let node_state = session.node_state();
     let workspaces = node_state.workspaces.values();
-    for synced in workspaces.filter(|it| !muster_demo::is_example(&it.workspace.name)) {
-        let safety = WorkspaceSafety { synced, location: &location };
-        let workspace = &synced.workspace;
+    for safety in workspaces.filter_map(|it| WorkspaceSafety::of(it, &location)) {
+        let workspace = &safety.synced.workspace;
         if safety.is_due(SafetyStep::Advice)
             && session.node().note_safety_step(workspace.id, SafetyStep::Advice).await.is_ok()
         {
@@ -137,6 +137,9 @@ pub(crate) async fn hand_over_code(
     synced: &SyncedWorkspace,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    if !shows_code_before_inviting(synced) {
+        return Ok(());
+    }
     let workspace = &synced.workspace;
     let Some(code) = session.node().kept_recovery_code(workspace.id).await?.map(|it| it.to_text())
     else {

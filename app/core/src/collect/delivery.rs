@@ -22,7 +22,7 @@ use muster_sync::{
 use muster_system::background::BackgroundState;
 
 use crate::{
-    setup::{folder, silence::Silence, updates},
+    setup::{example, folder, silence::Silence, updates},
     text::{day::format_day_of, i18n::tr, labels},
 };
 
@@ -343,6 +343,9 @@ impl ResultPart {
 /// `None` if changes travel by themselves, if there is nothing to send yet, or if a later review has begun.
 pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Option<DeliveryNote> {
     let SyncedWorkspace { workspace, sync } = synced;
+    if example::is_example(workspace) {
+        return None;
+    }
     let is_current = || workspace.current_reviews().iter().any(|it| it.id == review.id);
     let part = ResultPart::of(workspace, review).filter(|_| is_current())?;
     let has_folder = folder::shared_folder(sync).is_some_and(|it| it.problem.is_none());

@@ -18,7 +18,7 @@ use muster_system::local_time;
 use serde::Serialize;
 
 use crate::{
-    people::{assignment, devices::DeviceAgreement},
+    people::{assignment, devices::DeviceAgreement, waiting},
     text::{explain::describe_alarm, labels},
 };
 
@@ -125,6 +125,9 @@ pub struct RespondentStatus<'a> {
     /// Questions that were answered too late to count.
     pub late: &'a BTreeSet<NodeId>,
     pub alarm: Option<&'static str>,
+    /// Set in words while their request to join waits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub request: Option<&'static str>,
 }
 
 impl<'a> RespondentStatus<'a> {
@@ -160,6 +163,7 @@ impl<'a> RespondentStatus<'a> {
             conflicts: lane.counted.values().filter(|it| it.is_conflict()).count(),
             late: &lane.late,
             alarm: lane.alarm.map(describe_alarm),
+            request: waiting::describe_request(synced, Some(member), None),
         }
     }
 }

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{MemberId, NodeId};
 use muster_model::{
+    control::ReviewState,
     review::{Assign, stake::Stake},
+    rights::Permission,
     snapshot::{LaneAccess, Review, Workspace},
 };
 use muster_scoring::{
@@ -14,7 +16,7 @@ use muster_scoring::{
 };
 
 use crate::{
-    people::assignment,
+    people::{assignment, waiting},
     text::{i18n::tr, labels},
 };
 
@@ -128,8 +130,26 @@ fn is_from_interviews(review: &Review, question: &NodeId) -> bool {
         && answers.all(|it| it.recording.is_some_and(|it| it.route == AnswerRoute::Interview))
 }
 
-/// Says why a question is on the agenda.
-pub fn describe_stake(stake: Stake) -> &'static str {
+/// Says why `question` is on the agenda. It isn't called unanswered while its answers may wait to be accepted.
+pub fn describe_reason(
+    workspace: &Workspace,
+    review: &Review,
+    question: &NodeId,
+    stake: Stake,
+) -> &'static str {
+    if stake == Stake::Unanswered && waiting::awaits_request(workspace, review, question) {
+        return tr!("agree-stake-waiting");
+    }
+    describe_stake(stake)
+}
+
+/// Returns whether the user may record checks in `review`, and turn its answers into findings.
+pub fn may_add_findings(workspace: &Workspace, review: &Review) -> bool {
+    review.state != ReviewState::Closed
+        && workspace.may(Permission::WriteFindings(review.id)).is_ok()
+}
+
+pub(super) fn describe_stake(stake: Stake) -> &'static str {
     match stake {
         Stake::Unknown => tr!("agree-stake-unknown"),
         Stake::Unanswered => tr!("agree-stake-unanswered"),

@@ -24,6 +24,9 @@ pub struct DisputedQuestion<'a> {
     /// Whether it is on the [agenda](discussion::agenda).
     pub is_on_agenda: bool,
     pub stake: Option<Stake>,
+    /// The same in words.
+    #[serde(skip)]
+    pub reason: Option<&'static str>,
     /// Whether the group still has to decide.
     pub is_pending: bool,
     /// The group's decision or its state, in words.
@@ -59,11 +62,16 @@ impl<'a> DisputedQuestion<'a> {
             review.disagreements.iter().filter(|it| it.choices.len() + it.without_level() > 1);
         let others = several.map(|it| &it.question).filter(|it| place(it).is_none());
         for id in agenda.iter().map(|(id, _)| *id).chain(others) {
-            all.extend(Self::new(workspace, framework, review, id).map(|it| Self {
-                is_on_agenda: place(id).is_some(),
-                stake: stakes.get(id).copied(),
-                ..it
-            }));
+            all.extend(
+                Self::new(workspace, framework, review, id).map(|it| Self {
+                    is_on_agenda: place(id).is_some(),
+                    stake: stakes.get(id).copied(),
+                    reason: stakes
+                        .get(id)
+                        .map(|it| discussion::describe_reason(workspace, review, id, *it)),
+                    ..it
+                }),
+            );
         }
         all.sort_by_cached_key(|it| (!it.is_pending, !it.is_on_agenda, place(it.question)));
         all
@@ -98,6 +106,7 @@ impl<'a> DisputedQuestion<'a> {
             title: labels::question_title(framework, question),
             is_on_agenda: false,
             stake: None,
+            reason: None,
             is_pending: state.is_pending(),
             outcome,
             spread: answers

@@ -4,7 +4,9 @@ use muster_base::{ids::NodeId, names::is_same_name};
 use muster_model::{
     control::{Invite, op::Role},
     intent::{Changeset, Intent as _, IntentContext},
-    people::{CreateTicket, InvitationTerms, Invitee, RevokeInvitation, sharing::Share},
+    people::{
+        CreateTicket, InvitationTerms, InviteGuest, Invitee, RevokeInvitation, sharing::Share,
+    },
     rights::{Permission, refusal::Refusal},
     snapshot::Workspace,
 };
@@ -20,7 +22,7 @@ use crate::{
 
 /// Invites the person of this name.
 ///
-/// A member, a guest or a former member gets a new device, and keeps their answers. A person
+/// A member or a former member gets a new device, and keeps their answers. For a guest, see [`InviteGuest`]. A person
 /// who was invited before gets the same terms, and their earlier invitation stays valid.
 #[derive(Debug, Clone)]
 pub struct InvitePerson {
@@ -35,6 +37,12 @@ impl InvitePerson {
     /// Returns whether the person is new and answers questions, but has no invitation whose questions they could keep.
     pub fn needs_share(&self, context: &IntentContext<'_>) -> bool {
         self.invitee(context.workspace).takes_dimensions() && self.kept_questions(context).is_none()
+    }
+
+    /// Returns whether the name is that of a member, a guest or an invited person.
+    pub fn is_known(workspace: &Workspace, name: &str) -> bool {
+        Invitee::named(workspace, name, Role::Respondent) != Invitee::DEFAULT
+            || open_invitation(workspace, name).is_some()
     }
 
     fn earlier<'a>(&self, workspace: &'a Workspace) -> Option<&'a Invite> {
@@ -59,6 +67,11 @@ impl InvitePerson {
         let workspace = context.workspace;
         let invitee = self.invitee(workspace);
         let mut ticket = CreateTicket { invitee, name: self.name.clone(), dimensions: Vec::new() };
+        if let Invitee::DeviceOf(member) = invitee
+            && workspace.is_guest(member)
+        {
+            return InviteGuest(member).prepare(context);
+        }
         if !invitee.takes_dimensions() {
             return Ok((ticket.prepare(context)?, Changeset::default()));
         }

@@ -50,6 +50,7 @@ impl MemberView {
     /// Returns all members in the order in which they joined, with their questions in `review`.
     pub fn all(synced: &SyncedWorkspace, review: Option<&Review>) -> Vec<Self> {
         let mut members: Vec<&Member> = synced.workspace.members.values().collect();
+        members.retain(|it| !synced.workspace.was_replaced(it));
         members.sort_by_key(|it| it.seniority);
         members.into_iter().map(|it| Self::new(synced, review, it)).collect()
     }

@@ -1,6 +1,6 @@
 //! The one list of what waits for a decision: requests to join, late answers, late work and devices to approve.
 
-use muster_base::ids::{DeviceId, MemberId, ReviewId};
+use muster_base::ids::{DeviceId, InviteId, MemberId, NodeId, ReviewId};
 use muster_model::{
     control::{Invite, JoinRequest, WaitReason, op::WorkDecision},
     intent::Intent,
@@ -9,7 +9,7 @@ use muster_model::{
     rights::Permission,
     snapshot::{Review, Workspace, amendments::LateRemedy},
 };
-use muster_sync::format::ticket::verification_words;
+use muster_sync::{format::ticket::verification_words, node::state::SyncedWorkspace};
 use serde::Serialize;
 
 use crate::{
@@ -185,6 +185,39 @@ pub(crate) fn next_latecomer(
             && workspace.may(Permission::DecideRequest(device)).is_ok()
     })?;
     Some((workspace.requester_name(request).to_owned(), WaitingSubject::Request { device }))
+}
+
+/// Returns whether the user is told of a request to join that needs a decision. Only facilitators decide.
+pub fn is_told_of_requests(workspace: &Workspace) -> bool {
+    workspace.is_facilitating()
+}
+
+/// Returns the state of a `member`, or of the holder of `invitation`, whose request to join waits.
+pub fn describe_request(
+    synced: &SyncedWorkspace,
+    member: Option<MemberId>,
+    invitation: Option<InviteId>,
+) -> Option<&'static str> {
+    let workspace = &synced.workspace;
+    let request = match member {
+        Some(member) => workspace.request_of(member)?,
+        None => workspace.requests.values().find(|it| Some(it.invite) == invitation)?,
+    };
+    let has_answers = synced.sync.waiting_replies.contains(&request.card.device);
+    Some(if has_answers { tr!("collect-answers-wait") } else { tr!("collect-asks-to-join") })
+}
+
+/// Returns whether a person who is asked `question` waits to be accepted. Their answer may be on this device.
+pub fn awaits_request(workspace: &Workspace, review: &Review, question: &NodeId) -> bool {
+    let Some(framework) = workspace.framework_of(review) else { return false };
+    workspace.requests.values().filter_map(|it| workspace.invites.get(&it.invite)).any(|invite| {
+        let asked = match invite.member {
+            Some(member) if workspace.request_of(member).is_none() => Vec::new(),
+            Some(member) => review.questions_of(framework, member),
+            None => review.questions_for_invited(framework, invite),
+        };
+        asked.iter().any(|it| it.id == *question)
+    })
 }
 
 fn explain_request(workspace: &Workspace, request: &JoinRequest, invite: &Invite) -> String {

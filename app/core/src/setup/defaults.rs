@@ -10,6 +10,7 @@ use muster_model::{
     content::action::ReviewInterval,
     control::{Assessment, ReviewState},
     editions::is_version_of,
+    intent::{Changeset, Intent as _, IntentContext, usual_due_date},
     review::{ChangeFramework, ExtendReview, OpenReview, ReviewedAssessment},
     series::{CreateAssessment, Migrate},
     snapshot::{Review, Workspace, estimate::SHORT_FORM},
@@ -139,18 +140,13 @@ pub fn change_framework(
     ChangeFramework { review, title: assessment_title(workspace, &to), to }
 }
 
-/// Returns the due date of a review that starts `today`: two weeks ahead.
-pub(crate) fn due_date(today: Date) -> Date {
-    Date::of_days(today.days_since_epoch() + 14)
-}
-
 /// Returns the next review of `assessment` with all defaults.
 ///
 /// Its title names the period, or the quarter if that is taken. Secrecy and people are those of the last review of the
 /// series. The first review is blind, and the user answers all dimensions. Later they get the questions that no one has.
 pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date) -> OpenReview {
     let mut open = OpenReview::suggested(workspace, assessment);
-    open.due = Some(due_date(today));
+    open.due = Some(usual_due_date(today));
     let last = open.assessment.last_review(workspace);
     let series = open.assessment.series();
     let is_taken = |title: &str| series.is_some_and(|it| workspace.has_review(it, title));
@@ -173,6 +169,23 @@ pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date
         }
     }
     open
+}
+
+/// The next review of a site, if it can start without the page for a new review.
+#[derive(Debug)]
+pub struct ImmediateStart {
+    pub changeset: Changeset,
+    /// A sentence for the message that it has started.
+    pub remark: Option<&'static str>,
+}
+
+/// Returns the next review of `site` with all defaults; `None` if the user has a caution or a refusal to read first.
+pub fn start_at_once(context: &IntentContext<'_>, site: &Assessment) -> Option<ImmediateStart> {
+    let workspace = context.workspace;
+    let assessment = next_assessment(workspace, site);
+    let remark = describe_next_edition(workspace, &assessment);
+    let changeset = review(workspace, assessment, context.today).prepare(context).ok()?;
+    changeset.cautions().is_empty().then_some(ImmediateStart { changeset, remark })
 }
 
 /// Returns the questions that are in none of the `assigned` nodes. A dimension stands for all of its own.

@@ -15,9 +15,12 @@ use muster_system::{
     keychain::KeychainError,
 };
 
-use crate::text::{
-    advice::{self, Advice, folder::code_beside_data},
-    i18n::tr,
+use crate::{
+    setup::example,
+    text::{
+        advice::{self, Advice, folder::code_beside_data},
+        i18n::tr,
+    },
 };
 
 /// Number of answers that are worth a backup by themselves: about an hour of work, far more than a first quick check.
@@ -155,7 +158,13 @@ pub fn has_something_to_lose(workspace: &Workspace) -> bool {
 
 /// Returns whether people are invited although the recovery code is still on this device only.
 pub fn is_code_overdue(synced: &SyncedWorkspace) -> bool {
-    synced.sync.safety.keeps_recovery_code && !synced.workspace.invites.is_empty()
+    shows_code_before_inviting(synced) && !synced.workspace.invites.is_empty()
+}
+
+/// Returns whether the recovery code is shown before an invitation is handed out. From then on others rely on the
+/// workspace, so the code must not stay on this device only.
+pub fn shows_code_before_inviting(synced: &SyncedWorkspace) -> bool {
+    synced.sync.safety.keeps_recovery_code && !example::is_example(&synced.workspace)
 }
 
 /// Returns the folders to restore from: the backup folders, or else the shared folders that are in use.
@@ -179,7 +188,13 @@ pub struct WorkspaceSafety<'a> {
     pub location: &'a DataLocation,
 }
 
-impl WorkspaceSafety<'_> {
+impl<'a> WorkspaceSafety<'a> {
+    /// Returns the safety of `synced`, unless it is the example, which is no loss.
+    pub fn of(synced: &'a SyncedWorkspace, location: &'a DataLocation) -> Option<Self> {
+        let is_real = !example::is_example(&synced.workspace);
+        is_real.then_some(Self { synced, location })
+    }
+
     /// Returns all findings, the most urgent first.
     pub fn findings(&self) -> Vec<SafetyFinding> {
         let SyncedWorkspace { workspace, sync } = self.synced;

@@ -100,6 +100,11 @@ pub fn member_label(workspace: &Workspace, member: MemberId) -> PersonLabel {
     }
 }
 
+/// Names the role of `member`.
+pub fn role_of(member: &Member) -> &'static str {
+    role(member.role)
+}
+
 /// Returns the name of `member` without any mark; the first digits of the id if the name is unknown.
 pub fn member_name(workspace: &Workspace, member: MemberId) -> String {
     workspace.members.get(&member).map_or_else(|| member.short(), |it| it.name.clone())

@@ -62,8 +62,18 @@ pub fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<Strin
         return Vec::new();
     }
     let known: BTreeMap<_, &HistoryLine> = before.events.iter().map(|it| (it.op, it)).collect();
+    // A guest who is invited to use Muster hasn't gone anywhere.
+    let is_replacement = |line: &HistoryLine| {
+        let mut members = current.members.values();
+        members.any(|it| {
+            it.removed.is_some_and(|removal| removal.op == line.op) && current.was_replaced(it)
+        })
+    };
     let is_new = |it: &&HistoryLine| {
-        it.by != current.me && is_news(it) && known.get(&it.op).copied() != Some(*it)
+        it.by != current.me
+            && is_news(it)
+            && known.get(&it.op).copied() != Some(*it)
+            && !is_replacement(it)
     };
     let describe = |it: &HistoryLine| {
         let event = describe_event(current, it);

@@ -92,7 +92,7 @@ pub fn compose(
         let review = &context.review.title;
         let title = tr!("ask-reminder", title = title, review = review);
         let about = tr!("ask-reminder-about", names = names.join(", "));
-        let id = format!("muster-request-{}", context.review.id);
+        let id = format!("{CALENDAR_ID}{}", context.review.id);
         let reminder = CalendarReminder { id: &id, due, now, title: &title, about: &about };
         files.push(OutgoingFile {
             name: format!("{due}.ics"),
@@ -102,6 +102,15 @@ pub fn compose(
         });
     }
     Ok(files)
+}
+
+/// Beginning of the id of a request's calendar entry.
+const CALENDAR_ID: &str = "muster-request-";
+
+/// Returns whether the file at `path` is the calendar entry of a request.
+pub(crate) fn is_calendar_entry(path: &Path) -> bool {
+    path.extension().is_some_and(|it| it == "ics")
+        && fs::read_to_string(path).is_ok_and(|it| it.contains(&format!("UID:{CALENDAR_ID}")))
 }
 
 fn name_sync_file(context: RequestContext<'_>, recipient: &str, bytes: &[u8]) -> AttachedFile {

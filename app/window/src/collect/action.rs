@@ -190,6 +190,9 @@ pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
         CollectAction::Fold(member) => {
             cx.drafts.person.unfolded.remove(&member);
         }
+        CollectAction::Member(MemberAction::InviteBack(guest)) if workspace.is_guest(guest) => {
+            invite::invite_guest(cx, guest);
+        }
         CollectAction::Member(action) => cx.drafts.member_dialog = Some(MemberDialog::new(action)),
     }
     ctx.request_repaint();

@@ -6,7 +6,10 @@ mod rows;
 use egui::Ui;
 use muster_base::ids::InviteId;
 use muster_core::{
-    people::add_people::{AddPeople, KnownPeople},
+    people::{
+        add_people::{AddPeople, KnownPeople},
+        team,
+    },
     text::{advice::Advice, i18n::tr, labels},
     use_case::Doubt,
 };
@@ -36,7 +39,7 @@ use super::{
     },
 };
 use crate::{
-    page::{PageContext, cautions, names},
+    page::{PageContext, ShownReview, cautions, names},
     state::undo::UndoStep,
     task::case_advice,
     theme,
@@ -155,7 +158,10 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     }
     let Some(synced) = cx.synced_workspace() else { return };
     let Some(mut form) = cx.drafts.page.add.form.take() else { return };
-    let choices = cx.shown().and_then(AreaChoices::new);
+    // The areas and times are those that hold once the people are added.
+    let review = cx.review().map(|it| synced.workspace.as_team_review(it));
+    let shown = cx.shown().zip(review.as_ref()).map(|(it, review)| ShownReview { review, ..it });
+    let choices = shown.and_then(AreaChoices::new);
     // The scroll bars take some of the width.
     let width = choices.as_ref().map_or(WIDTH, |it| (it.one_line_width(ui) + theme::XL).max(WIDTH));
     let result = dialog::show(ui, tr!("collect-add"), width, |ui| {
@@ -197,7 +203,8 @@ fn draw_form(
     if !has_routes {
         form.list.set_route(None);
     }
-    dialog::head(ui, tr!("collect-add"), "");
+    let growth = cx.review().and_then(|it| team::describe_growth(workspace, it));
+    dialog::head(ui, tr!("collect-add"), &growth.map(|it| format!("{it}.")).unwrap_or_default());
     let missing_name = dialog::scrolled_within(ui, |ui, height| {
         let (_, shares) = form.share_out(cx, workspace, &known);
         let view = ListView { known: &known, choices, shares: &shares, has_routes };

@@ -10,7 +10,7 @@ use std::{
 };
 
 use egui::{Context, Ui};
-use muster_base::ids::InviteId;
+use muster_base::ids::{InviteId, MemberId};
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
     people::{assignment, invitation, invite::InvitePerson},
@@ -29,7 +29,7 @@ use muster_intake::{
 use muster_model::{
     content::edit::Contact,
     intent::Changeset,
-    people::{CreateTicket, Invitee, sharing::Share},
+    people::{CreateTicket, InviteGuest, Invitee, sharing::Share},
     snapshot::Workspace,
 };
 use muster_report::profile::ProfileText;
@@ -133,6 +133,22 @@ pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
+/// Invites a guest to answer in Muster.
+pub(super) fn invite_guest(cx: &mut PageContext<'_, Drafts>, guest: MemberId) {
+    let Some(workspace) = cx.workspace() else { return };
+    match InviteGuest(guest).prepare(&cx.intent_context(workspace)) {
+        Ok((terms, with)) => {
+            let mut wanted = WantedInvitation::for_device(terms);
+            if let Some((review, book)) = cx.review().zip(cx.drafts.page.requests.book.as_ref()) {
+                book.address(review.id, guest).clone_into(&mut wanted.recipient.address);
+            }
+            begin(cx, vec![wanted]);
+            cx.drafts.invite.with = with;
+        }
+        Err(refused) => cx.show_failure(Advice::new(refusal::headline(&refused), "")),
+    }
+}
+
 /// Shows invitations again. If a ticket has expired, is no longer known or names an earlier way of exchange, a new
 /// invitation repeats it. The earlier one stays valid.
 pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, invitations: &[InviteId]) {
@@ -212,8 +228,9 @@ fn hand_over_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Synced
         cx.show_failure(failure);
     }
     let draft = &mut cx.drafts.invite;
-    let is_due =
-        synced.sync.safety.keeps_recovery_code && !draft.shown.is_empty() && !draft.has_seen_code;
+    let is_due = safety::shows_code_before_inviting(synced)
+        && !draft.shown.is_empty()
+        && !draft.has_seen_code;
     let Some(mut dialog) = draft.code.take().or_else(|| is_due.then(CodeDialog::default)) else {
         return true;
     };
@@ -240,7 +257,6 @@ pub(super) fn draw_code_reminder(
 ) {
     if safety::is_code_overdue(synced)
         && !cx.drafts.invite.is_open()
-        && !muster_demo::is_example(&synced.workspace.name)
         && feedback::notice(ui, tr!("safety-code-overdue"), Some(tr!("safety-code-show")))
     {
         cx.drafts.invite.code = Some(CodeDialog::default());

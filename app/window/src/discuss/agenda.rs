@@ -5,9 +5,7 @@ use std::sync::Arc;
 use egui::{Align, Key, Label, Layout, RichText, Ui, UiBuilder, Vec2};
 use muster_base::ids::NodeId;
 use muster_core::{
-    discuss::discussion::{self, AgreementState, describe_stake},
-    navigation::screen::Screen,
-    text::i18n::tr,
+    discuss::discussion::{self, AgreementState}, navigation::screen::Screen, text::i18n::tr,
 };
 use muster_model::rights::Permission;
 use muster_scoring::answer::judgement::Decision;
@@ -133,7 +131,7 @@ fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &Curre
         let left = tr!("agree-to-decide", n = n);
         let mut parts = Vec::from_iter(cx.state.is_full_screen().then_some(left.as_str()));
         parts.push(&question.card.context);
-        parts.extend(row.stake.map(describe_stake));
+        parts.extend(row.reason);
         ui.scope(|ui| {
             ui.set_max_width(ui.available_width() - 4.0 * (theme::ROW + theme::S));
             text::small_line(ui, &parts.join(" · "));
@@ -201,7 +199,7 @@ fn has_unsaved_input(cx: &PageContext<'_, Drafts>, place: &AgreePlace) -> bool {
 fn draw_row(ui: &mut Ui, row: &AgendaRow, current: ToggleState, unsaved: ToggleState) -> bool {
     let colors = theme::colors(ui);
     let (mut state, ink) = match row.state {
-        AgreementState::Open => (row.stake.map_or("", describe_stake).to_owned(), colors.muted),
+        AgreementState::Open => (row.reason.unwrap_or_default().to_owned(), colors.muted),
         AgreementState::Outdated(_) | AgreementState::Settled(Decision::LeftOpen) => {
             (row.state.describe(), colors.muted)
         }

@@ -6,11 +6,11 @@ use egui::Ui;
 use muster_base::ids::{NodeId, OptionId, ReviewId};
 use muster_core::{
     brief::{BriefCheck, describe_check_reason, listed_checks, method_label},
+    discuss::discussion,
     plan::RoutineTest,
     text::{advice::Advice, day::parse_past_day, i18n::tr, labels, refusal},
 };
 use muster_model::{
-    control::ReviewState,
     findings::{RecordCheck, WithdrawCheck},
     intent::Changeset,
     rights::{Permission, refusal::Refusal},
@@ -114,8 +114,8 @@ fn may_check(cx: &PageContext<'_, Drafts>) -> bool {
 
 /// Returns whether the user may change the judgement of the answers in `review`.
 pub(super) fn may_judge(cx: &PageContext<'_, Drafts>, review: &Review) -> bool {
-    review.state != ReviewState::Closed
-        && cx.why_not(Permission::WriteFindings(review.id)).is_none()
+    cx.read_only().is_none()
+        && cx.workspace().is_some_and(|it| discussion::may_add_findings(it, review))
 }
 
 /// Opens the dialog for `question` in the review shown.

@@ -92,6 +92,8 @@ pub struct AgendaRow {
     /// Lowest and highest level that were chosen; empty if they are the same, or known by their names.
     pub range: String,
     pub stake: Option<Stake>,
+    /// The same in words.
+    pub reason: Option<&'static str>,
     pub state: AgreementState,
     /// Whether its rating is the lead's judgement.
     pub is_judgement: bool,
@@ -158,6 +160,9 @@ impl Agenda {
                 title: framework.short_title(question).to_owned(),
                 range: describe_range(review, framework, question).unwrap_or_default(),
                 stake: stakes.get(id).copied(),
+                reason: stakes
+                    .get(id)
+                    .map(|it| discussion::describe_reason(workspace, review, id, *it)),
                 state,
                 is_judgement: workspace.is_lead_judgement(review, id),
                 is_undecided: can_decide && state.is_pending() && on_agenda.contains(&id),

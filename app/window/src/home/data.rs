@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use muster_base::ids::WorkspaceId;
 use muster_core::{
     plan::dates::{DatedItem, calendar_dates},
+    setup::example,
     text::i18n::tr,
 };
 use muster_model::snapshot::Workspace;
@@ -45,7 +46,7 @@ impl Agenda {
 
 /// Returns whether the steps and dates of `workspace` count. The example's do only while it is shown, or alone on this device.
 pub(super) fn needs_attention<D>(cx: &PageContext<'_, D>, workspace: &Workspace) -> bool {
-    !muster_demo::is_example(&workspace.name)
+    !example::is_example(workspace)
         || cx.node_state.workspaces.len() == 1
         || cx.state.workspace == Some(workspace.id)
 }
@@ -78,7 +79,7 @@ impl HomePage {
 
 /// Describes the changes that would be lost if the workspace were removed from this device.
 pub(super) fn describe_loss(synced: &SyncedWorkspace) -> String {
-    if muster_demo::is_example(&synced.workspace.name) {
+    if example::is_example(&synced.workspace) {
         return tr!("home-lost-example").to_owned();
     }
     match synced.work_only_here() {

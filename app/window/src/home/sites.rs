@@ -5,9 +5,10 @@ use muster_core::{
     collect::delivery::{self, EmailOffer},
     plan::dates::join_parts,
     result::overview::SiteSummary,
+    setup::example,
     text::i18n::tr,
 };
-use muster_model::{control::op::RenameTarget, rights::Permission};
+use muster_model::control::op::RenameTarget;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 
@@ -170,8 +171,7 @@ fn draw_menu(
     let name = tr!("home-more", name = site);
     let button = Button::icon_only(icon::ELLIPSIS, &name).why_not(cx.state.read_only.as_deref());
     popup::show(&button.ui(ui), |ui| {
-        if workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()
-            && !muster_demo::is_example(&workspace.name)
+        if example::may_rename(workspace)
             && picker::list_entry(ui, false, &tr!("correct-workspace-name", name = &workspace.name))
                 .clicked()
         {

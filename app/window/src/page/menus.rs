@@ -3,7 +3,12 @@
 use std::cmp::Reverse;
 
 use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
-use muster_core::{navigation::screen::Screen, plan::sites::site_name, text::i18n::tr};
+use muster_core::{
+    navigation::{content, screen::Screen},
+    plan::sites::site_name,
+    setup::example,
+    text::i18n::tr,
+};
 use muster_model::{control::op::RenameTarget, rights::Permission, snapshot::Review};
 
 use crate::{
@@ -36,8 +41,7 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if !cx.state.has_sidebar(cx.node_state) {
             draw_command(ui, cx, WindowCommand::Go(Screen::Home));
         }
-        // Facilitators have both on Collect.
-        if !workspace.is_facilitating() {
+        if content::has_devices_in_menu(workspace) {
             draw_command(ui, cx, WindowCommand::Devices);
             draw_command(ui, cx, WindowCommand::OpenFile);
         }
@@ -47,7 +51,7 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if has_other_owner && picker::list_entry(ui, false, tr!("safety-help-restore")).clicked() {
             cx.route(Route::SaveBundleFor(None));
         }
-        let may_rename = cx.why_not(Permission::Rename(RenameTarget::Workspace)).is_none();
+        let may_rename = cx.read_only().is_none() && example::may_rename(workspace);
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
         }

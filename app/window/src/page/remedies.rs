@@ -51,12 +51,9 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
             offer(Remedy::AllQuestions, id, tr!("correct-full"), needed);
         }
         if workspace.is_first_estimate(review) && workspace.is_alone() {
-            let label = tr!("correct-ask-others");
-            offer(Remedy::AskOthers, id, label, Permission::SetBaselines(Some(id)));
+            offer(Remedy::AskOthers, id, tr!("welcome-others"), Permission::AddGuest);
         } else if workspace.can_extend(review, local_time::local_day(cx.now)) {
-            let label =
-                if is_own_review(cx) { tr!("correct-ask-others") } else { tr!("correct-ask-more") };
-            offer(Remedy::AskOthers, id, label, Permission::OpenReview);
+            offer(Remedy::AskOthers, id, tr!("correct-ask-more"), Permission::OpenReview);
         }
         offer(
             Remedy::ChangeFramework,

@@ -72,9 +72,6 @@ pub(super) fn ui(
 
 /// Offers a file for the members who get a request to sign or a signature in no other way.
 pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    if muster_demo::is_example(&shown.workspace.name) {
-        return;
-    }
     let note =
         cx.synced_workspace().and_then(|it| delivery::describe_unsent_result(it, shown.review));
     let Some(DeliveryNote { headline, sentence, file: Some(file) }) = note else { return };

@@ -13,12 +13,16 @@ use egui::Ui;
 use muster_base::ids::{Name, ReviewId, WorkspaceId};
 use muster_core::{
     navigation::screen::Screen,
+    people::team,
     setup::defaults,
     text::{advice::Advice, i18n::tr},
 };
 use muster_model::{
-    intent::Changeset, review::RemoveReview, rights::Permission, series::ChangeSettings,
-    snapshot::Workspace,
+    intent::Changeset,
+    review::RemoveReview,
+    rights::Permission,
+    series::ChangeSettings,
+    snapshot::{Review, Workspace},
 };
 use muster_scoring::{answer::setting::Setting, framework::shipped_frameworks};
 use muster_sync::node::command::Committed;
@@ -129,26 +133,19 @@ pub fn start_next(cx: &mut PageContext<'_, Drafts>, baselines: Option<BTreeSet<N
         return;
     }
     let site = workspace.latest_in_series(site);
-    let assessment = defaults::next_assessment(workspace, site);
-    let remark = defaults::describe_next_edition(workspace, &assessment);
-    let review = defaults::review(workspace, assessment, local_time::local_day(cx.now));
-    match cx.prepare(&review) {
-        Ok(changeset) if changeset.cautions().is_empty() => {
-            cx.drafts.new_review.opening = Some(Opening {
-                workspace: workspace.id,
-                screen: cx.state.screen,
-                baselines,
-                remark: remark.unwrap_or_default(),
-                commit: cx.commit_task(changeset),
-            });
-        }
-        Ok(_) | Err(_) => {
-            let form = cx.drafts.new_review.form(workspace);
-            form.choose_site(workspace, site);
-            form.baselines = baselines;
-            cx.push_effect(Effect::Go(Screen::NewReview));
-        }
-    }
+    let Some(start) = defaults::start_at_once(&cx.intent_context(workspace), site) else {
+        let form = cx.drafts.new_review.form(workspace);
+        form.choose_site(workspace, site);
+        form.baselines = baselines;
+        return cx.push_effect(Effect::Go(Screen::NewReview));
+    };
+    cx.drafts.new_review.opening = Some(Opening {
+        workspace: workspace.id,
+        screen: cx.state.screen,
+        baselines,
+        remark: start.remark.unwrap_or_default(),
+        commit: cx.commit_task(start.changeset),
+    });
 }
 
 /// Draws New review.
@@ -172,6 +169,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     };
     let shows_more = cx.drafts.new_review.form(workspace).shows_more;
     let indent = layout::centring_indent(ui, WIDTH);
+    let estimate = page.intent.estimate_to_continue(workspace);
+    if let Some(estimate) = estimate.filter(|_| !shows_more) {
+        return layout::indented_column(ui, WIDTH, indent, |ui| {
+            draw_estimate(ui, cx, workspace, estimate);
+        });
+    }
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         layout::indented_column(ui, WIDTH, indent, |ui| {
             ui.add_space(theme::L);
@@ -208,6 +211,32 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         content(ui, cx);
     }
     super::frameworks::draw_dialog(ui, cx);
+}
+
+/// Offers to continue `estimate`, which takes the place of a new review of its site.
+fn draw_estimate(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    workspace: &Workspace,
+    estimate: &Review,
+) {
+    ui.add_space(theme::L);
+    ui.vertical_centered(|ui| {
+        status::centred_title(ui, &estimate.title);
+        ui.add_space(theme::L);
+        text::optional(
+            ui,
+            text::body,
+            &team::describe_estimate(workspace, estimate).unwrap_or_default(),
+        );
+        ui.add_space(theme::L);
+        if Button::primary(tr!("correct-full")).large().wide().ui(ui).clicked() {
+            cx.route(Route::Remedy(Remedy::AllQuestions, estimate.id));
+        }
+        if Button::ghost(tr!("new-review-options")).ui(ui).clicked() {
+            cx.drafts.new_review.form(workspace).shows_more = true;
+        }
+    });
 }
 
 /// Says why no review can be started. Without `why_not`, there is no framework.

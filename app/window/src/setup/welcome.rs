@@ -6,7 +6,7 @@ use egui::{Event, Label, RichText, Ui};
 use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_core::{
     navigation::screen::Screen,
-    setup::restore::RestoreSummary,
+    setup::{example, restore::RestoreSummary},
     text::{i18n::tr, labels::capitalize, versions},
     use_case::Outcome,
 };
@@ -144,8 +144,7 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.add_space(theme::L);
     form::begin(ui, "welcome");
     if cx.node_state.workspaces.values().any(|it| {
-        !muster_demo::is_example(&it.workspace.name)
-            && Some(it.workspace.id) != cx.drafts.welcome.created
+        !example::is_example(&it.workspace) && Some(it.workspace.id) != cx.drafts.welcome.created
     }) {
         let label = tr!("continue-name");
         text::caption(ui, label);
@@ -223,7 +222,7 @@ fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 /// Opens the example workspace, and creates it if there is none.
 fn open_example(cx: &mut PageContext<'_, Drafts>) {
     let mut workspaces = cx.node_state.workspaces.values().map(|it| &it.workspace);
-    if let Some(existing) = workspaces.find(|it| muster_demo::is_example(&it.name)) {
+    if let Some(existing) = workspaces.find(|it| example::is_example(it)) {
         return cx.push_effect(Effect::Open(existing.id));
     }
     let progress = Progress::default();

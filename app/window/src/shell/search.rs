@@ -229,7 +229,7 @@ fn workspace_item(workspace: &Workspace) -> SearchItem {
 
 fn people_items(workspace: &Workspace) -> impl Iterator<Item = SearchItem> + '_ {
     labels::all_members(workspace).into_iter().map(|it| {
-        let role = workspace.members.get(&it.id).map_or("", |it| labels::role(it.role));
+        let role = workspace.members.get(&it.id).map_or("", labels::role_of);
         SearchItem::new(SearchTarget::Person(it.id), icon::CIRCLE_USER, it.name, role)
     })
 }

@@ -66,7 +66,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
         }
         if part == UserPart::Alone && review.is_some() {
             ui.add_space(theme::L);
-            draw_item(ui, cx, Screen::Collect, tr!("shell-ask-others"), width);
+            draw_item(ui, cx, Screen::Collect, tr!("welcome-others"), width);
         } else if !offered.contains(&Screen::Collect)
             && (part == UserPart::Leads || cx.state.screen == Screen::Collect)
         {

@@ -2,15 +2,11 @@
 
 use egui::{Frame, Panel, Ui};
 use muster_core::{
-    navigation::screen::Screen,
+    navigation::{content, screen::Screen},
     setup::updates,
     text::{refusal, versions},
 };
-use muster_model::{
-    control::ReviewState,
-    rights::{Permission, refusal::Refusal},
-};
-use muster_sync::node::state::delivery::DeliveryStage;
+use muster_model::rights::{Permission, refusal::Refusal};
 
 use super::drafts::ShellContext;
 use crate::{
@@ -37,17 +33,7 @@ fn describe_needed_update(cx: &ShellContext<'_>) -> Option<String> {
     {
         return Some(format!("{}.", refusal::headline(&refused)));
     }
-    let is_relevant = if workspace.is_facilitating() {
-        let is_running = review.state != ReviewState::Closed;
-        screen == Screen::Collect
-            || is_running && matches!(screen, Screen::Discuss | Screen::Result)
-    } else {
-        // After Send, the last page says it.
-        let delivery = synced.sync.deliveries.get(&review.id);
-        let is_waiting = delivery.is_some_and(|it| it.stage != DeliveryStage::Delivered);
-        screen.needs_workspace() && !(screen == Screen::Answer && is_waiting)
-    };
-    if !is_relevant {
+    if !content::shows_needed_update(synced, review, screen) {
         return None;
     }
     let advice = updates::describe_needed_update(synced)?;

@@ -260,6 +260,7 @@ impl UndoHistory {
                 (Edit::FreeText(FreeTextEdit::Unclear(before)), subject)
             }
             Edit::SetRole { member, .. } => {
+                #[expect(clippy::disallowed_fields, reason = "undo restores the earlier role")]
                 let role = workspace.members.get(member)?.role;
                 (Edit::SetRole { member: *member, role }, UndoSubject::Role)
             }

@@ -130,8 +130,10 @@ impl NodeActor {
         id: WorkspaceId,
         invitation: InvitationTerms,
     ) -> Result<Ticket, CommandError> {
+        let mut edits = invitation.implied.edits().to_vec();
         let (ticket, edit) = self.prepare_ticket(id, invitation)?;
-        self.apply_edits(id, vec![edit])?;
+        edits.push(edit);
+        self.apply_edits(id, edits)?;
         self.complete_ticket(ticket)
     }
 

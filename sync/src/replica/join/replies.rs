@@ -238,6 +238,12 @@ impl Replica {
                 && self.replies_of(device).any(|it| it.claim.length >= claim.length)
     }
 
+    /// Returns the devices that ask to join, and whose reply is in the log.
+    pub(crate) fn waiting_replies(&self) -> Vec<DeviceId> {
+        let waiting = self.control().requests.keys().copied();
+        waiting.filter(|it| self.replies_of(*it).next().is_some()).collect()
+    }
+
     fn replies_of(&self, device: DeviceId) -> impl Iterator<Item = &Reply> {
         self.state.replies.iter().filter(move |it| it.card.device == device)
     }

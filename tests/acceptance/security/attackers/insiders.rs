@@ -10,6 +10,7 @@ use muster_model::{
         fold::RejectReason,
         op::{ControlOp, Role, Secrecy},
     },
+    intent::Changeset,
     people::InvitationTerms,
     snapshot::{LaneView, Workspace, warning::Warning},
 };
@@ -140,6 +141,7 @@ async fn the_thief_of_a_device_cannot_backdate_records_to_before_its_revocation(
         dimensions: Vec::new(),
         expires: clock::now().plus_millis(DAY),
         name: "Ben".to_owned(),
+        implied: Changeset::default(),
     };
     let workspace = ben.snapshot().id;
     let ticket = ben.node.make_ticket(workspace, ticket).await.unwrap();

@@ -3,7 +3,7 @@
 use muster_core::{
     people::{
         add_people::{AddPeople, KnownPeople, ListedPerson},
-        assignment,
+        assignment, team,
     },
     text::{i18n::tr, labels},
 };
@@ -20,7 +20,7 @@ use serde_json::json;
 use crate::{
     arguments::{UserConsent, files},
     output::{CliOutput, failure::Failure},
-    session::{CliSession, ReviewContext},
+    session::{CliSession, ReviewContext, prepare},
     shared::{
         area::{ShareChoices, ShareOptions},
         member_table,
@@ -82,7 +82,8 @@ pub(super) async fn run(
     let current = session.context().ok();
     // After collecting, a person without an address may be added only to own an action.
     let late = current.as_ref().filter(|it| it.review.needs_shares() && has_addresses);
-    let late = late.map(|it| ShareChoices::of(&it.framework, &it.review));
+    let late =
+        late.map(|it| ShareChoices::of(&it.framework, &workspace.as_team_review(&it.review)));
     if let Some(choices) = ShareChoices::new(workspace).or(late) {
         // A blank name is refused below, which says more than a question about its area.
         let named = listed.iter_mut().filter(|it| !it.contact.name.trim().is_empty());
@@ -100,9 +101,11 @@ pub(super) async fn run(
     if args.dry_run {
         return print_rows(&session.context()?, &guests, out);
     }
+    let implied = team::describe_implied(workspace, &prepare(workspace, &guests)?);
     let case = AddPeople::new(workspace, guests, Vec::new());
     let outcome = session.run(&case, UserConsent::Missing).await?;
     out.describe(&outcome)?;
+    implied.iter().try_for_each(|it| out.note(format!("{it}.")))?;
     let members = member_table::print(session, |it| outcome.facts.added.contains(&it.id), out)?;
     out.json(json!({ "members": members }))
 }
@@ -127,7 +130,8 @@ fn print_rows(
     guests: &AddGuests,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let ReviewContext { framework, review, .. } = context;
+    let framework = &context.framework;
+    let review = &context.workspace().as_team_review(&context.review);
     let mut rows = Vec::new();
     for (person, nodes) in guests.people.iter().zip(&guests.shares.newcomers) {
         let nodes = assignment::effective_nodes(framework, review, nodes);

@@ -14,10 +14,11 @@ use serde_json::json;
 
 use crate::{
     arguments::find,
+    commands::invite,
     output::{CliOutput, failure::Failure, recovery_code},
     session::{CliSession, ReviewContext},
     shared::{
-        area::{AreaArgument, ShareChoices},
+        area::{AreaArgument, ShareChoices, ShareOptions},
         invitation::RoleArgument,
         member_table,
     },
@@ -58,7 +59,16 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
-    let member = find::member(&synced.workspace, &args.member)?.id;
+    let member = match (
+        find::member(&synced.workspace, &args.member),
+        find::invitee(&synced.workspace, &args.member),
+    ) {
+        (Ok(member), Ok(name)) if member.removed.is_some() => {
+            return edit_invitee(args, name, session, out).await;
+        }
+        (Err(_), Ok(name)) => return edit_invitee(args, name, session, out).await,
+        (member, _) => member?.id,
+    };
     let mut changes: Vec<Box<dyn Intent>> = Vec::new();
     if let Some(area) = args.area {
         changes.push(Box::new(change_area(&session.context()?, member, area.into())?));
@@ -84,14 +94,32 @@ pub(super) async fn run(
     out.json(json!({ "members": members, "recovery": committed.recovery_code }))
 }
 
+/// Replaces the invitation of `name`, because it carries their role and questions.
+async fn edit_invitee(
+    args: Args,
+    name: String,
+    session: &CliSession,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    if args.name.is_some() || args.title.is_some() {
+        return Err(Failure::failed(
+            format!("{name} hasn't joined yet"),
+            "Change the name or job title once they have",
+        ));
+    }
+    let share = ShareOptions::new(args.area, args.dimensions);
+    invite::run(invite::Args::replacing(name.clone(), args.role, share), session, out).await?;
+    out.note(format!("{name} hasn't joined yet, so the change needs this new invitation."))
+}
+
 fn change_area(
     context: &ReviewContext,
     member: MemberId,
     area: Area,
 ) -> Result<Vec<Assign>, Failure> {
     let ReviewContext { framework, review, .. } = context;
-    ShareChoices::of(framework, review).check(area)?;
     let workspace = context.workspace();
+    ShareChoices::of(framework, &workspace.as_team_review(review)).check(area)?;
     Ok(if review.assignments.is_empty() {
         // All others go on answering everything.
         assignment::replace(

@@ -1,7 +1,10 @@
 //! `muster org delete`.
 
 use muster_base::ids::WorkspaceId;
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    setup::example,
+    text::{i18n::tr, labels},
+};
 use muster_sync::node::state::UnopenedWorkspace;
 use serde_json::json;
 
@@ -43,7 +46,7 @@ pub(super) async fn run(
     let synced = session.find_workspace(Some(name))?;
     let workspace = synced.workspace.id;
     find::check_full_name("organisation", name, &synced.workspace.name, &workspace.short())?;
-    muster_demo::may_delete(&synced.workspace)?;
+    example::may_delete(&synced.workspace)?;
     if !args.yes {
         let lost = match synced.work_only_here() {
             0 => "Others have all of your changes".to_owned(),

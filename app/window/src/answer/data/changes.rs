@@ -2,12 +2,9 @@
 
 use muster_base::{ids::NodeId, time::Date};
 use muster_core::{navigation, text::labels};
-use muster_model::{
-    control::ReviewState,
-    snapshot::{
-        last_answers::{LastAnswer, LastAnswerStatus},
-        progress::required_questions,
-    },
+use muster_model::snapshot::{
+    last_answers::{LastAnswer, LastAnswerStatus},
+    progress::required_questions,
 };
 use muster_scoring::{answer::Answer, framework::Node};
 
@@ -52,20 +49,17 @@ impl Changes {
     pub(super) fn new(context: &AnswerContext<'_>, asked: &[&Node]) -> Option<Self> {
         let AnswerContext { workspace, review, framework, .. } = *context;
         let before = workspace.review_before(review)?;
-        let is_asked =
-            review.state == ReviewState::Open || navigation::is_awaited(workspace, review);
-        if !is_asked || context.refusal().is_some() || context.sealed_note().is_some() {
+        if context.refusal().is_some() || context.sealed_note().is_some() {
             return None;
         }
         let last = workspace.last_answers(review, context.respondent()?, asked);
         let new_row = |question: &Node| ChangeRow::new(context, question, last.get(&question.id));
         let required = required_questions(framework, asked);
-        let mut rows: Vec<ChangeRow> =
-            required.iter().map(|it| ChangeRow { is_required: true, ..new_row(it) }).collect();
-        let was_answered = |it: &&ChangeRow| it.is_unchanged || it.was.is_some() || it.was_fixed;
-        if 2 * rows.iter().filter(was_answered).count() <= rows.len() {
+        if !navigation::content::shows_changes(workspace, review, &required, &last) {
             return None;
         }
+        let mut rows: Vec<ChangeRow> =
+            required.iter().map(|it| ChangeRow { is_required: true, ..new_row(it) }).collect();
         if rows.len() > MAX_ROWS_WITHOUT_HEADINGS {
             let mut previous = None;
             for row in &mut rows {

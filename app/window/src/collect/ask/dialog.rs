@@ -102,15 +102,25 @@ impl AskDialog {
             self.form.is_some()
                 && self.rows.get(*index).is_some_and(|it| it.shares_mail && !it.has_field)
         });
+        let has_form = self.form.is_some();
+        let (with_link, others): (Vec<usize>, Vec<usize>) = listed
+            .into_iter()
+            .partition(|index| has_form && self.rows.get(*index).is_some_and(|it| it.shares_mail));
         let mut draw = |ui: &mut Ui, indices: &[usize]| {
             for index in indices {
                 layout::keyed(ui, index, |ui| self.draw_row(ui, *index, problem));
             }
         };
-        draw(ui, &listed);
         if !folded.is_empty() {
             layout::folded(ui, &tr!("ask-form-people", n = folded.len()), |ui| draw(ui, &folded));
         }
+        draw(ui, &with_link);
+        // Beside a form, these people would seem to get its link.
+        if has_form && !others.is_empty() {
+            ui.add_space(theme::S);
+            text::caption(ui, tr!("ask-own-emails"));
+        }
+        draw(ui, &others);
     }
 
     fn draw_row(&mut self, ui: &mut Ui, index: usize, problem: Option<&str>) {

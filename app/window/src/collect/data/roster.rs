@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use muster_base::time::Timestamp;
 use muster_core::{
     collect::participant::Participant,
-    people::{devices, invite::open_invitation},
+    people::{devices, invite::open_invitation, waiting},
     setup::folder::shared_folder,
     text::{
         i18n::tr,
@@ -14,6 +14,7 @@ use muster_core::{
 };
 use muster_model::{
     control::{Invite, Member, op::RenameTarget},
+    people::Invitee,
     rights::Permission,
 };
 use muster_sync::node::state::SyncedWorkspace;
@@ -46,8 +47,10 @@ pub(super) fn former_rows(
     now: Timestamp,
 ) -> Vec<CollectRow> {
     let workspace = &synced.workspace;
-    let members =
-        workspace.members.values().filter(|it| listed.iter().all(|row| row.member != Some(it.id)));
+    let is_listed = |member: &Member| {
+        listed.iter().any(|row| row.member == Some(member.id)) || workspace.was_replaced(member)
+    };
+    let members = workspace.members.values().filter(|it| !is_listed(it));
     let is_left_out = |name: &str| {
         open_invitation(workspace, name).is_none()
             && workspace.members.values().all(|it| it.name != name)
@@ -77,7 +80,7 @@ pub(super) fn sort(unsorted: impl Iterator<Item = CollectRow>) -> Vec<CollectRow
 
 fn member_row(synced: &SyncedWorkspace, member: &Member) -> CollectRow {
     let state =
-        if member.removed.is_some() { tr!("people-has-gone") } else { labels::role(member.role) };
+        if member.removed.is_some() { tr!("people-has-gone") } else { labels::role_of(member) };
     CollectRow {
         member: Some(member.id),
         name: labels::member_label(&synced.workspace, member.id).name,
@@ -99,7 +102,7 @@ pub(super) fn invitation_row(
     let Participant { name, stage, state, .. } = Participant::invited(synced, invite, now);
     let is_unsent = stage == Stage::NotAsked && invite.expires > now;
     let label = if is_unsent { tr!("collect-invite") } else { tr!("people-deed-back") };
-    let may_invite = workspace.may(Permission::Invite(invite.role)).is_ok();
+    let may_invite = workspace.may(Invitee::of(invite).permission()).is_ok();
     CollectRow {
         invitation: Some(invite.id),
         name,
@@ -112,6 +115,15 @@ pub(super) fn invitation_row(
             .collect(),
         ..CollectRow::default()
     }
+}
+
+/// Marks the row of a person whose request to join waits. The list above the table has the decision.
+pub(super) fn with_request(synced: &SyncedWorkspace, mut row: CollectRow) -> CollectRow {
+    if let Some(state) = waiting::describe_request(synced, row.member, row.invitation) {
+        state.clone_into(&mut row.state);
+        row.step = None;
+    }
+    row
 }
 
 /// Returns the commands about `member` that need no review.

@@ -8,7 +8,7 @@ use muster_core::{
         contact::{ContactState, ContactStatus},
         participant::{Participant, Stage},
     },
-    navigation::screen::Screen,
+    navigation::{content, screen::Screen},
     people::{assignment, devices},
     text::i18n::tr,
 };
@@ -90,10 +90,11 @@ pub(super) fn rows(
 ) -> Vec<CollectRow> {
     let workspace = context.workspace;
     roster::sort(people.into_iter().filter_map(|person| {
-        Some(match person.member {
+        let row = match person.member {
             Some(id) => member_row(context, workspace.members.get(&id)?, person, dimensions),
             None => invitation_row(context, workspace.invites.get(&person.invitation?)?),
-        })
+        };
+        Some(roster::with_request(context.synced, row))
     }))
 }
 
@@ -144,10 +145,7 @@ fn member_row(
     let shows_progress = person.progress.answered > 0
         && member.removed.is_none()
         && matches!(person.stage, Stage::Waiting | Stage::Done)
-        && review
-            .lanes
-            .get(&member.id)
-            .map_or(workspace.is_facilitating(), |it| workspace.shows_progress(review, it));
+        && content::shows_progress_of(workspace, review, member.id);
     let has_device = member.removed.is_none() && member.own_devices().next().is_some();
     let notes = context.book.map_or(&[][..], |it| &it.contacts);
     let mut menu = contact::offers(context, member.id, &person);

@@ -235,13 +235,6 @@ impl MemberDialogTexts {
         let name = &member.name;
         let button = tr!("people-back-button");
         let mut details = vec![tr!("people-back-words", name = name)];
-        if member.guest {
-            let title = tr!("people-take-over-title", name = name);
-            return Self {
-                details,
-                ..Self::plain(title, &tr!("people-take-over-means", name = name), button)
-            };
-        }
         details.push(tr!("people-back-once").to_owned());
         details.push(tr!("people-back-marked", name = name));
         let n = member.devices.len();

@@ -76,7 +76,7 @@ impl PersonDetails {
             .map(|it| (describe(it), Offer::for_invitation(workspace, it)))
             .collect();
         Self {
-            summary: format!("{} · {presence}", labels::role(member.role)),
+            summary: format!("{} · {presence}", labels::role_of(member)),
             received: (is_peer && member.own_devices().next().is_some())
                 .then(|| describe_received(sync, member)),
             devices: member.own_devices().map(|it| device_row(workspace, sync, it, now)).collect(),

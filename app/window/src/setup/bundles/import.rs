@@ -173,9 +173,8 @@ pub(super) fn draw_import_progress(
 fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> BundleStage {
     let ImportedBundle { workspace, summary } = imported;
     let Some(synced) = cx.node_state.workspaces.get(&workspace) else { return BundleStage::Closed };
-    let is_leading = synced.workspace.is_facilitating();
     let mut is_asked = false;
-    if !is_leading && let Some(review) = synced.workspace.current_review() {
+    if let Some(review) = navigation::content::review_after_sync_file(&synced.workspace) {
         let situation = Situation { synced, background: cx.state.background, now: cx.now };
         is_asked = navigation::first_page(situation, Some(review)) == Screen::Answer;
         cx.push_effect(Effect::OpenSite(workspace, review.id));
@@ -190,8 +189,8 @@ fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> 
     if summary.new == 0 && summary.new_files == 0 && !is_asked {
         cx.show_done(changes);
     } else {
-        // A respondent has no use for the count of other people's changes.
-        let changes = if is_leading { changes } else { String::new() };
+        let shows_count = navigation::content::shows_count_of_changes(&synced.workspace);
+        let changes = if shows_count { changes } else { String::new() };
         cx.push_effect(Effect::ShowMessage(
             ToastKind::Done,
             tr!("bundles-taken").to_owned(),

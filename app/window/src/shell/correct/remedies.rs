@@ -49,7 +49,7 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
             Ok(changeset) => CorrectionDialog::Showing(cx.commit_task(changeset), Some(review)),
             Err(reason) => return cx.show_warning(&reason, tr!("correct-restore-remedy")),
         },
-        Remedy::AllQuestions => match cx.review() {
+        Remedy::AllQuestions => match cx.workspace().and_then(|it| it.reviews.get(&review)) {
             Some(shown) if shown.can_be_amended() => {
                 match cx.prepare(&ChangeSettings::all_questions(shown)) {
                     Ok(changeset) => {
@@ -66,11 +66,11 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
     };
 }
 
-/// Goes on with more people: a first estimate in the same review and with all questions, a finished review in the next.
+/// Goes on with more people: a first estimate in the same review, a finished review in the next.
 fn ask_others(cx: &mut ShellContext<'_>) {
     let Some(shown) = cx.shown() else { return };
     if shown.workspace.is_first_estimate(shown.review) {
-        cx.commit(&ChangeSettings::all_questions(shown.review));
+        // As the sidebar does. Adding people there continues the estimate.
         return cx.push_effect(Effect::Go(Screen::Collect));
     }
     let today = local_time::local_day(cx.now);
