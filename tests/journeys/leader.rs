@@ -74,21 +74,17 @@ fn report_only_changes(mara: &User, replies: &TempDir) {
 
 /// Sends the mails to the five, and collects the answers of all six. Returns Mara's window and her clicks so far.
 fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
-    for name in BY_MAIL {
-        // Each draft has to be opened to be sent.
-        mara.sees(&format!("Email to {name}"));
-    }
-    mara.sees("The drafts are ready");
+    let is_second = mara.workspace().reviews.len() > 1;
+    // In the second review, no invitation tells Ben of it.
+    mara.send_drafts(BY_MAIL.len() + usize::from(is_second));
     assert_eq!(asked_about_network(&mara), ["Omar"]);
     let replies = write_replies(&mara, level);
     dissent_on_backups(&mara, &replies, level);
-    let is_second = mara.workspace().reviews.len() > 1;
     if is_second {
         report_only_changes(&mara, &replies);
     }
-    mara.click("Close");
     // Dropping the replies is a step too.
-    let clicks = mara.take_clicks() + BY_MAIL.len() + 1;
+    let clicks = mara.take_clicks() + 1;
     drop(mara);
     team.work_a_day();
     let mut ben = team.start("Ben");
@@ -165,12 +161,26 @@ pub(super) fn asked_about_network(user: &User) -> Vec<String> {
     names
 }
 
+/// Follows the blue buttons from the signature to the dialog Share.
+fn tell_owners(mara: &mut User) {
+    mara.follow_blue(&["Choose owners", "Confirm owners and dates", "Tell everyone"]);
+    // One email is for those without Muster, and one for Ben.
+    let emails = mara.send_drafts(2);
+    for action in mara.plan().actions().filter(|it| it.is_open()) {
+        assert!(action.owner.is_some() && action.due.is_some(), "{action:?}");
+        let beginning: String = action.title.chars().take(20).collect();
+        assert!(emails.iter().all(|it| it.contains(&beginning)), "{}: {emails:?}", action.title);
+    }
+    mara.follow_blue(&["Share"]);
+}
+
 /// Finishes the second review, in which the ratings of all five findings have recovered. Two other subjects are still gaps.
 fn finish_with_fixes(mara: &mut User) {
     assert_eq!(mara.plan().count_findings(), "7 open");
     mara.follow_blue(&["Finish review"]);
     mara.sees("Rated well enough now. Mark as fixed:");
-    mara.follow_blue(&["Sign and finish", "Share"]);
+    mara.follow_blue(&["Sign and finish"]);
+    tell_owners(mara);
     assert_eq!(mara.plan().count_findings(), "2 open · 5 fixed");
     let page = board::read_page(mara);
     mara.click("Slides");
@@ -201,37 +211,40 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Remind: Ben");
     mara.click("Ask 5 people");
     let (mut mara, earlier) = collect(&team, mara, 2);
-    mara.follow_blue(&["Finish review", "Sign and finish", "Share"]);
+    mara.follow_blue(&["Finish review", "Sign and finish"]);
+    tell_owners(&mut mara);
     let page = board::read_page(&mut mara);
     mara.click("Slides");
     let slides = board::read_slides(&mara.save("Save the slides"));
-    board::assert_advises(&page, &mara.plan());
-    board::assert_advises(&slides, &mara.plan());
+    for action in mara.plan().actions() {
+        for text in [&page, &slides] {
+            board::assert_says(text, &[&action.title, &action.owner_name]);
+        }
+    }
     mara.click("Done");
     let signed = mara.workspace().current_review().unwrap().as_of;
 
-    clicks += mara.take_clicks();
+    clicks += earlier + mara.take_clicks();
+    assert_eq!(clicks, 0, "the first review");
     drop(mara);
     team.work_a_day();
     team.shut_down_for(190);
     let mut mara = team.start("Mara");
-    mara.sees("days overdue");
+    mara.sees("The next review is due");
     mara.follow_home("Start the next review");
-    clicks += earlier + mara.take_clicks();
+    let clicks = mara.take_clicks();
 
     correct_the_title(&mut mara);
     mara.click("Result");
     mara.sees("The result appears here with the first answers.");
     mara.click("Collect");
     mara.take_clicks();
-    // This time no invitation tells Ben of the review.
-    mara.click("Ask 6 people");
+    mara.follow_blue(&["Ask 6 people"]);
     let (mut mara, earlier) = collect(&team, mara, 3);
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
-    // Ben's email is one more.
-    assert_eq!(clicks + earlier + 1 + mara.take_clicks(), 59);
     finish_with_fixes(&mut mara);
+    assert_eq!(clicks + earlier + mara.take_clicks(), 0, "the second review");
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
     mara.sees("Up from Early-Stage · +0.9");
@@ -284,4 +297,62 @@ fn one_click_gives_the_findings_to_their_areas_and_one_email_tells_the_owners() 
         assert!(own.contains(&format!("- {} (due on {day})", action.title)), "{email}");
     }
     mara.sees("I have sent this email");
+}
+
+#[test]
+fn on_any_day_of_a_review_home_and_the_first_page_name_the_same_step() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    mara.paste(&BY_MAIL.map(|it| format!("{it} <{it}@example.com>")).join("; "));
+    mara.give_names();
+    mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Finance"]);
+    mara.click_each(&["Email", "Add 5 people"]);
+    let mut mara = come_back(mara, 1, "5 people haven't been asked yet", Some("Ask 5 people"));
+    mara.send_drafts(5);
+    mara.follow_blue(&["Start answering"]);
+    mara.answer_all(2);
+    mara.click("Finish");
+    let mara = come_back(mara, 5, "Waiting for 5 people until", None);
+    // It is two days before the due date.
+    let mut mara = come_back(mara, 6, "5 people haven't finished", Some("Remind 5 people"));
+    mara.send_drafts(5);
+    let mara = come_back(mara, 3, "Waiting for 5 people until", None);
+    let mut mara = come_back(mara, 1, "Time is up, and 5 people", Some("End collecting"));
+    mara.sees("rate their questions yourself");
+}
+
+/// Opens Muster `days` later, checks the blue button of the first page, and presses that of Home.
+fn come_back(mara: User, days: i64, headline: &str, button: Option<&str>) -> User {
+    let mut mara = mara.return_after(days);
+    mara.sees("Collect");
+    assert_eq!(mara.blue_button().as_deref(), button);
+    mara.click("Home");
+    mara.sees(headline);
+    match button {
+        Some(label) => mara.follow_home(label),
+        None => assert_eq!(mara.blue_button(), None),
+    }
+    mara
+}
+
+#[test]
+fn a_guess_for_a_silent_colleague_is_led_to_discuss_and_is_never_their_answer() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    mara.paste("Omar <Omar@example.com>");
+    mara.give_names();
+    mara.click_each(&["IT: Omar", "Email", "Add 1 person", "Ask 1 person"]);
+    mara.send_drafts(1);
+    mara.click("More for Omar");
+    assert!(!mara.read().contains("Correct their answers"));
+    mara.click_each(&["Rate their questions myself…", "End now"]);
+    mara.choose_level(4);
+    mara.sees("your judgement");
+    mara.follow_blue(&["Rate it"]);
+    mara.wait("the rating", |_| true);
+    let workspace = mara.workspace();
+    let review = workspace.current_review().unwrap();
+    assert_eq!((workspace.lead_judgements(review).len(), review.respondents().len()), (1, 0));
 }

@@ -250,6 +250,29 @@ impl User {
         sent
     }
 
+    /// Follows the blue button of the open dialog through `count` drafts, and says that they are sent. Returns their texts.
+    pub(super) fn send_drafts(&mut self, count: usize) -> Vec<String> {
+        let mut texts = Vec::new();
+        let mut last = String::new();
+        for _ in 0..count {
+            let find = |window: &Harness<'_, App>| {
+                let buttons =
+                    enabled_controls(window, By::new().label_contains("Open the draft for "));
+                buttons.filter_map(|it| it.accesskit_node().label()).find(|it| *it != last)
+            };
+            self.wait("the next draft", |it| find(it).is_some());
+            last = find(&self.window).unwrap();
+            let email = std::fs::read_to_string(self.send_email(&last)).unwrap();
+            texts.push(email.replace("=\r\n", ""));
+        }
+        let done = match count {
+            1 => "I have sent this email".to_owned(),
+            n => format!("I have sent these {n} emails"),
+        };
+        self.follow_blue(&[&done]);
+        texts
+    }
+
     /// Waits until the window has connected to another laptop, which takes less time than a person's first click.
     pub(super) fn wait_for_peer(&mut self) {
         self.wait("a connection", |it| {

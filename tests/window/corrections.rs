@@ -169,20 +169,15 @@ fn more_people_can_be_asked_after_a_team_has_finished() {
 
 #[test]
 fn a_review_that_was_started_twice_is_merged_with_one_press() {
-    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Open);
-    let mut node_state = test_review.clear_answer("staffing.capacity").node_state();
-    let (window, _) = open_page(node_state.clone(), Screen::Collect);
+    let begin = || TestReview::begin(Secrecy::Open, ReviewState::Open);
+    let (window, _) = open_page(begin().node_state(), Screen::Collect);
     assert!(!shows(&window, "Merge the two"));
-    let answered = TestReview::begin(Secrecy::Open, ReviewState::Open)
-        .answer(MARA, "staffing.capacity", level(2))
-        .node_state();
-    let earlier = answered.workspaces.values().next().unwrap().workspace.current_review().unwrap();
-    let synced = Arc::make_mut(node_state.workspaces.values_mut().next().unwrap());
-    let reviews = &mut Arc::make_mut(&mut synced.workspace).reviews;
+    let mut test_review = begin().answer(MARA, "staffing.capacity", level(2));
     let id = ReviewId::from_bytes([0xee; 16]);
-    let later = Review { id, ordinal: earlier.ordinal + 1, ..Review::clone(&reviews[&earlier.id]) };
-    reviews.extend([(id, Arc::new(later)), (earlier.id, Arc::clone(earlier))]);
-    let (mut window, fake_node) = open_page(node_state, Screen::Collect);
+    let ordinal = test_review.review.ordinal + 1;
+    let later = Review { id, ordinal, ..begin().clear_answer("staffing.capacity").review };
+    test_review.workspace.reviews.insert(id, Arc::new(later));
+    let (mut window, fake_node) = open_page(test_review.node_state(), Screen::Collect);
     press(&mut window, "Merge the two");
     let requested = fake_node.requested().join("\n");
     assert!(requested.contains(&format!("Answer {{ review: {id:?}")), "{requested}");

@@ -26,6 +26,7 @@ use muster_model::{
         finding::FindingState,
     },
     control::ReviewState,
+    intent::usual_due_date,
     people::Invitee,
     rights::Permission,
     snapshot::{Review, Workspace, signing, visible::Reading},
@@ -45,7 +46,6 @@ use crate::{
     navigation::{self, UserPart, screen::Screen},
     people::waiting::{WaitingSubject, next_latecomer, waiting_items},
     plan::{PlanView, dates::join_parts, sites, telling},
-    setup::defaults,
     text::{day::format_month, i18n::tr},
 };
 
@@ -452,7 +452,7 @@ impl Site<'_> {
     /// Returns the reminder or the wait for the `awaited` people; `None` once their time is up.
     fn remind_or_wait(&self, awaited: &[&Participant]) -> Option<NextStep> {
         // Muster 0.4 let a team's review run without a date.
-        let usual = defaults::due_date(local_time::local_day(self.review.opened));
+        let usual = usual_due_date(local_time::local_day(self.review.opened));
         let due = self.review.due.unwrap_or(usual);
         let reminders_from = due.plus_days(-NOTICE_DAYS);
         let written_on =

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use egui::{Align, Key, Label, Layout, RichText, Ui, UiBuilder, Vec2};
 use muster_base::ids::NodeId;
 use muster_core::{
-    discuss::discussion::{self, AgreementState}, navigation::screen::Screen, text::i18n::tr,
+    discuss::discussion::{self, AgreementState},
+    navigation::screen::Screen,
+    text::i18n::tr,
 };
 use muster_model::rights::Permission;
 use muster_scoring::answer::judgement::Decision;
