@@ -5,7 +5,7 @@
 //!
 //! | Stage | Steps |
 //! |---|---|
-//! | Always | decide on people, late answers, unclear lines and conflicts |
+//! | Always | merge a review that was started twice; decide on people, late answers, unclear lines and conflicts |
 //! | Starting | open a review, add people, ask |
 //! | Collecting | answer and send, interview, remind once, wait, end collecting |
 //! | Deciding | rate, discuss, finish, sign |
@@ -26,8 +26,9 @@ use muster_model::{
         finding::FindingState,
     },
     control::ReviewState,
-    intent::usual_due_date,
+    intent::{Intent as _, IntentContext, usual_due_date},
     people::Invitee,
+    review::MergeReviews,
     rights::Permission,
     snapshot::{Review, Workspace, signing, visible::Reading},
 };
@@ -67,6 +68,8 @@ pub enum NextStep {
     /// Reads this number of unclear lines.
     CheckReplies(usize),
     ResolveConflicts,
+    /// Takes the answers of a review that was started twice into the one that stays.
+    Merge(MergeReviews),
     OpenFirstReview,
     /// Starts the review after an imported one, or after the interval has passed.
     StartNextReview,
@@ -143,19 +146,23 @@ impl NextStep {
         };
         let today = local_time::local_day(situation.now);
         let site = Site { situation, workspace, review, framework, today };
-        if leads { site.step_of_facilitator() } else { site.step_of_member() }
+        match site.find_merge() {
+            Some(merge) => Self::Merge(merge),
+            None if leads => site.step_of_facilitator(),
+            None => site.step_of_member(),
+        }
     }
 
     /// Returns the page that the step belongs to.
     pub fn page(&self, part: UserPart) -> Screen {
         match self {
             // A facilitator sees how far the others are before going to her own questions.
-            Self::Answer | Self::Send | Self::WaitForOthers(_) | Self::OpenFirstReview
+            Self::Answer | Self::Send | Self::WaitForOthers(_) | Self::OpenFirstReview | Self::Merge(_)
                 if part == UserPart::Leads =>
             {
                 Screen::Collect
             }
-            Self::Answer | Self::Send | Self::EmailAnswers | Self::WaitForOthers(_) => {
+            Self::Answer | Self::Send | Self::EmailAnswers | Self::WaitForOthers(_) | Self::Merge(_) => {
                 Screen::Answer
             }
             Self::OpenFirstReview => Screen::NewReview,
@@ -290,6 +297,20 @@ impl Site<'_> {
         self.workspace.may(permission).is_ok()
     }
 
+    /// Returns whether the user has drafts. A member who was made an observer keeps theirs, but can't send them.
+    fn has_drafts_to_send(&self) -> bool {
+        self.workspace.has_drafts(self.review) && self.may(Permission::Submit(self.review.id, None))
+    }
+
+    /// Returns the merge with a twin of the review, if the user has anything to take over from it.
+    fn find_merge(&self) -> Option<MergeReviews> {
+        let context = IntentContext { workspace: self.workspace, now: self.situation.now, today: self.today };
+        self.workspace.duplicate_reviews().into_iter().find(|merge| {
+            [merge.kept, merge.duplicate].contains(&self.review.id)
+                && merge.prepare(&context).is_ok_and(|it| !it.is_empty())
+        })
+    }
+
     fn step_of_facilitator(&self) -> NextStep {
         if let Some(step) = self.find_waiting() {
             return step;
@@ -309,7 +330,7 @@ impl Site<'_> {
                 });
                 if let Some(step) = self.find_request(&people) {
                     step
-                } else if self.workspace.has_drafts(self.review) {
+                } else if self.has_drafts_to_send() {
                     NextStep::Send
                 } else {
                     self.while_deciding()
@@ -356,7 +377,7 @@ impl Site<'_> {
         {
             return if me.is_ready_to_send { NextStep::Send } else { self.find_own_question() };
         }
-        if workspace.has_drafts(review) {
+        if self.has_drafts_to_send() {
             return NextStep::Send;
         }
         // A person alone has nothing to reveal.
@@ -602,7 +623,7 @@ impl Site<'_> {
             return NextStep::Answer;
         }
         // After the end of collecting, answers that all could read have counted without a Send.
-        if workspace.has_drafts(review) || (is_awaited && is_open && own.total > 0) {
+        if self.has_drafts_to_send() || (is_awaited && is_open && own.total > 0) {
             return NextStep::Send;
         }
         let delivery = delivery::describe_delivery(synced, review, background, now);

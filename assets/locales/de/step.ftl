@@ -14,6 +14,7 @@ step-why-late = { $name } hat nach dem Ende des Sammelns geantwortet
 step-why-decide = { $name } wartet auf Ihre Entscheidung
 step-why-replies = Eine Antwort muss geprüft werden
 step-why-conflicts = Zwei Änderungen widersprechen sich
+step-why-merge = Der Durchgang wurde zweimal gestartet
 step-why-imported = Der frühere Durchgang ist importiert
 step-why-next-review = Der nächste Durchgang ist fällig
 step-why-people = Der Durchgang braucht weitere Personen

@@ -14,6 +14,7 @@ step-why-late = { $name } answered after collecting had ended
 step-why-decide = { $name } is waiting for your decision
 step-why-replies = A reply needs your check
 step-why-conflicts = Two changes contradict each other
+step-why-merge = The review was started twice
 step-why-imported = The earlier review is imported
 step-why-next-review = The next review is due
 step-why-people = The review needs more people

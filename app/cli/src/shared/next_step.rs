@@ -95,7 +95,7 @@ fn find_hint(session: &CliSession, last: &LastStep) -> Option<Hint> {
     }
     let context = session.context().ok()?;
     let step = NextStep::find(situation, Some(&context.review));
-    let is_urgent = matches!(step, NextStep::AcceptLate { .. });
+    let is_urgent = matches!(step, NextStep::AcceptLate { .. } | NextStep::Merge(_));
     let follow_up = if is_urgent { None } else { follow_up(&context, last) };
     follow_up.or_else(|| name_step(&context, &step, last))
 }
@@ -159,6 +159,7 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         NextStep::Decide { .. } | NextStep::ResolveConflicts => {
             run("resolve", "lists what waits for your decision")
         }
+        NextStep::Merge(_) => run("review merge", "takes the answers of both reviews into one"),
         NextStep::CheckReplies(_) => Hint::Say("check the unclear replies in the app".to_owned()),
         NextStep::OpenFirstReview | NextStep::StartNextReview => {
             run("review open", "starts the next review, the same as last time")

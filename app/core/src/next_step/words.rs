@@ -37,6 +37,7 @@ impl NextStep {
             Self::RemindInvited(all) => return Some(tr!("collect-remind-all", n = all.len())),
             Self::Discuss(n) => return Some(tr!("collect-discuss", n = *n)),
             Self::ResolveConflicts => tr!("step-conflicts"),
+            Self::Merge(_) => tr!("correct-merge"),
             Self::OpenFirstReview => tr!("rights-review-open"),
             Self::StartNextReview => tr!("new-review-next"),
             Self::AddPeople => tr!("collect-add"),
@@ -80,6 +81,7 @@ impl NextStep {
             Self::OwnActions(n) => return tr!("step-why-own-actions", n = *n),
             Self::CheckReplies(_) => tr!("step-why-replies"),
             Self::ResolveConflicts => tr!("step-why-conflicts"),
+            Self::Merge(_) => tr!("step-why-merge"),
             Self::OpenFirstReview => tr!("home-no-review"),
             Self::StartNextReview if review.is_some_and(|it| it.is_imported()) => {
                 tr!("step-why-imported")

@@ -35,6 +35,10 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
                 cx.route(Route::PreviewReplies(replies, Vec::new()));
             }
         }
+        NextStep::Merge(merge) => {
+            cx.commit(&merge);
+            cx.push_effect(Effect::ShowReview(merge.kept));
+        }
         NextStep::ResolveConflicts => go(cx, Screen::Conflicts),
         NextStep::OpenFirstReview => go(cx, Screen::NewReview),
         NextStep::StartNextReview => cx.route(Route::NextReview),
