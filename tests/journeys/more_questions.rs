@@ -25,9 +25,9 @@ fn nobody_is_called_done_while_added_questions_are_open() {
     team.work_a_day();
 
     let mut ben = team.start("Ben");
-    ben.sees("38 questions have no answer");
+    ben.sees("34 questions have no answer");
     assert!(!ben.read().contains("Your part is done"));
-    ben.follow_blue(&["Answer the remaining 38 questions"]);
+    ben.follow_blue(&["Answer the remaining 34 questions"]);
     ben.answer_all(2);
     ben.follow_blue(&["Send my answers"]);
     drop(ben);

@@ -157,14 +157,20 @@ impl NextStep {
     pub fn page(&self, part: UserPart) -> Screen {
         match self {
             // A facilitator sees how far the others are before going to her own questions.
-            Self::Answer | Self::Send | Self::WaitForOthers(_) | Self::OpenFirstReview | Self::Merge(_)
+            Self::Answer
+            | Self::Send
+            | Self::WaitForOthers(_)
+            | Self::OpenFirstReview
+            | Self::Merge(_)
                 if part == UserPart::Leads =>
             {
                 Screen::Collect
             }
-            Self::Answer | Self::Send | Self::EmailAnswers | Self::WaitForOthers(_) | Self::Merge(_) => {
-                Screen::Answer
-            }
+            Self::Answer
+            | Self::Send
+            | Self::EmailAnswers
+            | Self::WaitForOthers(_)
+            | Self::Merge(_) => Screen::Answer,
             Self::OpenFirstReview => Screen::NewReview,
             Self::AcceptLate { .. }
             | Self::Decide { .. }
@@ -304,7 +310,8 @@ impl Site<'_> {
 
     /// Returns the merge with a twin of the review, if the user has anything to take over from it.
     fn find_merge(&self) -> Option<MergeReviews> {
-        let context = IntentContext { workspace: self.workspace, now: self.situation.now, today: self.today };
+        let context =
+            IntentContext { workspace: self.workspace, now: self.situation.now, today: self.today };
         self.workspace.duplicate_reviews().into_iter().find(|merge| {
             [merge.kept, merge.duplicate].contains(&self.review.id)
                 && merge.prepare(&context).is_ok_and(|it| !it.is_empty())

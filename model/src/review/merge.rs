@@ -14,14 +14,16 @@ use super::{
 };
 use crate::{
     content::free_text::UnclearLine,
-    control::ReviewState,
+    control::{Member, ReviewState},
     intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::{LaneAccess, LaneView, Review, Workspace},
 };
 
-/// Copies the user's answers from one review into its twin. A facilitator also copies the guests' answers and the
-/// assignments, and removes the duplicate unless it [waits](Self::waits_for) for other members.
+/// Copies the user's answers from one review into its twin.
+///
+/// A facilitator also copies the guests' answers and the assignments,
+/// and removes the duplicate unless it [waits](Self::waits_for) for other members.
 ///
 /// Of two answers that a person gave to one question, the later one stays. The changeset is empty if nothing is left to do.
 ///
@@ -78,7 +80,7 @@ impl MergeReviews {
             return Vec::new();
         };
         let is_awaited = |member: &MemberId| {
-            workspace.members.get(member).is_some_and(|it| it.may_answer())
+            workspace.members.get(member).is_some_and(Member::may_answer)
                 && duplicate.lanes.get(member).is_some_and(|it| !self.can_copy(workspace, it))
                 && kept.lanes.get(member).is_none_or(|it| it.submitted.is_none())
         };

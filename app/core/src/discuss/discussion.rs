@@ -211,14 +211,13 @@ pub fn concerns<'a>(workspace: &Workspace, review: &'a Review) -> Vec<Concern<'a
             // The user wrote their own notes, and usually those of interviews.
             let is_colleagues = workspace.me != Some(lane.member)
                 && answer.recording.is_none_or(|it| it.route != AnswerRoute::Interview);
-            match &answer.value {
-                AnswerValue::Text(text) if closing == Some(question) && !text.is_empty() => {
-                    concerns.push(Concern { noted_on: None, text });
-                }
-                _ if is_colleagues && !answer.note.trim().is_empty() => {
-                    notes.entry(question).or_default().insert(&answer.note);
-                }
-                _ => {}
+            if let AnswerValue::Text(text) = &answer.value
+                && closing == Some(question)
+                && !text.is_empty()
+            {
+                concerns.push(Concern { noted_on: None, text });
+            } else if is_colleagues && !answer.note.trim().is_empty() {
+                notes.entry(question).or_default().insert(&answer.note);
             }
         }
     }

@@ -36,6 +36,8 @@ pub fn quarter_hour<D>(cx: &PageContext<'_, D>) -> u64 {
 /// Returns what the button for `step` does on `screen`; `None` if that page shows the step itself.
 pub fn as_offered_on(step: &NextStep, screen: Screen) -> Option<NextStep> {
     match (step, screen) {
+        // A banner above every page of the review has its button.
+        (NextStep::Merge(_), _) if screen != Screen::Home => None,
         (NextStep::Decide { .. }, Screen::Collect)
         | (NextStep::GiveOwners | NextStep::OwnActions(_), Screen::Plan)
         | (NextStep::ViewResult, Screen::Result | Screen::Plan) => None,

@@ -78,10 +78,11 @@ struct SortedFiles {
 impl SortedFiles {
     fn read(paths: &[PathBuf]) -> Result<Self, String> {
         let unpacked = UnpackedFiles::read(paths).map_err(|err| advice::io_message(&err))?;
-        let is_reply = |path: &&PathBuf| match OpenedFile::recognise(path) {
+        let is_reply = |path: &&PathBuf| {
+            let content = OpenedFile::recognise(path);
             // A single table is told from a sheet when it is read.
-            OpenedFile::Table => paths.len() > 1 && response::is_reply(path),
-            content => content == OpenedFile::Replies,
+            content == OpenedFile::Replies
+                || content == OpenedFile::Table && paths.len() > 1 && response::is_reply(path)
         };
         let replies = unpacked.others.iter().filter(is_reply).cloned().collect();
         Ok(Self { unpacked, replies })
@@ -133,7 +134,7 @@ pub(super) fn receive(
 
 /// Returns whether a file is being read, or has a dialog that the next one would take.
 fn is_reading(cx: &mut ShellContext<'_>) -> bool {
-    let drafts = &mut cx.drafts;
+    let drafts = &mut *cx.drafts;
     drafts.setup.bundles.is_open()
         || drafts.setup.join_file.is_open()
         || drafts.setup.join.opening.poll().is_running()
@@ -227,9 +228,8 @@ fn find_use(cx: &ShellContext<'_>, batch: &Batch, path: &PathBuf, replies: &[Pat
     let is_table = is_table(path);
     match (batch.origin, cx.state.screen) {
         (Origin::Replies, _) => FileUse::Reply,
-        (Origin::Opened, _) => FileUse::ByContent,
         (Origin::Dropped, Screen::Home) if is_mail && cx.workspace().is_some() => FileUse::Reply,
-        (Origin::Dropped, Screen::Home) => FileUse::ByContent,
+        (Origin::Opened, _) | (Origin::Dropped, Screen::Home) => FileUse::ByContent,
         (Origin::Dropped, Screen::Welcome) if is_table => FileUse::ByContent,
         (Origin::Dropped, Screen::Welcome) if is_text => FileUse::Invitation,
         (Origin::Dropped, Screen::Join) if !is_table => FileUse::Invitation,

@@ -1,10 +1,14 @@
 //! The notice about a review that two facilitators have started separately.
 
 use egui::Ui;
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    next_step::NextStep,
+    text::{i18n::tr, labels},
+};
+use muster_model::rights::Permission;
 
 use super::drafts::ShellContext;
-use crate::{command::Effect, widgets::feedback};
+use crate::{route::Route, widgets::feedback};
 
 /// Offers to merge the review shown with its twin. A facilitator also learns whose answers the other one still holds.
 pub(super) fn draw_notice(ui: &mut Ui, cx: &mut ShellContext<'_>) {
@@ -18,11 +22,10 @@ pub(super) fn draw_notice(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     };
     if cx.prepare(&merge).is_ok_and(|it| !it.is_empty()) {
         let message = tr!("correct-started-twice", title = &review.title);
-        if feedback::alert(ui, &message, Some(tr!("correct-merge"))) {
-            cx.commit(&merge);
-            cx.push_effect(Effect::ShowReview(merge.kept));
+        if feedback::next_step(ui, &message, tr!("correct-merge")) {
+            cx.route(Route::Step(NextStep::Merge(merge)));
         }
-    } else if workspace.is_facilitating() {
+    } else if workspace.may(Permission::RemoveReview(merge.duplicate)).is_ok() {
         let names: Vec<String> = merge
             .waits_for(workspace)
             .iter()

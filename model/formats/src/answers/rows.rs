@@ -390,15 +390,18 @@ impl EntryReader<'_> {
             LevelChoice::NotApplicable if is_information => {
                 Ok(AnswerValue::NotApplicable { reason: format!("{words} ({text})") })
             }
-            _ => cell.take_value(self.reader.framework, question, entry.scale, choice).map_err(
-                |fault| match (fault, choice) {
+            LevelChoice::Level(_)
+            | LevelChoice::NotApplicable
+            | LevelChoice::DontKnow
+            | LevelChoice::LeaveOut => cell
+                .take_value(self.reader.framework, question, entry.scale, choice)
+                .map_err(|fault| match (fault, choice) {
                     (CellFault::NoLevel, LevelChoice::LeaveOut) if is_certain => {
                         SkipReason::Unticked
                     }
                     (CellFault::NoLevel, LevelChoice::LeaveOut) => SkipReason::UnmappedValue,
                     _ => SkipReason::Refused,
-                },
-            ),
+                }),
         };
         let words = if text.is_empty() || is_information { words.to_owned() } else { text };
         TableAnswer {

@@ -55,10 +55,11 @@ impl super::AskDraft {
 
 /// Reads replies from files and folders, and shows what they would change.
 pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_, Drafts>, paths: Vec<PathBuf>) {
-    match &mut cx.drafts.ask.replies {
-        // Files that arrive before the reading begins share a preview.
-        ReadingStage::Received(ReplySource::Files(earlier)) => earlier.extend(paths),
-        stage => *stage = ReadingStage::Received(ReplySource::Files(paths)),
+    // Files that arrive before the reading begins share a preview.
+    if let ReadingStage::Received(ReplySource::Files(earlier)) = &mut cx.drafts.ask.replies {
+        earlier.extend(paths);
+    } else {
+        cx.drafts.ask.replies = ReadingStage::Received(ReplySource::Files(paths));
     }
     ctx.request_repaint();
 }

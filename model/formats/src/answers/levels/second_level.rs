@@ -38,10 +38,10 @@ fn is_level_number(words: &[&str], position: usize, is_other: impl Fn(&str) -> b
         return false;
     };
     let counts_nothing = match after {
-        [] => true,
-        ["in", "practice" | "reality", ..] | ["at", "the" | "present", ..] | ["for", "now", ..] => {
-            true
-        }
+        []
+        | ["in", "practice" | "reality", ..]
+        | ["at", "the" | "present", ..]
+        | ["for", "now", ..] => true,
         [next, ..] => is_in(next, QUALIFIERS) && !is_in(next, LINKS),
     };
     number.starts_with(char::is_numeric)
