@@ -29,6 +29,21 @@ const STATUS_WORDS: [(Status, &str); 6] = [
     ),
 ];
 
+/// Words that turn “implemented” into its opposite. An apostrophe ends a word, so “isn't” begins with “isn”.
+const DENIALS: &str = "never cannot isn isnt aren arent wasn hasn haven won can un nie niemals";
+
+/// Words before “implemented” that make it a plan.
+const INTENTIONS: &str =
+    "to will shall should must need needs yet soll sollte wird werden muss noch";
+
+/// Words after “implemented” that make it a plan, together with a number or one of [`LATER`].
+const DEADLINES: &str = "by until next soon later bis ab bald";
+const LATER: &str = "end next soon later ende bald";
+
+/// Words before “implemented” that don't weaken it.
+const HARMLESS: &str = "is are was has have been already now all well the control controls requirement requirements \
+    status documented approved and successfully completely totally 100 ist sind wurde bereits schon voll vollständig komplett";
+
 /// The state of a requirement, whatever the scale.
 #[derive(Debug, Clone, Copy)]
 enum Status {
@@ -57,7 +72,28 @@ impl Status {
         if has("not") && has("fully") {
             return Some(Self::Partly);
         }
-        STATUS_WORDS.into_iter().find(|(_, list)| has(list)).map(|(status, _)| status)
+        let (status, list) = STATUS_WORDS.into_iter().find(|(_, list)| has(list))?;
+        Some(match status {
+            Self::Met | Self::Mostly => Self::qualified(&words, list).unwrap_or(status),
+            Self::NotMet | Self::Planned | Self::Partly => status,
+        })
+    }
+
+    /// Returns the lower status that the other `words` make of a word from `list`, if they do. Every word before it that
+    /// isn't known to be harmless lowers it, because there are endless ways to say “not quite”.
+    fn qualified(words: &[String], list: &str) -> Option<Self> {
+        let is_in = |list: &str, word: &String| list.split(' ').any(|it| it == word);
+        let (before, rest) = words.split_at(words.iter().position(|it| is_in(list, it))?);
+        if words.iter().any(|it| is_in(DENIALS, it)) {
+            Some(Self::NotMet)
+        } else if before.iter().any(|it| is_in(INTENTIONS, it))
+            || rest.iter().any(|it| is_in(DEADLINES, it))
+                && rest.iter().any(|it| it.contains(char::is_numeric) || is_in(LATER, it))
+        {
+            Some(Self::Planned)
+        } else {
+            before.iter().any(|it| !is_in(HARMLESS, it)).then_some(Self::Partly)
+        }
     }
 
     /// Returns the position of its level on `scale`, from 0.
@@ -139,4 +175,32 @@ pub(in crate::answers) fn without_level(text: &str) -> Option<LevelChoice> {
 /// Returns whether the whole of `text` is one of the usual ways to say “don't know”.
 pub fn means_dont_know(text: &str) -> bool {
     without_level(text) == Some(LevelChoice::DontKnow)
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    #[test]
+    fn work_that_is_not_done_is_never_read_as_met() {
+        let planned = "To be implemented|Will be met|Should be done|Yet to be completed|Implemented by Q3 2027|Wird umgesetzt";
+        let unmet = "Never implemented|Isn't implemented|Cannot be met";
+        let partly = "Being implemented|Poorly implemented|50% implemented";
+        let met = "Implemented|Fully implemented|Already implemented|Implemented via policy|Implemented by IT|Ist umgesetzt";
+        let read = |list: &'static str| list.split('|').map(|it| (it, Status::of_phrase(it)));
+        read(planned).for_each(|it| assert!(matches!(it.1, Some(Status::Planned)), "{it:?}"));
+        read(unmet).for_each(|it| assert!(matches!(it.1, Some(Status::NotMet)), "{it:?}"));
+        read(partly).for_each(|it| assert!(matches!(it.1, Some(Status::Partly)), "{it:?}"));
+        read(met).for_each(|it| assert!(matches!(it.1, Some(Status::Met)), "{it:?}"));
+    }
+
+    proptest! {
+        #[test]
+        fn an_unknown_word_before_a_status_never_leaves_it_met(word in "[a-z]{2,8}ishly", status in "(implemented|met|done|umgesetzt)") {
+            let read = Status::of_phrase(&format!("{word} {status}"));
+            prop_assert!(!matches!(read, Some(Status::Met | Status::Mostly)));
+        }
+    }
 }
