@@ -429,8 +429,13 @@ impl CliSession {
         is_waiting: impl Fn(&Review) -> bool,
     ) -> Result<ReviewContext, Failure> {
         let synced = self.synced_workspace()?;
+        // A duplicate only waits to be merged.
+        let duplicates = synced.workspace.duplicate_reviews();
+        let is_meant = |review: &Review| {
+            is_waiting(review) && duplicates.iter().all(|it| it.duplicate != review.id)
+        };
         let review =
-            find::review_for_step(&synced.workspace, self.review_name.as_deref(), is_waiting)?;
+            find::review_for_step(&synced.workspace, self.review_name.as_deref(), is_meant)?;
         Self::context_of(synced, review)
     }
 

@@ -45,6 +45,7 @@ impl Intent for Reveal {
         // Their answers may be here already, so the caution about invited people names them.
         awaited.retain(|it| workspace.request_of(*it).is_none());
         edits.push(Edit::Reveal(review.id));
+        edits.extend(super::MergeReviews::remove_merged(context, review.id));
         let changeset = Changeset::new(context, edits);
         let missing = about(awaited, Caution::UnsubmittedCount);
         Ok(changeset.with_cautions(missing).with_cautions(unfinished_answers(workspace, review)))

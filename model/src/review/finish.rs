@@ -58,6 +58,7 @@ impl Intent for FinishReview {
         let note = self.note.trim().to_owned();
         LimitedText::SignOffNote.check_length(&note, MAX_NOTE)?;
         edits.push(Edit::Finish { review: review.id, fingerprint, note });
+        edits.extend(super::MergeReviews::remove_merged(context, review.id));
 
         let marked = workspace.marked_devices_in(review).first().map(|it| it.mark.member);
         let mut awaited = workspace.awaited_members(review);

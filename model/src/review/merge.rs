@@ -13,7 +13,7 @@ use super::{
     Assign, GuestSource, ImportReplies, RecordAnswers, RemoveReview, SubmitAnswers, WriteNote,
 };
 use crate::{
-    content::free_text::UnclearLine,
+    content::{edit::Edit, free_text::UnclearLine},
     control::{Member, ReviewState},
     intent::{Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
@@ -23,7 +23,8 @@ use crate::{
 /// Copies the user's answers from one review into its twin.
 ///
 /// A facilitator also copies the guests' answers and the assignments,
-/// and removes the duplicate unless it [waits](Self::waits_for) for other members.
+/// and removes the duplicate unless it [waits](Self::waits_for) for other members or asks one.
+/// Their answers may not have arrived yet, so it then stays until collecting ends.
 ///
 /// Of two answers that a person gave to one question, the later one stays. The changeset is empty if nothing is left to do.
 ///
@@ -62,7 +63,7 @@ impl Workspace {
 
     /// Returns whether `review` has `title`, and the series and questions of `assessment`. Two devices that move to a new
     /// edition each create an assessment for it.
-    fn repeats(&self, review: &Review, assessment: AssessmentId, title: &str) -> bool {
+    pub(crate) fn repeats(&self, review: &Review, assessment: AssessmentId, title: &str) -> bool {
         let both = self.assessments.get(&review.assessment).zip(self.assessments.get(&assessment));
         is_same_name(&review.title, title)
             && both.is_some_and(|(one, other)| {
@@ -85,6 +86,29 @@ impl MergeReviews {
                 && kept.lanes.get(member).is_none_or(|it| it.submitted.is_none())
         };
         duplicate.respondents().into_iter().map(|it| it.member).filter(is_awaited).collect()
+    }
+
+    /// Returns whether the duplicate has questions for another member with a device.
+    fn asks_colleague(self, workspace: &Workspace) -> bool {
+        let Ok(duplicate) = workspace.review(self.duplicate) else { return false };
+        workspace.members.values().any(|member| {
+            let has_questions =
+                duplicate.assignments.is_empty() || duplicate.assignments.contains_key(&member.id);
+            has_questions && member.may_answer() && !member.guest && workspace.me != Some(member.id)
+        })
+    }
+
+    /// Returns the removal of the duplicates of `review` that have no answers left to copy, for the end of collecting.
+    pub(super) fn remove_merged(context: &IntentContext<'_>, review: ReviewId) -> Vec<Edit> {
+        let workspace = context.workspace;
+        let mut merges = workspace.duplicate_reviews();
+        merges.retain(|merge| {
+            merge.kept == review
+                && workspace.may(Permission::RemoveReview(merge.duplicate)).is_ok()
+                && merge.waits_for(workspace).is_empty()
+                && merge.prepare(context).is_ok_and(|it| it.is_empty())
+        });
+        merges.into_iter().map(|it| Edit::RemoveReview(it.duplicate)).collect()
     }
 
     fn can_copy(self, workspace: &Workspace, lane: &LaneView) -> bool {
@@ -186,7 +210,7 @@ impl Intent for MergeReviews {
         for lane in duplicate.lanes.values().filter(|it| self.can_copy(workspace, it)) {
             changes = changes.then(self.copy_lane(context, lane)?);
         }
-        if may_remove && self.waits_for(workspace).is_empty() {
+        if may_remove && self.waits_for(workspace).is_empty() && !self.asks_colleague(workspace) {
             changes = changes.then(RemoveReview { review: self.duplicate }.prepare(context)?);
         }
         Ok(changes)

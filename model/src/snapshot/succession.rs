@@ -97,7 +97,11 @@ impl Workspace {
         let assessment = self.assessments.get(&review.assessment)?;
         let is_earlier = |it: &&Review| {
             let other = self.assessments.get(&it.assessment);
+            // A review that two facilitators started separately isn't its own predecessor.
+            let is_duplicate =
+                it.state == ReviewState::Open && self.repeats(review, it.assessment, &it.title);
             it.ordinal < review.ordinal
+                && !is_duplicate
                 && other.is_some_and(|it| self.is_same_series(assessment, it))
         };
         self.reviews.values().map(AsRef::as_ref).filter(is_earlier).max_by_key(|it| it.ordinal)

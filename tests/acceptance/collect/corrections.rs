@@ -199,7 +199,7 @@ fn a_review_that_was_started_twice_is_merged_and_every_answer_stays_its_persons(
         holder.ok(&["import", reply.to_str().unwrap(), "--yes"]);
         ben.sync_with(&ana);
 
-        ana.ok(&["review", "end", "--review", "2027 H2", "--yes"]);
+        ana.ok(&["review", "end", "--review", &merge.kept.short(), "--yes"]);
         for _ in 0..2 {
             ben.sync_with(&ana);
         }
@@ -220,6 +220,42 @@ fn a_review_that_was_started_twice_is_merged_and_every_answer_stays_its_persons(
         let restore = RestoreReview { review: merge.duplicate };
         assert!(ana.refusal(&restore).contains("already"), "its title is taken");
     }
+}
+
+#[test]
+fn a_merge_keeps_answers_that_have_not_arrived_yet() {
+    let (_temp_dir, ana, ben) = workspace_with_typos();
+    ben.sync_with(&ana);
+    let before = ana.review().id;
+    for device in [&ana, &ben] {
+        device.ok(&[
+            "review",
+            "open",
+            "2027 H2",
+            "--assign",
+            "Roth=staffing",
+            "--assign",
+            "Benn=staffing",
+        ]);
+    }
+    let bens = ben.review().id;
+    ben.sync_with(&ana);
+    let [merge] = ana.snapshot().workspace.duplicate_reviews()[..] else { panic!() };
+    let (holder, other) = if merge.duplicate == bens { (&ben, &ana) } else { (&ana, &ben) };
+    holder.ok(&["--offline", "answer", "S1", "2", "--review", &merge.duplicate.short()]);
+    other.ok(&["--offline", "review", "merge"]);
+    holder.sync_with(other);
+    assert_eq!(holder.next_step(), muster_core::next_step::NextStep::Merge(merge));
+    holder.ok(&["review", "merge"]);
+    holder.ok(&["send", "--yes"]);
+    other.sync_with(holder);
+    let workspace = other.snapshot().workspace.clone();
+    assert_eq!(workspace.review_before(&workspace.reviews[&merge.kept]).unwrap().id, before);
+
+    other.ok(&["review", "end", "--review", &merge.kept.short(), "--yes"]);
+    let workspace = other.snapshot().workspace.clone();
+    assert!(!workspace.reviews.contains_key(&merge.duplicate));
+    assert_eq!(workspace.reviews[&merge.kept].respondents().len(), 1);
 }
 
 #[test]

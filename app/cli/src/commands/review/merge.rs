@@ -1,6 +1,7 @@
 //! `muster review merge`.
 
 use muster_core::text::labels;
+use muster_model::rights::Permission;
 use serde_json::json;
 
 use crate::{
@@ -12,7 +13,7 @@ use crate::{
 /// Merge a review that two facilitators started separately
 ///
 /// Your answers are copied into the later of the two, and so are the guests' if you are a facilitator. Colleagues with
-/// Muster copy their own. A facilitator's merge deletes the other review once it has nobody else's answers.
+/// Muster copy their own. The other review is deleted when collecting ends, or at once if it asks none of them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster review merge")]
 pub(crate) struct Args;
@@ -36,7 +37,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
             session.commit(workspace, merge, UserConsent::Missing).await?;
             out.line(format!("Merged into “{title}”"))?;
         }
-        if workspace.is_facilitating() {
+        if workspace.may(Permission::OpenReview).is_ok() {
             awaited.extend(
                 merge.waits_for(workspace).iter().map(|it| labels::member_name(workspace, *it)),
             );
