@@ -295,12 +295,18 @@ impl Brief {
         join_filled(&[&people, &self.count_judgements()], " ")
     }
 
-    /// Counts the lead's judgements in a sentence; empty if there are none.
+    /// Counts the lead's judgements, and names the dimensions whose scores rest on them; empty if there are none.
     pub fn count_judgements(&self) -> String {
-        match self.judgements.len() {
-            0 => String::new(),
-            n => Statement::Judgements(n).to_string(),
+        if self.judgements.is_empty() {
+            return String::new();
         }
+        let count = Statement::Judgements(self.judgements.len());
+        let judged = self.scores.rows.iter().filter(|it| it.is_mostly_judged);
+        let titles: Vec<&str> = judged.map(|it| it.title.as_str()).collect();
+        if titles.is_empty() {
+            return count.to_string();
+        }
+        format!("{count} {}", tr!("brief-mostly-judged", names = name_some(&titles)))
     }
 
     /// Returns a remark on unrated essentials, or else on other missing answers.

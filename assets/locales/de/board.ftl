@@ -91,6 +91,7 @@ board-fixed-later = { $title }: inzwischen behoben
 board-was-imported = zuvor { $value } laut importierter Datei
 board-was-other-questions = zuvor { $value } bei anderen Fragen
 board-was-other-people = zuvor { $value }, als andere Personen antworteten
+board-was-before-judgements = zuvor { $value }, vor den Einschätzungen der Leitung
 board-was-in = zuvor { $value } ({ $last })
 board-contradicted = Schlechter als selbst eingeschätzt.
 board-also-done = Außerdem erledigt

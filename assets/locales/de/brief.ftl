@@ -147,6 +147,7 @@ brief-judgements = { $n ->
     [one] Eine Bewertung ist eine eigene Einschätzung
    *[other] { $n } Bewertungen sind eigene Einschätzungen
 } der Leitung.
+brief-mostly-judged = Das ist der größte Teil von { $names }.
 brief-rests-on-judgement = Diese Stufe beruht auf der eigenen Einschätzung der Leitung. Ohne sie wäre die Stufe { $tier }.
 brief-rests-on-judgement-alone = Diese Stufe beruht auf der eigenen Einschätzung der Leitung. Ohne sie wäre zu wenig bekannt, um eine Stufe zu nennen.
 brief-raised-by-judgement = Ohne die eigene Einschätzung der Leitung hieße es: „{ $headline }“.

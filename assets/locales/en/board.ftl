@@ -88,6 +88,7 @@ board-fixed-later = { $title }: since fixed
 board-was-imported = was { $value } in an earlier spreadsheet
 board-was-other-questions = was { $value } on different questions
 board-was-other-people = was { $value } when other people answered
+board-was-before-judgements = was { $value } before the lead's judgements
 board-was-in = was { $value } in { $last }
 board-contradicted = Worse than self-reported.
 board-also-done = Also done

@@ -147,6 +147,7 @@ brief-judgements = { $n ->
     [one] One rating is
    *[other] { $n } ratings are
 } the lead's own judgement.
+brief-mostly-judged = That is most of { $names }.
 brief-rests-on-judgement = This tier rests on the lead's own judgement. Without it, the tier would be { $tier }.
 brief-rests-on-judgement-alone = This tier rests on the lead's own judgement. Without it, too little would be known to give a tier.
 brief-raised-by-judgement = Without the lead's own judgement, this would read: “{ $headline }”.

@@ -22,6 +22,9 @@ use crate::control::op::Role;
 /// Number of colleagues' answers from which the recorder's own answer no longer supports an agreement.
 const ENOUGH_COLLEAGUES: usize = 2;
 
+/// Levels above a single colleague's answer from which it doesn't either. That is no longer a compromise.
+const WIDE_GAP: usize = 2;
+
 /// The levels that people chose for a question, by their numbers; `None` for “not applicable”.
 type Choices = Vec<(MemberId, Option<usize>)>;
 
@@ -47,7 +50,12 @@ impl Claim<'_> {
 
     fn is_supported(self, choices: &Choices) -> bool {
         let colleagues = choices.iter().filter(|&&(by, _)| Some(by) != self.recorder).count();
-        if colleagues >= ENOUGH_COLLEAGUES {
+        let agreed = self.value.option().and_then(|it| self.scale.level_number(it));
+        let overrules_colleague = choices.iter().any(|&(by, choice)| {
+            Some(by) != self.recorder
+                && choice.zip(agreed).is_some_and(|(level, agreed)| level + WIDE_GAP <= agreed)
+        });
+        if colleagues >= ENOUGH_COLLEAGUES || overrules_colleague {
             self.is_supported_by_colleague(choices)
         } else {
             choices.iter().any(|&(_, choice)| self.is_reached_by(choice))

@@ -42,7 +42,11 @@ impl Ledger {
         } else if decision.round < self.round {
             self.unsupported.contains(id)
         } else {
-            answers.len() >= 2 || !own.as_ref().is_some_and(reaches)
+            let is_far_below =
+                |said: &Said| said.level().is_some_and(|it| it + 2 <= decision.value);
+            answers.len() >= 2
+                || answers.values().any(is_far_below)
+                || !own.as_ref().is_some_and(reaches)
         }
     }
 

@@ -115,11 +115,21 @@ fn find_trend(
         _ if of_questions.is_some_and(|it| !it.is_zero()) => {
             Trend::Neutral(EarlierSource::OtherQuestions)
         }
+        (Ordering::Greater, _) if is_raised_by_judgements(source, before) => {
+            Trend::Neutral(EarlierSource::BeforeJudgements)
+        }
         _ if before.causes.parts.contains_key(&Cause::People) => {
             Trend::Neutral(EarlierSource::OtherPeople)
         }
         _ => Trend::Neutral(EarlierSource::Review),
     }
+}
+
+/// Returns whether the lead's judgements have added more to the score than the change of people has.
+fn is_raised_by_judgements(source: &BriefSource<'_>, before: &Retrospect) -> bool {
+    let judged = source.judgements.iter().filter_map(|it| before.causes.questions.get(it));
+    let gain: Exact = judged.filter_map(|it| it.parts.get(&Cause::Judgement)).sum();
+    gain > Exact::zero() && before.causes.parts.get(&Cause::People).is_none_or(|it| gain > *it)
 }
 
 /// States a change of tier, and the overall score with its change.
@@ -177,6 +187,15 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
         statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
     }
     statements
+}
+
+/// Returns whether more than half of the ratings below `node` are the lead's judgement.
+pub(super) fn is_mostly_judged(source: &BriefSource<'_>, node: &Node) -> bool {
+    let mut rated = questions_below(node);
+    rated.retain(|it| {
+        source.now.outcome.questions.get(&it.id).is_some_and(|it| it.option.is_some())
+    });
+    2 * rated.iter().filter(|it| source.judgements.contains(&it.id)).count() > rated.len()
 }
 
 /// Returns whether a rise in the score of `node` is mostly due to who answered, or to the lead's judgements.

@@ -59,6 +59,9 @@ pub struct ScoreRow {
     /// and charts leave the earlier score out.
     #[serde(skip)]
     pub is_rise_borrowed: bool,
+    /// Whether most of its ratings are the lead's judgement.
+    #[serde(skip)]
+    pub is_mostly_judged: bool,
     /// Name of the tier, if it says more than the score.
     pub tier: String,
     #[serde(skip)]
@@ -336,6 +339,7 @@ impl ScoreReader<'_> {
             values,
             change: change.unwrap_or_default(),
             is_rise_borrowed,
+            is_mostly_judged: change::is_mostly_judged(self.source, node),
             tier: tier.map(|it| it.name.clone()).unwrap_or_default(),
             range: main.range.clone(),
         })

@@ -34,6 +34,8 @@ pub enum EarlierSource {
     OtherQuestions,
     /// A review that other people answered.
     OtherPeople,
+    /// A review since which the lead's judgements have raised the figure.
+    BeforeJudgements,
     /// Any other review.
     Review,
 }

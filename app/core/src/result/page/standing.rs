@@ -42,7 +42,11 @@ impl Standing {
             && matches!(
                 brief.change.first(),
                 Some(Statement::TierChange {
-                    trend: Trend::Neutral(EarlierSource::OtherPeople | EarlierSource::Review),
+                    trend: Trend::Neutral(
+                        EarlierSource::OtherPeople
+                            | EarlierSource::BeforeJudgements
+                            | EarlierSource::Review
+                    ),
                     ..
                 })
             );
@@ -74,6 +78,9 @@ impl Standing {
                         tr!("board-was-other-questions", value = before)
                     }
                     EarlierSource::OtherPeople => tr!("board-was-other-people", value = before),
+                    EarlierSource::BeforeJudgements => {
+                        tr!("board-was-before-judgements", value = before)
+                    }
                     EarlierSource::Review => tr!("board-was-in", value = before, last = previous),
                 },
             },
