@@ -299,7 +299,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ]),
     ("app/core/src", &[
         "text", "charts", "use_case", "setup", "people", "collect", "brief", "plan", "navigation", "result", "discuss",
-        "import", "caution",
+        "next_step", "import", "caution",
     ]),
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/src", &["format", "store", "replica", "transport", "node"]),

@@ -65,8 +65,9 @@ fn every_intent_that_both_front_ends_name_has_a_row() {
     let types = &names_after("pub struct ") | &names_after("pub enum ");
     let mut intents = &(&names_after(" Intent for ") | &names_after("Case for ")) & &types;
     for front_end in ["app/cli/src", "app/window/src"] {
-        // A variant of a choice may have the name of an intent.
+        // A variant of a choice or a step may have the name of an intent.
         let code = read_sources(&repository().join(front_end)).replace("Choice::", "Choice");
+        let code = code.replace("NextStep::", "NextStep");
         let words: BTreeSet<&str> = code.split(|it: char| !it.is_alphanumeric()).collect();
         intents.retain(|it| words.contains(it));
     }

@@ -71,6 +71,36 @@ fn guests_and_invitees_get_the_same_questions_and_adding_them_can_be_undone() {
 }
 
 #[test]
+fn questions_that_were_left_unrated_come_back_while_there_is_no_result() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    add_people(&mut mara, "Email");
+    mara.click("My answers");
+    mara.answer_all(3);
+    mara.click_each(&["Finish", "End collecting", "End now"]);
+    while mara.blue_button().is_none() && mara.read().contains("Leave unrated") {
+        mara.click("Leave unrated");
+    }
+    mara.sees("There is no result until more questions are rated.");
+    for _ in 0..20 {
+        match mara.blue_button().as_deref() {
+            Some("See the result") => break,
+            Some(label) => mara.click(label),
+            None => mara.choose_level(2),
+        }
+    }
+    assert!(
+        mara.workspace()
+            .current_review()
+            .unwrap()
+            .dossier
+            .agreed
+            .values()
+            .any(|it| it[0].0.value.is_some())
+    );
+}
+
+#[test]
 fn the_blue_buttons_lead_to_a_result_although_one_does_not_know_and_one_is_silent() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());

@@ -225,7 +225,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     let signed = mara.workspace().current_review().unwrap().as_of;
 
     clicks += earlier + mara.take_clicks();
-    assert_eq!(clicks, 0, "the first review");
+    assert_eq!(clicks, 45, "the first review");
     drop(mara);
     team.work_a_day();
     team.shut_down_for(190);
@@ -248,7 +248,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
     mara.sees("Up from Early-Stage · +0.9");
-    mara.sees("Nothing is due for you.");
+    mara.sees("are ready to share");
     assert_no_warnings();
 }
 

@@ -113,7 +113,7 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     mara.click_each(&["More", "Send a test emergency message"]);
     mara.enter("Due: Send a test emergency message", "in 3 weeks");
     mara.click("Home");
-    mara.sees("Nothing is due for you.");
+    mara.sees("are ready to share");
     let calendar = fs::read_to_string(mara.save("Add the dates to my calendar")).unwrap();
     for title in ["Lock the gate", "Send a test emergency message", "Next security review"] {
         assert!(calendar.contains(&format!("SUMMARY:Northwind: {title}")), "{calendar}");
@@ -131,7 +131,7 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     ]);
     mara.wait("the closed dialog", |it| !shows(it, "Save"));
     mara.click("Home");
-    mara.sees("Nothing is due for you.");
+    mara.sees("are ready to share");
 }
 
 #[test]

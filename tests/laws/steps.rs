@@ -21,7 +21,7 @@ use muster_core::{
     discuss::discussion::agenda,
     next_step::{NextStep, Situation},
     people::waiting::waiting_items,
-    plan::{PlanView, sites, telling},
+    plan::{PlanFinding, PlanView, sites, telling},
     setup::defaults::{self, QuestionSet},
 };
 use muster_model::{
@@ -62,6 +62,8 @@ struct Team {
     ahead: u64,
     handouts: BTreeMap<String, Handouts>,
     serial: u8,
+    /// One in this many answers is “Don't know”.
+    ignorance: usize,
     /// The steps that occurred.
     seen: BTreeSet<String>,
 }
@@ -79,6 +81,7 @@ impl Team {
             ahead: 0,
             handouts: BTreeMap::new(),
             serial: 0,
+            ignorance: if seed % 3 == 1 { 2 } else { 8 },
             seen: BTreeSet::new(),
         }
     }
@@ -144,7 +147,7 @@ impl Team {
                 && review.answer_of(member, &question.id).is_none()
                 && self.rng.below(10) < tenths
             {
-                let value = if self.rng.once_in(8) {
+                let value = if self.rng.once_in(self.ignorance) {
                     AnswerValue::DontKnow
                 } else {
                     self.draw_level(&question.id)
@@ -329,6 +332,11 @@ impl Team {
         }
     }
 
+    #[expect(
+        clippy::too_many_lines,
+        clippy::wildcard_enum_match_arm,
+        reason = "one arm for each step that these teams meet"
+    )]
     fn take(&mut self, name: &str, workspace: &Workspace, review: &Review, step: &NextStep) {
         let id = review.id;
         let me = workspace.me.unwrap();
@@ -392,7 +400,7 @@ impl Team {
                 self.commit(name, &next);
             }
             NextStep::GiveOwners | NextStep::Tell | NextStep::AskStatus(_) => {
-                self.follow_up(name, workspace, review, step)
+                self.follow_up(name, workspace, review, step);
             }
             other => panic!("nothing in this team calls for {other:?}"),
         }
@@ -426,7 +434,7 @@ impl Team {
         let members: Vec<_> =
             workspace.members.values().filter(|it| it.removed.is_none()).collect();
         let mut changes = Vec::new();
-        for action in plan.findings_in(FindingState::Open).flat_map(|it| it.work()) {
+        for action in plan.findings_in(FindingState::Open).flat_map(PlanFinding::work) {
             let entries = if *step == NextStep::GiveOwners {
                 let owner = ActionAssignee::Member(self.rng.one_of(&members).unwrap().id);
                 vec![ActionEntry::Owner(Some(owner)), ActionEntry::Due(Some(today.plus_days(30)))]
@@ -441,6 +449,7 @@ impl Team {
     }
 
     /// Lets everyone but some silent colleagues follow their steps, day by day, until the lead has nothing left but sharing.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step fails the test")]
     fn conclude(&mut self) {
         for _ in 0..8 {
             let last = self.follow(LEAD);
@@ -473,7 +482,7 @@ impl Team {
                 }
                 // Keys and answers that other devices held have arrived by now.
                 NextStep::WaitForOthers(_) => {
-                    assert_ne!(self.follow(LEAD), last, "a wait without a date")
+                    assert_ne!(self.follow(LEAD), last, "a wait without a date");
                 }
                 other => panic!("a facilitator doesn't end at {other:?}"),
             }
@@ -490,7 +499,8 @@ impl Team {
             if days > 0 {
                 self.follow(LEAD);
             }
-            for _ in 0..self.rng.below(20) {
+            // Some leads just follow the steps, and so stay alone.
+            for _ in 0..self.rng.below(24).saturating_sub(4) {
                 self.digress();
                 let name = self.rng.one_of(&self.devices()).unwrap().clone();
                 self.step_of(&name);

@@ -169,7 +169,7 @@ impl FakeNodeState {
                 (report, false)
             })
             || self.answer(|node, it: NoteHandouts| {
-                node.sync_mut(it.workspace).handouts.add(it.handouts)
+                node.sync_mut(it.workspace).handouts.add(it.handouts);
             })
             || self.answer(|node, it: RecordRequests| node.record_requests(&it))
             || self.answer(|node, it: SyncBeforeRemoval| node.sync_with_online_peers(it.workspace))

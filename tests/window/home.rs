@@ -211,7 +211,8 @@ fn a_respondents_answers_are_due_until_they_are_sent_whatever_the_due_date() {
             lane.submitted = is_sent.then(|| (fake_node::NOW, Vec::new()));
             let (mut window, _) = open(test.node_state());
             go_to(&mut window, Screen::Home);
-            assert_eq!(shows(&window, "You have questions to answer"), !is_sent, "{due:?}");
+            assert!(is_sent || shows(&window, "You have questions to answer"));
+            assert_eq!(super::shows_text(&window, "1 due"), !is_sent, "{due:?}");
             assert_eq!(super::shows_text(&window, "calendar"), due.is_some() && !is_sent);
         }
     }

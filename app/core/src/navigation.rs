@@ -1,4 +1,4 @@
-//! The pages that the user is offered, by their role and the stage of the review, and the page that opens first.
+//! The pages that the user is offered, by their role and the stage of the review.
 
 pub mod content;
 pub mod guide;
@@ -10,13 +10,8 @@ use muster_model::{
     rights::Permission,
     snapshot::{Review, Workspace, progress::Progress},
 };
-use muster_system::local_time;
 
 use self::screen::Screen;
-use crate::{
-    next_step::{NextStep, Situation},
-    plan::dates::{DatedItem, own_dates},
-};
 
 /// The user's part in a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -64,11 +59,6 @@ pub fn offered_pages(workspace: &Workspace, review: Option<&Review>) -> &'static
     }
 }
 
-/// Returns the page with the user's next step.
-pub fn first_page(situation: Situation<'_>, review: Option<&Review>) -> Screen {
-    NextStep::find(situation, review).page(UserPart::of(&situation.synced.workspace))
-}
-
 /// Returns whether the user takes part in `review` and has yet to send their answers. Those can count until it is finished.
 pub fn is_awaited(workspace: &Workspace, review: &Review) -> bool {
     UserPart::of(workspace) == UserPart::TakesPart
@@ -95,13 +85,4 @@ pub fn own_progress(workspace: &Workspace, review: &Review) -> Progress {
     Progress::count(framework, &review.questions_of(framework, me), |question| {
         answers.and_then(|it| it.get(question)).is_some_and(|it| it.now.answer.is_some())
     })
-}
-
-/// Returns whether the window opens on Home although there is only one workspace. It does between reviews, if a date is
-/// due that the page of the next step wouldn't show.
-pub fn starts_on_home(situation: Situation<'_>) -> bool {
-    let workspace = situation.synced.workspace.as_ref();
-    let review = workspace.current_review().map(AsRef::as_ref);
-    let dates = own_dates([workspace], local_time::local_day(situation.now));
-    dates.iter().any(DatedItem::is_due) && NextStep::find(situation, review).follows_review()
 }

@@ -39,6 +39,7 @@ use muster_system::{background::BackgroundState, local_time};
 use crate::{
     brief::Brief,
     collect::{
+        contact::ContactStatus,
         delivery::{self, EmailOffer},
         participant::{Participant, Roll, Stage, guest_route},
         participation,
@@ -46,7 +47,12 @@ use crate::{
     discuss::discussion,
     navigation::{self, UserPart, screen::Screen},
     people::waiting::{WaitingSubject, next_latecomer, waiting_items},
-    plan::{PlanView, dates::join_parts, sites, telling},
+    plan::{
+        PlanFinding, PlanView,
+        dates::{DatedItem, join_parts, own_dates},
+        owners::suggest_owners,
+        sites, telling,
+    },
     text::{day::format_month, i18n::tr},
 };
 
@@ -153,7 +159,7 @@ impl NextStep {
         }
     }
 
-    /// Returns the page that the step belongs to.
+    /// Returns the page from which the step is taken.
     pub fn page(&self, part: UserPart) -> Screen {
         match self {
             // A facilitator sees how far the others are before going to her own questions.
@@ -186,15 +192,17 @@ impl NextStep {
             | Self::EndCollecting { .. } => Screen::Collect,
             Self::ResolveConflicts => Screen::Conflicts,
             Self::Discuss(_) => Screen::Discuss,
+            Self::AskStatus(_) => Screen::Plan,
+            // After a review, people look for the tier first. Result shows the findings too, and leads on to Plan.
             Self::Rate { .. }
             | Self::Finish
             | Self::Sign
             | Self::StartNextReview
+            | Self::GiveOwners
+            | Self::Tell
             | Self::Share
+            | Self::OwnActions(_)
             | Self::ViewResult => Screen::Result,
-            Self::GiveOwners | Self::Tell | Self::AskStatus(_) | Self::OwnActions(_) => {
-                Screen::Plan
-            }
         }
     }
 
@@ -218,6 +226,20 @@ impl NextStep {
     }
 }
 
+/// Returns the page with the user's next step.
+pub fn first_page(situation: Situation<'_>, review: Option<&Review>) -> Screen {
+    NextStep::find(situation, review).page(UserPart::of(&situation.synced.workspace))
+}
+
+/// Returns whether the window opens on Home although there is only one workspace. It does between reviews, if a date is
+/// due that the page of the next step wouldn't show.
+pub fn starts_on_home(situation: Situation<'_>) -> bool {
+    let workspace = situation.synced.workspace.as_ref();
+    let review = workspace.current_review().map(AsRef::as_ref);
+    let dates = own_dates([workspace], local_time::local_day(situation.now));
+    dates.iter().any(DatedItem::is_due) && NextStep::find(situation, review).follows_review()
+}
+
 /// The next step of a site, in words.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SiteStep {
@@ -234,8 +256,8 @@ pub struct SiteStep {
 }
 
 impl SiteStep {
-    /// Returns the step of each site of a workspace. A site is left out once its result was shared and nothing else is
-    /// left to do.
+    /// Returns the step of each site of a workspace. A site is left out once its result was shared, unless it has open
+    /// work to report on.
     pub fn all(situation: Situation<'_>) -> Vec<Self> {
         let workspace = situation.synced.workspace.as_ref();
         let today = local_time::local_day(situation.now);
@@ -249,8 +271,14 @@ impl SiteStep {
         for review in reviews {
             let step = NextStep::find(situation, review);
             let shared = &situation.synced.sync.handouts.shared_reviews;
-            let is_done =
-                step == NextStep::Share && review.is_some_and(|it| shared.contains(&it.id));
+            let has_work = |review: &Review| {
+                workspace
+                    .plans
+                    .get(&review.assessment)
+                    .is_some_and(|plan| plan.work().any(|it| !it.is_closed()))
+            };
+            let is_done = step == NextStep::Share
+                && review.is_some_and(|it| shared.contains(&it.id) && !has_work(it));
             // A device that was removed waits for nothing.
             if is_done || workspace.device_exit.is_some() {
                 continue;
@@ -432,7 +460,7 @@ impl Site<'_> {
     fn lacks_people(&self, people: &[Participant]) -> bool {
         let Self { workspace, review, .. } = *self;
         // A later review gets its due date by default, also for a person who always works alone.
-        let is_first = workspace.review_before(review).is_none_or(|it| it.is_imported());
+        let is_first = workspace.review_before(review).is_none_or(Review::is_imported);
         review.due.is_some()
             && is_first
             && !review.is_short_form()
@@ -528,10 +556,9 @@ impl Site<'_> {
             return step;
         }
         if !brief.is_some_and(|it| it.has_result()) {
-            // A signature would state nothing. With every question rated, the framework wants more respondents.
-            let is_answerable =
-                review.state == ReviewState::Open && self.may(Permission::Answer(review.id, None));
-            return if is_answerable { NextStep::Answer } else { NextStep::AddPeople };
+            // A signature would state nothing. Either a person alone has said “Don't know” too often, or every question
+            // is rated and the framework wants more respondents.
+            return NextStep::AddPeople;
         }
         if self.may(Permission::CloseReview(review.id)) {
             NextStep::Finish
@@ -571,15 +598,16 @@ impl Site<'_> {
         self.situation.synced.sync.handouts.shared_reviews.contains(&self.review.id)
     }
 
-    /// Returns whether a team has open findings, and none of them has an owner. A user who has shared the result like
-    /// that doesn't want any.
+    /// Returns whether a team's open findings need owners: none has one, or Muster can suggest one that is missing. A user
+    /// who has shared the result like that doesn't want any.
     fn lacks_owners(&self, plan: &PlanView) -> bool {
-        let open = plan.findings_in(FindingState::Open);
-        let mut work = open.clone().flat_map(|it| it.work());
-        !self.workspace.is_alone()
-            && !self.is_shared()
-            && open.count() > 0
-            && work.all(|it| it.owner.is_none())
+        if self.workspace.is_alone() || self.is_shared() {
+            return false;
+        }
+        let work: Vec<_> =
+            plan.findings_in(FindingState::Open).flat_map(PlanFinding::work).collect();
+        let has_none = !work.is_empty() && work.iter().all(|it| it.owner.is_none());
+        has_none || suggest_owners(self.workspace, plan).iter().any(|it| it.owner.is_some())
     }
 
     fn has_people_to_tell(&self, work: &[&Action]) -> bool {
@@ -601,12 +629,20 @@ impl Site<'_> {
         self.workspace.members.get(owner).is_none_or(|it| it.removed.is_some())
     }
 
-    /// Returns whether another person has missed the date of `action`, and wasn't asked about it since.
+    /// Returns whether another person has missed the date of `action`, and wasn't asked about it since. A request for
+    /// answers and the email with the result both name overdue actions, so they count as asking.
     fn needs_status(&self, action: &Action) -> bool {
-        action.owner.is_some()
-            && !action.is_assigned_to(self.workspace.me)
+        let Some(owner) = &action.owner else { return false };
+        let written = match owner {
+            ActionAssignee::Member(member) => {
+                let notes = &self.situation.synced.sync.contact_log.contacts;
+                ContactStatus::new(notes, self.review.id, *member).last_written
+            }
+            ActionAssignee::Named(_) => None,
+        };
+        !action.is_assigned_to(self.workspace.me)
             && action.is_overdue(self.today)
-            && action.asked <= action.due
+            && action.asked.max(written.map(local_time::local_day)) <= action.due
             && self.may(Permission::ImportReplies)
     }
 

@@ -16,7 +16,7 @@ use muster_base::{
 };
 use muster_core::{
     navigation::{self, screen::Screen},
-    next_step::Situation,
+    next_step::{self, Situation},
     setup::{example, library},
     text::i18n::{Locale, SystemLocale},
 };
@@ -235,7 +235,7 @@ impl WindowState {
                 || review.is_some_and(|it| navigation::is_awaited(workspace, it)))
         {
             self.question = None;
-            self.screen = navigation::first_page(situation, review);
+            self.screen = next_step::first_page(situation, review);
         }
     }
 
@@ -259,7 +259,7 @@ impl WindowState {
             self.open(*only);
             let situation = self.situation(node_state, now);
             let real = situation.filter(|it| !example::is_example(&it.synced.workspace));
-            if real.is_some_and(navigation::starts_on_home) {
+            if real.is_some_and(next_step::starts_on_home) {
                 self.go(Screen::Home);
             }
         }
@@ -291,7 +291,7 @@ impl WindowState {
         if self.seeks_first_page
             && let Some(situation) = self.situation(node_state, now)
         {
-            self.go(navigation::first_page(situation, self.review(node_state).map(AsRef::as_ref)));
+            self.go(next_step::first_page(situation, self.review(node_state).map(AsRef::as_ref)));
         }
     }
 

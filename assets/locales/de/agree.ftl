@@ -40,6 +40,7 @@ agree-all = Alle Fragen
 agree-nobody = Noch hat niemand geantwortet, oder die Antworten sind noch unterwegs.
 agree-answer = Fragen beantworten
 agree-all-settled = Es ist nichts mehr zu entscheiden.
+agree-needs-more = Ein Ergebnis gibt es erst, wenn weitere Fragen bewertet sind.
 
 agree-reason-hint = Begründung (optional, ohne Namen)
 agree-reason = Begründung

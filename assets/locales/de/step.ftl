@@ -17,7 +17,8 @@ step-why-conflicts = Zwei Änderungen widersprechen sich
 step-why-merge = Der Durchgang wurde zweimal gestartet
 step-why-imported = Der frühere Durchgang ist importiert
 step-why-next-review = Der nächste Durchgang ist fällig
-step-why-people = Der Durchgang braucht weitere Personen
+step-why-people = Am Durchgang nimmt noch niemand außer Ihnen teil
+step-why-knowledge = Für ein Ergebnis ist zu wenig bekannt
 step-why-ask = { $n ->
     [one] 1 Person wurde noch nicht gefragt
    *[other] { $n } Personen wurden noch nicht gefragt
@@ -46,13 +47,16 @@ step-why-end = { $n ->
    *[other] Die Frist ist um, { $n } Personen haben nicht geantwortet
 }
 step-why-rate = Für das Ergebnis fehlt eine Bewertung von „{ $title }“
-step-why-discuss = Einige Fragen brauchen eine Entscheidung
+step-why-discuss = { $n ->
+    [one] Eine Frage braucht eine Entscheidung
+   *[other] Einige Fragen brauchen eine Entscheidung
+}
 step-why-finish = Das Ergebnis kann freigegeben werden
 step-why-sign = Sie werden gebeten, das Ergebnis freizugeben
 step-why-owners = Für offene Arbeit ist noch niemand zuständig
 step-why-tell = Noch nicht alle kennen das Ergebnis und ihre Maßnahmen
 step-why-status = Eine Maßnahme ist überfällig
-step-why-share = Das Ergebnis kann geteilt werden
+step-why-share = Ergebnis und aktueller Plan können geteilt werden
 step-why-own-actions = { $n ->
     [one] Sie sind für 1 Maßnahme zuständig
    *[other] Sie sind für { $n } Maßnahmen zuständig

@@ -40,6 +40,7 @@ agree-all = All questions
 agree-nobody = There are no answers yet, or they haven't synced to this device.
 agree-answer = Answer questions
 agree-all-settled = Nothing left to decide.
+agree-needs-more = There is no result until more questions are rated.
 
 agree-reason-hint = Reason (optional, no names)
 agree-reason = Reason

@@ -17,7 +17,8 @@ step-why-conflicts = Two changes contradict each other
 step-why-merge = The review was started twice
 step-why-imported = The earlier review is imported
 step-why-next-review = The next review is due
-step-why-people = The review needs more people
+step-why-people = No colleague is in the review yet
+step-why-knowledge = Too little is known for a result
 step-why-ask = { $n ->
     [one] 1 person hasn't been asked yet
    *[other] { $n } people haven't been asked yet
@@ -46,13 +47,16 @@ step-why-end = { $n ->
    *[other] Time is up, and { $n } people haven't answered
 }
 step-why-rate = The result needs a rating for “{ $title }”
-step-why-discuss = Some questions need a decision
+step-why-discuss = { $n ->
+    [one] A question needs a decision
+   *[other] Some questions need a decision
+}
 step-why-finish = The result is ready to sign
 step-why-sign = You are asked to sign the result
 step-why-owners = Open work needs an owner
 step-why-tell = Not everyone has been told the result and their actions
 step-why-status = An action has missed its date
-step-why-share = The result is ready to share
+step-why-share = The result and today's plan are ready to share
 step-why-own-actions = { $n ->
     [one] You own 1 action
    *[other] You own { $n } actions

@@ -72,7 +72,7 @@ impl User {
             NextStep::EmailAnswers => "`muster export ",
             NextStep::AcceptLate { .. } => "`muster resolve ",
             NextStep::WaitForAnswers { .. } => "nothing. Waiting for ",
-            NextStep::WaitForOthers(_) => return,
+            NextStep::WaitForOthers(_) => "nothing. ",
             NextStep::EndCollecting { .. } => "`muster review end`",
             NextStep::Discuss(_) | NextStep::Rate { .. } => "`muster discuss`",
             // The result is read before it is signed or shared.

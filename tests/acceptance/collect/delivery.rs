@@ -70,7 +70,8 @@ fn ending_is_not_the_next_step_while_somebody_is_invited() {
     ana.ok(&["import", &export_for(&ben, "Ana")]);
     ana.ok(&["--offline", "invite", "Cai", "--out=-", "--dimensions", "all"]);
     let status = ana.run(&["status"]);
-    assert!(status.err.contains("shows who has joined"), "{status:?}");
+    // Ben has sent only one answer, and is waited for too.
+    assert!(status.err.contains("Next: nothing. Waiting for 2 people"), "{status:?}");
 }
 
 #[test]

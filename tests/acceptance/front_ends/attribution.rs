@@ -180,7 +180,7 @@ fn second_interview(locale: Locale, unfold: &str) -> String {
     ana.ok(&["answer", "L1", "3", "--for", "Sue"]);
     let mut window = Window::open(&folder.path().join("ana"));
     window.go("Collect");
-    for control in ["More for Sue", "Enter or correct answers", "Back"] {
+    for control in ["More for Sue", "Correct their answers", "Back"] {
         window.press(control);
     }
     window.set_language(locale);

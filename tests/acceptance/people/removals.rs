@@ -384,10 +384,12 @@ fn a_restore_with_a_replaced_code_can_be_repeated_with_the_current_one() {
 fn the_action_of_a_former_member_needs_an_owner_instead_of_a_status() {
     let Team { ana, .. } = &Team::new(&["--open"]);
     let yesterday = muster_system::local_time::today().plus_days(-1).to_string();
+    ana.ok(&["--offline", "answer", "L1", "3"]);
     ana.ok(&["--offline", "review", "finish", "--yes"]);
     ana.ok(&["--offline", "action", "add", "Hire", "--owner", "Ben", "--due", &yesterday, "--yes"]);
     ana.ok(&["--offline", "ask", "--thanks"]);
-    assert!(matches!(ana.next_step(), NextStep::AskStatus(_)));
+    ana.report();
+    assert_eq!(ana.next_step(), NextStep::Share, "that email has named the overdue action");
     ana.ok(&["--offline", "member", "remove", "Ben", "--yes"]);
     assert_eq!(ana.next_step(), NextStep::GiveOwners);
 }

@@ -151,6 +151,8 @@ fn a_moved_date_updates_its_entry_in_the_calendar() {
 fn inviting_a_guest_by_name_invites_that_guest() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
     ana.ok(&["member", "add", "Dora", "--dimensions", "leadership"]);
+    // A guest without answers would be invited like anyone else.
+    ana.ok(&["answer", "L1", "2", "--for", "Dora"]);
     let is_known = |name| {
         ana.run(&["--offline", "invite", "--out=-", name, "--area", "it"])
             .err

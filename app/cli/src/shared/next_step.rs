@@ -87,11 +87,11 @@ fn find_hint(session: &CliSession, last: &LastStep) -> Option<Hint> {
     let situation =
         Situation { synced: &synced, background: session.background(), now: clock::now() };
     if synced.workspace.reviews.is_empty() {
-        return match NextStep::find(situation, None) {
-            NextStep::OpenFirstReview => Some(run("review open", "starts a review")),
-            NextStep::Decide { .. } => Some(run("resolve", "lists what waits for your decision")),
-            _ => None,
-        };
+        let step = NextStep::find(situation, None);
+        if let NextStep::Decide { .. } = step {
+            return Some(run("resolve", "lists what waits for your decision"));
+        }
+        return (step == NextStep::OpenFirstReview).then(|| run("review open", "starts a review"));
     }
     let context = session.context().ok()?;
     let step = NextStep::find(situation, Some(&context.review));
@@ -147,6 +147,7 @@ fn has_late_guest_without_questions(context: &ReviewContext) -> bool {
 }
 
 /// Returns the command for `step`; `None` if the user has just taken a step that repeats.
+#[expect(clippy::too_many_lines, reason = "a table with one row for each step")]
 fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Option<Hint> {
     let workspace = context.workspace();
     let has_seen_result =
@@ -163,6 +164,9 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         NextStep::CheckReplies(_) => Hint::Say("check the unclear replies in the app".to_owned()),
         NextStep::OpenFirstReview | NextStep::StartNextReview => {
             run("review open", "starts the next review, the same as last time")
+        }
+        NextStep::AddPeople if !context.review.respondents().is_empty() => {
+            run("invite NAME", "asks a colleague, because too little is known for a result")
         }
         NextStep::AddPeople => {
             run("invite NAME", "invites a colleague; `muster answer` starts without one")
@@ -191,7 +195,9 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
             headline()
         )),
         NextStep::WaitForAnswers { .. } => run("status", "shows who has answered"),
-        NextStep::WaitForOthers(_) if *last == LastStep::SawStatus => return None,
+        NextStep::WaitForOthers(_) if *last == LastStep::SawStatus => {
+            Hint::Say(format!("nothing. {}", headline()))
+        }
         NextStep::WaitForOthers(_) => {
             run("status", "shows where the review stands, and when the result is ready")
         }
@@ -245,10 +251,7 @@ fn name_decision(context: &ReviewContext, step: &NextStep, last: &LastStep) -> O
     }
     let all = agenda(context.workspace(), &context.review);
     let (question, _) = all.into_iter().find(|(_, state)| state.is_pending())?;
-    Some(run(
-        format!("agree {} LEVEL", name(question)?),
-        "records what the group agreed on; `muster review finish` goes on without it",
-    ))
+    Some(run(format!("agree {} LEVEL", name(question)?), "records what the group agreed on"))
 }
 
 /// Returns the command that answers the first question that `member` still has to answer.

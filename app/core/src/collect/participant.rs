@@ -103,7 +103,7 @@ impl Participant {
         let is_author_gone =
             workspace.members.get(&invite.by).is_none_or(|it| it.removed.is_some());
         let handout = InvitationHandout::of(synced, invite);
-        let (stage, state) = if invite.revoked && is_author_gone {
+        let (stage, words) = if invite.revoked && is_author_gone {
             let by = labels::member_label(workspace, invite.by).name;
             (Stage::Outside, tr!("people-stranded-gone", by = by))
         } else if invite.revoked {
@@ -123,7 +123,7 @@ impl Participant {
             contact.last_written = Some(at);
         }
         let name = invite.name.clone();
-        Self { invitation: Some(invite.id), name, stage, state, contact, ..Self::default() }
+        Self { invitation: Some(invite.id), name, stage, state: words, contact, ..Self::default() }
     }
 }
 
@@ -189,11 +189,13 @@ impl<'a> Roll<'a> {
         }
     }
 
-    /// Returns the members, then the invited people. Former members are listed if they took part.
+    /// Returns the members in the order of joining, then the invited people. Former members are listed if they took part.
     pub fn participants(&self) -> Vec<Participant> {
         let Self { workspace, review, .. } = *self;
         let mut all = Vec::new();
-        for member in workspace.members.values() {
+        let mut members: Vec<&Member> = workspace.members.values().collect();
+        members.sort_by_key(|it| it.seniority);
+        for member in members {
             if member.removed.is_none()
                 || review.lanes.contains_key(&member.id)
                 || self.is_excluded(member)

@@ -83,16 +83,19 @@ impl NextStep {
             Self::ResolveConflicts => tr!("step-why-conflicts"),
             Self::Merge(_) => tr!("step-why-merge"),
             Self::OpenFirstReview => tr!("home-no-review"),
-            Self::StartNextReview if review.is_some_and(|it| it.is_imported()) => {
+            Self::StartNextReview if review.is_some_and(Review::is_imported) => {
                 tr!("step-why-imported")
             }
             Self::StartNextReview => tr!("step-why-next-review"),
+            Self::AddPeople if review.is_some_and(|it| !it.respondents().is_empty()) => {
+                tr!("step-why-knowledge")
+            }
             Self::AddPeople => tr!("step-why-people"),
             Self::Answer => tr!("step-why-answer"),
             Self::Send => tr!("step-why-send"),
             Self::EmailAnswers => tr!("step-why-email"),
             Self::WaitForOthers(None) => tr!("step-why-others"),
-            Self::Discuss(_) => tr!("step-why-discuss"),
+            Self::Discuss(n) => return tr!("step-why-discuss", n = *n),
             Self::Finish => tr!("step-why-finish"),
             Self::Sign => tr!("step-why-sign"),
             Self::GiveOwners => tr!("step-why-owners"),

@@ -5,7 +5,8 @@ use muster_core::{
     caution::describe_caution,
     collect::participation::waiting_lines,
     discuss::discussion,
-    navigation::{self, screen::Screen},
+    navigation::screen::Screen,
+    next_step,
     text::{advice::Advice, i18n::tr, labels},
 };
 use muster_model::{
@@ -153,7 +154,7 @@ fn leave_when_written(
                 {
                     Screen::Discuss
                 } else {
-                    navigation::first_page(situation, Some(review))
+                    next_step::first_page(situation, Some(review))
                 };
                 cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
             }

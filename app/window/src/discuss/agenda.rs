@@ -7,6 +7,7 @@ use muster_base::ids::NodeId;
 use muster_core::{
     discuss::discussion::{self, AgreementState},
     navigation::screen::Screen,
+    next_step::NextStep,
     text::i18n::tr,
 };
 use muster_model::rights::Permission;
@@ -20,7 +21,7 @@ use super::{
 };
 use crate::{
     command::Effect,
-    page::{PageContext, filter, keys, question_list::QuestionRows},
+    page::{PageContext, filter, keys, next_step, question_list::QuestionRows},
     theme::{self, icon},
     widgets::{Button, ToggleState, layout, text},
 };
@@ -52,7 +53,13 @@ pub(super) fn ui(
     let Some(card) = card.as_ref() else { return };
     let place = AgreePlace { workspace: workspace.id, review: review.id, question: id.clone() };
     let why_not = cx.why_not(Permission::Agree(review.id));
-    let question = CurrentQuestion { review, agenda, card, place, why_not };
+    let step = next_step::find(cx);
+    let needed = if let NextStep::Rate { question, .. } = step.as_ref() {
+        Some(question.clone())
+    } else {
+        None
+    };
+    let question = CurrentQuestion { review, agenda, card, place, why_not, needed };
     match keys::pressed_key(ui.ctx(), cx.state, &[Key::S, Key::ArrowDown, Key::ArrowUp]) {
         Some(Key::S) => go_to_question(cx, agenda.next_undecided()),
         Some(Key::ArrowDown) => go_to_question(cx, agenda.step(1)),

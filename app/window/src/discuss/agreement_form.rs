@@ -39,6 +39,8 @@ pub(super) struct CurrentQuestion<'a> {
     pub(super) place: AgreePlace,
     /// Reason why nothing can be recorded, if so.
     pub(super) why_not: Option<String>,
+    /// The question that has to be rated next, because there is no result yet. It may have been left unrated.
+    pub(super) needed: Option<NodeId>,
 }
 
 impl CurrentQuestion<'_> {
@@ -78,8 +80,12 @@ impl CurrentQuestion<'_> {
 
     /// Returns whether the group has yet to decide it, and the user can record that.
     fn awaits_decision(&self) -> bool {
-        self.why_not.is_none()
-            && self.agenda.current_row().is_some_and(|(_, row)| row.state.is_pending())
+        let is_pending = self.agenda.current_row().is_some_and(|(_, row)| row.state.is_pending());
+        self.why_not.is_none() && (is_pending || self.is_needed())
+    }
+
+    fn is_needed(&self) -> bool {
+        self.needed.as_ref() == Some(&self.card.id)
     }
 }
 
@@ -265,6 +271,11 @@ pub(super) fn draw_footer(
                 text::small_line(ui, tr!("agree-names-on"));
             }
             (None, Some(choice)) => draw_dissent(ui, &question.card.dissenters(&choice), &mut form),
+            (None, None)
+                if question.needed.is_some() && question.agenda.next_undecided().is_none() =>
+            {
+                text::small_line(ui, tr!("agree-needs-more"));
+            }
             (None, None) if problem.is_some() => drop(text::small_line(ui, tr!("agree-choose"))),
             (None, None) if question.agenda.next_undecided().is_none() => {
                 text::small_line(ui, tr!("agree-all-settled"));
@@ -283,7 +294,10 @@ pub(super) fn draw_footer(
         } else {
             Button::secondary(tr!("agree-leave")).hint(tr!("agree-leave-hint"))
         };
-        if question.awaits_decision() && leave.key("L").ui(ui).clicked() {
+        // Leaving it once more would change nothing.
+        let is_pending =
+            question.agenda.current_row().is_some_and(|(_, row)| row.state.is_pending());
+        if question.awaits_decision() && is_pending && leave.key("L").ui(ui).clicked() {
             leave_undecided(cx, question);
         }
         if question.awaits_decision() && (question.is_unrated() || question.is_judged()) {
@@ -379,8 +393,12 @@ fn describe_next_step(
 }
 
 /// Returns the next question for which the user can record an outcome.
-fn next_to_record<'a>(question: &CurrentQuestion<'a>) -> Option<&'a NodeId> {
-    question.agenda.next_undecided().filter(|_| question.why_not.is_none())
+fn next_to_record<'a>(question: &'a CurrentQuestion<'_>) -> Option<&'a NodeId> {
+    question
+        .agenda
+        .next_undecided()
+        .or(question.needed.as_ref())
+        .filter(|_| question.why_not.is_none())
 }
 
 /// Does what the primary button says.

@@ -53,7 +53,7 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             on_collect(cx, CollectAction::Member(MemberAction::InviteBack(member)));
         }
         NextStep::Answer => {
-            action::perform(ctx, &mut cx.for_collect(), CollectAction::Answer(None))
+            action::perform(ctx, &mut cx.for_collect(), CollectAction::Answer(None));
         }
         NextStep::Interview(guest) => {
             action::perform(ctx, &mut cx.for_collect(), CollectAction::Answer(Some(guest)));

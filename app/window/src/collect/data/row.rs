@@ -147,7 +147,7 @@ fn member_row(
         && matches!(person.stage, Stage::Waiting | Stage::Done)
         && content::shows_progress_of(workspace, review, member.id);
     let has_device = member.removed.is_none() && member.own_devices().next().is_some();
-    let notes = context.book.map_or(&[][..], |it| &it.contacts);
+    let contacts = context.book.map_or(&[][..], |it| &it.contacts);
     let mut menu = contact::offers(context, member.id, &person);
     if !review.is_source(member.id) {
         menu.extend(member_menu(context, member, &person));
@@ -177,7 +177,7 @@ fn member_row(
         progress: shows_progress.then_some(person.progress),
         presence: has_device.then(|| devices::is_online(context.synced, member).into()),
         gets_mail: person.gets_mail(),
-        words: ContactStatus::new(notes, review.id, member.id).words,
+        words: ContactStatus::new(contacts, review.id, member.id).words,
         step,
         menu,
         name: person.name,

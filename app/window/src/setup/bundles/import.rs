@@ -9,7 +9,7 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     collect::delivery,
     navigation::{self, screen::Screen},
-    next_step::Situation,
+    next_step::{self, Situation},
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
 };
 use muster_sync::{
@@ -176,7 +176,7 @@ fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> 
     let mut is_asked = false;
     if let Some(review) = navigation::content::review_after_sync_file(&synced.workspace) {
         let situation = Situation { synced, background: cx.state.background, now: cx.now };
-        is_asked = navigation::first_page(situation, Some(review)) == Screen::Answer;
+        is_asked = next_step::first_page(situation, Some(review)) == Screen::Answer;
         cx.push_effect(Effect::OpenSite(workspace, review.id));
     } else if cx.state.workspace != Some(workspace) || !cx.state.screen.needs_workspace() {
         cx.push_effect(Effect::Open(workspace));

@@ -4,11 +4,7 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use egui::Ui;
 use muster_base::ids::{FrameworkHash, NodeId, ReviewId};
-use muster_core::{
-    navigation::{self, screen::Screen},
-    setup::defaults,
-    text::i18n::tr,
-};
+use muster_core::{navigation::screen::Screen, next_step, setup::defaults, text::i18n::tr};
 use muster_model::{
     intent::Changeset,
     people::EraseNotes,
@@ -104,7 +100,7 @@ pub(super) fn show_when_written(
                     match (review.can_be_amended(), workspace.is_alone() && question.is_some()) {
                         (true, true) => Screen::Answer,
                         (true, false) => Screen::Collect,
-                        (false, _) => navigation::first_page(situation, Some(review)),
+                        (false, _) => next_step::first_page(situation, Some(review)),
                     };
                 cx.drafts.answer.show_answers_of(None);
                 cx.effects.extend([
