@@ -5,4 +5,5 @@
   <p:sldIdLst>{{slides}}</p:sldIdLst>
   <p:sldSz cx="{{width}}" cy="{{height}}"/>
   <p:notesSz cx="6858000" cy="9144000"/>
+  <p:defaultTextStyle><a:defPPr><a:defRPr lang="{{language}}"/></a:defPPr></p:defaultTextStyle>
 </p:presentation>

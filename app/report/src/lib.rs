@@ -20,6 +20,7 @@ mod issuer_code;
 mod json;
 pub mod logo;
 mod markdown;
+mod office;
 pub mod options;
 pub mod page;
 mod pdf;

@@ -8,11 +8,12 @@ use serde::Serialize;
 
 use super::{
     POINT,
-    markup::{TextStyle, escape_xml, fill, paragraphs, position},
+    markup::{TextStyle, paragraphs, position},
     preview::{PreviewShape, PreviewText},
 };
 use crate::{
     document::{shorten, to_float},
+    office::{escape_xml, fill},
     text_fit::{FittedText, WIDE_BOLD_FONT, WIDE_FONT, fit_text},
 };
 
@@ -320,6 +321,31 @@ impl<'a> Canvas<'a> {
             ];
             self.shape("rect", self.place(area), &values);
         }
+    }
+
+    /// Groups the shapes that `draw` adds in `area`. Screen readers read out `description` for the group.
+    pub(super) fn chart(
+        &mut self,
+        area: SlideArea,
+        description: &str,
+        draw: impl FnOnce(&mut Self),
+    ) {
+        let id = self.next_id();
+        let before = std::mem::take(&mut self.xml);
+        draw(self);
+        let position = position(self.place(area));
+        // With the same frame inside and outside, the shapes keep their places.
+        let inner = position.replace("a:off", "a:chOff").replace("a:ext", "a:chExt");
+        let group = fill(
+            include_str!("../../../../assets/slides/chart.xml"),
+            &[
+                ("id", &id),
+                ("description", &escape_xml(description)),
+                ("position", &(position + &inner)),
+                ("shapes", &self.xml),
+            ],
+        );
+        self.xml = before + &group;
     }
 
     pub(super) fn rect(&mut self, area: SlideArea, ink: Ink) {

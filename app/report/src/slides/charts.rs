@@ -73,7 +73,10 @@ pub(super) fn draw_scores(canvas: &mut Canvas<'_>, slide: &ScoreSlide) {
     let mut left = 0.0;
     let mut top = if slide.summary.is_empty() { 0.0 } else { height + 14.0 };
     if slide.chart.rows.iter().any(|it| it.now.is_some()) {
-        draw_score_chart(canvas, &slide.chart, top);
+        let rows: Vec<_> = slide.chart.rows.iter().map(|it| it.description.as_str()).collect();
+        canvas.chart(area(0.0, top, CHART_WIDTH, HEIGHT - top), &rows.join("; "), |canvas| {
+            draw_score_chart(canvas, &slide.chart, top);
+        });
         canvas.rect(area(CHART_WIDTH + 10.0, top, 0.8, HEIGHT - top), Ink::Grey(16));
         left = CHART_WIDTH + 28.0;
     }
@@ -159,6 +162,11 @@ fn draw_legend(canvas: &mut Canvas<'_>, chart: &ScoreChart, mut x: f32) {
 }
 
 pub(super) fn draw_plan(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
+    let rows: Vec<_> = slide.rows.iter().map(|it| format!("{}: {}", it.title, it.due)).collect();
+    canvas.chart(area(0.0, 0.0, WIDTH, HEIGHT), &rows.join("; "), |it| draw_timeline(it, slide));
+}
+
+fn draw_timeline(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
     let top = 22.0;
     let count = to_float(slide.rows.len());
     let height = ((HEIGHT - top - 36.0) / count).min(76.0);

@@ -1,38 +1,8 @@
-//! Fills the XML templates in `assets/slides`, in which `{{name}}` stands for a value.
+//! The XML of texts and positions on a slide.
 
 use muster_formats::slide_template::SlideFrame;
 
-/// Replaces each `{{name}}` of `template` by its value. Values are XML.
-pub(super) fn fill(template: &str, values: &[(&str, &str)]) -> String {
-    let mut out = String::with_capacity(template.len());
-    let mut rest = template;
-    while let Some((before, after)) = rest.split_once("{{") {
-        let (name, after) = after.split_once("}}").unwrap_or((after, ""));
-        out.push_str(before);
-        out.push_str(values.iter().find(|&&(key, _)| key == name).map_or("", |&(_, value)| value));
-        rest = after;
-    }
-    out.push_str(rest);
-    out
-}
-
-/// Escapes `text` for XML, and removes characters that XML can't contain.
-pub(super) fn escape_xml(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\t' => out.push(' '),
-            '\u{FFFE}' | '\u{FFFF}' => {}
-            it if it.is_control() => {}
-            other => out.push(other),
-        }
-    }
-    out
-}
+use crate::office::escape_xml;
 
 /// Format of a text. The layout decides all that is left open.
 #[derive(Debug, Clone, Default)]
@@ -86,16 +56,4 @@ pub(super) fn paragraphs(text: &str, style: &TextStyle) -> String {
 pub(super) fn position(frame: SlideFrame) -> String {
     let SlideFrame { x, y, width, height } = frame;
     format!("<a:off x=\"{x}\" y=\"{y}\"/><a:ext cx=\"{width}\" cy=\"{height}\"/>")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_value_is_never_read_as_a_template() {
-        let values = [("a", "{{b}}"), ("b", "secret")];
-        assert_eq!(fill("<x>{{a}}</x>{{c}}", &values), "<x>{{b}}</x>");
-        assert_eq!(escape_xml("<a> & \u{1}\"b\""), "&lt;a&gt; &amp; &quot;b&quot;");
-    }
 }
