@@ -26,6 +26,8 @@ const PROPERTIES_TYPE: &str = "application/vnd.openxmlformats-package.core-prope
 /// Type of the relationship to the properties.
 const PROPERTIES_RELATIONSHIP: &str =
     "http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties";
+/// Muster's colours and fonts.
+pub(crate) const THEME: &str = include_str!("../../../assets/slides/template/ppt/theme/theme1.xml");
 const XML_HEADER: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n";
 
 /// A relationship from one part to another.

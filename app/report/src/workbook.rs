@@ -7,7 +7,10 @@ mod record_sheets;
 use std::borrow::Cow;
 
 use muster_base::{exact::Exact, time::Date};
-use muster_core::text::{i18n::tr, labels};
+use muster_core::text::{
+    i18n::{self, tr},
+    labels,
+};
 use muster_formats::answers::sheet;
 use rust_xlsxwriter::{
     DocProperties, ExcelDateTime, Format, FormatAlign, Workbook, Worksheet, XlsxError,
@@ -110,7 +113,9 @@ pub(super) fn write_sheets(title: &str, sheets: &[WorkbookSheet]) -> Result<Vec<
     let to_error =
         |err: XlsxError| ReportError::Format { format: "Excel workbook", why: err.to_string() };
     let fixed_date = ExcelDateTime::from_ymd(2000, 1, 1).map_err(to_error)?;
-    let properties = DocProperties::new().set_title(title);
+    let properties = DocProperties::new()
+        .set_title(title)
+        .set_custom_property("Language", i18n::current_locale().code());
     book.set_properties(&properties.set_creation_datetime(&fixed_date));
     for sheet in sheets {
         fill_sheet(book.add_worksheet(), sheet).map_err(to_error)?;

@@ -6,11 +6,12 @@ use super::markup::{Paragraph, Run, Style, WordTable};
 use crate::{
     ReportError,
     logo::LogoKind,
-    office::{FileProperties, OfficePackage, PartRelationship, escape_xml, fill},
+    office::{FileProperties, OfficePackage, PartRelationship, THEME, escape_xml, fill},
 };
 
 /// Name of the part with the text.
 const DOCUMENT: &str = "word/document.xml";
+const THEME_PART: &str = "word/theme/theme1.xml";
 /// English Metric Units in a pixel, at 96 pixels to the inch.
 const PIXEL: u64 = 9525;
 
@@ -104,9 +105,12 @@ impl WordFile {
             ("styles", include_str!("../../../../assets/word/styles.xml")),
             ("numbering", include_str!("../../../../assets/word/numbering.xml")),
             ("settings", include_str!("../../../../assets/word/settings.xml")),
+            ("fontTable", include_str!("../../../../assets/word/fonts.xml")),
         ] {
             self.add_part(kind, kind, &fill(template, &[("language", language)]));
         }
+        self.parts.add_part(THEME_PART, "theme+xml", THEME, &[]);
+        self.relationships.push(PartRelationship::new("theme", "theme", THEME_PART));
         let xml = fill(
             include_str!("../../../../assets/word/document.xml"),
             &[("body", &self.body), ("margins", &self.margins)],

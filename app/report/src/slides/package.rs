@@ -9,7 +9,7 @@ use super::{
 use crate::{
     ReportError,
     logo::Logo,
-    office::{FileProperties, OfficePackage, PartRelationship, escape_xml, fill},
+    office::{FileProperties, OfficePackage, PartRelationship, THEME, escape_xml, fill},
 };
 
 /// Name of the part that lists masters and slides.
@@ -34,9 +34,8 @@ impl<'a> SlidePackage<'a> {
         let files = template.files.clone();
         let types = template.content_types.clone();
         let mut parts = OfficePackage { files, types };
-        let theme = include_str!("../../../../assets/slides/template/ppt/theme/theme1.xml");
         let master = include_str!("../../../../assets/slides/notes-master.xml");
-        parts.add_part("ppt/theme/notes.xml", "theme+xml", theme, &[]);
+        parts.add_part("ppt/theme/notes.xml", "theme+xml", THEME, &[]);
         parts.add_part(
             "ppt/notesMasters/notes.xml",
             "presentationml.notesMaster+xml",
