@@ -39,7 +39,10 @@ pub(crate) fn read_file(
     match options.kind {
         ReportKind::Slides => read_slides(make(ReportFormat::Pptx)),
         ReportKind::Record => String::from_utf8(make(ReportFormat::Json)).unwrap(),
-        ReportKind::Page | ReportKind::Report | ReportKind::ReportWithSites => {
+        ReportKind::Page
+        | ReportKind::Report
+        | ReportKind::ReportWithSites
+        | ReportKind::Package => {
             String::from_utf8(make(ReportFormat::Markdown)).unwrap().replace('\\', "")
         }
     }

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use egui::accesskit::Role;
+use egui::accesskit::{Role, Toggled};
 use egui_kittest::{
     Harness,
-    kittest::{By, Queryable as _},
+    kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_base::ids::FileId;
 use muster_core::navigation::screen::Screen;
@@ -15,7 +15,7 @@ use muster_scoring::answer::{
     evidence::{Evidence, FileRef},
 };
 use muster_sync::{
-    node::state::{FileAvailability, UnopenedWorkspace},
+    node::state::{FileAvailability, NodeState, UnopenedWorkspace},
     transport::attachments::FileStatus,
 };
 use muster_window::app::App;
@@ -149,4 +149,48 @@ fn a_workspace_under_a_passphrase_is_unlocked_on_home() {
     let last = requested.last().unwrap();
     assert!(last.contains("Unlock") && last.contains("Passphrase(…)"), "{last}");
     assert!(!last.contains("kettles"), "{last}");
+}
+
+/// Returns a review with a result, and with a file, a saved email and a file that hasn't arrived as evidence.
+pub(crate) fn review_with_attachments() -> NodeState {
+    let names = [(1, "Jonas's minutes.pdf"), (2, "Re: your questions.eml"), (3, "rota.xlsx")];
+    let id = |byte| FileId::from_bytes([byte; 32]);
+    let evidence = names.map(|(byte, name)| {
+        let file = FileRef { id: id(byte), key: [7; 32], size: 34_567, name: name.to_owned() };
+        Evidence::of_file(file, "", None)
+    });
+    let answer = Answer { evidence: evidence.into(), ..level(3) };
+    let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
+    let mut node_state = review.answer(JONAS, "leadership.ownership", answer).node_state();
+    let here = |byte| {
+        (id(byte), FileAvailability { status: FileStatus::Here, online_holders: Vec::new() })
+    };
+    for synced in node_state.workspaces.values_mut() {
+        Arc::make_mut(synced).sync.files = Arc::new([here(1), here(2)].into());
+    }
+    node_state
+}
+
+#[test]
+fn the_files_of_a_package_are_shown_before_saving_and_can_be_unticked() {
+    let (mut window, _) = open(review_with_attachments());
+    open_workspace_on(&mut window, Screen::Result);
+    for button in ["Share", "Options", "Package for an auditor"] {
+        press(&mut window, button);
+    }
+    let ticks = |window: &Harness<'_, App>| -> Vec<(String, bool)> {
+        let boxes = window.query_all(By::new().role(Role::CheckBox)).map(|it| it.accesskit_node());
+        boxes.map(|it| (it.label().unwrap(), it.toggled() == Some(Toggled::True))).collect()
+    };
+    let file = |end| format!("evidence/L1-Accountability-for-security-{end}");
+    let ticked = ["report.pdf".to_owned(), "ratings.xlsx".to_owned(), file("1.pdf")];
+    let mut expected = ticked.clone().map(|it| (it, true)).to_vec();
+    expected.push((file("2.eml"), false));
+    assert_eq!(ticks(&window), expected);
+    assert!(shows(&window, "Not on this computer yet") && shows(&window, &file("3.xlsx")));
+    for path in ticked {
+        assert!(!window.get_by_label("Save the package").accesskit_node().is_disabled());
+        press(&mut window, &path);
+    }
+    assert!(window.get_by_label("Save the package").accesskit_node().is_disabled());
 }

@@ -26,7 +26,11 @@ use muster_model::{
     intent::Changeset,
     snapshot::{LaneAccess, LaneView, Review, ReviewContent, Workspace, visible::Visible},
 };
-use muster_report::{make_report, share::ShareReport};
+use muster_report::{
+    actions::{SavePlan, make_plan_file},
+    make_report,
+    share::ShareReport,
+};
 use muster_scoring::answer::{AnswerState, AnswerVersion};
 use muster_sync::{
     format::{
@@ -167,6 +171,13 @@ impl FakeNodeState {
                 let report = make_report(it.source(), &it.options, it.format).unwrap();
                 std::fs::write(it.file.as_ref().unwrap(), &report.bytes).unwrap();
                 (report, false)
+            })
+            || self.answer(|node, Run(it): Run<SavePlan>| {
+                let plan =
+                    make_plan_file(it.source(), Some(&node.request_book()), it.format, it.today)
+                        .unwrap();
+                std::fs::write(&it.file, &plan.bytes).unwrap();
+                plan
             })
             || self.answer(|node, it: NoteHandouts| {
                 node.sync_mut(it.workspace).handouts.add(it.handouts);

@@ -136,6 +136,27 @@ fn the_dialog_that_adds_people_looks_as_in_its_pictures() {
 }
 
 #[test]
+fn the_files_of_a_package_look_as_in_their_pictures() {
+    let open = |size, adjust: fn(&mut WindowSettings)| {
+        let (mut window, _) = open_sized(super::attached_files::review_with_attachments(), size);
+        window.ctx.set_fonts(theme::fonts());
+        open_workspace_on(&mut window, Screen::Result);
+        for button in ["Share", "Package for an auditor"] {
+            super::press_anywhere(&mut window, button);
+        }
+        adjust(&mut window.state_mut().state_mut().settings);
+        window.run();
+        window
+    };
+    let narrow = open(vec2(720.0, 640.0), |it| {
+        it.appearance = Appearance::Dark;
+        it.language = LanguageSetting::German;
+    });
+    check_windows(Some(("package-narrow-dark-german".to_owned(), narrow)));
+    check_windows(Some(("package".to_owned(), open(DEFAULT_SIZE, |_| {}))));
+}
+
+#[test]
 fn narrow_dark_pages_look_as_in_their_pictures() {
     check(&PAGES, "-narrow-dark", vec2(720.0, 640.0), |it| it.appearance = Appearance::Dark);
 }

@@ -1,17 +1,20 @@
-//! The plan of action as a file: CSV, workbook or calendar.
+//! The plan of action as a file: CSV, workbook or calendar. Each action has what an issue tracker needs.
 //!
 //! **Invariant:** the same plan gives the same bytes on the same day.
 
 pub(super) mod calendar;
+mod save;
 
 use muster_base::time::Date;
 use muster_core::{
-    plan::{PlanAction, dates::site_dates},
-    text::i18n::Locale,
+    plan::{PlanAction, PlanView, dates::site_dates},
+    text::{i18n::Locale, labels},
 };
 use muster_formats::answers::sheet;
 use muster_model::content::action;
+use muster_sync::format::request_book::RequestBook;
 
+pub use self::save::{PlanSaved, SavePlan};
 use super::{ReportError, ReportSource, workbook};
 
 /// File format of a plan.
@@ -55,27 +58,72 @@ pub struct FinishedPlan {
     pub bytes: Vec<u8>,
     /// Number of actions in the file.
     pub actions: usize,
+    /// Number of fixes that the plan only suggests, and that the file therefore lacks.
+    pub suggestions: usize,
 }
 
-/// Makes the file. Actions are overdue relative to `today`. The file is in English, whatever the window's language is.
+/// An action with the finding behind it. The texts are empty where it has none.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ExportedAction {
+    action: PlanAction,
+    finding: String,
+    severity: &'static str,
+    /// The fault that was seen, and its consequence.
+    reason: String,
+    /// Email address of its owner, if it is known.
+    address: String,
+}
+
+/// Returns the actions of the current plan, in its order. Owners' addresses come from `book`.
+pub(crate) fn list_exported_actions(
+    source: ReportSource<'_>,
+    view: &PlanView,
+    book: Option<&RequestBook>,
+) -> Vec<ExportedAction> {
+    let ReportSource { workspace, review, .. } = source;
+    let list = workspace.findings(review);
+    let describe = |action: &action::Action| {
+        let listed = list.finding_of(action);
+        let row =
+            listed.and_then(|listed| view.all_findings().find(|it| it.listed.id == listed.id));
+        let finding = row.map(|it| &it.finding);
+        let reason = finding
+            .map(|it| labels::join_filled(&[&it.observation, &it.rating, &it.consequence], "\n"));
+        let address = book
+            .zip(action.owner.as_ref())
+            .map(|(book, it)| book.owner_address(list.newest.id, it));
+        ExportedAction {
+            action: PlanAction::new(workspace, review, action, view.day),
+            finding: finding.map(|it| it.title.clone()).unwrap_or_default(),
+            severity: finding.map_or("", |it| labels::severity(it.severity)),
+            reason: reason.unwrap_or_default(),
+            address: address.unwrap_or_default().to_owned(),
+        }
+    };
+    source.current_actions(view.day).into_iter().map(describe).collect()
+}
+
+/// Makes the file, with the owners' addresses from `book`. Actions are overdue relative to `today`. The file is in
+/// English, whatever the window's language is.
 pub fn make_plan_file(
     source: ReportSource<'_>,
+    book: Option<&RequestBook>,
     format: PlanFormat,
     today: Date,
 ) -> Result<FinishedPlan, ReportError> {
-    source.for_readers(Locale::English, None, |source| write_file(source, format, today))
+    source.for_readers(Locale::English, None, |source| write_file(source, book, format, today))
 }
 
 fn write_file(
     source: ReportSource<'_>,
+    book: Option<&RequestBook>,
     format: PlanFormat,
     today: Date,
 ) -> Result<FinishedPlan, ReportError> {
     let assessment = source.workspace.assessments.get(&source.review.assessment);
     let title = assessment.map_or("", |it| &it.title);
-    let actions = source.current_actions(today).into_iter();
-    let actions: Vec<PlanAction> =
-        actions.map(|it| PlanAction::new(source.workspace, source.review, it, today)).collect();
+    let view = PlanView::new(source.workspace, source.review, today);
+    let actions = list_exported_actions(source, &view, book);
     let bytes = match format {
         PlanFormat::Csv => sheet::write_csv(&table_rows(&actions)),
         PlanFormat::Xlsx => {
@@ -88,11 +136,12 @@ fn write_file(
             calendar::write_calendar(&actions, &dates, title).into_bytes()
         }
     };
-    Ok(FinishedPlan { bytes, actions: actions.len() })
+    let suggestions = view.findings.iter().filter(|it| it.suggestion.is_some()).count();
+    Ok(FinishedPlan { bytes, actions: actions.len(), suggestions })
 }
 
 /// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.
-const COLUMNS: [&str; 14] = [
+const COLUMNS: [&str; 18] = [
     "id",
     "title",
     "status",
@@ -107,16 +156,21 @@ const COLUMNS: [&str; 14] = [
     "about",
     "overdue",
     "review",
+    "finding",
+    "severity",
+    "reason",
+    "owner_email",
 ];
 
 /// Returns the header, then a row for each action.
-pub(super) fn table_rows(actions: &[PlanAction]) -> Vec<Vec<String>> {
+pub(super) fn table_rows(actions: &[ExportedAction]) -> Vec<Vec<String>> {
     let mut out = vec![COLUMNS.map(str::to_owned).to_vec()];
     out.extend(actions.iter().map(table_row));
     out
 }
 
-fn table_row(action: &PlanAction) -> Vec<String> {
+fn table_row(exported: &ExportedAction) -> Vec<String> {
+    let action = &exported.action;
     let day = |it: Option<Date>| it.map(|it| it.to_string()).unwrap_or_default();
     let (origin, origin_of) = match &action.origin {
         None => ("", String::new()),
@@ -139,6 +193,10 @@ fn table_row(action: &PlanAction) -> Vec<String> {
         action.about.clone(),
         if action.is_overdue() { "yes" } else { "" }.to_owned(),
         action.review_title.clone(),
+        exported.finding.clone(),
+        exported.severity.to_owned(),
+        exported.reason.clone(),
+        exported.address.clone(),
     ]
 }
 

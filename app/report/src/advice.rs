@@ -12,6 +12,7 @@ impl ReportError {
     pub fn advice(&self) -> Advice {
         let remedy = match self {
             Self::NoVersion(_) => "",
+            Self::NoResult => tr!("package-no-result-remedy"),
             Self::WrongFormat(kind, _) => {
                 let all: Vec<&str> = kind.formats().iter().map(|it| it.extension()).collect();
                 return Advice::new(
@@ -33,11 +34,14 @@ impl ReportError {
     fn headline(&self) -> String {
         match self {
             Self::NoVersion(n) => tr!("correct-no-version", n = *n),
+            Self::NoResult => tr!("package-no-result").to_owned(),
             Self::WrongFormat(kind, format) => {
                 // Not translated: selectors of the message.
                 let kind = match kind {
                     ReportKind::Page => "page",
-                    ReportKind::Report | ReportKind::ReportWithSites => "report",
+                    ReportKind::Report | ReportKind::ReportWithSites | ReportKind::Package => {
+                        "report"
+                    }
                     ReportKind::Slides => "slides",
                     ReportKind::Record => "record",
                 };

@@ -167,6 +167,17 @@ impl ReportFacts {
     }
 }
 
+impl ReportFacts {
+    /// Takes out the list of participants and their quoted words, for a report that goes out with the attachments.
+    pub(super) fn remove_respondents(&mut self) {
+        self.participants.clear();
+        if let Some(brief) = &mut self.brief {
+            brief.featured.iter_mut().for_each(|it| it.quotations.clear());
+            brief.featured.retain(|it| !it.figure.is_empty());
+        }
+    }
+}
+
 /// Returns the latest checks that were made after the review.
 pub(super) fn later_checks(source: ReportSource<'_>) -> Vec<BriefCheck> {
     let ReportSource { workspace, review, framework } = source;

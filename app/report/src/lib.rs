@@ -22,6 +22,7 @@ pub mod logo;
 mod markdown;
 mod office;
 pub mod options;
+pub mod package;
 pub mod page;
 mod pdf;
 pub mod profile;
@@ -72,6 +73,8 @@ pub enum ReportError {
     WrongFormat(ReportKind, ReportFormat),
     /// The review has no signed version with this number.
     NoVersion(usize),
+    /// No review has a result that may be passed on.
+    NoResult,
     /// The library for the format failed.
     Format {
         /// Format of the report.
@@ -131,6 +134,14 @@ impl<'a> ReportSource<'a> {
             return Vec::new();
         };
         PlanView::new(self.workspace, self.review, today).arrange(plan)
+    }
+
+    /// Returns the source of the rating that a deliverable shows. While a review is secret or unanswered, that is the
+    /// one before it.
+    fn rated(self) -> Option<Self> {
+        let review = self.workspace.rated_review(self.review)?;
+        let framework = self.workspace.framework_of(review).map_or(self.framework, AsRef::as_ref);
+        Some(Self { review, framework, ..self })
     }
 
     /// Collects `facts` with the names that people had when the review was signed or closed.
@@ -245,11 +256,14 @@ fn write_report(
     Ok(FinishedReport { bytes, counts })
 }
 
-/// Collects the facts of a deliverable. While a review is secret or unanswered, they are those of the rating before it.
+/// Collects the facts of a deliverable.
 fn gather_deliverable(source: ReportSource<'_>, options: &ReportOptions) -> ReportFacts {
-    let review = source.workspace.rated_review(source.review).unwrap_or(source.review);
-    let framework = source.workspace.framework_of(review).map_or(source.framework, AsRef::as_ref);
-    ReportSource { review, framework, ..source }.gather(|it| ReportFacts::new(it, options.today))
+    let mut facts =
+        source.rated().unwrap_or(source).gather(|it| ReportFacts::new(it, options.today));
+    if options.kind == ReportKind::Package {
+        facts.remove_respondents();
+    }
+    facts
 }
 
 fn compose_document(source: ReportSource<'_>, options: &ReportOptions) -> Document {

@@ -55,6 +55,8 @@ pub enum ReportKind {
     /// The report with a comparison of the sites. It is a kind of its own, because other sites go on changing after a
     /// review is signed.
     ReportWithSites,
+    /// The report for an auditor, without participants and quotations. It is saved in a [package](crate::package).
+    Package,
     Slides,
     /// Everything with names, for members.
     Record,
@@ -67,6 +69,7 @@ impl ReportKind {
             Self::Page | Self::Report | Self::ReportWithSites => {
                 &[ReportFormat::Pdf, ReportFormat::Docx, ReportFormat::Markdown]
             }
+            Self::Package => &[ReportFormat::Pdf, ReportFormat::Docx],
             Self::Slides => &[ReportFormat::Pptx],
             Self::Record => &[ReportFormat::Xlsx, ReportFormat::Csv, ReportFormat::Json],
         }

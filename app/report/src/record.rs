@@ -16,7 +16,7 @@ use muster_base::time::Date;
 use muster_core::{
     brief::{Brief, BriefCheck, Calculation, describe_recalculation, with_signed_targets},
     collect::late::DecisionFormatter,
-    plan::{PlanAction, PlanView},
+    plan::PlanView,
     result::remarks,
     text::{i18n::tr, labels, promise},
 };
@@ -34,6 +34,7 @@ pub(super) use self::{
 };
 use super::{
     ReportSource,
+    actions::{ExportedAction, list_exported_actions},
     facts::{self, AssessmentFacts, FrameworkFacts, ReviewFacts},
 };
 
@@ -66,6 +67,9 @@ pub(super) struct RecordFacts {
     pub(super) findings: Vec<RecordedFinding>,
     /// Actions of the current plan, in its order.
     pub(super) actions: Vec<RecordedAction>,
+    /// The same actions with their findings, for the workbook.
+    #[serde(skip)]
+    pub(super) exported_actions: Vec<ExportedAction>,
     /// Routines, including those that were stopped.
     pub(super) routines: Vec<RecordedAction>,
     /// Sentences about completed routines, and the decision that updates ask for.
@@ -129,6 +133,7 @@ impl RecordFacts {
                 .into_iter()
                 .map(|it| RecordedAction::new(source, it, plan_day))
                 .collect(),
+            exported_actions: list_exported_actions(source, &plan, None),
             routines: actions::gather_routines(source, plan_day),
             follow_ups: actions::describe_follow_ups(source, &plan),
             sign_off: sign_off::gather_signatures(source),
@@ -141,11 +146,6 @@ impl RecordFacts {
     /// Returns the number of answers.
     pub(super) fn answer_count(&self) -> usize {
         self.questions.iter().map(|it| it.answers.len()).sum()
-    }
-
-    /// Returns the actions without their history.
-    pub(super) fn action_facts(&self) -> Vec<PlanAction> {
-        self.actions.iter().map(|it| it.facts.clone()).collect()
     }
 }
 

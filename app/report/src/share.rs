@@ -1,4 +1,4 @@
-//! The use case that saves a report, the board summary, slides or the record.
+//! The use case that saves a report, the board summary, slides, the package for an auditor or the record.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -19,6 +19,7 @@ use serde::Serialize;
 use crate::{
     DrawnPage, FinishedReport, IssuerCode, ReportError, ReportFormat, ReportKind, ReportOptions,
     ReportSource, make_signed_report,
+    package::{self, PackageContents, PackageEntry},
     profile::{self, ProfileFile},
     template,
 };
@@ -31,6 +32,8 @@ pub struct ShareReport {
     pub framework: Arc<Framework>,
     pub options: ReportOptions,
     pub format: ReportFormat,
+    /// The files that are saved together, if the kind is [`ReportKind::Package`]. `format` is that of their report.
+    pub package: Option<PackageContents>,
     /// Data directory whose logo and template are used, unless the options have their own.
     pub profile_dir: Option<PathBuf>,
     /// The file to write; `None` leaves the content to the caller.
@@ -53,6 +56,12 @@ pub struct ReportSaved {
     answers: Option<usize>,
     /// The code with which readers check the file, if its format is signed.
     issuer_code: Option<String>,
+    /// Paths of the files in a package.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    files: Option<Vec<String>>,
+    /// Paths of the attachments that a package lacks, because they haven't arrived.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    missing: Option<Vec<String>>,
     #[serde(skip)]
     pub content: Vec<u8>,
 }
@@ -117,6 +126,9 @@ impl UseCase for ShareReport {
             };
             doubts.push(Doubt::note(headline, tr!("report-note-blind-means")));
         }
+        if self.package.is_some() && !seen.reads_notes() {
+            doubts.push(Doubt::note(tr!("package-only-checks"), ""));
+        }
         if is_record {
             doubts.push(Doubt::note(tr!("reports-record-notice"), ""));
         }
@@ -125,7 +137,10 @@ impl UseCase for ShareReport {
 
     async fn run(&self, node: &NodeHandle) -> Result<Self::Done, CaseError> {
         let options = self.options_with_profile()?;
-        let report = make_signed_report(node, self.source(), &options, self.format).await?;
+        let mut report = make_signed_report(node, self.source(), &options, self.format).await?;
+        if let Some(package) = &self.package {
+            report.bytes = package.write(node, self.source(), &options, &report.bytes).await?;
+        }
         if let Some(path) = &self.file {
             output_files::save_file(path, &report.bytes, self.overwrite)
                 .map_err(|err| CaseError::not_written(path, &err))?;
@@ -147,28 +162,38 @@ impl UseCase for ShareReport {
     ) -> Result<Outcome<ReportSaved>, CaseError> {
         let (FinishedReport { bytes, counts }, has_template) = done;
         let issuer = self.format.is_signed().then(|| IssuerCode::of(self.workspace.device));
+        let paths = |all: &[PackageEntry]| all.iter().map(|it| it.path().to_owned()).collect();
         let facts = ReportSaved {
             record: self.options.kind == ReportKind::Record,
             file: self.file.as_ref().map(|it| it.display().to_string()).unwrap_or_default(),
-            extension: self.format.extension(),
+            extension: if self.package.is_some() {
+                package::EXTENSION
+            } else {
+                self.format.extension()
+            },
             bytes: bytes.len(),
             parts: counts.parts,
             questions: counts.questions,
             answers: counts.answers,
             issuer_code: issuer.map(|it| it.to_string()),
+            files: self.package.as_ref().map(|it| paths(&it.included)),
+            missing: self.package.as_ref().map(|it| paths(&it.missing)),
             content: bytes,
         };
-        let mut details = Vec::from_iter(
-            (self.options.kind != ReportKind::Page)
-                .then(|| tr!("report-whole", counts = counts.to_string())),
-        );
+        let mut details = Vec::from_iter(match &facts.files {
+            Some(files) => Some(tr!("package-saved", n = files.len())),
+            None if self.options.kind == ReportKind::Page => None,
+            None => Some(tr!("report-whole", counts = counts.to_string())),
+        });
+        let missing = facts.missing.as_ref().filter(|it| !it.is_empty());
+        let missing = missing.map(|it| tr!("package-lacks", n = it.len(), files = it.join(", ")));
         if has_template {
             details.push(tr!("report-own-template").to_owned());
         }
         Ok(Outcome {
             headline: tr!("report-saved", path = &facts.file),
             details,
-            warnings: Vec::new(),
+            warnings: Vec::from_iter(missing),
             follow_up: self.file.clone().map(FollowUp::Open),
             facts,
         })

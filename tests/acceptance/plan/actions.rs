@@ -182,3 +182,32 @@ fn an_older_sheet_of_actions_replaces_newer_values_only_if_confirmed() {
         assert_eq!(actions(&ana)[0]["due"], "2026-12-24");
     }
 }
+
+#[test]
+fn an_exported_action_has_all_that_a_tracker_needs_and_comes_back_unchanged() {
+    let (folder, ana) = start_review("five-dimensions");
+    ana.ok(&["member", "add", "Ida Berg, CFO, ida@example.com"]);
+    ana.ok(&["check", "T5", "1", "--tested", "The restore failed."]);
+    ana.ok(&["action", "add", "Buy a second drive", "--finding", "1", "--owner", "Ida"]);
+    ana.ok(&["action", "add", "Tidy the wiki", "--owner", "Elmwick Crewing"]);
+    let csv = ana.plan_csv();
+    let rows: Vec<std::collections::BTreeMap<String, String>> =
+        csv::Reader::from_reader(csv.as_bytes()).deserialize().map(Result::unwrap).collect();
+    let columns = ["finding", "severity", "reason", "owner_email"];
+    let [finding, severity, reason, address] = columns.map(|it| rows[0][it].as_str());
+    assert!(finding.contains("Backup") && reason.contains("The restore failed."), "{csv}");
+    assert_eq!([severity, address], ["Critical", "ida@example.com"]);
+    assert!(columns.iter().all(|it| rows[1][*it].is_empty()), "{csv}");
+    let calendar = String::from_utf8(ana.plan_file(PlanFormat::Ics)).unwrap().replace("\r\n ", "");
+    assert!([finding, severity, address].iter().all(|it| calendar.contains(it)), "{calendar}");
+
+    let before = ana.json(&["action", "list", "--all"]);
+    for format in [PlanFormat::Csv, PlanFormat::Xlsx] {
+        let bytes = ana.plan_file(format);
+        assert_eq!(ana.import_actions(&ana.read_actions(bytes.clone())), [0, 0, 2]);
+        let path = folder.path().join("plan").with_extension(format.extension());
+        std::fs::write(&path, bytes).unwrap();
+        ana.ok(&["import", path.to_str().unwrap(), "--yes"]);
+        assert_eq!(ana.json(&["action", "list", "--all"]), before);
+    }
+}

@@ -20,10 +20,7 @@ use muster_model::{
     findings::{ChangeFinding, PickQuotation},
     review::FinishReview,
 };
-use muster_report::{
-    ReportSource,
-    actions::{PlanFormat, make_plan_file},
-};
+use muster_report::actions::PlanFormat;
 use muster_system::local_time::today;
 
 use crate::support::devices::Device;
@@ -51,12 +48,10 @@ impl Device {
     }
 
     pub(crate) fn plan_file(&self, format: PlanFormat) -> Vec<u8> {
-        let workspace = &self.snapshot().workspace;
-        let review = &self.review();
-        let framework = workspace.framework_of(review).unwrap();
-        make_plan_file(ReportSource { workspace, review, framework }, format, today())
-            .unwrap()
-            .bytes
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("plan").with_extension(format.extension());
+        self.ok(&["--offline", "export", path.to_str().unwrap(), "--plan"]);
+        std::fs::read(path).unwrap()
     }
 
     pub(crate) fn plan_csv(&self) -> String {

@@ -11,6 +11,8 @@ mod forgery;
 #[cfg(test)]
 mod notes;
 #[cfg(test)]
+mod package;
+#[cfg(test)]
 mod page;
 mod slides;
 

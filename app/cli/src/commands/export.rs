@@ -1,6 +1,9 @@
 //! `muster export`.
 
-use std::path::{Path, PathBuf};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use muster_core::{
     import::file_kind::FileKind,
@@ -9,14 +12,17 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_formats::answers::sheet::SheetForm;
-use muster_report::{ReportFormat, ReportOptions};
+use muster_report::{
+    ReportFormat, ReportOptions,
+    actions::{PlanFormat, SavePlan},
+};
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::node::{clock, command::ExportedFile};
 use muster_system::{input_files, local_time};
 use serde_json::json;
 
 use crate::{
-    arguments::{files, find, guest::ForGuest, language::LanguageOption},
+    arguments::{UserConsent, files, find, guest::ForGuest, language::LanguageOption},
     output::{CliOutput, failure::Failure},
     session::CliSession,
     shared::{
@@ -25,7 +31,7 @@ use crate::{
     },
 };
 
-/// Write your answers, the record, or changes for others, to a file
+/// Write your answers, the plan, the record, or changes for others, to a file
 ///
 /// The extension decides. .csv and .xlsx are a sheet of your answers that `muster import` reads again; .json has the same.
 /// .muster-bundle carries encrypted changes to members without a network, and is also a backup. .ics has your dates.
@@ -34,7 +40,7 @@ use crate::{
 /// and `questions`, each question with the `answers` that count.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  muster export answers.csv\n  muster export ben.muster-bundle --for Ben"
+    after_help = "Examples:\n  muster export answers.csv\n  muster export plan.csv --plan\n  muster export ben.muster-bundle --for Ben"
 )]
 pub(crate) struct Args {
     /// File to write, or - for a sheet on standard output
@@ -45,6 +51,9 @@ pub(crate) struct Args {
     /// The record for members, with every answer and name: .xlsx, .csv or .json; - prints JSON
     #[arg(long, conflicts_with_all = ["person", "passphrase"])]
     record: bool,
+    /// The actions, each with its finding, severity, reason and owner's address: .csv, .xlsx or .ics
+    #[arg(long, conflicts_with_all = ["person", "passphrase", "record"])]
+    plan: bool,
     /// Encrypt a sync file with a passphrase from standard input, instead of for the members' devices
     #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
     passphrase: Option<String>,
@@ -79,6 +88,9 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     if args.record {
         return export_record(&args, session, out).await;
+    }
+    if args.plan {
+        return export_plan(args, session, out).await;
     }
     let is_stream = args.file.as_os_str() == "-" || input_files::is_stream(&args.file);
     if args.file.extension().is_none() && !is_stream {
@@ -121,11 +133,38 @@ async fn export_record(
     let format = report_file::format_of(&args.file, &formats)?;
     let options = ReportOptions { language: args.language.locale(), ..ReportOptions::record() };
     report_file::save(
-        ReportFile { path: &args.file, format, options, overwrite: args.force.into() },
+        ReportFile {
+            path: &args.file,
+            format,
+            options,
+            package: None,
+            overwrite: args.force.into(),
+        },
         session,
         out,
     )
     .await
+}
+
+async fn export_plan(args: Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    if args.file.as_os_str() == "-" {
+        return Err(Failure::usage(
+            "The plan needs a file",
+            "Name a file that ends in .csv, .xlsx or .ics",
+        ));
+    }
+    let format = files::format_of(&args.file, &PlanFormat::ALL.map(|it| (it.extension(), it)))?;
+    let context = session.context()?;
+    let case = SavePlan {
+        workspace: Arc::clone(&context.synced.workspace),
+        review: context.review,
+        framework: context.framework,
+        format,
+        today: local_time::today(),
+        file: args.file,
+        overwrite: args.force.into(),
+    };
+    out.outcome(&session.run(&case, UserConsent::Missing).await?)
 }
 
 async fn export_changes(

@@ -1,4 +1,6 @@
-//! `muster report`: saves the board summary, the report or the slides.
+//! `muster report`: saves the board summary, the report, the slides or the package for an auditor.
+
+mod package;
 
 use std::path::PathBuf;
 
@@ -6,22 +8,25 @@ use muster_core::result::site_comparison::has_other_sites;
 use muster_report::{ReportFormat, ReportKind, ReportOptions};
 
 use crate::{
-    arguments::language::LanguageOption,
+    arguments::{files, language::LanguageOption},
     output::{CliOutput, failure::Failure},
     session::CliSession,
     shared::report_file::{self, ReportFile},
 };
 
-/// Save the board summary, the full report, or slides
+/// Save the board summary, the full report, slides, or a package for an auditor
 ///
 /// The rating is the review's, and the plan is today's. No file says who answered what. Until the review is signed, it is
 /// marked as a draft. Readers can check a PDF file with `muster verify`.
+///
+/// A .zip file has the full report without its participants, a table of ratings and checks, and the attachments, named by
+/// question. Their content is unchanged, and may name people.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  muster report board.pdf\n  muster report review.docx --full\n  muster report meeting.pptx"
+    after_help = "Examples:\n  muster report board.pdf\n  muster report review.docx --full\n  muster report meeting.pptx\n  muster report audit.zip --dry-run"
 )]
 pub(crate) struct Args {
-    /// File to write: .pdf, .docx, .md, or .pptx for slides; - prints Markdown
+    /// File to write: .pdf, .docx, .md, .pptx for slides, or .zip for a package; - prints Markdown
     file: PathBuf,
     /// The full report, with every rating
     #[arg(long)]
@@ -32,6 +37,8 @@ pub(crate) struct Args {
     /// An earlier version of a corrected review; the first is 1
     #[arg(long, value_name = "NUMBER")]
     signed_version: Option<usize>,
+    #[command(flatten)]
+    package: package::PackageOptions,
     #[command(flatten)]
     language: LanguageOption,
     /// Overwrite the file if it exists
@@ -46,7 +53,12 @@ pub(crate) async fn run(
 ) -> Result<(), Failure> {
     let formats =
         [ReportFormat::Markdown, ReportFormat::Pdf, ReportFormat::Docx, ReportFormat::Pptx];
-    let format = report_file::format_of(&args.file, &formats)?;
+    let mut formats = formats.map(|it| (it.extension(), Some(it))).to_vec();
+    formats.push((muster_report::package::EXTENSION, None));
+    let Some(format) = files::format_of(&args.file, &formats)? else {
+        return package::save(&args, session, out).await;
+    };
+    args.package.check_unused()?;
     let kind = if args.sites {
         ReportKind::ReportWithSites
     } else if args.full {
@@ -63,16 +75,23 @@ pub(crate) async fn run(
             "Finish a review of another site first",
         ));
     }
-    let options = ReportOptions {
-        kind,
-        language: args.language.locale(),
-        version: args.signed_version,
-        ..ReportOptions::default()
-    };
+    let options = args.options(kind);
+    let overwrite = args.force.into();
     report_file::save(
-        ReportFile { path: &args.file, format, options, overwrite: args.force.into() },
+        ReportFile { path: &args.file, format, options, package: None, overwrite },
         session,
         out,
     )
     .await
+}
+
+impl Args {
+    fn options(&self, kind: ReportKind) -> ReportOptions {
+        ReportOptions {
+            kind,
+            language: self.language.locale(),
+            version: self.signed_version,
+            ..ReportOptions::default()
+        }
+    }
 }

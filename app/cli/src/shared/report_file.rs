@@ -2,7 +2,7 @@
 
 use std::{path::Path, sync::Arc};
 
-use muster_report::{ReportFormat, ReportOptions, share::ShareReport};
+use muster_report::{ReportFormat, ReportOptions, package::PackageContents, share::ShareReport};
 use muster_system::output_files::Overwrite;
 
 use crate::{
@@ -16,6 +16,7 @@ pub(crate) struct ReportFile<'a> {
     pub path: &'a Path,
     pub format: ReportFormat,
     pub options: ReportOptions,
+    pub package: Option<PackageContents>,
     pub overwrite: Overwrite,
 }
 
@@ -29,7 +30,7 @@ pub(crate) async fn save(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let ReportFile { path, format, options, overwrite } = file;
+    let ReportFile { path, format, options, package, overwrite } = file;
     let file = (path.as_os_str() != "-").then(|| path.to_owned());
     // This is checked first, because making a report takes a while.
     file.iter().try_for_each(|it| files::check_can_write(it, overwrite))?;
@@ -40,6 +41,7 @@ pub(crate) async fn save(
         framework: context.framework,
         options,
         format,
+        package,
         profile_dir: Some(session.data_dir().to_owned()),
         file,
         overwrite,

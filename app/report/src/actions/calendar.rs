@@ -20,6 +20,8 @@ use muster_core::{
 };
 use muster_model::content::action::ActionState;
 
+use super::ExportedAction;
+
 /// Maximum length of a line in bytes, without the line break.
 const MAX_LINE: usize = 75;
 
@@ -29,7 +31,11 @@ pub fn write_dates(dates: &[DatedItem]) -> String {
 }
 
 /// Writes the calendar of `actions` and `dates`, called `title`.
-pub(super) fn write_calendar(actions: &[PlanAction], dates: &[DatedItem], title: &str) -> String {
+pub(super) fn write_calendar(
+    actions: &[ExportedAction],
+    dates: &[DatedItem],
+    title: &str,
+) -> String {
     let mut out = CalendarLines::default();
     out.write_line("BEGIN", "VCALENDAR");
     out.write_line("VERSION", "2.0");
@@ -81,12 +87,13 @@ impl CalendarReminder<'_> {
     }
 }
 
-fn write_task(out: &mut CalendarLines, action: &PlanAction) {
+fn write_task(out: &mut CalendarLines, exported: &ExportedAction) {
+    let action = &exported.action;
     out.write_line("BEGIN", "VTODO");
     out.write_line("UID", &format!("muster-action-{}", action.id));
     write_change_times(out, action);
     out.write_text("SUMMARY", &action.title);
-    write_description(out, action);
+    write_description(out, exported);
     if let Some(due) = action.due {
         out.write_line("DUE;VALUE=DATE", &format_day(due));
     }
@@ -151,17 +158,19 @@ fn write_change_times(out: &mut CalendarLines, action: &PlanAction) {
     out.write_line("SEQUENCE", &action.change_times.len().saturating_sub(1).to_string());
 }
 
-fn write_description(out: &mut CalendarLines, action: &PlanAction) {
-    let mut lines: Vec<String> = Vec::new();
-    if !action.description.is_empty() {
-        lines.push(action.description.clone());
-    }
-    if !action.about.is_empty() {
-        lines.push(format!("About: {}", action.about));
-    }
-    if !action.owner_name.is_empty() {
-        lines.push(format!("Owner: {}", action.owner_name));
-    }
+fn write_description(out: &mut CalendarLines, exported: &ExportedAction) {
+    let action = &exported.action;
+    let parts = [
+        ("", action.description.as_str()),
+        ("About: ", &action.about),
+        ("Finding: ", &exported.finding),
+        ("Severity: ", exported.severity),
+        ("Reason: ", &exported.reason),
+        ("Owner: ", &action.owner_name),
+        ("Email: ", &exported.address),
+    ];
+    let filled = parts.into_iter().filter(|(_, text)| !text.is_empty());
+    let lines: Vec<_> = filled.map(|(label, text)| format!("{label}{text}")).collect();
     if !lines.is_empty() {
         out.write_text("DESCRIPTION", &lines.join("\n"));
     }

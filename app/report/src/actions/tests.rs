@@ -27,7 +27,14 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
 
         change_times: Vec::new(),
     };
-    let text = calendar::write_calendar(std::slice::from_ref(&action), &[], "Plan");
+    let exported_actions = [ExportedAction {
+        action: action.clone(),
+        finding: String::new(),
+        severity: "",
+        reason: String::new(),
+        address: String::new(),
+    }];
+    let text = calendar::write_calendar(&exported_actions, &[], "Plan");
     assert!(text.split("\r\n").all(|it| it.len() <= 75), "{text}");
     let lines: Vec<String> = text.replace("\r\n ", "").split("\r\n").map(str::to_owned).collect();
     let title =
@@ -41,7 +48,7 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
     for line in ["BEGIN:VTODO", "END:VTODO"] {
         assert_eq!(lines.iter().filter(|it| *it == line).count(), 1, "{lines:?}");
     }
-    let rows = table_rows(&[action]);
+    let rows = table_rows(&exported_actions);
     assert!(rows.iter().all(|it| it.len() == COLUMNS.len()));
     let sheet = String::from_utf8(sheet::write_csv(&rows)).unwrap();
     assert!(sheet.contains("'=cmd") && !sheet.contains(",=cmd"), "{sheet}");

@@ -272,7 +272,11 @@ fn target_sheet(record: &RecordFacts) -> WorkbookSheet {
 
 /// Returns the actions with their ids, in the language of the report. They can be imported again.
 fn action_sheet(record: &RecordFacts) -> WorkbookSheet {
-    let mut rows = actions::table_rows(&record.action_facts());
+    let mut rows = actions::table_rows(&record.exported_actions);
+    // The record has no email addresses, which are the last column.
+    for row in &mut rows {
+        row.pop();
+    }
     csv::sheet_language().translate_actions(&mut rows);
     WorkbookSheet::of_text(tr!("reports-sheet-actions"), rows)
 }

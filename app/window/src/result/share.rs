@@ -1,9 +1,10 @@
-//! The dialog Share on Result and Plan: the choice of page, slides or report, with a preview.
+//! The dialog Share on Result and Plan: the choice of page, slides, report or package, with a preview.
 //!
 //! Language, further formats, the plan by itself and the record, which names people, are behind “Options”.
 
 pub mod data;
 mod options;
+mod package;
 mod plan_file;
 mod preview;
 
@@ -69,6 +70,7 @@ pub struct ShareDraft {
     missing_name: Option<&'static str>,
     options: ReportForm,
     preview: preview::PagePreview,
+    package: package::PackageList,
     plan_file: plan_file::PlanExportDraft,
     /// The dialog that chooses a template for slides: name of the file, and the template.
     template_dialog: Task<(String, Arc<SlideTemplate>), String>,
@@ -89,6 +91,7 @@ pub struct ShareDraft {
 /// Draws the dialog while it is open.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.share.store_results();
+    plan_file::save_chosen_file(cx);
     if let Some((case, mut chosen)) =
         cx.drafts.share.choosing.take_if(|(_, task)| !task.poll().is_running())
         && let Some(path) = chosen.take_value()
@@ -148,8 +151,14 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
         if is_narrow {
             area().id_salt("all").show(ui, |ui| {
                 draw_choices(ui, cx, input);
-                draw_saving(ui, cx);
-                draw_view(ui, cx, input);
+                // A package's files are to be checked before it is saved.
+                if cx.drafts.share.options.kind == ReportKind::Package {
+                    draw_view(ui, cx, input);
+                    draw_saving(ui, cx, input);
+                } else {
+                    draw_saving(ui, cx, input);
+                    draw_view(ui, cx, input);
+                }
             });
             return;
         }
@@ -161,7 +170,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
                 let height = height - SAVING_HEIGHT;
                 let area = area().max_height(height).min_scrolled_height(height).auto_shrink(false);
                 area.id_salt("choices").show(ui, |ui| draw_choices(ui, cx, input));
-                draw_saving(ui, cx);
+                draw_saving(ui, cx, input);
             });
         });
     });
@@ -200,6 +209,8 @@ fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput)
         options::draw_version_choice(ui, &mut draft.options, input);
         options::ui(ui, draft, input.data_dir.as_deref());
         layout::section(ui, tr!("plan-hand-out"), |ui| plan_file::ui(ui, cx));
+    } else if draft.options.kind == ReportKind::Package {
+        package::ui(ui, cx, input);
     } else {
         draft.preview.ui(ui, input, &draft.options);
     }
@@ -227,11 +238,16 @@ fn draw_choices(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInp
             tr!("board-share-report"),
             tr!("board-share-report-about"),
         ),
+        (ReportKind::Package, icon::PACKAGE, tr!("package-title"), tr!("package-about")),
     ] {
         if layout::choice_card(ui, icon, &PageHead { title, subtitle }, options.kind == kind)
             .clicked()
         {
             options.set_kind(kind);
+            if kind == ReportKind::Package {
+                // The user has to see its files before saving them.
+                cx.drafts.share.view = Some(ShareView::Preview);
+            }
         }
     }
     if options.kind == ReportKind::Report
@@ -287,8 +303,11 @@ fn store_decision(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws the format, and the button that saves the file.
-fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let refusal = prepare_decision(cx).and_then(Result::err);
+fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) {
+    let refusal = prepare_decision(cx).and_then(Result::err).or_else(|| {
+        let draft = &mut cx.drafts.share;
+        draft.package.contents(input, &draft.options).err()
+    });
     let draft = &mut cx.drafts.share;
     let has_options = draft.view == Some(ShareView::Options);
     ui.horizontal(|ui| {
@@ -326,6 +345,7 @@ fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         ReportKind::Page => tr!("board-share-page-save"),
         ReportKind::Slides => tr!("board-share-slides-save"),
         ReportKind::Report | ReportKind::ReportWithSites => tr!("board-share-report-save"),
+        ReportKind::Package => tr!("package-save"),
         ReportKind::Record => tr!("report-record-save"),
     };
     let is_saved = matches!(draft.result, Some(Ok(_)))
@@ -372,13 +392,20 @@ impl ShareDraft {
 
 /// Asks for the path of the report.
 fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, input: ReportInput) {
+    let package = match cx.drafts.share.package.contents(&input, form) {
+        Ok(package) => package,
+        Err(reason) => {
+            cx.drafts.share.result = Some(Err(reason));
+            return;
+        }
+    };
     let path = files::choose_new_file(
         ui.ctx(),
         &form.file_name(&input.workspace.workspace, &input.review, input.today),
     );
     cx.drafts.share.result = None;
     cx.drafts.share.exported = Some(form.clone());
-    cx.drafts.share.choosing = Some((input.into_case(form), path));
+    cx.drafts.share.choosing = Some((ShareReport { package, ..input.into_case(form) }, path));
 }
 
 fn draw_export_state(ui: &mut Ui, draft: &ShareDraft, effects: &mut Effects) {

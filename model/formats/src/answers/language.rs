@@ -50,6 +50,9 @@ const ACTION_HEADINGS: GermanNames = &[
     ("about", "Bezug"),
     ("overdue", "Überfällig"),
     ("review", "Durchgang"),
+    ("finding", "Feststellung"),
+    ("severity", "Schweregrad"),
+    ("reason", "Begründung"),
 ];
 /// Words in cells. If an English word has several translations, the first is written and all are read.
 const WORDS: GermanNames = &[

@@ -61,10 +61,10 @@ fn a_plan_file_contains_every_action_and_no_formulas() {
     let source = ReportSource { workspace: &snapshot, review, framework };
     let today = "2026-12-25".parse().unwrap();
     for format in PlanFormat::ALL {
-        let report = actions::make_plan_file(source, format, today).unwrap();
+        let report = actions::make_plan_file(source, None, format, today).unwrap();
         check_actions(&report, format);
         assert_eq!(report.actions, 2, "{}", format.name());
-        let again = actions::make_plan_file(source, format, today).unwrap();
+        let again = actions::make_plan_file(source, None, format, today).unwrap();
         assert_eq!(again, report, "{} differs", format.name());
         let text = match format {
             PlanFormat::Xlsx => {
@@ -81,7 +81,7 @@ fn a_plan_file_contains_every_action_and_no_formulas() {
             assert!(text.contains(needle), "{} lacks {needle}: {text}", format.name());
         }
     }
-    let csv = actions::make_plan_file(source, PlanFormat::Csv, today).unwrap().bytes;
+    let csv = actions::make_plan_file(source, None, PlanFormat::Csv, today).unwrap().bytes;
     let csv = String::from_utf8(csv).unwrap();
     assert!(csv.contains(",in progress,,Elmwick Crewing,2026-12-24,"), "{csv}");
     assert!(csv.contains(",yes,"), "one is overdue: {csv}");

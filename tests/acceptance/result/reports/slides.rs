@@ -135,7 +135,7 @@ fn an_action_is_shortened_only_to_leave_room_for_its_owner() {
         sample.edit(FOUNDER, Edit::Plan { assessment, entries: entries.collect() });
         let files = presentation(&mut sample, &ReportOptions::default());
         let (slide, notes) = slide_with(&files, "Plan and cost");
-        assert_eq!(slide.contains(&title), is_whole, "{slide}");
+        assert_eq!(slide.contains(&format!(">{title}<")), is_whole, "{slide}");
         assert!(slide.contains("Lamp keepers") && notes.contains(&title), "{slide}");
     }
 }

@@ -64,6 +64,7 @@ const AREAS: &[MessageArea] = &[
     area!("new-review"),
     area!("notes"),
     area!("overview"),
+    area!("package"),
     area!("page"),
     area!("people"),
     area!("plan"),

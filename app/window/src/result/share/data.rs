@@ -1,6 +1,6 @@
 //! Model of the dialog Share: the chosen options with their names, and the input of a report.
 
-use std::{path::PathBuf, sync::Arc};
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use muster_base::time::Date;
 use muster_core::{
@@ -10,7 +10,11 @@ use muster_core::{
 };
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::snapshot::{Review, Workspace};
-use muster_report::{ReportFormat, ReportKind, ReportOptions, share::ShareReport};
+use muster_report::{
+    ReportFormat, ReportKind, ReportOptions,
+    package::{self, EntryKey},
+    share::ShareReport,
+};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
@@ -34,6 +38,8 @@ pub struct ReportForm {
     pub language: Option<Locale>,
     /// Number of an earlier version of the review; `None` for the current one.
     pub version: Option<usize>,
+    /// The files of a package that the user has ticked or unticked.
+    pub package_choices: BTreeMap<EntryKey, bool>,
 }
 
 impl Default for ReportForm {
@@ -46,6 +52,7 @@ impl Default for ReportForm {
             uses_profile: true,
             language: None,
             version: None,
+            package_choices: BTreeMap::new(),
         }
     }
 }
@@ -86,6 +93,7 @@ impl ReportForm {
                 tr!("report-file-full")
             }
             ReportKind::Page => tr!("report-file-summary"),
+            ReportKind::Package => tr!("package-file"),
             ReportKind::Record => tr!("report-file-record"),
         };
         let site = site_name(workspace, review.assessment);
@@ -103,7 +111,12 @@ impl ReportForm {
         } else {
             review.title.clone()
         };
-        client_file_name(&[&workspace.name, &site, kind, &when, &version], self.format.extension())
+        let extension = if self.kind == ReportKind::Package {
+            package::EXTENSION
+        } else {
+            self.format.extension()
+        };
+        client_file_name(&[&workspace.name, &site, kind, &when, &version], extension)
     }
 }
 
@@ -131,7 +144,7 @@ impl PartialEq for ReportInput {
 }
 
 impl ReportInput {
-    /// Returns the use case that saves the report of `form`. It still lacks its file.
+    /// Returns the use case that saves the report of `form`. It still lacks its file, and the contents of a package.
     pub fn into_case(self, form: &ReportForm) -> ShareReport {
         ShareReport {
             workspace: Arc::clone(&self.workspace.workspace),
@@ -139,6 +152,7 @@ impl ReportInput {
             framework: self.framework,
             options: form.to_report_options(self.today),
             format: form.format,
+            package: None,
             profile_dir: self.data_dir.filter(|_| form.uses_profile),
             file: None,
             overwrite: Overwrite::Allowed,

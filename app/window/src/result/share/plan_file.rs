@@ -1,11 +1,16 @@
 //! The part of the options in Share that saves the plan as a table or a calendar.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Arc};
 
 use egui::Ui;
-use muster_core::{import::file_kind::client_file_name, plan::sites::site_name, text::i18n::tr};
-use muster_report::actions::{self, PlanFormat};
-use muster_system::local_time;
+use muster_core::{
+    import::file_kind::client_file_name,
+    plan::sites::site_name,
+    text::i18n::tr,
+    use_case::{FollowUp, Outcome},
+};
+use muster_report::actions::{PlanFormat, PlanSaved, SavePlan};
+use muster_system::{local_time, output_files::Overwrite};
 
 use crate::{
     command::Effects,
@@ -20,18 +25,24 @@ use crate::{
 /// The running export, and the result of the last one.
 #[derive(Debug, Default)]
 pub(super) struct PlanExportDraft {
-    /// Path of the file, and number of actions in it.
-    running: Task<(PathBuf, usize), String>,
-    /// Path and number of actions of the last export, or the reason why it failed.
-    result: Option<Result<(PathBuf, usize), String>>,
+    /// The export whose file the user is choosing.
+    choosing: Option<(SavePlan, Task<PathBuf, String>)>,
+    running: Task<Outcome<PlanSaved>>,
+    /// Outcome of the last export, or the reason why it failed.
+    result: Option<Result<Outcome<PlanSaved>, String>>,
 }
 
 /// Draws the available formats, and the result of the last export.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.share.plan_file;
-    draft.result = draft.running.take().or(draft.result.take());
+    draft.result = draft
+        .running
+        .take()
+        .map(|it| it.map_err(|err| describe_failure(&err)))
+        .or(draft.result.take());
     let mut chosen = None;
-    let busy = draft.running.is_running().then_some(tr!("plan-being-written"));
+    let busy = (draft.running.is_running() || draft.choosing.is_some())
+        .then_some(tr!("plan-being-written"));
     ui.horizontal_wrapped(|ui| {
         for (format, label) in [
             (PlanFormat::Csv, tr!("plan-form-csv")),
@@ -54,11 +65,11 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 fn draw_result(ui: &mut Ui, draft: &PlanExportDraft, effects: &mut Effects) {
     match &draft.result {
-        Some(Ok((path, actions))) => {
-            let sentence = tr!("plan-read-again", n = *actions);
-            let headline = tr!("plan-saved-as", path = path.display().to_string());
-            feedback::done_card(ui, &headline, &sentence, |ui| {
-                files::draw_saved_file_actions(ui, effects, path);
+        Some(Ok(outcome)) => {
+            feedback::done_card(ui, &outcome.headline, &outcome.paragraph(), |ui| {
+                if let Some(FollowUp::Open(path)) = &outcome.follow_up {
+                    files::draw_saved_file_actions(ui, effects, path);
+                }
             });
         }
         Some(Err(reason)) => {
@@ -68,31 +79,36 @@ fn draw_result(ui: &mut Ui, draft: &PlanExportDraft, effects: &mut Effects) {
     }
 }
 
-/// Asks for a path and writes the plan there.
+/// Asks for the path of the file.
 fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
     let (Some(synced), Some(review), Some(framework)) =
         (cx.synced_workspace(), cx.review(), cx.framework())
     else {
         return;
     };
-    let synced = synced.clone();
-    let review = review.clone();
-    let framework = framework.clone();
-    let today = local_time::local_day(cx.now);
     let site = site_name(&synced.workspace, review.assessment);
     let name =
         client_file_name(&[&synced.workspace.name, &site, tr!("plan-title")], format.extension());
-    let write = move || {
-        let source = muster_report::ReportSource {
-            workspace: &synced.workspace,
-            review: &review,
-            framework: &framework,
-        };
-        let file = actions::make_plan_file(source, format, today)
-            .map_err(|err| describe_failure(&err.advice()))?;
-        Ok((file.bytes, file.actions))
+    let case = SavePlan {
+        workspace: Arc::clone(&synced.workspace),
+        review: Arc::clone(review),
+        framework: Arc::clone(framework),
+        format,
+        today: local_time::local_day(cx.now),
+        file: PathBuf::new(),
+        overwrite: Overwrite::Allowed,
     };
     let draft = &mut cx.drafts.share.plan_file;
     draft.result = None;
-    draft.running = files::save_with(ui.ctx(), &name, write);
+    draft.choosing = Some((case, files::choose_new_file(ui.ctx(), &name)));
+}
+
+/// Saves the plan once the user has chosen its file. Called in every frame.
+pub(super) fn save_chosen_file(cx: &mut PageContext<'_, Drafts>) {
+    let chosen = cx.drafts.share.plan_file.choosing.take_if(|(_, task)| !task.poll().is_running());
+    if let Some((case, mut chosen)) = chosen
+        && let Some(file) = chosen.take_value()
+    {
+        cx.drafts.share.plan_file.running = cx.run_quietly(SavePlan { file, ..case });
+    }
 }

@@ -1,0 +1,268 @@
+//! The package for an auditor: a zip file with the report, a table of ratings and checks, and the attachments.
+//!
+//! **Invariants:**
+//! - Nothing that Muster writes into it names a respondent as such, or has their level or note. So an attachment of an
+//!   answer loses its name, and neither its position nor its time depends on its author.
+//! - It is made from what the readers of a file may see, so it has nothing from a review that is still blind.
+//! - Every path is [made by Muster](paths), whatever a file or a question is called.
+
+mod paths;
+mod ratings;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    io::{Cursor, Write as _},
+};
+
+use muster_base::ids::{FileId, MemberId, NodeId};
+use muster_core::{
+    brief::listed_checks,
+    collect::file_status::describe_file_status,
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+        labels,
+    },
+    use_case::CaseError,
+};
+use muster_scoring::{
+    answer::{
+        evidence::{Evidence, FileRef},
+        judgement::Check,
+    },
+    framework::Node,
+};
+use muster_sync::node::{NodeHandle, state::SyncedWorkspace};
+use zip::{DateTime, ZipWriter, result::ZipError, write::SimpleFileOptions};
+
+use self::paths::PackagePaths;
+use crate::{ReportError, ReportFormat, ReportOptions, ReportSource};
+
+/// Extension of a package.
+pub const EXTENSION: &str = "zip";
+
+/// Extensions of files that Muster never reads as a reply. A saved email can have any other.
+const NEVER_REPLIES: [&str; 13] = [
+    "pdf", "docx", "pptx", "odt", "odp", "png", "jpg", "jpeg", "gif", "tif", "tiff", "webp", "zip",
+];
+
+/// Identifies a file of a package, in any language and format.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum EntryKey {
+    Report,
+    Ratings,
+    Attachment(NodeId, FileId),
+}
+
+/// A file that a package can have.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PackageEntry {
+    key: EntryKey,
+    path: String,
+    attachment: Option<PackageAttachment>,
+}
+
+/// The origin of an attached file. Only the author of the package sees it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PackageAttachment {
+    pub by: MemberId,
+    pub piece: Evidence,
+    /// Whether it may be the reply that an answer was imported from, which has its sender's name, levels and notes.
+    pub may_be_reply: bool,
+}
+
+impl PackageEntry {
+    pub fn key(&self) -> &EntryKey {
+        &self.key
+    }
+
+    /// Returns its path in the archive.
+    pub fn path(&self) -> &str {
+        &self.path
+    }
+
+    /// Returns its origin, unless it is the report or the table.
+    pub fn attachment(&self) -> Option<&PackageAttachment> {
+        self.attachment.as_ref()
+    }
+
+    /// Returns whether it is wanted, given the user's `choices`.
+    pub fn is_chosen(&self, choices: &BTreeMap<EntryKey, bool>) -> bool {
+        let is_usual = self.attachment.as_ref().is_none_or(|it| !it.may_be_reply);
+        choices.get(&self.key).copied().unwrap_or(is_usual)
+    }
+
+    /// Says why it isn't on this device; `None` if it is.
+    pub fn describe_absence(&self, synced: &SyncedWorkspace) -> Option<String> {
+        let EntryKey::Attachment(_, file) = self.key else { return None };
+        let status = describe_file_status(synced, file, self.attachment.as_ref()?.by);
+        (!status.is_here).then_some(status.sentence)
+    }
+}
+
+/// The files that the user has chosen for a package.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct PackageContents {
+    pub included: Vec<PackageEntry>,
+    /// Those that haven't arrived on this device. The table lists them.
+    pub missing: Vec<PackageEntry>,
+}
+
+impl PackageContents {
+    /// Sorts out the `entries` that are chosen.
+    pub fn new(
+        entries: &[PackageEntry],
+        choices: &BTreeMap<EntryKey, bool>,
+        synced: &SyncedWorkspace,
+    ) -> Self {
+        let chosen = entries.iter().filter(|it| it.is_chosen(choices)).cloned();
+        let (included, missing) = chosen.partition(|it| it.describe_absence(synced).is_none());
+        Self { included, missing }
+    }
+
+    /// Writes the archive around the finished `report`. It fails if any of the included files can't be opened.
+    pub(crate) async fn write(
+        &self,
+        node: &NodeHandle,
+        source: ReportSource<'_>,
+        options: &ReportOptions,
+        report: &[u8],
+    ) -> Result<Vec<u8>, CaseError> {
+        if self.included.is_empty() {
+            return Err(Advice::new(tr!("package-empty"), "").into());
+        }
+        let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+        // The time of an attachment would tell who added it. Most are compressed already, so more effort gains little.
+        let format = SimpleFileOptions::default().last_modified_time(DateTime::default());
+        let format = format.compression_level(Some(1));
+        for PackageEntry { key, path, .. } in &self.included {
+            let bytes = match key {
+                EntryKey::Report => report.to_vec(),
+                EntryKey::Ratings => {
+                    with_rated_review(source, options, |it| ratings::write_table(it, self))?
+                }
+                EntryKey::Attachment(_, file) => {
+                    let opened = node.open_file(source.workspace.id, *file).await.map_err(|err| {
+                        let why = labels::lower_first(&advice::on_command(&err).headline);
+                        Advice::new(
+                            tr!("package-unopened", file = path, why = why),
+                            tr!("package-unopened-remedy"),
+                        )
+                    });
+                    opened?.bytes
+                }
+            };
+            archive.start_file(path.as_str(), format).map_err(|err| to_error(&err))?;
+            archive.write_all(&bytes).map_err(|err| to_error(&err.into()))?;
+        }
+        Ok(archive.finish().map_err(|err| to_error(&err))?.into_inner())
+    }
+}
+
+fn to_error(err: &ZipError) -> ReportError {
+    ReportError::Format { format: "ZIP", why: err.to_string() }
+}
+
+/// Lists the files of a package whose report has this `format`, in the order of the framework.
+pub fn list_entries(
+    source: ReportSource<'_>,
+    options: &ReportOptions,
+    format: ReportFormat,
+) -> Result<Vec<PackageEntry>, ReportError> {
+    with_rated_review(source, options, |source| {
+        let own = |key, stem: &str, format: ReportFormat| PackageEntry {
+            key,
+            path: format!("{stem}.{}", format.extension()),
+            attachment: None,
+        };
+        let mut entries = vec![
+            own(EntryKey::Report, tr!("report-file-full"), format),
+            own(EntryKey::Ratings, tr!("package-file-ratings"), ReportFormat::Xlsx),
+        ];
+        let names = source.workspace.members.values().map(|it| it.name.as_str());
+        let mut paths = PackagePaths::new(tr!("package-folder"), names);
+        let checks = checks_by_question(source);
+        for question in source.framework.questions() {
+            let checks = checks.get(&question.id).map(Vec::as_slice).unwrap_or_default();
+            entries.extend(list_attachments(source, question, checks, &mut paths));
+        }
+        Ok(entries)
+    })
+}
+
+/// Runs `work` on the review whose rating the report shows, as its readers may see it.
+fn with_rated_review<R>(
+    source: ReportSource<'_>,
+    options: &ReportOptions,
+    work: impl FnOnce(ReportSource<'_>) -> Result<R, ReportError>,
+) -> Result<R, ReportError> {
+    source.for_readers(options.language, options.version, |source| {
+        source.rated().ok_or(ReportError::NoResult)?.gather(work)
+    })
+}
+
+/// Returns the check that counts for each question, followed by a later one.
+fn checks_by_question(source: ReportSource<'_>) -> BTreeMap<NodeId, Vec<Check>> {
+    let counted = source.review.inputs.iter().flat_map(|it| it.checks.clone());
+    let mut all: BTreeMap<NodeId, Vec<Check>> = BTreeMap::new();
+    for (question, check) in counted.chain(listed_checks(source.workspace, source.review)) {
+        all.entry(question).or_default().push(check);
+    }
+    all.values_mut().for_each(Vec::dedup);
+    all
+}
+
+/// Lists the files of the `checks` of `question`, and then those of the answers that count.
+fn list_attachments(
+    source: ReportSource<'_>,
+    question: &Node,
+    checks: &[Check],
+    paths: &mut PackagePaths,
+) -> Vec<PackageEntry> {
+    let subject = labels::question_subject(source.framework, question);
+    let of_checks = checks.iter().flat_map(|check| {
+        check.evidence.iter().filter_map(|piece| {
+            let file = piece.file_ref()?;
+            // The report calls it by its name, which a facilitator gave it for all members to read.
+            let title =
+                format!("{} {}", tr!("package-file-check"), paths::split_name(&file.name).0);
+            let attachment =
+                PackageAttachment { by: check.by, piece: piece.clone(), may_be_reply: false };
+            Some((file, attachment, title))
+        })
+    });
+    let of_answers = answer_files(source, &question.id).into_iter();
+    let mut seen = BTreeSet::new();
+    of_checks
+        .chain(of_answers.map(|(file, attachment)| (file, attachment, String::new())))
+        .filter(|(file, ..)| seen.insert(file.id))
+        .map(|(file, attachment, title)| PackageEntry {
+            key: EntryKey::Attachment(question.id.clone(), file.id),
+            path: paths.add(&subject, &title, paths::split_name(&file.name).1),
+            attachment: Some(attachment),
+        })
+        .collect()
+}
+
+/// Returns the files of the answers to `question`, ordered by their ids, which are random.
+fn answer_files(source: ReportSource<'_>, question: &NodeId) -> Vec<(FileRef, PackageAttachment)> {
+    // Other members can open only their own files, so every one in their package would be known as theirs.
+    if !source.workspace.reads_notes() {
+        return Vec::new();
+    }
+    let mut files = Vec::new();
+    for (by, answer) in source.review.answers_with_free_text(question) {
+        let is_recorded = answer.recording.is_some() || source.workspace.is_guest(by);
+        for piece in &answer.evidence {
+            let Some(file) = piece.file_ref() else { continue };
+            let extension = paths::split_name(&file.name).1.to_lowercase();
+            // Nothing marks a kept reply, except that it gets neither a kind nor a date.
+            let is_plain = piece.kind().is_empty() && piece.date().is_none();
+            let may_be_reply = ["eml", "msg"].contains(&extension.as_str())
+                || is_recorded && is_plain && !NEVER_REPLIES.contains(&extension.as_str());
+            files.push((file, PackageAttachment { by, piece: piece.clone(), may_be_reply }));
+        }
+    }
+    files.sort_by_key(|(file, _)| file.id);
+    files
+}
