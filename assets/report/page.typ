@@ -21,7 +21,7 @@
 
 #let line-of(words, ..style) = if words != "" { par(text(..style, words)) }
 
-#let caption(words) = if words != "" { heading(level: 1, outlined: false, bookmarked: true, words) }
+#let caption(words) = if words != "" { heading(depth: 1, outlined: false, bookmarked: true, words) }
 
 #let marks = (
   cross: text(fill: alert, weight: 600, "×"),

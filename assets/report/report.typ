@@ -41,22 +41,35 @@
   heading(level: level, outlined: outlined, bookmarked: true, words)
 }
 
-#let chip(position, words) = box(
-  fill: rgb(position.fill),
-  radius: 2.5pt,
-  inset: (x: 4.5pt),
-  outset: (y: 2.6pt),
-  text(fill: rgb(position.ink), weight: 600, size: 0.9em, words),
-)
+// A mark for each level of a scale, filled up to the one reached.
+#let pips((index, count)) = if count <= 6 {
+  for n in range(count) {
+    box(width: 5.5pt, height: 5.5pt, radius: 1.2pt, fill: if n <= index { accent } else { hair })
+    h(1.5pt)
+  }
+  h(2.5pt)
+}
 
-#let facts(all) = table(
-  columns: (38mm, 1fr),
+#let a-line(it) = {
+  if it.style == "severity" { severity(it.detail) }
+  else if it.style == "level" { pips(it.detail) + it.text }
+  else if it.style == "strong" { text(weight: 600, it.text) }
+  else if it.style == "muted" { text(fill: muted, size: 0.93em, it.text) }
+  else if it.style == "advice" { text(fill: accent, it.text) }
+  else if it.style == "alert" { text(fill: alert, size: 0.93em, it.text) }
+  else { it.text }
+}
+
+// Whether a text is too long to be kept on one page.
+#let is-long(texts) = texts.map(it => it.len() + 60 * it.split("\n").len()).sum(default: 0) > 1800
+
+#let facts(all, width: 38mm) = table(
+  columns: (width, 1fr),
   stroke: none,
-  inset: (x: 0pt, y: 3.2pt),
-  ..all.map(it => (
-    text(fill: muted, it.at(0)),
-    // Hashes have no place to break.
-    if it.at(1).len() > 60 and not it.at(1).contains(" ") { text(size: 8pt, it.at(1)) } else { it.at(1) },
+  inset: (x: 0pt, y: 3.6pt),
+  ..all.map(((label, value)) => (
+    table.cell(breakable: is-long((value,)), inset: (right: 8pt), text(fill: muted, label)),
+    table.cell(breakable: is-long((value,)), value),
   )).flatten(),
 )
 
@@ -65,43 +78,51 @@
 #let a-table(it) = {
   if it.caption != "" { block(above: 12pt, below: 6pt, sticky: true, text(weight: 600, it.caption)) }
   set text(size: 8.6pt)
+  set par(leading: 0.55em)
   show table.cell.where(y: 0): set text(fill: muted, size: 7.8pt)
-  table(
+  let last = it.columns.len() - 1
+  let a-row(row) = {
+    let breakable = row.any(cell => is-long(cell.map(line => line.text)))
+    row.map(cell => table.cell(breakable: breakable, cell.map(a-line).join(linebreak())))
+  }
+  block(above: 6pt, below: 8pt, table(
     columns: it.columns.map(column => column.share * 1fr),
     align: (x, y) => start(it.columns.at(x).align) + top,
     stroke: (x, y) => (bottom: if y == 0 { 0.7pt + rgb("#b9b9b3") } else { 0.4pt + hair }),
-    inset: (x: 6pt, y: 4.2pt),
+    inset: (x, y) => (left: 0pt, right: if x == last { 0pt } else { 8pt }, y: if y == 0 { 4pt } else { 5.5pt }),
     table.header(..it.columns.map(column => column.title)),
-    ..it.rows.map(row => row.enumerate().map(((x, cell)) => {
-      if cell.position != none { chip(cell.position, cell.text) }
-      // Figures stand below each other. Hyphens would become as wide as digits, so words keep their own widths.
-      else if it.columns.at(x).align == "end" { text(number-width: "tabular", cell.text) }
-      else { cell.text }
-    })).flatten(),
-  )
+    ..it.rows.map(a-row).flatten(),
+  ))
 }
 
 #let a-finding(it) = block(
   width: 100%,
-  above: 16pt,
+  above: 10pt,
   stroke: (top: 0.5pt + hair),
-  inset: (top: 13pt),
-  breakable: it.fields.map(field => field.at(1).len() + 80 * field.at(1).split("\n").len()).sum(default: 0) > 2000,
+  inset: (top: 11pt),
+  breakable: is-long(it.fields.map(field => field.at(1))),
   {
-    block(sticky: true, below: 8pt, grid(
+    block(sticky: true, below: 6pt, grid(
       columns: (1fr, auto),
       column-gutter: 12pt,
+      row-gutter: 6pt,
       titled(2, 11pt, 0pt, 0pt, false, it.title), severity(it.severity),
+      text(size: 8pt, fill: muted, it.reference),
     ))
-    if it.fields.len() > 0 {
-      table(
-        columns: (44mm, 1fr),
-        stroke: none,
-        inset: (x: 0pt, y: 5pt),
-        ..it.fields.map(((label, value)) => (text(fill: muted, label), value)).flatten(),
-      )
-    }
+    set text(size: 9pt)
+    if it.fields.len() > 0 { facts(it.fields, width: 32mm) }
   },
+)
+
+#let callout((lead, words)) = block(
+  width: 100%,
+  fill: rgb("#e9edfb"),
+  radius: 5pt,
+  inset: (x: 10pt, y: 8pt),
+  above: 9pt,
+  below: 8pt,
+  breakable: false,
+  text(size: 9pt, text(weight: 600, lead) + " " + words),
 )
 
 #let note(words) = block(
@@ -115,7 +136,7 @@
 )
 
 #let signatures(all) = for it in all {
-  block(above: 34pt, breakable: false, grid(
+  block(above: 28pt, breakable: false, grid(
     columns: (1fr, 1fr, 32mm),
     column-gutter: 12pt,
     row-gutter: 4pt,
@@ -124,38 +145,81 @@
   ))
 }
 
+#let a-chart(it) = image(bytes(it.svg), format: "svg", alt: it.alt, width: calc.min(it.width * 0.75, 482) * 1pt)
+
 #let a-block(it) = {
   if it.kind == "heading" { titled(2, 11pt, 15pt, 7pt, false, it.text) }
   else if it.kind == "text" { par(it.text) }
   else if it.kind == "note" { note(it.text) }
+  else if it.kind == "callout" { callout(it.items) }
   else if it.kind == "list" { list(..it.items) }
   else if it.kind == "facts" { facts(it.items) }
   else if it.kind == "aside" { par(text(size: 8.6pt, fill: muted, it.text)) }
   else if it.kind == "finding" { a-finding(it) }
   else if it.kind == "table" { a-table(it) }
   else if it.kind == "chart" {
-    block(above: 10pt, below: 12pt, breakable: false, image(bytes(it.svg), format: "svg", alt: it.alt, width: calc.min(it.width * 0.75, 482) * 1pt))
+    block(above: 10pt, below: 12pt, breakable: false, a-chart(it))
   }
   else if it.kind == "signatures" { signatures(it.items) }
 }
 
-#page(
-  margin: (x: 17mm, top: 18mm, bottom: 16mm),
-  header: text(size: 9pt, fill: warm-ink, weight: 600, data.page.notice),
-  footer: none,
-  board-page(data),
-)
-
-#if data.facts.len() > 0 {
-  block(below: 14pt, text(size: 19pt, weight: 600, data.title))
-  facts(data.facts)
-  v(6pt)
-  show outline.entry: set block(above: 6pt)
-  outline(title: none, depth: 1)
+#let cover(it) = {
+  let pale = rgb("#c9d3f5")
+  // A long list of contents takes room from the coloured part.
+  let is-crowded = data.sections.len() > 14
+  let height = if is-crowded { 125mm } else { 160mm }
+  let content = {
+    block(width: 100%, height: height - 22mm, inset: (bottom: 16mm), {
+      set text(fill: white)
+      v(1fr)
+      block(text(size: 15pt, fill: pale, it.client))
+      block(above: 16pt, below: 18pt, title(text(size: if data.title.len() > 50 { 19pt } else { 30pt }, weight: 600, data.title)))
+      block(text(size: 15pt, fill: pale, it.occasion))
+      v(0.8fr)
+      if it.result != "" { block(below: 12pt, text(size: 22pt, weight: 600, it.result)) }
+      line-of(it.remark, size: 12pt, fill: pale)
+    })
+    v(6mm)
+    show outline.entry: entry => block(
+      width: 100%,
+      spacing: 0pt,
+      inset: (y: if is-crowded { 3.5pt } else { 6.5pt }),
+      stroke: (bottom: 0.5pt + hair),
+      link(entry.element.location(), entry.body() + h(1fr) + entry.page()),
+    )
+    grid(columns: (1.5fr, 1fr), column-gutter: 14mm, outline(title: none, depth: 1), {
+      v(6.5pt)
+      for (label, value) in it.facts { block(below: 14pt, text(fill: muted, label) + linebreak() + value) }
+      if data.logo != none { image(data.logo, alt: data.labels.logo, width: 45mm, height: 16mm, fit: "contain") }
+    })
+  }
+  page(header: none, footer: running, background: place(top, rect(width: 100%, height: height, fill: rgb("#162353"))), content)
 }
 
+#if data.cover != none { cover(data.cover) }
+
+#page(
+  margin: (x: 17mm, top: 18mm, bottom: 16mm),
+  header: align(if data.cover == none { left } else { right }, box(width: if data.cover == none { 100% } else { 75% }, text(size: 9pt, fill: warm-ink, weight: 600, data.page.notice))),
+  footer: none,
+  if data.cover == none { board-page(data) } else {
+    // The page is full, so its heading stands in the margin.
+    place(top + left, dy: -8mm, titled(1, 11pt, 0pt, 0pt, true, data.labels.summary))
+    set heading(offset: 1)
+    board-page(data)
+  },
+)
+
+// A section begins on a new page, unless the one before leaves this much room.
+#let room = 95mm
+
 #for section in data.sections {
-  titled(1, 16pt, 26pt, 12pt, true, section.title)
+  block(above: 28pt, below: 0pt, breakable: false, height: room)
+  v(-room)
+  let heading = titled(1, 17pt, 0pt, 0pt, true, section.title)
+  block(above: 0pt, below: 13pt, sticky: true, if section.gauge == none { heading } else {
+    grid(columns: (1fr, auto), column-gutter: 10pt, align: horizon, heading, a-chart(section.gauge))
+  })
   let kinds = ("heading", ..section.blocks.map(it => it.kind), "heading")
   for (n, it) in section.blocks.enumerate() {
     // A heading and its short introduction stay on the page of what they introduce.

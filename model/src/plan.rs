@@ -6,6 +6,9 @@ mod tick;
 
 pub use self::{
     change_actions::{ChangeActions, CommentOnAction},
-    follow_up::{CompleteRoutine, RequestDecision, SetInterval, WithdrawCompletion, WriteSummary},
+    follow_up::{
+        CompleteRoutine, RequestDecision, SetInterval, WithdrawCompletion, WriteParagraph,
+        WriteSummary,
+    },
     tick::{SetActionState, SetFindingState},
 };

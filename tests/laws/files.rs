@@ -1,14 +1,26 @@
 //! Holds the saved files against the ledger: the page, the report, the slides and the record.
 
-use std::io::{Cursor, read_to_string};
+use std::{
+    collections::BTreeMap,
+    io::{Cursor, read_to_string},
+};
 
-use muster_base::{ids::ReviewId, time::Date};
+use muster_base::{
+    ids::{Name, ReviewId},
+    time::Date,
+};
 use muster_core::{
     result::page::BoardSummary,
-    text::{day::format_near_day, i18n::Locale, labels::format_day, money::format_money},
+    text::{
+        day::format_near_day,
+        i18n::Locale,
+        labels::{format_day, severity},
+        money::format_money,
+    },
 };
 use muster_model::{content::finding::FindingState, snapshot::Workspace};
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
+use muster_scoring::answer::judgement::Severity;
 use serde_json::{Value, json};
 use zip::ZipArchive;
 
@@ -102,6 +114,8 @@ impl Files {
         assert_has(&self.page, &page.total);
         self.name_the_worst(page);
         self.check_report(covered);
+        self.check_chapters(page);
+        self.check_roadmap(page);
         self.check_slides(page, covered);
         let findings = self.record["findings"].as_array().unwrap();
         for finding in covered.findings.values() {
@@ -153,17 +167,84 @@ impl Files {
         assert_eq!(plan.starts_with(&format!(" {overdue} overdue")), overdue > 0, "law 4");
         assert_has(plan, &covered.total());
         for task in &covered.tasks {
-            let row =
-                plan.lines().find(|it| it.starts_with(&format!("| {} ", task.title))).unwrap();
-            let cells: Vec<_> = row.split('|').collect();
+            let has_task = |line: &&str| {
+                line.split("| ").any(|cell| cell.starts_with(&format!("{} ", task.title)))
+            };
+            let rows: Vec<_> = plan.lines().filter(has_task).collect();
+            let [row] = rows[..] else { panic!("law 4: not one row for {task:?}: {plan}") };
             let first = covered.today.estimate(task);
-            for day in first.due.into_iter().chain([task.due]) {
-                assert_has(cells[3], &format_day(day));
+            let days: Vec<_> = first.due.into_iter().chain([task.due]).map(format_day).collect();
+            let mut rest = row.to_owned();
+            for day in &days {
+                assert_has(row, day);
+                rest = rest.replace(day, "");
             }
-            assert!(!cells[4].contains(char::is_numeric), "law 5: the day of a tick: {row}");
+            assert!(!rest.contains(" 20"), "law 5: the day of a tick: {row}");
             for cost in first.cost.iter().chain(&task.cost) {
-                assert_has(cells[5], &format_money(cost));
+                assert_has(row, &format_money(cost));
             }
+        }
+    }
+
+    /// Returns the text below a heading of the report; empty if it has no such section.
+    fn section(&self, heading: &str) -> &str {
+        let rest = self.report.split_once(&format!("\n## {heading}\n")).map_or("", |(_, it)| it);
+        rest.split("\n## ").next().unwrap()
+    }
+
+    /// Laws 4, 8 and 13 for the parts of the report that follow its summary.
+    fn check_chapters(&self, page: &BoardSummary) {
+        let (cover, _) = self.report.split_once("\n## Summary\n").unwrap();
+        assert_has(cover, &page.standing.tier);
+        assert_has(cover, &page.reliance);
+        let without_headline = |text: &str| {
+            let lines = text.trim().lines().map(|it| it.trim_start_matches('#'));
+            lines.collect::<Vec<_>>().join("\n")
+        };
+        assert_eq!(
+            without_headline(self.section("Summary")),
+            without_headline(&self.page),
+            "law 4"
+        );
+        let naming = self.report.lines().filter(|it| it.contains(RESPONDENT));
+        for line in naming {
+            assert!(line.starts_with("- **Participants**"), "law 8: {line}");
+        }
+        for row in &page.scores.rows {
+            let [now, before, _] = &row.texts;
+            let Some((_, rest)) = self.report.split_once(&format!("\n{} scores ", row.title))
+            else {
+                assert!(now.is_empty(), "law 4: no chapter for {}: {}", row.title, self.report);
+                continue;
+            };
+            let lead = rest.lines().next().unwrap();
+            assert!(lead.starts_with(now), "law 4: {now} in the summary, but {lead}");
+            let is_compared = lead.contains(&format!(" was {before}."));
+            assert_eq!(is_compared, !before.is_empty() && !row.is_rise_borrowed, "law 13: {lead}");
+        }
+    }
+
+    /// The roadmap has each open finding of the summary with the same severity, and begins with the worst.
+    fn check_roadmap(&self, page: &BoardSummary) {
+        let recorded = self.record["findings"].as_array().unwrap().iter();
+        let numbers: BTreeMap<Name, &Value> =
+            recorded.map(|it| (Name::nearest(it["id"].as_str().unwrap()), &it["number"])).collect();
+        let roadmap = self.section("Roadmap");
+        for item in page.open.iter().filter(|it| it.state == Some(FindingState::Open)) {
+            let label = severity(item.severity.unwrap());
+            let number = format!("Finding {}: ", numbers[item.finding.as_ref().unwrap()]);
+            let row = roadmap.lines().find(|it| it.contains(&number));
+            assert!(
+                row.is_some_and(|it| it.starts_with(&format!("| {label} |"))),
+                "law 4: {number}{roadmap}"
+            );
+        }
+        let open = page.open.iter().filter(|it| it.state == Some(FindingState::Open));
+        let severities =
+            open.filter_map(|it| it.severity).chain(page.gaps.all.iter().map(|it| it.severity));
+        if let Some(worst) = severities.max().filter(|it| *it >= Severity::High) {
+            let first = roadmap.lines().filter(|it| it.starts_with('|')).nth(2).unwrap();
+            assert!(first.starts_with(&format!("| {} |", severity(worst))), "law 11: {roadmap}");
         }
     }
 

@@ -27,7 +27,11 @@ mod statement;
 mod subject;
 mod wording;
 
-use std::{borrow::Cow, collections::BTreeSet, sync::Arc};
+use std::{
+    borrow::Cow,
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use muster_base::ids::NodeId;
 use muster_model::{
@@ -56,6 +60,7 @@ pub use self::{
     },
     explanation::{ChecklistItem, Explanation, Step, UnratedQuestion},
     findings::{GapAdvice, Strength, describe_done_actions},
+    fix_title::suggest_fix,
     headline::{describe_headline, preview_headline},
     overall::OverallScore,
     rating::{ShortRating, settled_tier},
@@ -65,12 +70,8 @@ pub use self::{
     wording::{BriefFinding, ObservationSource},
 };
 pub(crate) use self::{
-    examination::lacks_rating,
-    explanation::name_some,
-    fix_title::{first_sentence, suggest_fix},
-    scores::format_score,
-    statement::join_counts,
-    wording::describe_findings,
+    examination::lacks_rating, explanation::name_some, fix_title::first_sentence,
+    scores::format_score, statement::join_counts, wording::describe_findings,
 };
 
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
@@ -111,6 +112,9 @@ pub struct Brief {
     pub recalculation: String,
     /// The facilitator's own words.
     pub summary: String,
+    /// The facilitator's words on single dimensions.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub paragraphs: BTreeMap<NodeId, String>,
     /// The worst first.
     pub essentials: Vec<Essential>,
     #[serde(skip)]
@@ -244,6 +248,7 @@ impl Brief {
             unrated_beside_top: examination::name_unrated_beside_top(now).unwrap_or_default(),
             recalculation: describe_recalculation(workspace, review).unwrap_or_default(),
             summary: workspace.written_summary(review).map(|it| it.text).unwrap_or_default(),
+            paragraphs: written_paragraphs(workspace, review),
             essentials: examination::list_essentials(now, &ranked),
             overall: OverallScore::new(&source),
             scores,
@@ -330,6 +335,12 @@ impl Brief {
     pub fn has_result(&self) -> bool {
         !matches!(self.headline, Statement::NoResult(_) | Statement::UnratedEssentials(_))
     }
+}
+
+fn written_paragraphs(workspace: &Workspace, review: &Review) -> BTreeMap<NodeId, String> {
+    let plan = workspace.plans.get(&review.assessment);
+    let paragraphs = plan.into_iter().flat_map(|it| it.paragraphs(review.id));
+    paragraphs.map(|(dimension, text)| (dimension.clone(), text.clone())).collect()
 }
 
 fn missed_tier<'a>(now: ScoredReview<'a>, explanation: &Explanation) -> Option<&'a str> {

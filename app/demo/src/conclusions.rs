@@ -9,7 +9,7 @@ use muster_core::plan::PlanView;
 use muster_model::{
     content::finding::{FindingEntry, FindingState},
     findings::{ChangeFinding, RecordCheck, WriteJudgement},
-    plan::{RequestDecision, SetFindingState, WriteSummary},
+    plan::{RequestDecision, SetFindingState, WriteParagraph, WriteSummary},
     review::Agree,
     series::ChangeSettings,
 };
@@ -27,6 +27,12 @@ use super::{
 };
 
 const SUMMARY: &str = "Our plans exist on paper. We could not warn the piers at night. An alerting service would close that gap.";
+
+/// The dimension that the facilitator comments on, with her words.
+const PARAGRAPH: (&str, &str) = (
+    "staffing",
+    "A small team covers ships and terminals by day, and does it well. At night no one is on call, although the first ferries load at five.",
+);
 
 /// The question of the most urgent finding.
 const MAIN_FINDING: &str = "staffing.on-call";
@@ -199,6 +205,13 @@ async fn write_judgement(
     let text = "Approve €18,000 for on-call cover and €22,000 for an alerting service.".to_owned();
     facilitator.commit(workspace, RequestDecision { review, text }).await?;
     facilitator.commit(workspace, WriteSummary { review, text: SUMMARY.to_owned() }).await?;
+    let (dimension, text) = PARAGRAPH;
+    let paragraph = WriteParagraph {
+        review,
+        dimension: muster_base::ids::Name::nearest(dimension),
+        text: text.to_owned(),
+    };
+    facilitator.commit(workspace, paragraph).await?;
     let mut texts = vec![
         (JudgementKey::PreparedBy, format!("{}, {}", MARA.name, MARA.post)),
         (JudgementKey::Marking, "Confidential".to_owned()),

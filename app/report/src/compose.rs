@@ -1,24 +1,23 @@
 //! Composes the document and the slides from the facts: sections, their order and their texts.
 
-mod actions;
-mod appendix;
 mod applicability;
-mod calculation;
-mod context;
+mod basis;
+mod chapters;
+mod cover;
 mod findings;
-mod gaps;
-mod method;
 mod page;
 mod people;
-mod result;
+mod roadmap;
+mod settings;
 mod sign_off;
 mod sites;
 mod slides;
+mod work;
 
 use muster_model::control::ReviewState;
 
 pub(super) use self::{
-    appendix::describe_level, method::recorded_method_facts, people::people_table,
+    chapters::describe_level, people::people_table, settings::recorded_method_facts,
     slides::compose_slides,
 };
 use muster_core::{
@@ -32,60 +31,49 @@ use muster_core::{
 use super::{
     document::{Block, CellAlign, Document, DocumentCell, DocumentColumn, DocumentSection, Table},
     facts::ReportFacts,
-    options::{ReportKind, ReportOptions, ReportSection},
+    options::{ReportKind, ReportOptions},
     record::{QuestionFacts, RecordFacts},
 };
 
+/// Width of a chart. Pages scale it to three quarters, which gives its text the size of the other text.
+const CHART_WIDTH: f32 = 640.0;
+
 /// Composes the page or the report.
 pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> Document {
-    let one_page = options.kind == ReportKind::Page;
-    let is_included = |it: &ReportSection| {
-        !one_page && (*it != ReportSection::Sites || options.kind == ReportKind::ReportWithSites)
-    };
-    let compose = |section: ReportSection| {
-        let blocks = compose_section(facts, section);
-        (!blocks.is_empty()).then_some(DocumentSection { section, blocks })
-    };
+    let is_report = options.kind != ReportKind::Page;
     Document {
         title: title(facts),
         subtitle: subtitle(facts),
-
         date: facts.review.as_of.to_string(),
-
         draft: draft_notice(facts),
         marking: facts.review.marking.clone(),
-        facts: if one_page {
-            Vec::new()
-        } else {
-            first_page_facts(facts, &facts.review.later_changes)
-        },
+        cover: is_report.then(|| cover::compose_cover(facts)),
         footer: footer(facts),
         logo: options.logo.clone(),
         page: page::compose_page(facts, options),
-        sections: ReportSection::ALL.into_iter().filter(is_included).filter_map(compose).collect(),
+        sections: if is_report { compose_sections(facts, options.kind) } else { Vec::new() },
     }
 }
 
-/// Composes one section of a deliverable.
-fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
-    match section {
-        ReportSection::Findings => findings::compose_findings(facts),
-        ReportSection::Checks => findings::compose_checks(facts),
-        ReportSection::Result => result::compose_result(facts),
-        ReportSection::Applicability => applicability::compose_applicability(facts),
-        ReportSection::Sites => sites::compose_sites(facts),
-        ReportSection::Gaps => gaps::compose_gaps(facts),
-        ReportSection::Actions => actions::compose_actions(facts),
-        ReportSection::Trend => result::compose_trend(facts),
-        ReportSection::Questions if applicability::applicability_table(facts).is_some() => {
-            Vec::new()
-        }
-        ReportSection::Questions => appendix::compose_values(facts),
-        ReportSection::Benchmarks => context::compose_context(facts),
-        ReportSection::People => appendix::compose_participants(facts),
-        ReportSection::Method => method::compose_method(facts),
-        ReportSection::SignOff => sign_off::compose_sign_off(facts),
+/// Composes all that follows the summary. A section with nothing to say is left out.
+fn compose_sections(facts: &ReportFacts, kind: ReportKind) -> Vec<DocumentSection> {
+    let section = |heading: &str, blocks| DocumentSection {
+        heading: heading.to_owned(),
+        gauge: None,
+        blocks,
+    };
+    let mut all = vec![section(tr!("report-section-full-summary"), page::compose_overflow(facts))];
+    if kind == ReportKind::ReportWithSites {
+        all.push(section(tr!("sites-side-by-side"), sites::compose_sites(facts)));
     }
+    all.push(section(tr!("report-section-roadmap"), roadmap::compose_roadmap(facts)));
+    all.push(section(tr!("report-section-findings"), findings::compose_findings(facts)));
+    all.extend(chapters::compose_chapters(facts));
+    all.push(section(tr!("report-section-basis"), basis::compose_basis(facts)));
+    let statement = applicability::compose_applicability(facts);
+    all.push(section(tr!("report-section-applicability"), statement));
+    all.retain(|it| !it.blocks.is_empty());
+    all
 }
 
 fn title(facts: &ReportFacts) -> String {
@@ -124,7 +112,8 @@ fn footer(facts: &ReportFacts) -> String {
     format!("{} · {} · {}{code}", facts.workspace, title(facts), facts.review.title)
 }
 
-fn first_page_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(String, String)> {
+/// Returns the facts that identify the result.
+fn review_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(String, String)> {
     let review = &facts.review;
     let framework = tr!(
         "reports-framework-version",
@@ -166,6 +155,23 @@ pub(super) fn table(
     rows: Vec<Vec<DocumentCell>>,
 ) -> Block {
     Block::Table(Table { caption: caption.to_owned(), columns, rows })
+}
+
+/// Returns a table without the columns that are empty in all `rows`; `None` if there are no rows.
+fn compact_table(
+    mut columns: Vec<DocumentColumn>,
+    mut rows: Vec<Vec<DocumentCell>>,
+) -> Option<Block> {
+    rows.first()?;
+    for column in (0..columns.len()).rev() {
+        if rows.iter().all(|row| row.get(column).is_some_and(|it| it.lines.is_empty())) {
+            columns.remove(column);
+            for row in &mut rows {
+                row.remove(column);
+            }
+        }
+    }
+    Some(table("", columns, rows))
 }
 
 pub(super) fn cells<const N: usize>(all: [String; N]) -> Vec<DocumentCell> {

@@ -58,7 +58,7 @@ impl ReportCounts {
     /// Returns the counts of Word, Markdown and PDF.
     pub(super) fn of_document(document: &Document) -> Self {
         Self {
-            parts: Some(document.sections.len()),
+            parts: Some(document.contents().len()),
             questions: None,
             answers: None,
             rows: None,

@@ -4,12 +4,12 @@
 //! model.
 
 use muster_core::{
-    charts::{ChartScene, colors::PAPER},
-    text::i18n::tr,
+    charts::ChartScene,
+    text::{i18n::tr, labels},
 };
 use muster_scoring::answer::judgement::Severity;
 
-use super::{logo::Logo, options::ReportSection, page::PrintedPage};
+use super::{logo::Logo, page::PrintedPage};
 
 /// A report.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -24,23 +24,38 @@ pub struct Document {
     pub draft: Option<String>,
     /// Mark on every page, such as “Confidential”; may be empty.
     pub marking: String,
-    /// Facts before the sections: labels and values.
-    pub facts: Vec<(String, String)>,
+    /// The first page; `None` if the board summary stands alone.
+    pub cover: Option<Cover>,
     /// Footer of every page.
     pub footer: String,
     /// The user's logo.
     pub logo: Option<Logo>,
-    /// The first page.
+    /// The board summary.
     pub page: PrintedPage,
     /// The sections after it; none if the page stands alone.
     pub sections: Vec<DocumentSection>,
 }
 
+/// The texts of the cover, besides the title and the contents. Those that are empty aren't printed.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+pub struct Cover {
+    pub client: String,
+    /// The kind of document, and the month of its result.
+    pub occasion: String,
+    /// The tier, or else the score.
+    pub result: String,
+    /// The score beside a tier, and any reservation about that tier.
+    pub remark: String,
+    /// Labels and values.
+    pub facts: Vec<(String, String)>,
+}
+
 /// A section of a report.
 #[derive(Debug, Clone, PartialEq)]
 pub struct DocumentSection {
-    /// Subject of the section, which decides its heading.
-    pub section: ReportSection,
+    pub heading: String,
+    /// A small chart beside the heading. The blocks say the same in words.
+    pub gauge: Option<ChartScene>,
     /// Content below the heading.
     pub blocks: Vec<Block>,
 }
@@ -64,7 +79,9 @@ pub enum Block {
     Table(Table),
     /// A chart with a description in text.
     Chart(ChartScene),
-    /// An emphasised notice.
+    /// An emphasised paragraph: its first words, and the rest.
+    Callout([String; 2]),
+    /// A warning.
     Note(String),
     /// Lines for signatures, each with a name.
     Signatures(Vec<String>),
@@ -75,6 +92,8 @@ pub enum Block {
 pub struct FindingSheet {
     pub severity: Severity,
     pub title: String,
+    /// Its number, and the subjects behind it.
+    pub reference: String,
     pub fields: Vec<(String, String)>,
 }
 
@@ -96,12 +115,6 @@ pub(crate) fn severity_colors(severity: Severity) -> [&'static str; 2] {
     }
 }
 
-/// Returns background and text colour of a level on paper, as `#rrggbb`.
-pub(crate) fn level_colors(position: ScalePosition) -> [String; 2] {
-    let fill = PAPER.level(position.index, position.count);
-    [fill, fill.readable_ink()].map(|it| it.to_string())
-}
-
 /// Returns `text`, or its first words and an ellipsis if it has more than `max` characters.
 pub(crate) fn shorten(text: &str, max: usize) -> String {
     if text.chars().count() <= max {
@@ -118,7 +131,7 @@ pub(crate) fn to_float(count: usize) -> f32 {
     u16::try_from(count).unwrap_or(u16::MAX).into()
 }
 
-/// Position of a level on its scale, or of a tier among all tiers. It decides the colour.
+/// Position of a level on its scale, or of a tier among all tiers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ScalePosition {
     /// Index from the lowest level, which has 0.
@@ -157,30 +170,60 @@ pub enum CellAlign {
     End,
 }
 
-/// A cell.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// A cell, with a paragraph for each of its lines.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DocumentCell {
-    /// Its text.
-    pub text: String,
-    /// Position of the level that the cell shows, if it shows one.
-    pub position: Option<ScalePosition>,
+    pub lines: Vec<(LineStyle, String)>,
+}
+
+/// The look of a line in a cell. The text makes sense without it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LineStyle {
+    Plain,
+    Strong,
+    Muted,
+    /// The next step.
+    Advice,
+    /// A delay or an overrun.
+    Alert,
+    /// The label of a severity.
+    Severity(Severity),
+    /// The name of a level, with marks for its position.
+    Level(ScalePosition),
 }
 
 impl DocumentCell {
-    /// Creates a cell with text.
+    /// Creates a cell with plain text.
     pub fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), position: None }
+        Self::default().with(LineStyle::Plain, text)
+    }
+
+    /// Creates a cell with the label of `severity`, or an empty one.
+    pub(crate) fn of_severity(severity: Option<Severity>) -> Self {
+        let label = |it| (LineStyle::Severity(it), labels::severity(it).to_owned());
+        Self { lines: Vec::from_iter(severity.map(label)) }
+    }
+
+    /// Adds a line, unless `text` is empty.
+    #[must_use]
+    pub fn with(mut self, style: LineStyle, text: impl Into<String>) -> Self {
+        let text = text.into();
+        if !text.is_empty() {
+            self.lines.push((style, text));
+        }
+        self
+    }
+
+    /// Returns its lines without their styles.
+    pub fn text(&self) -> String {
+        self.lines.iter().map(|(_, text)| text.as_str()).collect::<Vec<_>>().join("\n")
     }
 }
 
-impl DocumentSection {
-    /// Returns its heading, which says if it belongs to the appendix.
-    pub fn heading(&self) -> String {
-        let title = self.section.title();
-        if self.section.is_appendix() {
-            tr!("report-section-appendix", title = title)
-        } else {
-            title.to_owned()
-        }
+impl Document {
+    /// Returns the headings that the cover lists; none without a cover.
+    pub fn contents(&self) -> Vec<&str> {
+        let summary = self.cover.as_ref().map(|_| tr!("report-section-summary"));
+        summary.into_iter().chain(self.sections.iter().map(|it| it.heading.as_str())).collect()
     }
 }

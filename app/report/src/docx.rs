@@ -1,11 +1,12 @@
 //! A document as a Word file, meant to be edited: named styles, charts as pictures, and signature lines.
 //!
-//! This module and `page` lay the document out. `markup` has the elements, and `file` the parts of the archive. The
+//! This module, `cover` and `page` lay the document out. `markup` has the elements, and `file` the parts of the archive. The
 //! styles are in `assets/word/styles.xml`.
 //!
 //! Source: Office Open XML, ECMA-376, part 1, clause 17,
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
+mod cover;
 mod file;
 mod markup;
 mod page;
@@ -24,7 +25,10 @@ use self::{
 };
 use super::{
     ReportError,
-    document::{Block, CellAlign, Document, DocumentCell, Table, level_colors, severity_colors},
+    document::{
+        ALERT, Block, CellAlign, Document, DocumentCell, FindingSheet, LineStyle, ScalePosition,
+        Table, severity_colors,
+    },
     logo::{LogoKind, picture_size},
 };
 
@@ -32,7 +36,7 @@ use super::{
 const WIDTH: usize = 9638;
 /// Width of the first column of facts, in twentieths of a point.
 const LABEL_WIDTH: usize = 2400;
-/// Colour of the label of the decision.
+/// Colour of the label of the decision, and of next steps.
 const ACCENT: &str = "#3454c5";
 /// Colour of secondary text.
 const MUTED: &str = "#60646b";
@@ -54,17 +58,30 @@ pub(super) fn write_docx(document: &Document) -> Result<Vec<u8>, ReportError> {
 impl WordFile {
     fn document(&mut self, document: &Document) -> Result<(), PdfError> {
         self.headers_and_footers(document);
-        self.logo(document);
-        self.page(&document.page)?;
-        if !document.sections.is_empty() {
-            self.push(Paragraph::text(Style::Title, &document.title).on_new_page());
-            self.facts(&document.facts);
-            self.contents(document);
+        if let Some(cover) = &document.cover {
+            self.cover(document, cover);
+            // The page is full, so its heading is small.
+            let heading = Run::text(tr!("report-section-summary")).size(22);
+            self.push(Paragraph::new(Style::Heading1).run(heading).bookmark(0).on_new_page());
+        } else {
+            self.logo(document);
         }
-        for (nth, it) in document.sections.iter().enumerate() {
-            self.push(Paragraph::text(Style::Heading1, &it.heading()).bookmark(nth));
-            for block in &it.blocks {
-                self.block(block)?;
+        self.page(&document.page)?;
+        for (nth, it) in (1..).zip(&document.sections) {
+            let heading = Paragraph::text(Style::Heading1, &it.heading).bookmark(nth);
+            self.push(if nth == 1 { heading.on_new_page() } else { heading });
+            if let Some(scene) = &it.gauge {
+                let picture = self.chart(scene)?;
+                self.push(Paragraph::new(Style::Normal).run(picture).keep_with_next());
+            }
+            for (position, block) in it.blocks.iter().enumerate() {
+                match block {
+                    // A heading and its first sentences stay on the page of what they introduce.
+                    Block::Text(text) if position == 0 && it.blocks.len() > 1 => {
+                        self.push(Paragraph::text(Style::Normal, text).keep_with_next());
+                    }
+                    other => self.block(other)?,
+                }
             }
         }
         Ok(())
@@ -110,37 +127,27 @@ impl WordFile {
         }
     }
 
-    /// Writes the table of contents with a link to each section. Only Word knows the page numbers; it adds them when the
-    /// user updates the table. An update on opening would make Word show a warning.
-    fn contents(&mut self, document: &Document) {
-        self.push_text(Style::TocHeading, tr!("reports-contents"));
-        for (nth, it) in document.sections.iter().enumerate() {
-            let mut entry = Paragraph::new(Style::Toc1);
-            if nth == 0 {
-                entry = entry.runs(Run::field_start("TOC \\o \"1-1\" \\h"));
-            }
-            self.push(entry.link(nth, Run::text(&it.heading())));
-        }
-        self.push(Paragraph::new(Style::Gap).run(Run::field_end()));
-    }
-
     fn block(&mut self, block: &Block) -> Result<(), PdfError> {
         match block {
             Block::Heading(text) => self.push_text(Style::Heading2, text),
             Block::Text(text) => self.push_text(Style::Normal, text),
             Block::Note(text) => self.push_text(Style::Note, text),
+            Block::Callout([lead, text]) => {
+                let runs = [Run::text(&format!("{lead} ")).bold(), Run::text(text)];
+                let mut table = WordTable::new(TableStyle::OpenTable, &[WIDTH]);
+                table.push_row([
+                    Cell::new([Paragraph::new(Style::Cell).runs(runs)]).fill("#e9edfb")
+                ]);
+                self.push_table_and_gap(table.margins([120, 160, 120, 160]));
+            }
             Block::List(all) => {
                 for it in all {
                     self.push_text(Style::ListBullet, it);
                 }
             }
-            Block::Facts(all) => self.facts(all),
+            Block::Facts(all) => self.facts(all, 0),
             Block::Aside(text) => self.push_text(Style::Aside, text),
-            Block::Finding(it) => {
-                let heading = Paragraph::text(Style::Heading2, &format!("{}  ", it.title));
-                self.push(heading.run(severity_run(it.severity)));
-                self.facts(&it.fields);
-            }
+            Block::Finding(it) => self.finding(it),
             Block::Table(table) => self.table(table),
             Block::Chart(scene) => {
                 let picture = self.chart(scene)?;
@@ -151,16 +158,28 @@ impl WordFile {
         Ok(())
     }
 
+    /// Writes a finding, which stays on one page if it fits.
+    fn finding(&mut self, finding: &FindingSheet) {
+        let heading = Paragraph::text(Style::Heading2, &format!("{}  ", finding.title));
+        self.push(heading.run(severity_run(finding.severity)));
+        self.push(Paragraph::text(Style::Aside, &finding.reference).keep_with_next());
+        self.facts(&finding.fields, finding.fields.len().saturating_sub(1));
+    }
+
     fn chart(&mut self, scene: &ChartScene) -> Result<Run, PdfError> {
         let png = muster_pdf_call::draw_png(scene.svg())?;
         Ok(self.picture(LogoKind::Png, png.bytes.into_vec(), png.size, &scene.describe()))
     }
 
-    fn facts(&mut self, all: &[(String, String)]) {
+    /// Writes labels and values. The first `kept` rows stay on the page of the next one.
+    fn facts(&mut self, all: &[(String, String)], kept: usize) {
         let mut table = WordTable::new(TableStyle::OpenTable, &[LABEL_WIDTH, WIDTH - LABEL_WIDTH]);
-        for (label, value) in all {
+        for (nth, (label, value)) in all.iter().enumerate() {
             let runs = [Run::text(label).color(MUTED), Run::text(value)];
-            table.push_row(runs.map(|it| Cell::new([Paragraph::new(Style::Cell).run(it)])));
+            let lines = runs.map(|it| Paragraph::new(Style::Cell).run(it));
+            table.push_row(
+                lines.map(|it| Cell::new([if nth < kept { it.keep_with_next() } else { it }])),
+            );
         }
         self.push_table_and_gap(table);
     }
@@ -196,12 +215,26 @@ impl WordFile {
 }
 
 fn cell(cell: &DocumentCell, align: CellAlign) -> Cell {
-    let paragraph = Paragraph::new(Style::TableText).align(align);
-    let text = Run::text(&cell.text);
-    match cell.position.map(level_colors) {
-        Some([fill, ink]) => Cell::new([paragraph.run(text.color(&ink))]).fill(&fill),
-        None => Cell::new([paragraph.run(text)]),
-    }
+    Cell::new(cell.lines.iter().map(|(style, text)| {
+        let run = Run::text(text);
+        let runs = match *style {
+            LineStyle::Plain => vec![run],
+            LineStyle::Strong => vec![run.bold()],
+            LineStyle::Muted => vec![run.color(MUTED)],
+            LineStyle::Advice => vec![run.color(ACCENT)],
+            LineStyle::Alert => vec![run.color(ALERT)],
+            LineStyle::Severity(severity) => vec![severity_run(severity)],
+            LineStyle::Level(position) => level_marks(position).into_iter().chain([run]).collect(),
+        };
+        Paragraph::new(Style::TableText).runs(runs).align(align)
+    }))
+}
+
+/// Returns a mark for each level of a scale, filled up to the one reached.
+fn level_marks(position: ScalePosition) -> [Run; 2] {
+    let filled = position.index + 1;
+    let rest = "■".repeat(position.count.saturating_sub(filled)) + " ";
+    [Run::text(&"■".repeat(filled)).color(ACCENT), Run::text(&rest).color("#d9d9d4")]
 }
 
 fn severity_run(severity: Severity) -> Run {

@@ -4,6 +4,7 @@
 //! author, signer, checker, owner of an action, or in the list of participants. Everything else is in `record`.
 
 mod basis;
+mod chapters;
 mod participants;
 mod signers;
 mod values;
@@ -18,6 +19,7 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
+    content::action::{Routine, offered_routines},
     control::{ReviewState, op::Secrecy},
     snapshot::{Review, Workspace},
 };
@@ -25,7 +27,10 @@ use muster_scoring::{answer::judgement::JudgementKey, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;
 
-pub(super) use self::values::{CountedValue, ValueState, gather_values, state_and_value};
+pub(super) use self::{
+    chapters::{DimensionFacts, SubjectFacts},
+    values::{CountedValue, ValueState, gather_values, state_and_value},
+};
 use self::{participants::Participant, signers::Signers};
 use super::ReportSource;
 
@@ -43,10 +48,13 @@ pub(super) struct ReportFacts {
     /// The other sites as they are now, whatever was signed.
     pub(super) sites: Option<SiteComparison>,
     pub(super) values: Vec<CountedValue>,
+    pub(super) dimensions: Vec<DimensionFacts>,
+    /// The framework's routines that the plan lacks: title, and interval in months.
+    pub(super) offered_routines: Vec<(String, u8)>,
     pub(super) participants: Vec<Participant>,
     /// Sentences on how the ratings came about.
     pub(super) basis: Vec<String>,
-    /// Sentences that count late and excluded answers and marked devices, for the appendix.
+    /// Sentences that count late and excluded answers and marked devices.
     pub(super) irregularities: Vec<String>,
     /// Sentence about targets that were changed after the review was closed.
     pub(super) later_targets: Option<String>,
@@ -149,6 +157,15 @@ impl ReportFacts {
             framework: framework_facts(framework),
             review: review_facts(workspace, review),
             page: brief.as_ref().map(|it| BoardSummary::new(workspace, review, it, today)),
+            dimensions: brief
+                .as_ref()
+                .map(|it| chapters::gather_dimensions(source, it))
+                .unwrap_or_default(),
+            offered_routines: if brief.is_some() {
+                list_offered_routines(source)
+            } else {
+                Vec::new()
+            },
             brief,
             sites: SiteComparison::new(workspace, review),
             values: gather_values(source),
@@ -176,6 +193,15 @@ impl ReportFacts {
             brief.featured.retain(|it| !it.figure.is_empty());
         }
     }
+}
+
+fn list_offered_routines(source: ReportSource<'_>) -> Vec<(String, u8)> {
+    let ReportSource { workspace, review, framework } = source;
+    let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
+    offered_routines(framework, plan)
+        .into_iter()
+        .map(|it| (framework.localized(&it.text).to_owned(), Routine::from_cadence(it).months))
+        .collect()
 }
 
 /// Returns the latest checks that were made after the review.

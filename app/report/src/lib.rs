@@ -51,7 +51,7 @@ pub use self::{
     document::Document,
     docx::plain::{PlainParagraph, write_plain_docx},
     issuer_code::{IssuerCode, MalformedCode},
-    options::{ReportFormat, ReportKind, ReportOptions, ReportSection},
+    options::{ReportFormat, ReportKind, ReportOptions},
     record::{FORMAT, VERSION},
 };
 use self::{facts::ReportFacts, record::RecordFacts};
@@ -270,8 +270,8 @@ fn compose_document(source: ReportSource<'_>, options: &ReportOptions) -> Docume
     compose::compose_document(&gather_deliverable(source, options), options)
 }
 
-/// Draws the page or slide with this index, and returns it with its text. For the later pages of a report, that text is
-/// the list of sections.
+/// Draws the page or slide with this index, and returns it with its text. For a report's pages other than the summary,
+/// that text is the list of sections.
 fn draw_preview(
     source: ReportSource<'_>,
     options: &ReportOptions,
@@ -283,13 +283,8 @@ fn draw_preview(
             return slides::preview::draw_slide(&deck, index);
         }
         let document = compose_document(source, options);
-        let text = if index == 0 {
-            document.page.texts().join("\n")
-        } else {
-            let headings: Vec<_> =
-                document.sections.iter().map(document::DocumentSection::heading).collect();
-            headings.join("\n")
-        };
+        let is_summary = index == usize::from(document.cover.is_some());
+        let text = if is_summary { document.page.texts() } else { document.contents() }.join("\n");
         Ok((pdf::draw_page(&document, index)?, text))
     })
 }

@@ -4,17 +4,21 @@ use muster_core::result::page::Mark;
 use muster_core::text::{i18n::tr, labels};
 
 use super::{
-    document::{Block, CellAlign, Document, DocumentColumn, DocumentSection, Table},
+    document::{
+        Block, CellAlign, Cover, Document, DocumentCell, DocumentColumn, DocumentSection, Table,
+    },
     page::{PrintedList, PrintedPage, PrintedRow, print_mark},
 };
 
 /// Writes `document`.
 pub(super) fn write_markdown(document: &Document) -> Vec<u8> {
     let mut out = String::new();
-    write_page(&mut out, &document.page);
-    if !document.sections.is_empty() {
-        write_paragraph(&mut out, "# ", &document.title);
-        write_facts(&mut out, &document.facts);
+    if let Some(cover) = &document.cover {
+        write_cover(&mut out, document, cover);
+        write_line(&mut out, &format!("\n## {}\n", tr!("report-section-summary")));
+        write_page(&mut out, &document.page, "### ");
+    } else {
+        write_page(&mut out, &document.page, "# ");
     }
     for section in &document.sections {
         write_section(&mut out, section);
@@ -22,10 +26,22 @@ pub(super) fn write_markdown(document: &Document) -> Vec<u8> {
     out.into_bytes()
 }
 
-fn write_page(out: &mut String, page: &PrintedPage) {
+fn write_cover(out: &mut String, document: &Document, cover: &Cover) {
+    write_line(out, &format!("# {}", escape_markdown(&document.title)));
+    write_paragraph(out, "", &format!("{} · {}", cover.client, cover.occasion));
+    write_paragraph(out, "", &labels::join_filled(&[&cover.result, &cover.remark], " · "));
+    write_facts(out, &cover.facts);
+    write_line(out, &format!("\n**{}**\n", tr!("reports-contents")));
+    for (number, heading) in (1..).zip(document.contents()) {
+        write_line(out, &format!("{number}. {}", escape_markdown(heading)));
+    }
+}
+
+/// Writes the board summary. `heading` is the markup of its headline.
+fn write_page(out: &mut String, page: &PrintedPage, heading: &str) {
     write_line(out, &escape_markdown(&page.frame.head.join(" · ")));
     write_paragraph(out, "> ", &page.frame.notice);
-    write_paragraph(out, "# ", &page.title);
+    write_paragraph(out, heading, &page.title);
     write_paragraph(out, "", &page.summary);
     write_paragraph(out, "", &page.remark);
     if let Some(decision) = &page.decision {
@@ -92,7 +108,7 @@ fn write_line(out: &mut String, text: &str) {
 }
 
 fn write_section(out: &mut String, it: &DocumentSection) {
-    write_line(out, &format!("\n## {}", escape_markdown(&it.heading())));
+    write_line(out, &format!("\n## {}", escape_markdown(&it.heading)));
     for block in &it.blocks {
         write_block(out, block);
     }
@@ -103,6 +119,9 @@ fn write_block(out: &mut String, it: &Block) {
         Block::Heading(text) => write_line(out, &format!("\n### {}", escape_markdown(text))),
         Block::Text(text) => write_line(out, &format!("\n{}", escape_markdown(text))),
         Block::Note(text) => write_line(out, &format!("\n> {}", escape_markdown(text))),
+        Block::Callout([lead, text]) => {
+            write_paragraph(out, &format!("> **{}** ", escape_markdown(lead)), text);
+        }
         Block::List(all) => {
             write_line(out, "");
             for it in all {
@@ -116,6 +135,7 @@ fn write_block(out: &mut String, it: &Block) {
                 out,
                 &Block::Heading(format!("{} · {}", it.title, labels::severity(it.severity))),
             );
+            write_paragraph(out, "", &it.reference);
             write_facts(out, &it.fields);
         }
         Block::Table(it) => write_table(out, it),
@@ -156,9 +176,14 @@ fn write_table(out: &mut String, table: &Table) {
     let rules: Vec<&str> = table.columns.iter().map(rule).collect();
     write_line(out, &format!("| {} |", rules.join(" | ")));
     for row in &table.rows {
-        let cells: Vec<String> = row.iter().map(|it| escape_markdown(&it.text)).collect();
+        let cells: Vec<String> = row.iter().map(join_lines).collect();
         write_line(out, &format!("| {} |", cells.join(" | ")));
     }
+}
+
+/// A cell of Markdown has one line.
+fn join_lines(cell: &DocumentCell) -> String {
+    cell.lines.iter().map(|(_, text)| escape_markdown(text)).collect::<Vec<_>>().join(" · ")
 }
 
 /// Returns `text` on one line, with the special characters of Markdown escaped.

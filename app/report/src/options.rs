@@ -1,9 +1,9 @@
-//! Options of a report: its kind and format, and the sections of a document.
+//! Options of a report: its kind and format.
 
 use std::sync::Arc;
 
 use muster_base::time::Date;
-use muster_core::text::i18n::{Locale, tr};
+use muster_core::text::i18n::Locale;
 use muster_formats::slide_template::SlideTemplate;
 use muster_system::local_time;
 
@@ -87,79 +87,6 @@ impl ReportKind {
             Ok(())
         } else {
             Err(ReportError::WrongFormat(self, format))
-        }
-    }
-}
-
-/// A section of the report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ReportSection {
-    /// The workspace's sites side by side.
-    Sites,
-    /// Every finding with its next step.
-    Findings,
-    /// Tests and documents by which facilitators rated questions themselves.
-    Checks,
-    /// Barriers, people's concerns, and figures of other organisations.
-    Benchmarks,
-    /// Scores now, last time and at the targets, and the reasons for the tier.
-    Result,
-    /// Every control with its applicability and status, if the framework asks for that.
-    Applicability,
-    /// Gaps with their advice.
-    Gaps,
-    /// Plan of action.
-    Actions,
-    /// Changes since the review before.
-    Trend,
-    /// Every question with the value that counts.
-    Questions,
-    People,
-    /// Origin of the figures.
-    Method,
-    /// Signatures, and lines for missing ones.
-    SignOff,
-}
-
-impl ReportSection {
-    /// Every section, in the order of the report.
-    pub const ALL: [Self; 13] = [
-        Self::Sites,
-        Self::Findings,
-        Self::Actions,
-        Self::Checks,
-        Self::Result,
-        Self::Trend,
-        Self::Applicability,
-        Self::Gaps,
-        Self::Benchmarks,
-        Self::Questions,
-        Self::People,
-        Self::Method,
-        Self::SignOff,
-    ];
-
-    /// Returns whether it belongs to the appendix: the questions, the people and the rules.
-    pub fn is_appendix(self) -> bool {
-        (Self::Questions..Self::SignOff).contains(&self)
-    }
-
-    /// Returns its heading.
-    pub fn title(self) -> &'static str {
-        match self {
-            Self::Checks => tr!("report-section-checks"),
-            Self::Findings => tr!("report-section-findings"),
-            Self::Applicability => tr!("report-section-applicability"),
-            Self::Result => tr!("report-section-result"),
-            Self::Sites => tr!("sites-side-by-side"),
-            Self::Gaps => tr!("report-section-gaps"),
-            Self::Actions => tr!("report-section-actions"),
-            Self::Trend => tr!("report-section-trend"),
-            Self::Questions => tr!("report-section-questions"),
-            Self::Benchmarks => tr!("report-section-benchmarks"),
-            Self::People => tr!("report-section-people"),
-            Self::Method => tr!("report-section-method"),
-            Self::SignOff => tr!("report-section-sign-off"),
         }
     }
 }

@@ -72,7 +72,7 @@ pub(super) struct RecordFacts {
     pub(super) exported_actions: Vec<ExportedAction>,
     /// Routines, including those that were stopped.
     pub(super) routines: Vec<RecordedAction>,
-    /// Sentences about completed routines, and the decision that updates ask for.
+    /// Sentences about completed routines, the decision that is asked for, and the paragraphs on dimensions.
     pub(super) follow_ups: Vec<String>,
     /// Day as of which they are shown.
     pub(super) plan_day: Date,

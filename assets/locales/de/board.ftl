@@ -68,7 +68,6 @@ board-not-compared-people = Kein Vergleich mit { $last }, weil andere Personen g
 board-signed-by = Bewertung freigegeben von { $names }
 board-corrected = Korrigiert am { $day }
 board-finding-titled = Feststellung { $n }: { $title }
-board-see-finding = Siehe Feststellung { $n }
 board-signed-on = Freigegeben am { $day }
 board-estimate = Schätzung
 board-count-critical = { $n } kritische { $n ->

@@ -48,7 +48,6 @@ brief-severity = Schweregrad
 brief-finding = Feststellung
 brief-observed = Beobachtung
 brief-next-step = Nächster Schritt
-brief-subject = Frage
 brief-close-gap = Verbessern: { $subject }
 brief-next-level-means = Den nächsten Reifegrad anstreben: { $text }
 brief-planned = Geplant: { $names }
@@ -76,14 +75,8 @@ brief-firm-missing = { $n ->
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
 
 # Beside other organisations.
-brief-barriers = Was bremst
-brief-barrier = Hindernis
-brief-why-it-matters = Anzeichen
-brief-remedy = Abhilfe
 brief-peers = Veröffentlichte Zahlen
 brief-quotes-are-ours = In diesem Durchgang wurde gesagt:
-brief-our-rating = Eigener Wert
-brief-others = Andere Organisationen
 brief-figure-before = { $now }, zuvor { $before } in { $last }
 
 # The Statement of Applicability.
@@ -105,6 +98,7 @@ brief-refusal-secret = alle Mitglieder können Zusammenfassung und Feststellunge
 brief-refusal-no-title = eine Feststellung braucht einen Titel oder eine Frage, die unter dem erwarteten Reifegrad liegt
 brief-rights-judge = nur Moderation und Leitung schreiben Zusammenfassung, Feststellungen und Prüfungen
 brief-limited-summary = die Zusammenfassung
+brief-limited-paragraph = der Absatz
 brief-limited-finding = ein Text einer Feststellung oder Prüfung
 brief-limited-title = ein Titel, Name oder Vermerk
 
@@ -181,7 +175,6 @@ brief-n-lower = { $n } { $n ->
     [one] Frage
    *[other] Fragen
 } niedriger
-brief-cause = Ursache
 brief-cause-questions = Veränderte Auswahl bewerteter Fragen
 brief-cause-evidence = Nachweise geändert oder abgelaufen
 brief-cause-people = Veränderter Kreis der Antwortenden
@@ -239,7 +232,6 @@ brief-refusal-check-incomplete = eine Prüfung braucht einen Reifegrad und ein p
 brief-refusal-check-superseded = zu dieser Frage gibt es eine jüngere Prüfung aus einem früheren Durchgang
 brief-check-why-conflict = Zwei Prüfungen weichen ab; die niedrigere zählt
 brief-observed-earlier = Früher beobachtet: { $text }
-brief-moved-unlisted = Fragen, die sich aus sonstigen Ursachen verändert haben, sind nicht aufgeführt.
 brief-strength-unchecked = nicht geprüft
 brief-strength-checked = { $title } ({ $level }, geprüft)
 brief-coverage = Grundlage: { $counts }.

@@ -1,7 +1,6 @@
 # Was in einem Bericht steht, der weitergegeben wird.
 
 reports-action = Maßnahme
-reports-action-overdue = { $status }, überfällig
 reports-actions = { $n ->
     [one] { $n } Maßnahme: { $done } erledigt, { $dropped } verworfen, { $open } offen.
    *[other] { $n } Maßnahmen: { $done } erledigt, { $dropped } verworfen, { $open } offen.
@@ -71,23 +70,15 @@ reports-earlier-groups = Das frühere Ergebnis, { $review }, wurde aus einer Tab
 reports-rating-decided = Vereinbarte Antwort
 reports-rating-judged = Einschätzung der Leitung
 reports-rating-split = Antworten mindestens zwei Reifegrade auseinander
-reports-further-steps = Nächste Schritte für weitere Fragen, die wichtigste zuerst ({ $n } von { $of }). Jeder Schritt ist ein Reifegrad.
 reports-method = Alle Zahlen werden nach den Regeln des Rahmenwerks exakt aus dem maßgeblichen Wert jeder Frage berechnet. Punktwerte sind abgerundet, sofern das Rahmenwerk nichts anderes vorgibt. Der Fingerabdruck bezeichnet das Ergebnis in Muster. Er belegt nicht, dass diese Datei unverändert ist.
-reports-conditions = Bedingungen der Stufen
-reports-condition = Bedingung
-reports-figures = So werden die Werte berechnet
 reports-figure = Kennzahl
-reports-rule = Regel
 reports-n-of = { $n } von { $of }
 reports-na = nicht anwendbar
 reports-name = Name
 reports-no = nein
 reports-no-answer = keine gewertete Antwort
 reports-no-result = Es gibt noch kein Ergebnis.
-reports-single-score = Der Gesamtwert von { $review } steht allein: Für { $others } gibt es keinen vergleichbaren.
-reports-no-earlier-score = { $review } hat keinen vergleichbaren Wert für: { $names }.
 reports-note = Anmerkung
-reports-now = Jetzt
 reports-number = Nr.
 reports-opened = Durchgang eröffnet
 reports-over-reviews = Entwicklung über die Durchgänge
@@ -136,7 +127,6 @@ reports-state = Stand
 reports-status = Status
 reports-target = Ziel
 reports-targets = Ziele
-reports-tier = Stufe
 reports-title = Titel
 reports-value = Wert
 reports-answers-hidden = Dieser Durchgang ist blind, und die Antworten wurden nicht allen gezeigt. Das Ergebnis und die Antworten anderer fehlen deshalb.
@@ -174,10 +164,53 @@ reports-of-one-person = einer Person
 reports-signed-with-note = { $signed }; mit einer Bemerkung in der Akte
 reports-unconfirmed-device = { $name } (unbestätigtes Gerät)
 reports-level-reached = Erreichter Reifegrad
-reports-participants = Teilnehmende, alphabetisch
-reports-justifications = Als Begründung steht der vereinbarte Grund, sonst die Grundlage des Eintrags.
-reports-control-unrated = Noch nicht bewertet
-reports-control-imported = Laut importierter Datei
-reports-control-excluded = Für nicht anwendbar erklärt; noch keine Begründung vereinbart
-reports-control-checked = Als anwendbar bewertet und geprüft
-reports-control-rated = Als anwendbar bewertet
+reports-participants = Teilnehmende
+reports-justifications = Jede Maßnahme ist mit dem Grund für ihre Aufnahme oder ihren Ausschluss aufgeführt.
+reports-occasion = Bewertungsbericht, { $day }
+reports-severity = Schwere
+reports-routine = Routine
+reports-interval = Abstand
+reports-subject = Thema und Bewertung
+reports-assessment = Einschätzung
+reports-phase-urgent = Zuerst: was am meisten schaden kann
+reports-phase-tier = Dann: was für „{ $tier }“ noch fehlt
+reports-phase-tier-first = Zuerst: was für „{ $tier }“ noch fehlt
+reports-phase-later = Danach
+reports-phase-only = Nächste Schritte
+reports-suggestions = Schritte ohne Verantwortliche sind Vorschläge.
+reports-confirm-done = Die als erledigt gemeldete Arbeit bestätigen
+reports-more-steps = { $n ->
+    [one] Ein weiterer Schritt steht in den folgenden Kapiteln.
+   *[other] { $n } weitere Schritte stehen in den folgenden Kapiteln.
+}
+reports-closed-actions = Abgeschlossene Maßnahmen
+reports-barrier = Hindernis: { $title }.
+reports-no-score = Für einen Wert ist zu wenig bewertet.
+reports-scores = { $title } erreicht { $score }.
+reports-scored-before = In { $review } lag der Wert bei { $score }.
+reports-not-compared = Der Wert wird nicht mit { $review } verglichen, weil er auf Antworten anderer Personen oder auf der Einschätzung der Leitung beruht.
+reports-target-is = Das Ziel ist { $score }.
+reports-no-gaps = { $of ->
+    [one] Das eine bewertete Thema erreicht die erwartete Stufe.
+   *[other] Alle { $of } bewerteten Themen erreichen die erwartete Stufe.
+}
+reports-gaps = { $n ->
+    [one] Von { $of } bewerteten liegt ein Thema unter der erwarteten Stufe.
+   *[other] { $n } von { $of } bewerteten Themen liegen unter der erwarteten Stufe.
+}
+reports-unrated = { $n ->
+    [one] Ein Thema ist nicht bewertet.
+   *[other] { $n } Themen sind nicht bewertet.
+}
+reports-excluded = { $n ->
+    [one] Ein Thema trifft nicht zu oder wurde ausgelassen.
+   *[other] { $n } Themen treffen nicht zu oder wurden ausgelassen.
+}
+reports-later-check = Nach der Bewertung: { $check } Festgestellte Stufe: { $level }.
+reports-risk-accepted = Risiko akzeptiert
+reports-next = Nächster Schritt: { $step }
+reports-fixed-later = Die Feststellung dazu ist als behoben markiert
+reports-method-label = Methode
+reports-examined = Was geprüft wurde
+reports-limits = Einschränkungen
+reports-justifications-missing = Maßnahmen ohne festgehaltene Begründung: { $n } von { $of }. Ihre Felder bleiben leer.

@@ -65,7 +65,6 @@ board-not-compared-people = Not compared with { $last }, because other people an
 board-signed-by = Review signed by { $names }
 board-corrected = Corrected on { $day }
 board-finding-titled = Finding { $n }: { $title }
-board-see-finding = See finding { $n }
 board-signed-on = Signed on { $day }
 board-estimate = Estimate
 board-count-critical = { $n } critical { $n ->

@@ -48,7 +48,6 @@ brief-severity = Severity
 brief-finding = Finding
 brief-observed = Observed
 brief-next-step = Next step
-brief-subject = Question
 brief-close-gap = Improve: { $subject }
 brief-next-level-means = Aim for the next level: { $text }
 brief-planned = Planned: { $names }
@@ -79,14 +78,8 @@ brief-firm-claims = { $n } of { $of } ratings { $n ->
 } without evidence or a recorded check.
 
 # Beside other organisations.
-brief-barriers = Barriers to progress
-brief-barrier = Barrier
-brief-why-it-matters = Symptoms
-brief-remedy = Remedy
 brief-peers = Published figures
 brief-quotes-are-ours = Said in this review:
-brief-our-rating = Rating here
-brief-others = Other organisations
 brief-figure-before = { $now }, after { $before } in { $last }
 
 # The Statement of Applicability.
@@ -108,6 +101,7 @@ brief-refusal-secret = all members can read the summary and the findings, so the
 brief-refusal-no-title = a finding needs a title, or a question that is rated below the expected level
 brief-rights-judge = only facilitators and owners write the summary, findings and checks
 brief-limited-summary = the summary
+brief-limited-paragraph = the paragraph
 brief-limited-finding = a text of a finding or check
 brief-limited-title = a title, name or mark
 
@@ -181,7 +175,6 @@ brief-n-lower = { $n } { $n ->
     [one] question
    *[other] questions
 } lower
-brief-cause = Cause
 brief-cause-questions = A change in which questions were rated
 brief-cause-evidence = Evidence changed or expired
 brief-cause-people = A change in who answered
@@ -239,7 +232,6 @@ brief-refusal-check-incomplete = a check needs a level, and a few words on what 
 brief-refusal-check-superseded = this question has a more recent check from an earlier review
 brief-check-why-conflict = Two checks differ; the lower one counts
 brief-observed-earlier = Observed earlier: { $text }
-brief-moved-unlisted = Questions that changed for other reasons aren't listed.
 brief-strength-unchecked = not checked
 brief-strength-checked = { $title } ({ $level }, checked)
 brief-coverage = Based on: { $counts }.

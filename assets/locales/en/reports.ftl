@@ -1,7 +1,6 @@
 # What stands in a report that is handed out.
 
 reports-action = Action
-reports-action-overdue = { $status }, overdue
 reports-actions = { $n ->
     [one] { $n } action: { $done } done, { $dropped } dropped, { $open } open.
    *[other] { $n } actions: { $done } done, { $dropped } dropped, { $open } open.
@@ -71,23 +70,15 @@ reports-earlier-groups = The earlier review, { $review }, was imported from a ta
 reports-rating-decided = Agreed answer
 reports-rating-judged = The lead's judgement
 reports-rating-split = Answers two levels or more apart
-reports-further-steps = Next steps for questions without a finding, the most important first ({ $n } of { $of }). Each step is one level.
 reports-method = Figures are computed exactly, by the framework's rules, from the value that counts for each question. Scores are shown rounded down, unless the framework has its own rule. The fingerprint identifies the result in Muster. It doesn't prove that this file is unchanged.
-reports-conditions = Conditions of each tier
-reports-condition = Condition
-reports-figures = How each figure is calculated
 reports-figure = Figure
-reports-rule = Rule
 reports-n-of = { $n } of { $of }
 reports-na = not applicable
 reports-name = name
 reports-no = no
 reports-no-answer = no answer that counts
 reports-no-result = There is no result yet.
-reports-single-score = The overall score of { $review } stands alone: there is no comparable one for { $others }.
-reports-no-earlier-score = { $review } has no comparable score for: { $names }.
 reports-note = Note
-reports-now = Now
 reports-number = No.
 reports-opened = Review opened
 reports-over-reviews = Across reviews
@@ -133,7 +124,6 @@ reports-state = State
 reports-status = Status
 reports-target = Target
 reports-targets = Targets
-reports-tier = Tier
 reports-title = Title
 reports-value = Value
 reports-answers-hidden = This review is blind, and its answers haven't been shown to all. Its result and other people's answers are left out.
@@ -171,10 +161,53 @@ reports-of-one-person = one person
 reports-signed-with-note = { $signed }; with a note in the record
 reports-unconfirmed-device = { $name } (unconfirmed device)
 reports-level-reached = Level reached
-reports-participants = Participants, in alphabetical order
-reports-justifications = The justification is the agreed reason, or else the basis of the entry.
-reports-control-unrated = Not assessed yet
-reports-control-imported = As stated in the imported file
-reports-control-excluded = Declared not applicable; no reason agreed yet
-reports-control-checked = Assessed as applicable, and checked
-reports-control-rated = Assessed as applicable
+reports-participants = Participants
+reports-justifications = Every control is listed with the reason for including or excluding it.
+reports-occasion = Assessment report, { $day }
+reports-severity = Severity
+reports-routine = Routine
+reports-interval = Interval
+reports-subject = Subject and rating
+reports-assessment = Assessment
+reports-phase-urgent = First: what can hurt most
+reports-phase-tier = Then: what { $tier } still needs
+reports-phase-tier-first = First: what { $tier } still needs
+reports-phase-later = After that
+reports-phase-only = Next steps
+reports-suggestions = Steps without an owner are suggestions.
+reports-confirm-done = Confirm the work that was reported done
+reports-more-steps = { $n ->
+    [one] One more step is in the chapters below.
+   *[other] { $n } more steps are in the chapters below.
+}
+reports-closed-actions = Closed actions
+reports-barrier = Barrier: { $title }.
+reports-no-score = Too little is rated for a score.
+reports-scores = { $title } scores { $score }.
+reports-scored-before = The score in { $review } was { $score }.
+reports-not-compared = The score isn't compared with { $review }, because it rests on other people's answers or on the lead's judgement.
+reports-target-is = The target is { $score }.
+reports-no-gaps = { $of ->
+    [one] The one rated subject reaches the expected level.
+   *[other] All { $of } rated subjects reach the expected level.
+}
+reports-gaps = { $n ->
+    [one] Of { $of } rated, one subject is below the expected level.
+   *[other] { $n } of { $of } rated subjects are below the expected level.
+}
+reports-unrated = { $n ->
+    [one] One subject isn't rated.
+   *[other] { $n } subjects aren't rated.
+}
+reports-excluded = { $n ->
+    [one] One subject doesn't apply or was left out.
+   *[other] { $n } subjects don't apply or were left out.
+}
+reports-later-check = After the review: { $check } Level found: { $level }.
+reports-risk-accepted = Risk accepted
+reports-next = Next: { $step }
+reports-fixed-later = Its finding is marked as fixed
+reports-method-label = Method
+reports-examined = What was examined
+reports-limits = Limits
+reports-justifications-missing = Controls without a recorded justification: { $n } of { $of }. Their cells are left empty.

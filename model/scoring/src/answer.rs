@@ -109,6 +109,14 @@ pub struct Answer {
 }
 
 impl Answer {
+    /// Start of the line in a note that holds an imported table's reason for including or excluding a control.
+    pub const JUSTIFICATION: &str = "Justification: ";
+
+    /// Returns the reasons in the note that are marked with [`Self::JUSTIFICATION`].
+    pub fn justifications(&self) -> impl Iterator<Item = &str> {
+        self.note.lines().filter_map(|it| it.strip_prefix(Self::JUSTIFICATION))
+    }
+
     /// Returns an answer without note or evidence.
     pub fn new(value: AnswerValue) -> Self {
         Self {

@@ -25,8 +25,8 @@ use crate::content::check::StoredChecks;
 pub use self::{
     estimate::Estimate,
     follow_up::{
-        DecisionRequest, FollowUpEntry, FollowUpKey, FollowUpValue, MAX_REQUEST, ReviewInterval,
-        Verdict, WrittenSummary,
+        DecisionRequest, FollowUpEntry, FollowUpKey, FollowUpValue, MAX_PARAGRAPH, MAX_REQUEST,
+        ReviewInterval, Verdict, WrittenSummary,
     },
     routine::{Completion, MAX_MONTHS, Routine, offered_routines, routine_entries},
 };

@@ -2,7 +2,7 @@
 
 use muster_base::{
     exact::Exact,
-    ids::{ActionId, AssessmentId, ReviewId},
+    ids::{ActionId, AssessmentId, NodeId, ReviewId},
     time::Date,
 };
 use muster_scoring::score::result_mark;
@@ -10,8 +10,8 @@ use muster_scoring::score::result_mark;
 use super::ChangeActions;
 use crate::{
     content::action::{
-        ActionEntry, DecisionRequest, FollowUpKey, FollowUpValue, MAX_REQUEST, PlanError,
-        ReviewInterval, Routine, WrittenSummary,
+        ActionEntry, DecisionRequest, FollowUpKey, FollowUpValue, MAX_PARAGRAPH, MAX_REQUEST,
+        PlanError, ReviewInterval, Routine, WrittenSummary,
     },
     findings::{MAX_JUDGEMENT_TEXT, prepare_follow_up},
     intent::{Changeset, Intent, IntentContext},
@@ -141,6 +141,34 @@ impl Intent for WriteSummary {
             FollowUpKey::Summary(review.id),
             Some(FollowUpValue::Summary(summary)),
         ))
+    }
+}
+
+/// Sets the report's paragraph on a dimension. An empty text removes it.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::WriteFindings`], and [`Refusal::TooLong`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WriteParagraph {
+    pub review: ReviewId,
+    pub dimension: NodeId,
+    pub text: String,
+}
+
+impl Intent for WriteParagraph {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let text = self.text.trim().to_owned();
+        context.workspace.may(if text.is_empty() {
+            Permission::Judge
+        } else {
+            Permission::WriteFindings(self.review)
+        })?;
+        LimitedText::Paragraph.check_length(&text, MAX_PARAGRAPH)?;
+        let review = context.workspace.review(self.review)?;
+        let key = FollowUpKey::Paragraph(review.id, self.dimension.clone());
+        let value = (!text.is_empty()).then_some(FollowUpValue::Paragraph(text));
+        Ok(prepare_follow_up(context, review.assessment, key, value))
     }
 }
 

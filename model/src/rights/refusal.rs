@@ -239,6 +239,8 @@ pub enum LimitedText {
     CorrectionReason,
     /// The facilitator's summary of a review.
     Summary,
+    /// The paragraph on a dimension.
+    Paragraph,
     /// The observation or next step of a finding.
     Finding,
     /// A text of one line in the judgement.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::exact::Exact;
+use muster_base::{exact::Exact, ids::NodeId};
 use muster_model::snapshot::{Review, Workspace, visible::is_from_interview};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
@@ -22,11 +22,16 @@ pub struct BarrierText {
     /// The questions that show it, each with its level.
     pub text: String,
     pub remedy: String,
+    /// All questions that could show it.
+    #[serde(skip)]
+    pub questions: Vec<NodeId>,
 }
 
 /// The answers to an open question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct FeaturedAnswers {
+    #[serde(skip)]
+    pub question: NodeId,
     /// Short title of the question.
     pub title: String,
     /// The median with its unit and trend, if the question takes a number; otherwise empty.
@@ -69,6 +74,7 @@ pub(super) fn applying_barriers(
             title: localized(&it.title),
             text: low_subjects(it),
             remedy: barrier_remedy(now.framework, it, ranked),
+            questions: it.questions.clone(),
         })
         .collect()
 }
@@ -107,7 +113,12 @@ pub(super) fn featured_answers(source: &BriefSource<'_>) -> Vec<FeaturedAnswers>
         let picked = source.now.review.settings.quotations(&question.id).iter();
         let quotations = picked.map(|it| tr!("labels-quoted", text = it)).collect();
         let title = framework.short_title(question).to_owned();
-        FeaturedAnswers { title, figure: figure.unwrap_or_default(), quotations }
+        FeaturedAnswers {
+            question: question.id.clone(),
+            title,
+            figure: figure.unwrap_or_default(),
+            quotations,
+        }
     };
     let questions = featured_first(framework).filter(|it| {
         framework.pack().featured.contains(&it.id)

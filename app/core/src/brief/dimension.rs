@@ -63,6 +63,9 @@ pub struct QuestionRating {
     pub level: String,
     /// The framework's description of that level, or else the question.
     pub meaning: String,
+    /// That description alone, if it reads as a statement about the organisation.
+    #[serde(skip)]
+    pub sentence: String,
     /// The check or agreement that the rating comes from.
     pub basis: String,
     /// Both levels and the causes, if the rating has moved.
@@ -207,6 +210,11 @@ impl<'a> Describer<'a> {
             before: before.unwrap_or_default(),
             spread: self.find_spread(question),
             meaning: if meaning == title { String::new() } else { meaning.to_owned() },
+            // An imported score was given without these sentences, and a reply needs its question.
+            sentence: anchor
+                .filter(|_| !self.now.review.is_imported() && !framework.has_replies_as_levels())
+                .unwrap_or_default()
+                .to_owned(),
             basis: self.describe_basis(id),
             change: moved
                 .map(|it| format!("{} → {} ({})", it.before, it.after, it.causes))

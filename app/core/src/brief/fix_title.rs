@@ -51,11 +51,7 @@ fn parse(json: &str) -> Titles {
 
 /// Returns the advice for `question` at `level` in a few words: its shipped title, or else its first sentence. Returns
 /// `None` if the framework has no advice.
-pub(crate) fn suggest_fix(
-    framework: &Framework,
-    question: &Node,
-    level: &OptionId,
-) -> Option<String> {
+pub fn suggest_fix(framework: &Framework, question: &Node, level: &OptionId) -> Option<String> {
     let advice = advice_at(framework, question, level)?;
     let shipped = TITLES.iter().find(|(id, _)| *id == framework.pack().id.as_str());
     Some(match shipped.and_then(|(_, titles)| titles.get(&question.id)?.get(level)) {

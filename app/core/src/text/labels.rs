@@ -902,7 +902,7 @@ pub fn describe_next_review(next: NextReview) -> String {
 }
 
 /// Ends a text that a person wrote with a full stop, so that a sentence can follow.
-pub(crate) fn with_full_stop(text: &str) -> String {
+pub fn with_full_stop(text: &str) -> String {
     let is_ended = text.is_empty() || text.ends_with(['.', '?', '!', '”', '“']);
     if is_ended { text.to_owned() } else { format!("{text}.") }
 }

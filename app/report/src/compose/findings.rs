@@ -1,115 +1,118 @@
-//! The sections with the findings and the checks. Actions are in the plan's section.
+//! The findings in full, the worst first, and then what was fixed.
 
 use std::cmp::Reverse;
 
 use muster_core::{
-    brief::BriefCheck,
-    plan::{PlanAction, PlanFinding},
-    result::page::{DECISION_ROOM, SUMMARY_ROOM},
+    brief::{BriefCheck, BriefFinding},
+    plan::{PlanAction, PlanFinding, PlanView},
+    result::page::BoardSummary,
     text::{
         i18n::tr,
         labels::{self, join_filled},
+        money::format_money,
     },
 };
 use muster_model::content::finding::FindingState;
 
-use super::{ReportFacts, cells, columns, pair};
-use crate::document::{Block, CellAlign, DocumentCell, FindingSheet, Table};
+use super::{
+    ReportFacts, pair,
+    work::{WorkRow, name_finding, work_table},
+};
+use crate::document::{Block, FindingSheet};
 
-/// Composes each finding that isn't fixed in full, by severity, and lists the fixed ones.
 pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
-    let Some((brief, page)) = facts.brief.as_ref().zip(facts.page.as_ref()) else {
-        return Vec::new();
-    };
+    let plan = &facts.plan;
     let mut out = Vec::new();
-    for (heading, text, is_on_page) in [
-        (tr!("report-section-summary"), &brief.summary, SUMMARY_ROOM.holds(&page.summary)),
-        (tr!("brief-request"), &page.decision, DECISION_ROOM.holds(&page.decision)),
-    ] {
-        if !is_on_page {
-            out.extend([Block::Heading(heading.to_owned()), Block::Text(text.clone())]);
-        }
+    if let Some(page) = &facts.page {
+        let mut unfixed: Vec<_> =
+            plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed).collect();
+        unfixed.sort_by_key(|it| Reverse(it.finding.severity));
+        out.extend(unfixed.into_iter().map(|it| Block::Finding(finding_sheet(it, facts))));
+        out.extend(list_fixed(plan, page));
     }
-    let mut by_severity: Vec<_> = unfixed(facts).collect();
-    by_severity.sort_by_key(|it| Reverse(it.finding.severity));
-    out.extend(by_severity.into_iter().map(|it| Block::Finding(finding_sheet(it, facts))));
-    let describe = |PlanFinding { finding, .. }: &PlanFinding| {
-        join_filled(
-            &[
-                &tr!("board-finding-titled", n = finding.number, title = &finding.title),
-                &finding.note,
-            ],
-            " → ",
-        )
-    };
-    let fixed: Vec<_> = facts.plan.findings_in(FindingState::Fixed).map(describe).collect();
-    if !fixed.is_empty() {
-        out.extend([Block::Heading(page.fixed.heading.clone()), Block::List(fixed)]);
+    if let Some(table) = work_table(plan, closed_work(plan)) {
+        out.extend([Block::Heading(tr!("reports-closed-actions").to_owned()), table]);
     }
     out
 }
 
-fn unfixed(facts: &ReportFacts) -> impl Iterator<Item = &PlanFinding> {
-    facts.plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed)
+/// Lists the fixed findings in the summary's words. Their titles would read as if the faults were still there.
+fn list_fixed(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
+    let fixed = plan.findings_in(FindingState::Fixed).zip(&page.fixed.entries);
+    let lines: Vec<String> = fixed
+        .map(|(row, entry)| {
+            tr!("board-finding-titled", n = row.finding.number, title = &entry.text)
+        })
+        .collect();
+    if lines.is_empty() {
+        return Vec::new();
+    }
+    vec![Block::Heading(page.fixed.heading.clone()), Block::List(lines)]
+}
+
+/// Returns the actions that were done or dropped. With those of the roadmap, they add up to the total.
+fn closed_work(plan: &PlanView) -> Vec<WorkRow<'_>> {
+    let describe = |action| {
+        let finding = plan.findings.iter().find(|it| it.actions.contains(action));
+        WorkRow {
+            subject: finding.map(name_finding).unwrap_or_default(),
+            ..WorkRow::of_action(action)
+        }
+    };
+    plan.actions().filter(|it| !it.is_open()).map(describe).collect()
 }
 
 fn finding_sheet(row: &PlanFinding, facts: &ReportFacts) -> FindingSheet {
-    let it = &row.finding;
-    // The words of a check are printed once.
-    let describe = |check: &BriefCheck| {
-        if it.observation.contains(&check.seen) { check.byline() } else { check.describe() }
-    };
-    let seen: Vec<String> =
-        it.check.iter().flat_map(|it| [vec![describe(it)], it.evidence.clone()].concat()).collect();
-    let needs_advice = !row.listed.advice.is_empty()
-        || row.work().any(|action| action.is_open() && action.title == it.fix);
-    let actions: Vec<String> =
-        row.actions.iter().filter(|it| !it.is_dropped()).map(PlanAction::describe_fix).collect();
-    let value = facts.values.iter().find(|value| it.questions.first() == Some(&value.id));
+    let finding = &row.finding;
+    let value = facts.values.iter().find(|it| finding.questions.first() == Some(&it.id));
+    // Stock advice is for the level that was left behind.
+    let needs_advice = !row.listed.advice.is_empty() || !finding.has_recovered;
+    let work: Vec<String> = row.work().map(describe_action).collect();
+    let acceptance = finding.describe_acceptance(facts.plan.day);
     let mut fields = vec![
-        pair(tr!("brief-observation"), &it.statement()),
+        pair(tr!("reports-question"), explaining_question(finding, facts)),
+        pair(tr!("brief-observation"), &finding.statement()),
         pair(tr!("reports-note"), value.map_or("", |it| it.remark)),
-        pair(tr!("brief-seen"), &seen.join("\n")),
-        pair(tr!("brief-consequence"), &it.consequence),
-        pair(tr!("plan-advice"), if needs_advice { &it.next_step } else { "" }),
-        pair(tr!("reports-action"), &actions.join("\n")),
-        pair(
-            tr!("brief-response"),
-            &join_filled(&[&it.describe_acceptance(facts.plan.day), &it.response], "\n"),
-        ),
-        pair(tr!("brief-field-based-on"), &it.subjects.join("; ")),
+        pair(tr!("brief-seen"), &describe_check(finding).unwrap_or_default()),
+        pair(tr!("brief-consequence"), &finding.consequence),
+        pair(tr!("plan-advice"), if needs_advice { &finding.next_step } else { "" }),
+        pair(tr!("reports-action"), &work.join("\n")),
+        pair(tr!("brief-response"), &join_filled(&[&acceptance, &finding.response], "\n")),
     ];
     fields.retain(|(_, text)| !text.is_empty());
-    FindingSheet { severity: it.severity, title: it.heading(), fields }
+    let title = if finding.state == FindingState::Accepted {
+        format!("{} ({})", finding.title, tr!("brief-state-accepted"))
+    } else {
+        finding.title.clone()
+    };
+    let reference = join_filled(&[&name_finding(row), &finding.subjects.join("; ")], " · ");
+    FindingSheet { severity: finding.severity, title, reference, fields }
 }
 
-/// Composes the table of the checks. One that a finding quotes only refers to it.
-pub(super) fn compose_checks(facts: &ReportFacts) -> Vec<Block> {
-    let Some((mut table, brief)) = check_table(facts).zip(facts.brief.as_ref()) else {
-        return Vec::new();
-    };
-    for (row, check) in table.rows.iter_mut().zip(brief.checks.iter().chain(&facts.later_checks)) {
-        let finding =
-            unfixed(facts).map(|it| &it.finding).find(|it| it.check.as_ref() == Some(check));
-        if let (Some(finding), Some(seen)) = (finding, row.last_mut()) {
-            *seen = DocumentCell::new(tr!("board-see-finding", n = finding.number));
-        }
+/// Returns the question of a finding that has no observation, because a bare rating doesn't say what is missing.
+fn explaining_question<'a>(finding: &BriefFinding, facts: &'a ReportFacts) -> &'a str {
+    let framework = &facts.full_framework;
+    let question = finding.questions.first().and_then(|it| framework.node(it));
+    match question.map(|it| framework.localized(&it.text)) {
+        Some(text) if finding.observation.is_empty() && !finding.title.contains(text) => text,
+        Some(_) | None => "",
     }
-    vec![Block::Table(table)]
 }
 
-/// Returns the table of the checks; `None` if there are none.
-fn check_table(facts: &ReportFacts) -> Option<Table> {
-    let checks = [facts.brief.as_ref()?.checks.as_slice(), &facts.later_checks].concat();
-    checks.first()?;
-    let columns = columns(&[
-        (tr!("brief-subject"), 26, CellAlign::Start),
-        (tr!("reports-level-reached"), 18, CellAlign::Start),
-        (tr!("brief-observed"), 60, CellAlign::Start),
-    ]);
-    let row = |it: &BriefCheck| {
-        let seen = [&[it.describe()], it.evidence.as_slice()].concat().join("\n");
-        cells([it.subject.clone(), labels::capitalize(&it.level), seen])
+fn describe_check(finding: &BriefFinding) -> Option<String> {
+    let check: &BriefCheck = finding.check.as_ref()?;
+    // The words of a check are printed once.
+    let seen =
+        if finding.observation.contains(&check.seen) { check.byline() } else { check.describe() };
+    Some([&[seen], check.evidence.as_slice()].concat().join("\n"))
+}
+
+fn describe_action(action: &PlanAction) -> String {
+    let when = if action.is_open() {
+        action.due.map(labels::format_day).unwrap_or_default()
+    } else {
+        action.describe_state()
     };
-    Some(Table { caption: String::new(), columns, rows: checks.iter().map(row).collect() })
+    let cost = action.cost.as_ref().map(format_money).unwrap_or_default();
+    join_filled(&[&action.describe_fix(), &action.owner_name, &when, &cost], " · ")
 }

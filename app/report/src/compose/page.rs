@@ -1,14 +1,17 @@
-//! The board summary, which is also the first page of the report.
+//! The board summary, which is also the report's summary.
 
 use muster_core::{
-    result::sign_off::SignOffRowState,
+    result::{
+        page::{DECISION_ROOM, SUMMARY_ROOM},
+        sign_off::SignOffRowState,
+    },
     text::{day::format_near_day, i18n::tr, labels},
 };
 
 use super::{ReportFacts, draft_notice, join_filled};
 use crate::{
     ReportOptions,
-    document::shorten,
+    document::{Block, shorten},
     page::{PageFrame, PrintedPage},
 };
 
@@ -51,6 +54,19 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
             ..PrintedPage::default()
         },
     }
+}
+
+/// Composes the facilitator's texts that were cut to fit the page, in full.
+pub(super) fn compose_overflow(facts: &ReportFacts) -> Vec<Block> {
+    let Some(page) = &facts.page else { return Vec::new() };
+    let mut out = Vec::new();
+    if let Some(brief) = facts.brief.as_ref().filter(|_| !SUMMARY_ROOM.holds(&page.summary)) {
+        out.push(Block::Text(brief.summary.clone()));
+    }
+    if !DECISION_ROOM.holds(&page.decision) {
+        out.push(Block::Callout([format!("{}:", tr!("brief-request")), page.decision.clone()]));
+    }
+    out
 }
 
 pub(super) fn explain_missing_result(facts: &ReportFacts) -> &'static str {

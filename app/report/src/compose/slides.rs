@@ -14,9 +14,9 @@ use muster_core::{
 use muster_model::content::finding::FindingState;
 
 use super::{
-    ReportFacts, draft_notice, first_page_facts, join_filled,
+    ReportFacts, draft_notice, join_filled,
     page::{describe_signatures, explain_missing_result},
-    subtitle, title,
+    review_facts, subtitle, title,
 };
 use crate::{
     options::ReportOptions,
@@ -72,7 +72,7 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
         logo: options.logo.clone(),
         tiers: overall.iter().flat_map(|it| &it.tiers).map(|(name, _)| name.clone()).collect(),
         rank: overall.and_then(|it| it.rank),
-        cover_notes: first_page_facts(facts, &review.later_changes)
+        cover_notes: review_facts(facts, &review.later_changes)
             .iter()
             .map(|(label, value)| format!("{label}: {value}"))
             .collect(),

@@ -10,6 +10,7 @@ use crate::{document::CellAlign, office::escape_xml};
 pub(super) enum Style {
     Normal,
     Title,
+    Subtitle,
     Heading1,
     Heading2,
     Caption,

@@ -1,5 +1,7 @@
 //! The value that counts for each question, without the answers behind it.
 
+use std::collections::BTreeSet;
+
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_core::{
     brief::source_numbers,
@@ -32,7 +34,7 @@ pub(crate) struct CountedValue {
     /// reason for leaving the question out, takes its place.
     pub label: String,
     pub position: Option<ScalePosition>,
-    /// A facilitator's words for a Statement of Applicability; empty in other frameworks.
+    /// A facilitator's words, or an imported table's, for a Statement of Applicability; empty in other frameworks.
     pub justification: String,
     /// Note on a rating that was decided, or whose answers are far apart; else empty.
     pub remark: &'static str,
@@ -94,7 +96,9 @@ pub(crate) fn gather_values(source: ReportSource<'_>) -> Vec<CountedValue> {
             remark: rating_remark(source, &node.id, outcome),
             position: position.map(|(index, count)| ScalePosition { index, count }),
             justification: if has_statement {
-                justification(review, &node.id).unwrap_or_default()
+                agreed_reason(review, &node.id)
+                    .or_else(|| imported_reason(review, &node.id))
+                    .unwrap_or_default()
             } else {
                 String::new()
             },
@@ -167,10 +171,21 @@ fn source_rating(review: &Review, node: &NodeId) -> Option<String> {
 }
 
 /// Returns the reason that a facilitator wrote for the agreed answer to `question`.
-fn justification(review: &Review, question: &NodeId) -> Option<String> {
+fn agreed_reason(review: &Review, question: &NodeId) -> Option<String> {
     let (agreement, _, _) = review.dossier.agreed.get(question)?.first()?;
     let reasons = [agreement.reason.as_str(), reason_of(agreement.value.as_ref()?)];
     reasons.into_iter().find(|it| !it.is_empty()).map(str::to_owned)
+}
+
+/// Returns the reasons that an imported table gives for `question`. Its other notes stay in the record.
+fn imported_reason(review: &Review, question: &NodeId) -> Option<String> {
+    if !review.is_imported() {
+        return None;
+    }
+    let answers = review.answers_with_free_text(question);
+    // Sorted, so that their order says nothing about who gave them.
+    let reasons: BTreeSet<&str> = answers.iter().flat_map(|(_, it)| it.justifications()).collect();
+    Some(Vec::from_iter(reasons).join("\n"))
 }
 
 /// Returns the reason why a question doesn't apply; empty for other answers.

@@ -8,7 +8,7 @@ use muster_scoring::answer::judgement::Severity;
 use serde_json::{Value, json};
 
 use crate::document::{
-    Block, CellAlign, Document, DocumentCell, ScalePosition, Table, level_colors, severity_colors,
+    Block, CellAlign, Document, DocumentCell, LineStyle, Table, severity_colors,
 };
 
 const SEVERITIES: [Severity; 4] =
@@ -31,7 +31,8 @@ pub(super) fn template_data(
         .iter()
         .map(|it| {
             let blocks: Vec<Value> = it.blocks.iter().map(|it| writer.block(it)).collect();
-            json!({ "title": it.heading(), "blocks": blocks })
+            let gauge = it.gauge.clone().map(|it| writer.block(&Block::Chart(it)));
+            json!({ "title": writer.text(&it.heading), "gauge": gauge, "blocks": blocks })
         })
         .collect();
     let mut out = json!({
@@ -44,13 +45,14 @@ pub(super) fn template_data(
         "chart": document.page.chart.as_ref().map(|it| writer.block(&Block::Chart(it.clone()))),
         "severities": BTreeMap::from(SEVERITIES.map(|it| (it, severity_json(it)))),
         "footer": writer.text(&document.footer),
-        "facts": writer.pairs(&document.facts),
+        "cover": writer.value(json!(document.cover)),
         "logo": logo,
         "language": muster_core::text::i18n::current_locale().code(),
         "labels": {
             "name": tr!("reports-name"),
             "signature": tr!("reports-signature"),
             "date": tr!("reports-date"),
+            "summary": tr!("report-section-summary"),
             "logo": tr!("report-logo"),
         },
     });
@@ -61,7 +63,9 @@ pub(super) fn template_data(
         let codes = codes.join(", ");
         let text = tr!("reports-missing-characters-listed", n = n, codes = codes);
         let block = json!({ "kind": "note", "text": writer.text(&text) });
-        sections.push(json!({ "title": tr!("reports-missing-characters"), "blocks": [block] }));
+        sections.push(
+            json!({ "title": tr!("reports-missing-characters"), "gauge": null, "blocks": [block] }),
+        );
     }
     if let Some(object) = out.as_object_mut() {
         object.insert("sections".to_owned(), Value::Array(sections));
@@ -110,12 +114,13 @@ impl TemplateWriter<'_> {
             Block::Heading(text) => json!({ "kind": "heading", "text": self.text(text) }),
             Block::Text(text) => json!({ "kind": "text", "text": self.text(text) }),
             Block::Note(text) => json!({ "kind": "note", "text": self.text(text) }),
+            Block::Callout(parts) => json!({ "kind": "callout", "items": self.texts(parts) }),
             Block::List(all) => json!({ "kind": "list", "items": self.texts(all) }),
             Block::Facts(all) => json!({ "kind": "facts", "items": self.pairs(all) }),
             Block::Aside(text) => json!({ "kind": "aside", "text": self.text(text) }),
             Block::Finding(it) => json!({
                 "kind": "finding", "severity": severity_json(it.severity), "title": self.text(&it.title),
-                "fields": self.pairs(&it.fields),
+                "reference": self.text(&it.reference), "fields": self.pairs(&it.fields),
             }),
             Block::Table(it) => self.table(it),
             Block::Chart(scene) => json!({
@@ -148,7 +153,9 @@ impl TemplateWriter<'_> {
                 json!({ "title": self.text(&column.title), "share": column.share, "align": align })
             })
             .collect();
-        let mut cell = |it: &DocumentCell| json!({ "text": self.text(&it.text), "position": position_json(it.position) });
+        let mut cell = |cell: &DocumentCell| -> Value {
+            cell.lines.iter().map(|(style, text)| line_json(*style, &self.text(text))).collect()
+        };
         let rows: Vec<Vec<Value>> =
             it.rows.iter().map(|row| row.iter().map(&mut cell).collect()).collect();
         json!({ "kind": "table", "caption": self.text(&it.caption), "columns": columns, "rows": rows })
@@ -195,12 +202,18 @@ fn severity_json(severity: Severity) -> Value {
     json!({ "label": labels::severity(severity), "fill": fill, "ink": ink })
 }
 
-/// Returns the colours of a level or tier: background (`fill`) and text (`ink`).
-fn position_json(position: Option<ScalePosition>) -> Value {
-    position.map_or(Value::Null, |it| {
-        let [fill, ink] = level_colors(it);
-        json!({ "fill": fill, "ink": ink })
-    })
+fn line_json(style: LineStyle, text: &str) -> Value {
+    // Not translated: keys of the template.
+    let (style, detail) = match style {
+        LineStyle::Plain => ("plain", Value::Null),
+        LineStyle::Strong => ("strong", Value::Null),
+        LineStyle::Muted => ("muted", Value::Null),
+        LineStyle::Advice => ("advice", Value::Null),
+        LineStyle::Alert => ("alert", Value::Null),
+        LineStyle::Severity(it) => ("severity", severity_json(it)),
+        LineStyle::Level(it) => ("level", json!([it.index, it.count])),
+    };
+    json!({ "style": style, "text": text, "detail": detail })
 }
 
 #[cfg(test)]

@@ -92,6 +92,10 @@ pub(super) fn describe_follow_ups(source: ReportSource<'_>, view: &PlanView) -> 
     if let Some(it) = &view.request {
         lines.push(tr!("plan-requested-on", day = labels::format_day(it.day), text = &it.text));
     }
+    for (dimension, text) in plan.paragraphs(source.review.id) {
+        let title = labels::node_title(source.framework, dimension);
+        lines.push(format!("{}: {text}", tr!("why-paragraph-on", title = title)));
+    }
     for action in plan.actions.values() {
         lines.extend(
             RoutineRun::all(plan, action)

@@ -307,7 +307,9 @@ fn people_sheet(record: &RecordFacts) -> WorkbookSheet {
     let mut rows = Vec::new();
     if let Some(table) = compose::people_table(record) {
         rows.push(table.columns.into_iter().map(|it| it.title).collect());
-        rows.extend(table.rows.into_iter().map(|row| row.into_iter().map(|it| it.text).collect()));
+        rows.extend(
+            table.rows.into_iter().map(|row| row.into_iter().map(|it| it.text()).collect()),
+        );
     }
     WorkbookSheet::of_text(tr!("reports-sheet-people"), rows)
 }

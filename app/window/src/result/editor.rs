@@ -1,9 +1,9 @@
-//! The editor for the summary, which takes the place of its text on Result.
+//! The editors for the summary and for the paragraph on a dimension. Each takes the place of its text on Result.
 //!
-//! It saves when the user leaves its fields, the page or the window, so colleagues never get half a sentence.
+//! One saves when the user leaves its fields, the page or the window, so colleagues never get half a sentence.
 //!
 //! **Invariant:** typed text stays until it is on disk, also while another page, review or workspace is shown, and
-//! between sessions. A summary that others save meanwhile is shown beside it.
+//! between sessions. A text that others save meanwhile is shown beside it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ use muster_core::{brief::Brief, result::page::SUMMARY_ROOM, text::i18n::tr};
 use muster_model::{
     findings::{HideJudgement, WriteJudgement},
     intent::Changeset,
-    plan::WriteSummary,
+    plan::{WriteParagraph, WriteSummary},
     rights::Permission,
     snapshot::Workspace,
 };
@@ -29,23 +29,29 @@ use crate::{
     widgets::{Button, feedback, field, form, text},
 };
 
-/// The open editor of each review.
+/// A review, and the dimension whose paragraph is edited; `None` for the summary.
+type EditorKey = (ReviewId, Option<NodeId>);
+
+/// The open editors.
 #[derive(Debug, Default)]
 pub struct Editors {
-    open: BTreeMap<ReviewId, Editor>,
-    /// The texts that are being written to disk, by review.
-    saving: BTreeMap<ReviewId, (Fields, Task<Committed>)>,
-    /// The reviews whose text couldn't be written. The next attempt waits until the user has been in a field again.
-    failed: BTreeSet<ReviewId>,
-    /// The review whose editor was drawn last. Only text that the user has seen in this session is saved.
-    shown: Option<ReviewId>,
-    /// The reviews whose editor closes once its text is on disk.
-    closing: BTreeSet<ReviewId>,
+    open: BTreeMap<EditorKey, Editor>,
+    /// The texts that are being written to disk.
+    saving: BTreeMap<EditorKey, (Fields, Task<Committed>)>,
+    /// The editors whose text couldn't be written. The next attempt waits until the user has been in a field again.
+    failed: BTreeSet<EditorKey>,
+    /// The editors that were drawn since the page was opened. Only text that the user has seen in this session is saved.
+    shown: BTreeSet<EditorKey>,
+    /// The editors that close once their text is on disk.
+    closing: BTreeSet<EditorKey>,
 }
 
-/// Input for the summary.
+/// Input for the summary or a paragraph.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Editor {
+    /// The dimension of the paragraph; `None` for the summary.
+    #[serde(default)]
+    dimension: Option<NodeId>,
     typed: Fields,
     /// The fields without the user's input. Only changed ones are saved, so the others keep Muster's wording.
     initial: Fields,
@@ -53,33 +59,48 @@ pub struct Editor {
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Fields {
-    /// Summary, author and mark.
+    /// Summary, author and mark. A paragraph has only the first.
     texts: [String; 3],
     /// The wording of each strength, beside the summary.
     strengths: BTreeMap<NodeId, String>,
 }
 
 impl Editors {
+    /// Returns whether the summary of `review` is being edited.
     pub(super) fn is_open(&self, review: ReviewId) -> bool {
-        self.open.contains_key(&review) && !self.closing.contains(&review)
+        self.get(&(review, None)).is_some()
     }
 
-    fn note_saved(&mut self, review: ReviewId, saved: Fields) {
-        if let Some(editor) = self.open.get_mut(&review) {
+    fn get(&self, key: &EditorKey) -> Option<&Editor> {
+        self.open.get(key).filter(|_| !self.closing.contains(key))
+    }
+
+    /// Opens an editor with `texts`, unless it still has unsaved ones.
+    fn begin(&mut self, key: EditorKey, texts: [String; 3]) {
+        let typed = Fields { texts, ..Fields::default() };
+        let editor = Editor { dimension: key.1.clone(), initial: typed.clone(), typed };
+        self.closing.remove(&key);
+        self.open.entry(key).or_insert(editor);
+    }
+
+    fn note_saved(&mut self, key: &EditorKey, saved: Fields) {
+        if let Some(editor) = self.open.get_mut(key) {
             editor.initial = saved;
         }
     }
 
     /// Returns the editors with unsaved text for the reviews of `workspace`.
     pub fn unsaved(&self, workspace: &Workspace) -> Vec<(ReviewId, Editor)> {
-        let open = self.open.iter().filter(|&(id, _)| workspace.reviews.contains_key(id));
-        open.filter(|(_, editor)| editor.is_changed()).map(|(id, it)| (*id, it.clone())).collect()
+        let open = self.open.iter().filter(|((id, _), _)| workspace.reviews.contains_key(id));
+        open.filter(|(_, editor)| editor.is_changed())
+            .map(|((id, _), it)| (*id, it.clone()))
+            .collect()
     }
 
-    /// Restores the output of [`Self::unsaved`], except for reviews that have an editor already.
+    /// Restores the output of [`Self::unsaved`], except for texts that have an editor already.
     pub fn restore(&mut self, editors: Vec<(ReviewId, Editor)>) {
         for (review, editor) in editors {
-            self.open.entry(review).or_insert(editor);
+            self.open.entry((review, editor.dimension.clone())).or_insert(editor);
         }
     }
 }
@@ -90,6 +111,10 @@ impl Editor {
     }
 
     fn prepare(&self, cx: &PageContext<'_, Drafts>, review: ReviewId) -> Result<Changeset, String> {
+        if let Some(dimension) = self.dimension.clone() {
+            let [text, ..] = self.typed.texts.clone();
+            return cx.prepare(&WriteParagraph { review, dimension, text });
+        }
         let mut changed = self
             .typed
             .texts
@@ -128,39 +153,40 @@ pub(super) fn toggle_summary(
 ) {
     ui.ctx().request_repaint();
     if cx.drafts.page.editors.is_open(shown.review.id) {
-        return save_and_leave(cx);
+        return save_and_close(cx, (shown.review.id, None));
     }
     let [author, mark] = [JudgementKey::PreparedBy, JudgementKey::Marking]
         .map(|it| shown.review.settings.judged_text(&it).unwrap_or_default().to_owned());
-    let texts = [brief.summary.clone(), author, mark];
-    let typed = Fields { texts, ..Fields::default() };
-    let editors = &mut cx.drafts.page.editors;
-    editors.closing.remove(&shown.review.id);
-    editors.open.entry(shown.review.id).or_insert(Editor { initial: typed.clone(), typed });
+    cx.drafts.page.editors.begin((shown.review.id, None), [brief.summary.clone(), author, mark]);
 }
 
-/// Saves and closes the editor that was shown.
+/// Saves and closes the editors that were shown.
 pub fn save_and_leave(cx: &mut PageContext<'_, Drafts>) {
-    if let Some(review) = cx.drafts.page.editors.shown.take() {
-        cx.drafts.page.editors.closing.insert(review);
-        save(cx, review);
+    for key in std::mem::take(&mut cx.drafts.page.editors.shown) {
+        save_and_close(cx, key);
     }
+}
+
+fn save_and_close(cx: &mut PageContext<'_, Drafts>, key: EditorKey) {
+    save(cx, &key);
+    cx.drafts.page.editors.closing.insert(key);
 }
 
 /// Begins to write the changed fields. If they are refused, the editor stays open and says why.
-fn save(cx: &mut PageContext<'_, Drafts>, review: ReviewId) {
+fn save(cx: &mut PageContext<'_, Drafts>, key: &EditorKey) {
     let editors = &cx.drafts.page.editors;
-    let Some(editor) = editors.open.get(&review).filter(|it| it.is_changed()) else { return };
-    let is_saving = editors.saving.get(&review).is_some_and(|(sent, _)| *sent == editor.typed);
-    if is_saving || editors.failed.contains(&review) {
+    let Some(editor) = editors.open.get(key).filter(|it| it.is_changed()) else { return };
+    let is_saving = editors.saving.get(key).is_some_and(|(sent, _)| *sent == editor.typed);
+    if is_saving || editors.failed.contains(key) {
         return;
     }
     let typed = editor.typed.clone();
+    let (review, _) = *key;
     match editor.prepare(cx, review) {
-        Ok(changeset) if changeset.is_empty() => cx.drafts.page.editors.note_saved(review, typed),
+        Ok(changeset) if changeset.is_empty() => cx.drafts.page.editors.note_saved(key, typed),
         Ok(changeset) => {
             let task = cx.commit_task(changeset);
-            cx.drafts.page.editors.saving.insert(review, (typed, task));
+            cx.drafts.page.editors.saving.insert(key.clone(), (typed, task));
         }
         Err(_) => {}
     }
@@ -168,50 +194,38 @@ fn save(cx: &mut PageContext<'_, Drafts>, review: ReviewId) {
 
 /// Notes the texts that are on disk, reports those that couldn't be written, and closes the editors that were left.
 pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    for (review, (sent, mut task)) in std::mem::take(&mut cx.drafts.page.editors.saving) {
+    for (key, (sent, mut task)) in std::mem::take(&mut cx.drafts.page.editors.saving) {
         match task.take() {
-            None => drop(cx.drafts.page.editors.saving.insert(review, (sent, task))),
-            Some(Ok(_)) => cx.drafts.page.editors.note_saved(review, sent),
+            None => drop(cx.drafts.page.editors.saving.insert(key, (sent, task))),
+            Some(Ok(_)) => cx.drafts.page.editors.note_saved(&key, sent),
             Some(Err(failure)) => {
-                cx.drafts.page.editors.failed.insert(review);
+                cx.drafts.page.editors.failed.insert(key);
                 cx.show_failure(failure);
             }
         }
     }
     let Editors { open, saving, closing, .. } = &mut cx.drafts.page.editors;
-    for review in closing.extract_if(.., |it| !saving.contains_key(it)) {
-        if open.get(&review).is_some_and(|it| !it.is_changed()) {
-            open.remove(&review);
+    for key in closing.extract_if(.., |it| !saving.contains_key(it)) {
+        if open.get(&key).is_some_and(|it| !it.is_changed()) {
+            open.remove(&key);
         }
     }
 }
 
-pub(super) fn draw_if_open(
+/// Draws the editor `key`, if it is open. `draw_fields` returns the ids of its fields; it saves while none has the focus.
+fn draw_editor(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
-    shown: ShownReview<'_>,
-    brief: &Brief,
+    key: &EditorKey,
+    draw_fields: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>, &mut Editor) -> Vec<Id>,
 ) {
-    let review = shown.review.id;
-    let editors = &mut cx.drafts.page.editors;
-    let open = editors.open.get(&review).filter(|_| editors.is_open(review));
-    let Some(mut editor) = open.cloned() else { return };
-    editors.shown = Some(review);
+    let Some(mut editor) = cx.drafts.page.editors.get(key).cloned() else { return };
+    cx.drafts.page.editors.shown.insert(key.clone());
+    let (review, _) = *key;
     let form = ui.push_id("editor", |ui| {
         ui.spacing_mut().item_spacing.y = theme::S;
-        let is_opening = form::begin_anywhere(ui, ("editor", review));
-        let mut fields = vec![draw_summary(ui, &mut editor, &brief.summary)];
-        // The signature covers these.
-        if shown.review.can_be_amended() {
-            let [_, author, mark] = &mut editor.typed.texts;
-            ui.columns_const(|[left, right]| {
-                let hint = tr!("results-findings-author-hint");
-                fields.push(field::field(left, tr!("brief-prepared-by"), hint, author).id);
-                let hint = tr!("results-findings-mark-hint");
-                fields.push(field::field(right, tr!("brief-marking"), hint, mark).id);
-            });
-            fields.extend(draw_strengths(ui, cx, shown, &mut editor, brief));
-        }
+        let is_opening = form::begin_anywhere(ui, ("editor", key));
+        let fields = draw_fields(ui, cx, &mut editor);
         if editor.is_changed()
             && let Err(reason) = editor.prepare(cx, review)
         {
@@ -222,31 +236,98 @@ pub(super) fn draw_if_open(
         }
         fields
     });
-    cx.drafts.page.editors.open.insert(review, editor);
+    cx.drafts.page.editors.open.insert(key.clone(), editor);
     if ui.memory(|memory| form.inner.iter().any(|it| memory.has_focus(*it))) {
-        cx.drafts.page.editors.failed.remove(&review);
+        cx.drafts.page.editors.failed.remove(key);
     } else {
-        save(cx, review);
+        save(cx, key);
     }
 }
 
-/// Returns the id of the field.
-fn draw_summary(ui: &mut Ui, editor: &mut Editor, stored: &str) -> Id {
+pub(super) fn draw_if_open(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    brief: &Brief,
+) {
+    draw_editor(ui, cx, &(shown.review.id, None), |ui, cx, editor| {
+        let mut fields = vec![draw_text(ui, editor, tr!("report-section-summary"), &brief.summary)];
+        // The signature covers these.
+        if shown.review.can_be_amended() {
+            let [_, author, mark] = &mut editor.typed.texts;
+            ui.columns_const(|[left, right]| {
+                let hint = tr!("results-findings-author-hint");
+                fields.push(field::field(left, tr!("brief-prepared-by"), hint, author).id);
+                let hint = tr!("results-findings-mark-hint");
+                fields.push(field::field(right, tr!("brief-marking"), hint, mark).id);
+            });
+            fields.extend(draw_strengths(ui, cx, shown, editor, brief));
+        }
+        fields
+    });
+}
+
+/// Draws the paragraph on `dimension`, or its editor, and the link that switches between them.
+pub(super) fn draw_paragraph(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    brief: &Brief,
+    dimension: &NodeId,
+    title: &str,
+) {
+    let Some(shown) = cx.shown() else { return };
+    let key = (shown.review.id, Some(dimension.clone()));
+    let stored = brief.paragraphs.get(dimension).map_or("", String::as_str);
+    let is_open = cx.drafts.page.editors.get(&key).is_some();
+    // The scope keeps the id of the link, and so its focus.
+    ui.scope(|ui| {
+        if is_open {
+            let label = tr!("why-paragraph-on", title = title);
+            draw_editor(ui, cx, &key, |ui, _, editor| vec![draw_text(ui, editor, &label, stored)]);
+        } else {
+            text::optional(ui, text::body, stored);
+        }
+    });
+    if !may_write(cx, shown) {
+        return;
+    }
+    let label = match stored {
+        _ if is_open => tr!("why-paragraph-done"),
+        "" => tr!("why-paragraph-write"),
+        _ => tr!("why-paragraph-edit"),
+    };
+    if Button::link(label).ui(ui).clicked() {
+        ui.ctx().request_repaint();
+        if is_open {
+            save_and_close(cx, key);
+        } else {
+            cx.drafts.page.editors.begin(key, [stored.to_owned(), String::new(), String::new()]);
+        }
+    }
+}
+
+/// Draws the field of the summary or paragraph, and returns its id.
+fn draw_text(ui: &mut Ui, editor: &mut Editor, label: &str, stored: &str) -> Id {
     let [typed, ..] = &mut editor.typed.texts;
     let [initial, ..] = &mut editor.initial.texts;
     if typed == initial {
         stored.clone_into(typed);
         stored.clone_into(initial);
     }
-    let hint = tr!("results-findings-summary-hint");
-    let field = field::area(ui, tr!("report-section-summary"), hint, 3, typed);
+    let is_summary = editor.dimension.is_none();
+    let [hint, changed] = if is_summary {
+        [tr!("results-findings-summary-hint"), tr!("results-summary-changed")]
+    } else {
+        [tr!("why-paragraph-hint"), tr!("why-paragraph-changed")]
+    };
+    let field = field::area(ui, label, hint, 3, typed);
     // The scope keeps the ids of the fields below.
     ui.scope(|ui| {
-        if !SUMMARY_ROOM.holds(typed) {
+        if is_summary && !SUMMARY_ROOM.holds(typed) {
             text::small(ui, &tr!("board-too-long", n = SUMMARY_ROOM.words));
         }
         if stored != initial && stored != typed.trim() {
-            feedback::note_card(ui, tr!("results-summary-changed"), stored);
+            feedback::note_card(ui, changed, stored);
         }
     });
     field.id

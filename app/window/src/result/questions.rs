@@ -10,7 +10,7 @@ use muster_core::{
 };
 use muster_scoring::framework::Framework;
 
-use super::{Drafts, ResultPage, ShownReview, cards, why};
+use super::{Drafts, ResultPage, ShownReview, cards, editor, why};
 use crate::{
     page::{PageContext, memo::PageMemo},
     theme::{self, icon},
@@ -120,7 +120,12 @@ pub(super) fn ui(
         draft.ratings.get_or_compute(synced, (shown.review.id, dimension.clone()), compute);
     let Some(ratings) = ratings.as_ref() else { return };
     ui.add_space(theme::XS);
-    cards::compact_card(ui, |ui| draw_card(ui, cx, page, ratings));
+    cards::compact_card(ui, |ui| {
+        ui.scope(|ui| draw_card(ui, cx, page, ratings));
+        layout::stack(ui, theme::XS, |ui| {
+            editor::draw_paragraph(ui, cx, &page.brief, &dimension, &ratings.title);
+        });
+    });
 }
 
 fn draw_card(

@@ -75,6 +75,11 @@ pub(super) fn excluding_answer(heading: &str) -> Option<bool> {
     }
 }
 
+/// Returns whether a heading is that of the reasons in a statement of applicability.
+pub(super) fn names_justification(heading: &str) -> bool {
+    has_word(heading, "justification justifications reason reasons rationale begründung grund")
+}
+
 /// Counts the short cells of a row that contain a word of a heading.
 pub(super) fn count_known_headings(cells: &[String]) -> usize {
     let lists = || {
@@ -287,6 +292,14 @@ impl<'a> ColumnProposer<'a> {
                     && (list == NOTE[0] || !this.has_levels(column) && !this.has_labels(column))
                     && (list != NOTE[3] || column > start && is_remark(heading))
             });
+        }
+        if self.reader.framework.pack().statement_of_applicability {
+            // The report prints these, so they are read even beside a column of comments.
+            let reasons = self.unused().filter(|it| {
+                names_justification(self.table.heading(*it)) && self.cells(*it).next().is_some()
+            });
+            let reasons: Vec<usize> = reasons.collect();
+            self.meanings.extend(reasons.into_iter().map(|it| (it, ColumnMeaning::Note(None))));
         }
         self.assign(ColumnMeaning::Address, 0, |this, heading, column| {
             !people::is_about_others(heading)

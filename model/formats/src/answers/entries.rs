@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::time::Date;
 use muster_model::content::edit::Contact;
-use muster_scoring::framework::{Node, Scale};
+use muster_scoring::{
+    answer::Answer,
+    framework::{Node, Scale},
+};
 
 use super::{
     CellPosition, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, Request, RowPlace,
@@ -388,10 +391,7 @@ impl<'a> EntryReader<'a> {
         let skipped = if is_outside { Some(SkipReason::OutOfScope) } else { base.skipped };
         let target = self.cells(row, &ColumnMeaning::Target).next().unwrap_or_default();
         for (column, words, person) in self.answers_in(row) {
-            let note = self
-                .cells(row, &ColumnMeaning::Note(person.clone()))
-                .collect::<Vec<_>>()
-                .join("\n");
+            let note = self.note(row, &ColumnMeaning::Note(person.clone()));
             let contact = person.map_or_else(
                 || self.contact(tab, row),
                 |name| Contact { name, address: String::new() },
@@ -409,6 +409,22 @@ impl<'a> EntryReader<'a> {
                 ..base.clone()
             });
         }
+    }
+
+    /// Joins the cells of `row` that have this `meaning`. The reasons of a statement of applicability are marked, because
+    /// they are the only notes that a report prints.
+    fn note(&self, row: &'a TableRow, meaning: &ColumnMeaning) -> String {
+        let has_statement = self.reader.framework.pack().statement_of_applicability;
+        let read = |column: usize| {
+            let text = Some(row.cell(column).trim()).filter(|it| !it.is_empty())?;
+            Some(if has_statement && columns::names_justification(self.table.heading(column)) {
+                let words: Vec<&str> = text.split_whitespace().collect();
+                format!("{}{}", Answer::JUSTIFICATION, words.join(" "))
+            } else {
+                text.to_owned()
+            })
+        };
+        self.mapping.columns_of(meaning).filter_map(read).collect::<Vec<_>>().join("\n")
     }
 
     /// Returns the words that replace a score of 0, which tools also write where their status has no rating.

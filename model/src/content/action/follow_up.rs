@@ -1,5 +1,5 @@
-//! Follow-ups, which can be written on any day: findings, checks between reviews, the summary, the decision asked for, and
-//! completed routines.
+//! Follow-ups, which can be written on any day: findings, checks between reviews, the summary, paragraphs on dimensions,
+//! the decision asked for, and completed routines.
 //!
 //! **Invariant:** they are no input of the review that they name, so they change neither its result nor its signature.
 
@@ -16,6 +16,8 @@ use crate::content::finding::{FindingEntry, FindingField};
 
 /// Maximum length of the decision asked for, in characters.
 pub const MAX_REQUEST: usize = 400;
+/// Maximum length of the paragraph on a dimension, in characters.
+pub const MAX_PARAGRAPH: usize = 2_000;
 
 /// Subject of a follow-up. Its value is the [`FollowUpValue`] of the same name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -41,6 +43,8 @@ pub enum FollowUpKey {
     Estimate(ActionId),
     /// The reviews to come.
     Interval,
+    /// A facilitator's words on one dimension of a review.
+    Paragraph(ReviewId, NodeId),
 }
 
 /// Content of a follow-up.
@@ -58,6 +62,7 @@ pub enum FollowUpValue {
     },
     Estimate(Estimate),
     Interval(ReviewInterval),
+    Paragraph(String),
 }
 
 impl FollowUpValue {
@@ -133,6 +138,18 @@ impl ActionPlan {
     pub(crate) fn verdict(&self, review: ReviewId, finding: &Name) -> Option<&Verdict> {
         let value = self.follow_ups.get(&FollowUpKey::Verdict(review, finding.clone()))?;
         if let FollowUpValue::Verdict(it) = value { Some(it) } else { None }
+    }
+
+    /// Returns the paragraphs that were written for `review`, each with its dimension.
+    pub fn paragraphs(&self, review: ReviewId) -> impl Iterator<Item = (&NodeId, &String)> {
+        self.follow_ups.iter().filter_map(move |entry| match entry {
+            (FollowUpKey::Paragraph(of, dimension), FollowUpValue::Paragraph(text))
+                if *of == review =>
+            {
+                Some((dimension, text))
+            }
+            _ => None,
+        })
     }
 
     /// Returns the decision that `review` asks for.

@@ -380,7 +380,10 @@ impl Copier<'_> {
             ) {
                 continue;
             }
-            if let FollowUpKey::Summary(review) | FollowUpKey::Request(review) = &mut key {
+            if let FollowUpKey::Summary(review)
+            | FollowUpKey::Request(review)
+            | FollowUpKey::Paragraph(review, _) = &mut key
+            {
                 let Some(copy) = self.reviews.get(review) else { continue };
                 *review = *copy;
             }

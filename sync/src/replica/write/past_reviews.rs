@@ -105,10 +105,17 @@ impl Replica {
         }
         if let Some((before, plan)) =
             workspace.review_before(opened).zip(workspace.plans.get(&assessment))
-            && let Some(request) = plan.follow_ups.get(&FollowUpKey::Request(before.id))
         {
-            let entries = vec![(FollowUpKey::Request(review), Some(request.clone()))];
-            ids.extend(self.write_follow_ups(assessment, entries, now)?);
+            let request = plan.follow_ups.get(&FollowUpKey::Request(before.id));
+            let mut entries =
+                Vec::from_iter(request.map(|it| (FollowUpKey::Request(review), Some(it.clone()))));
+            for (dimension, text) in plan.paragraphs(before.id) {
+                let key = FollowUpKey::Paragraph(review, dimension.clone());
+                entries.push((key, Some(FollowUpValue::Paragraph(text.clone()))));
+            }
+            if !entries.is_empty() {
+                ids.extend(self.write_follow_ups(assessment, entries, now)?);
+            }
         }
         Ok(ids)
     }

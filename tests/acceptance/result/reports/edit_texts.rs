@@ -148,6 +148,7 @@ fn follow_up_text(value: &FollowUpValue) -> Option<String> {
         },
         FollowUpValue::Check(check) => check.as_ref().map(|it| it.seen.clone()),
         FollowUpValue::Summary(it) => Some(it.text.clone()),
+        FollowUpValue::Paragraph(text) => Some(text.clone()),
         FollowUpValue::Verdict(it) => Some(it.response.clone()),
         FollowUpValue::Request(it) => Some(it.text.clone()),
         FollowUpValue::Estimate(_) | FollowUpValue::Interval(_) => None,

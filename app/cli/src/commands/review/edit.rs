@@ -6,7 +6,7 @@ use muster_core::{collect::status::ReviewSummary, text::labels};
 use muster_model::{
     control::op::RenameTarget,
     intent::Changeset,
-    plan::{RequestDecision, WriteSummary},
+    plan::{RequestDecision, WriteParagraph, WriteSummary},
     review::{Rename, SetDue},
     series::ChangeSettings,
 };
@@ -43,6 +43,9 @@ pub(crate) struct Args {
     /// The summary in your own words. An empty text restores the suggestion
     #[arg(long, value_name = "TEXT", group = "change")]
     summary: Option<String>,
+    /// The report's paragraph on a dimension; can be repeated. An empty text removes it
+    #[arg(long, value_name = "DIMENSION=TEXT", group = "change")]
+    paragraph: Vec<String>,
     /// The decision that you ask the board for. An empty text removes it
     #[arg(long, value_name = "TEXT", group = "change")]
     decision: Option<String>,
@@ -111,10 +114,26 @@ fn prepare_edits(
     if let Some(text) = args.summary {
         changesets.push(prepare(workspace, &WriteSummary { review, text })?);
     }
+    for paragraph in &args.paragraph {
+        changesets.push(prepare(workspace, &parse_paragraph(paragraph, context)?)?);
+    }
     if let Some(text) = args.decision {
         changesets.push(prepare(workspace, &RequestDecision { review, text })?);
     }
     Ok(changesets.into_iter().fold(Changeset::default(), Changeset::then))
+}
+
+fn parse_paragraph(argument: &str, context: &ReviewContext) -> Result<WriteParagraph, Failure> {
+    let framework = &context.framework;
+    let example = "Write it like --paragraph \"staffing=Two posts are vacant.\"";
+    let Some((place, text)) = argument.split_once('=') else {
+        return Err(Failure::usage(format!("“{argument}” names no dimension"), example));
+    };
+    let dimension = find::node(framework, place.trim())?.id.clone();
+    if framework.dimensions().iter().all(|it| it.id != dimension) {
+        return Err(Failure::usage(format!("“{place}” is not a dimension"), example));
+    }
+    Ok(WriteParagraph { review: context.review.id, dimension, text: text.to_owned() })
 }
 
 fn parse_settings(args: &Args, framework: &Framework) -> Result<Vec<Setting>, Failure> {

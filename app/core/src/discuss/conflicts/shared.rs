@@ -42,7 +42,10 @@ pub(super) fn describe_rivals(workspace: &Workspace, rivals: &RivalEdits) -> Opt
             )
         }
         SharedValue::FollowUp(key, _) => {
-            let page = if matches!(key, FollowUpKey::Summary(_) | FollowUpKey::Request(_)) {
+            let page = if matches!(
+                key,
+                FollowUpKey::Summary(_) | FollowUpKey::Request(_) | FollowUpKey::Paragraph(..)
+            ) {
                 Screen::Result
             } else {
                 Screen::Plan
@@ -99,6 +102,9 @@ impl Words<'_> {
                 self.name_check(question)
             }
             FollowUpKey::Summary(_) => tr!("report-section-summary").to_owned(),
+            FollowUpKey::Paragraph(_, dimension) => {
+                tr!("why-paragraph-on", title = labels::node_title(self.framework, dimension))
+            }
             FollowUpKey::Request(_) => tr!("brief-request").to_owned(),
             FollowUpKey::Completion(id, _) | FollowUpKey::Estimate(id) => self
                 .workspace
@@ -173,6 +179,7 @@ impl Words<'_> {
                 | FindingEntry::Advice(text)
                 | FindingEntry::Response(text),
             )
+            | FollowUpValue::Paragraph(text)
             | FollowUpValue::Summary(WrittenSummary { text, .. })
             | FollowUpValue::Request(DecisionRequest { text, .. }) => text.clone(),
             FollowUpValue::Finding(FindingEntry::Severity(it)) => labels::severity(*it).to_owned(),

@@ -17,6 +17,9 @@ const MAX_NAMED: usize = 3;
 /// The subjects that fall short, and have no open or accepted finding.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct FurtherGaps {
+    /// The worst first.
+    #[serde(skip)]
+    pub all: Vec<Shortfall>,
     pub count: usize,
     /// The count for the middle of a sentence: `14 more subjects are below level 3`.
     pub counted: String,
@@ -52,7 +55,8 @@ impl FurtherGaps {
             (None, None) => tr!("board-gaps", n = n),
         };
         let worst = gaps.iter().take(MAX_NAMED).filter_map(|it| name_gap(framework, it));
-        Self { count: n, counted, worst: worst.collect() }
+        let worst = worst.collect();
+        Self { all: gaps.into_iter().cloned().collect(), count: n, counted, worst }
     }
 
     /// Returns the count, and the rest of its line with up to `most` names; `None` if there are no gaps.

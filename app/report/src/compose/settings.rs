@@ -1,37 +1,15 @@
-//! Section about the calculation of the figures: the framework, its settings and rules.
+//! The framework and the settings of a review, as labels and values.
 
-use muster_core::{
-    brief::{Statement, to_lines},
-    text::{i18n::tr, labels},
-};
+use muster_core::text::{i18n::tr, labels};
 
-use super::{RecordFacts, ReportFacts, calculation::compose_calculation, first_page_facts, pair};
+use super::{RecordFacts, pair};
 use crate::{
-    document::Block,
     facts::{FrameworkFacts, ReviewFacts},
     record::{SettingFact, StatedSetting},
 };
 
-/// Composes the section of a deliverable.
-pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
-    let coverage = facts
-        .brief
-        .iter()
-        .flat_map(|it| &it.coverage)
-        .filter(|it| !matches!(it, Statement::Coverage(_)));
-    let basis = [to_lines(coverage), facts.basis.clone()].concat();
-    let mut out = Vec::from_iter((!basis.is_empty()).then_some(Block::List(basis)));
-    let mut method = method_facts(&facts.framework, &facts.review, &facts.review.secrecy_text);
-    let stated = first_page_facts(facts, &[]);
-    method.retain(|it| !stated.contains(it));
-    out.extend((!method.is_empty()).then_some(Block::Facts(method)));
-    out.push(Block::Text(tr!("reports-method").to_owned()));
-    out.extend(compose_calculation(facts));
-    out
-}
-
 /// Returns the origin of the framework, and the conditions under which it was answered.
-fn method_facts(
+pub(super) fn method_facts(
     framework: &FrameworkFacts,
     review: &ReviewFacts,
     secrecy: &str,

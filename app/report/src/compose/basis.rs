@@ -1,0 +1,87 @@
+//! The basis of the assessment: who took part, what was examined, the lead's judgements, the method and the signatures.
+
+use muster_core::{
+    brief::{Brief, BriefCheck, Statement, TrendPoint, method_label, to_lines},
+    charts::trend::{TrendReview, draw_trend},
+    text::{
+        i18n::tr,
+        labels::{self, join_filled},
+    },
+};
+
+use super::{
+    CHART_WIDTH, ReportFacts, pair, review_facts, settings::method_facts,
+    sign_off::compose_sign_off,
+};
+use crate::document::Block;
+
+/// Number of scores from which a trend is drawn. The summary has the last two.
+const MIN_TREND: usize = 3;
+
+pub(super) fn compose_basis(facts: &ReportFacts) -> Vec<Block> {
+    let mut rows = review_facts(facts, &facts.review.later_changes);
+    rows.push(pair(tr!("reports-participants"), &describe_participants(facts)));
+    if let Some(brief) = &facts.brief {
+        rows.extend(describe_grounds(facts, brief));
+    }
+    let method = [facts.basis.as_slice(), facts.later_targets.as_slice()].concat().join(" ");
+    rows.push(pair(
+        tr!("reports-method-label"),
+        &join_filled(&[&method, tr!("reports-method")], " "),
+    ));
+    let mut origin = method_facts(&facts.framework, &facts.review, &facts.review.secrecy_text);
+    origin.retain(|it| !rows.contains(it));
+    rows.extend(origin);
+    rows.retain(|(_, value)| !value.is_empty());
+    let mut out = vec![Block::Facts(rows)];
+    out.extend(facts.brief.as_ref().and_then(|it| trend_chart(&it.trend)));
+    out.extend(compose_sign_off(facts));
+    out
+}
+
+/// Lists the names with their job titles, and counts the irregularities that the record names.
+fn describe_participants(facts: &ReportFacts) -> String {
+    let names = facts.participants.iter().map(|it| join_filled(&[&it.name, &it.job_title], ", "));
+    let mut lines = vec![names.collect::<Vec<_>>().join("; ")];
+    lines.extend(facts.review.imported.then(|| tr!("reports-imported").to_owned()));
+    lines.extend(facts.irregularities.iter().cloned());
+    lines.retain(|it| !it.is_empty());
+    lines.join("\n")
+}
+
+/// Says what the ratings rest on, how reliable the result is, and why it has changed.
+fn describe_grounds(facts: &ReportFacts, brief: &Brief) -> [(String, String); 5] {
+    let name_check = |check: &BriefCheck| {
+        let day = labels::format_day(check.date);
+        format!("{} ({}, {day})", check.subject, labels::lower_first(method_label(check.method)))
+    };
+    let checks: Vec<_> = brief.checks.iter().chain(&facts.later_checks).map(name_check).collect();
+    let examined =
+        if checks.is_empty() { tr!("board-checked-none").to_owned() } else { checks.join("; ") };
+    let judged = facts.values.iter().filter(|it| brief.judgements.contains(&it.id));
+    let judged: Vec<&str> = judged.map(|it| it.subject.as_str()).collect();
+    // The basis above has the counts.
+    let coverage = brief.coverage.iter().filter(|it| !matches!(it, Statement::Coverage(_)));
+    let changes = brief.change.iter().chain(&brief.since).filter(|_| brief.trend.len() > 1);
+    [
+        pair(tr!("reports-examined"), &examined),
+        pair(tr!("reports-rating-judged"), &judged.join("; ")),
+        pair(tr!("reports-limits"), &to_lines(coverage).join(" ")),
+        pair(tr!("brief-firmness"), &to_lines(&brief.firmness).join(" ")),
+        pair(tr!("brief-since"), &to_lines(changes).join(" ")),
+    ]
+}
+
+fn trend_chart(points: &[TrendPoint]) -> Option<Block> {
+    points.iter().filter(|it| it.share.is_some()).nth(MIN_TREND - 1)?;
+    let point = |it: &TrendPoint| TrendReview {
+        title: it.review.clone(),
+        share: it.share,
+        value_label: match &it.tier {
+            Some(tier) => format!("{} ({tier})", it.figure),
+            None => it.figure.clone(),
+        },
+    };
+    let points: Vec<TrendReview> = points.iter().map(point).collect();
+    Some(Block::Chart(draw_trend(tr!("reports-over-reviews"), &points, CHART_WIDTH)))
+}

@@ -1,0 +1,132 @@
+//! A chapter for each dimension: its score, the facilitator's paragraph, barriers, and the reason for each rating.
+
+mod subjects;
+
+use muster_base::ids::NodeId;
+use muster_core::{
+    brief::{Brief, PublishedFigures, ScoreRow, ScoreTable},
+    charts::{
+        ChartScene,
+        scores::{draw_rows, draw_scores},
+    },
+    text::{
+        i18n::tr,
+        labels::{self, join_filled},
+    },
+};
+
+use super::{CHART_WIDTH, ReportFacts};
+use crate::{
+    document::{Block, DocumentSection},
+    facts::{CountedValue, DimensionFacts, ValueState},
+};
+
+/// Width of the chart beside a heading, in pixels.
+const GAUGE_WIDTH: f32 = 340.0;
+
+pub(super) fn compose_chapters(facts: &ReportFacts) -> Vec<DocumentSection> {
+    let Some(brief) = &facts.brief else { return Vec::new() };
+    let is_question =
+        |it: &&DimensionFacts| facts.full_framework.node(&it.id).is_some_and(|it| it.is_question());
+    let (single, dimensions): (Vec<_>, Vec<_>) = facts.dimensions.iter().partition(is_question);
+    let mut chapters: Vec<_> =
+        dimensions.into_iter().map(|it| compose_chapter(facts, brief, it)).collect();
+    // In a flat list of questions, each is a dimension. They share one chapter.
+    let paragraphs = single.iter().filter_map(|it| brief.paragraphs.get(&it.id));
+    let mut blocks: Vec<_> = paragraphs.cloned().map(Block::Text).collect();
+    blocks.extend(subjects::compose_subjects(facts, brief, &single));
+    let heading = tr!("report-section-ratings").to_owned();
+    chapters.push(DocumentSection { heading, gauge: None, blocks });
+    chapters
+}
+
+fn compose_chapter(
+    facts: &ReportFacts,
+    brief: &Brief,
+    dimension: &DimensionFacts,
+) -> DocumentSection {
+    let row = brief.scores.rows.iter().find(|it| it.id == dimension.id);
+    let score = row.map(|it| describe_score(facts, brief, it)).unwrap_or_default();
+    let lead = join_filled(&[&score, &subjects::count_subjects(facts, dimension)], " ");
+    let mut blocks = Vec::from_iter((!lead.is_empty()).then_some(Block::Text(lead)));
+    blocks.extend(brief.paragraphs.get(&dimension.id).cloned().map(Block::Text));
+    let contains = |question: &NodeId| is_part_of(facts, question, &dimension.id);
+    for featured in brief.featured.iter().filter(|it| contains(&it.question)) {
+        if !featured.figure.is_empty() {
+            let subject = dimension.subjects.iter().find(|it| it.question == featured.question);
+            let figure = format!("{}: {}.", featured.title, featured.figure);
+            let published = subject.map(|it| cite_figure(&it.figures)).unwrap_or_default();
+            blocks.push(Block::Text(join_filled(&[&figure, &published], " ")));
+        }
+        if !featured.quotations.is_empty() {
+            let lead = format!("{}. {}", featured.title, tr!("brief-quotes-are-ours"));
+            blocks.extend([Block::Text(lead), Block::List(featured.quotations.clone())]);
+        }
+    }
+    for barrier in brief.barriers.iter().filter(|it| it.questions.first().is_some_and(contains)) {
+        let lead = tr!("reports-barrier", title = &barrier.title);
+        blocks.push(Block::Callout([lead, barrier.remedy.clone()]));
+    }
+    let groups = brief.details.iter().find(|it| it.rows.iter().any(|row| contains(&row.id)));
+    blocks.extend(groups.map(|it| Block::Chart(draw_scores(&it.chart(), CHART_WIDTH))));
+    blocks.extend(subjects::compose_subjects(facts, brief, &[dimension]));
+    let published = cite_figure(&dimension.figures);
+    blocks.extend((!published.is_empty()).then_some(Block::Aside(published)));
+    let gauge = row.and_then(|it| draw_gauge(&brief.scores, it));
+    DocumentSection { heading: dimension.title.clone(), gauge, blocks }
+}
+
+fn is_part_of(facts: &ReportFacts, node: &NodeId, dimension: &NodeId) -> bool {
+    labels::dimension_of(&facts.full_framework, node).is_some_and(|(_, it)| it.id == *dimension)
+}
+
+/// States the score with its tier, the earlier score and the target. The earlier one has no direction, because it may not
+/// compare like with like.
+fn describe_score(facts: &ReportFacts, brief: &Brief, row: &ScoreRow) -> String {
+    let [now, before, target] = &row.texts;
+    if now.is_empty() {
+        return tr!("reports-no-score").to_owned();
+    }
+    let outcome = brief.calculation.dimensions.iter().find(|it| it.id == row.id);
+    let tier = outcome.and_then(|it| it.tier.as_ref());
+    let tier = tier.filter(|_| facts.full_framework.has_tier_headline());
+    let score = match tier.map_or(&row.tier, |it| &it.name).as_str() {
+        "" => now.clone(),
+        tier => format!("{now} ({tier})"),
+    };
+    let mut sentences = vec![tr!("reports-scores", title = &row.title, score = score)];
+    let review = &brief.scores.previous_title;
+    if row.is_rise_borrowed {
+        sentences.push(tr!("reports-not-compared", review = review));
+    } else if !before.is_empty() {
+        sentences.push(tr!("reports-scored-before", review = review, score = before));
+    }
+    sentences.extend((!target.is_empty()).then(|| tr!("reports-target-is", score = target)));
+    sentences.join(" ")
+}
+
+/// Draws the row of one dimension, as the summary has it; `None` if it has no score.
+fn draw_gauge(scores: &ScoreTable, row: &ScoreRow) -> Option<ChartScene> {
+    let mut chart = ScoreTable { rows: vec![row.clone()], ..scores.clone() }.chart();
+    let drawn = chart.rows.first_mut().filter(|it| it.now.is_some())?;
+    // The heading beside it is its title.
+    drawn.title.clear();
+    Some(draw_rows(&chart, GAUGE_WIDTH, 0.0).0)
+}
+
+/// Returns the first of the published figures with its source; empty if there is none.
+fn cite_figure(all: &[PublishedFigures]) -> String {
+    let cite = |it: &PublishedFigures| Some(format!("{} ({}).", it.figures.first()?, it.source));
+    all.first().and_then(cite).unwrap_or_default()
+}
+
+/// Names the level that a question has reached, or the reason why it has none.
+pub(crate) fn describe_level(value: &CountedValue) -> String {
+    match value.state {
+        ValueState::NotApplicable if value.label.is_empty() => {
+            labels::capitalize(tr!("reports-na"))
+        }
+        ValueState::Value | ValueState::NotApplicable => value.label.clone(),
+        ValueState::Blank | ValueState::NotScored => labels::capitalize(tr!("reports-no-answer")),
+    }
+}

@@ -1,0 +1,198 @@
+//! The table of a chapter: each subject with its level, the sentence of that level, its check and its next step.
+
+use std::cmp::Reverse;
+
+use muster_core::{
+    brief::{Brief, BriefCheck, suggest_fix},
+    plan::PlanFinding,
+    text::{
+        i18n::tr,
+        labels::{self, join_filled},
+    },
+};
+use muster_model::content::finding::FindingState;
+use muster_scoring::answer::judgement::Severity;
+
+use super::{cite_figure, describe_level, is_part_of};
+use crate::{
+    compose::{columns, compact_table, work::name_finding},
+    document::{Block, CellAlign, DocumentCell, LineStyle},
+    facts::{CountedValue, DimensionFacts, ReportFacts, SubjectFacts, ValueState},
+};
+
+/// Number of subjects above which a report lists only those that need a word, and counts the others.
+const MAX_LISTED_IN_FULL: usize = 60;
+
+/// All that is known about a subject.
+struct Subject<'a> {
+    facts: &'a ReportFacts,
+    brief: &'a Brief,
+    value: &'a CountedValue,
+    /// `None` for a group that an imported file rates, or a question that was left out.
+    rating: Option<&'a SubjectFacts>,
+}
+
+/// Says how many subjects of `dimension` fall short, and how many have no rating; empty if only groups were rated.
+pub(super) fn count_subjects(facts: &ReportFacts, dimension: &DimensionFacts) -> String {
+    if facts.review.rates_groups {
+        return String::new();
+    }
+    let count = |state| values_of(facts, dimension).filter(|it| it.state == state).count();
+    let gaps = dimension.subjects.iter().filter(|it| it.gap.is_some()).count();
+    let mut sentences = Vec::new();
+    match (count(ValueState::Value), gaps) {
+        (0, _) => {}
+        (of, 0) => sentences.push(tr!("reports-no-gaps", of = of)),
+        (of, n) => sentences.push(tr!("reports-gaps", n = n, of = of)),
+    }
+    let [unrated, excluded] = [ValueState::Blank, ValueState::NotApplicable].map(count);
+    sentences.extend((unrated > 0).then(|| tr!("reports-unrated", n = unrated)));
+    sentences.extend((excluded > 0).then(|| tr!("reports-excluded", n = excluded)));
+    sentences.join(" ")
+}
+
+fn values_of<'a>(
+    facts: &'a ReportFacts,
+    dimension: &'a DimensionFacts,
+) -> impl Iterator<Item = &'a CountedValue> {
+    facts.values.iter().filter(|it| is_part_of(facts, &it.id, &dimension.id))
+}
+
+/// Composes one table for the subjects of `dimensions`, the worst gap first.
+pub(super) fn compose_subjects(
+    facts: &ReportFacts,
+    brief: &Brief,
+    dimensions: &[&DimensionFacts],
+) -> Vec<Block> {
+    let mut subjects = Vec::new();
+    for dimension in dimensions {
+        subjects.extend(values_of(facts, dimension).map(|value| {
+            let rating = dimension.subjects.iter().find(|it| it.question == value.id);
+            Subject { facts, brief, value, rating }
+        }));
+    }
+    if facts.values.len() > MAX_LISTED_IN_FULL {
+        subjects.retain(Subject::needs_row);
+    }
+    subjects.sort_by_cached_key(|it| (Reverse(it.severity()), it.value.state != ValueState::Value));
+    let has_sentences =
+        subjects.iter().any(|it| it.rating.is_some_and(|it| !it.sentence.is_empty()));
+    // Without sentences, the subject is the longer text.
+    let [subject, reasons] = if has_sentences { [31, 58] } else { [45, 44] };
+    let header = columns(&[
+        (tr!("reports-subject"), subject, CellAlign::Start),
+        (tr!("reports-assessment"), reasons, CellAlign::Start),
+        (tr!("reports-severity"), 12, CellAlign::End),
+    ]);
+    Vec::from_iter(compact_table(header, subjects.iter().map(Subject::cells).collect()))
+}
+
+impl Subject<'_> {
+    fn needs_row(&self) -> bool {
+        let id = &self.value.id;
+        self.severity().is_some()
+            || !self.checks().is_empty()
+            || self.brief.judgements.contains(id)
+            || self.facts.review.rates_groups
+            || self.step_to_tier().is_some()
+    }
+
+    /// Returns the finding that is still open or accepted.
+    fn finding(&self) -> Option<&PlanFinding> {
+        let mut findings = self.facts.plan.findings.iter();
+        findings.find(|it| {
+            it.finding.state != FindingState::Fixed && it.finding.questions.contains(&self.value.id)
+        })
+    }
+
+    /// Returns the severity of its finding, which a person may have chosen, or else of its gap.
+    fn severity(&self) -> Option<Severity> {
+        let of_gap = self.rating.and_then(|it| it.gap.as_ref()).map(|it| it.severity);
+        self.finding().map(|it| it.finding.severity).or(of_gap)
+    }
+
+    /// Returns the check that counts, and one that was made after the review, each with whether it is that later one.
+    fn checks(&self) -> Vec<(&BriefCheck, bool)> {
+        let counted = self.brief.checks.iter().map(|it| (it, false));
+        let later = self.facts.later_checks.iter().map(|it| (it, true));
+        counted.chain(later).filter(|(it, _)| it.question == self.value.id).collect()
+    }
+
+    fn step_to_tier(&self) -> Option<&str> {
+        let explanation = &self.brief.explanation;
+        explanation.next_tier.as_ref()?;
+        Some(&explanation.steps.iter().find(|it| it.question == self.value.id)?.fix)
+    }
+
+    fn cells(&self) -> Vec<DocumentCell> {
+        let value = self.value;
+        let level = value.position.map_or(LineStyle::Plain, LineStyle::Level);
+        let subject = DocumentCell::default()
+            .with(LineStyle::Strong, &value.subject)
+            .with(level, self.name_level())
+            .with(LineStyle::Muted, self.describe_change().unwrap_or_default())
+            .with(LineStyle::Muted, value.remark);
+        let mut reasons = DocumentCell::new(self.rating.map_or("", |it| &it.sentence));
+        for (check, is_later) in self.checks() {
+            let mut text = labels::with_full_stop(&check.describe());
+            if is_later {
+                text = tr!("reports-later-check", check = text, level = &check.level);
+            }
+            reasons = reasons
+                .with(LineStyle::Plain, text)
+                .with(LineStyle::Muted, check.evidence.join("; "));
+        }
+        let figure = self.rating.map(|it| cite_figure(&it.figures));
+        let reasons = reasons
+            .with(LineStyle::Advice, self.describe_next_step().unwrap_or_default())
+            .with(LineStyle::Muted, figure.unwrap_or_default());
+        vec![subject, reasons, DocumentCell::of_severity(self.severity())]
+    }
+
+    /// Names the level, with its number if the score is made of such numbers. That may lie between two levels.
+    fn name_level(&self) -> String {
+        let name = describe_level(self.value);
+        match self.rating.map_or("", |it| &it.rating) {
+            number if name.is_empty() => number.to_owned(),
+            number if number.is_empty() || name.contains(number) => name,
+            number => format!("{name} ({number})"),
+        }
+    }
+
+    /// Gives the earlier rating. Unless like is compared with like, the cause of the difference follows.
+    fn describe_change(&self) -> Option<String> {
+        let moved = self.brief.moved.iter().find(|it| it.question == self.value.id)?;
+        let was = labels::capitalize(&tr!("board-was", value = &moved.before));
+        let cause = if moved.is_better || moved.is_worse { "" } else { &moved.causes };
+        Some(join_filled(&[&was, cause], " · "))
+    }
+
+    fn describe_next_step(&self) -> Option<String> {
+        let Self { facts, brief, value, rating } = *self;
+        if let Some(row) = self.finding() {
+            let state = match row.work().find(|it| it.is_open()) {
+                _ if row.finding.state == FindingState::Accepted => {
+                    tr!("reports-risk-accepted").to_owned()
+                }
+                Some(action) => tr!("reports-next", step = &action.title),
+                None => tr!("plan-reported-done").to_owned(),
+            };
+            return Some(format!("{state} · {}", name_finding(row)));
+        }
+        let mut remaining = facts.page.iter().flat_map(|it| &it.gaps.all);
+        let remaining = remaining.find(|it| it.question == value.id);
+        let rated = rating.and_then(|it| it.gap.as_ref());
+        if remaining.is_none()
+            && rated.is_some()
+            && brief.finding_state(&value.id) == Some(FindingState::Fixed)
+        {
+            return Some(tr!("reports-fixed-later").to_owned());
+        }
+        let framework = &facts.full_framework;
+        let step = match remaining.or(rated) {
+            Some(gap) => suggest_fix(framework, framework.node(&value.id)?, &gap.level)?,
+            None => self.step_to_tier()?.to_owned(),
+        };
+        Some(tr!("reports-next", step = step))
+    }
+}

@@ -1,0 +1,42 @@
+//! The cover of the report.
+
+use muster_core::text::{
+    i18n::tr,
+    labels::{self, join_filled},
+};
+
+use super::{ReportFacts, pair};
+use crate::document::{Cover, shorten};
+
+/// Maximum length of a fact, so that the cover stays one page. The basis has them in full.
+const MAX_FACT: usize = 200;
+
+pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
+    let review = &facts.review;
+    let mut pairs = vec![
+        pair(tr!("reports-scope"), &shorten(&facts.assessment.scope, MAX_FACT)),
+        pair(tr!("reports-review"), &shorten(&review.title, MAX_FACT)),
+        pair(tr!("reports-framework"), &shorten(&facts.framework.title, MAX_FACT)),
+        pair(tr!("brief-prepared-by"), &shorten(&review.prepared_by, MAX_FACT)),
+    ];
+    pairs.retain(|(_, value)| !value.is_empty());
+    let [result, remark] = describe_result(facts).unwrap_or_default();
+    Cover {
+        client: facts.workspace.clone(),
+        occasion: tr!("reports-occasion", day = labels::format_day(review.as_of)),
+        result,
+        remark,
+        facts: pairs,
+    }
+}
+
+/// Returns the tier and the line below it. A result without a tier needs the summary's words to be understood.
+fn describe_result(facts: &ReportFacts) -> Option<[String; 2]> {
+    let page = facts.page.as_ref()?;
+    let standing = &page.standing;
+    Some(if standing.tier.is_empty() {
+        [String::new(), join_filled(&[&page.headline, &page.reliance], "\n")]
+    } else {
+        [standing.tier.clone(), join_filled(&[&standing.score, &page.reliance], "\n")]
+    })
+}
