@@ -135,8 +135,8 @@
   text(fill: warm-ink, words),
 )
 
-#let signatures(all) = for it in all {
-  block(above: 28pt, breakable: false, grid(
+#let signatures(all) = for (n, it) in all.enumerate() {
+  block(above: 28pt, sticky: n + 2 == all.len(), breakable: false, grid(
     columns: (1fr, 1fr, 32mm),
     column-gutter: 12pt,
     row-gutter: 4pt,
@@ -153,7 +153,7 @@
   else if it.kind == "note" { note(it.text) }
   else if it.kind == "callout" { callout(it.items) }
   else if it.kind == "list" { list(..it.items) }
-  else if it.kind == "facts" { facts(it.items) }
+  else if it.kind == "facts" { set text(size: 8.6pt); set par(leading: 0.55em); facts(it.items, width: 36mm) }
   else if it.kind == "aside" { par(text(size: 8.6pt, fill: muted, it.text)) }
   else if it.kind == "finding" { a-finding(it) }
   else if it.kind == "table" { a-table(it) }
@@ -176,7 +176,7 @@
       block(above: 16pt, below: 18pt, title(text(size: if data.title.len() > 50 { 19pt } else { 30pt }, weight: 600, data.title)))
       block(text(size: 15pt, fill: pale, it.occasion))
       v(0.8fr)
-      if it.result != "" { block(below: 12pt, text(size: 22pt, weight: 600, it.result)) }
+      if it.result != "" { block(below: 12pt, text(size: if it.result.len() > 30 { 15pt } else { 22pt }, weight: 600, it.result)) }
       line-of(it.remark, size: 12pt, fill: pale)
     })
     v(6mm)
@@ -210,20 +210,27 @@
   },
 )
 
-// A section begins on a new page, unless the one before leaves this much room.
-#let room = 95mm
-
-#for section in data.sections {
-  block(above: 28pt, below: 0pt, breakable: false, height: room)
-  v(-room)
+#let a-section(section) = {
   let heading = titled(1, 17pt, 0pt, 0pt, true, section.title)
   block(above: 0pt, below: 13pt, sticky: true, if section.gauge == none { heading } else {
     grid(columns: (1fr, auto), column-gutter: 10pt, align: horizon, heading, a-chart(section.gauge))
   })
-  let kinds = ("heading", ..section.blocks.map(it => it.kind), "heading")
+  let kinds = (..section.blocks.map(it => it.kind), "heading")
   for (n, it) in section.blocks.enumerate() {
-    // A heading and its short introduction stay on the page of what they introduce.
-    let introduces = it.kind in ("text", "aside") and it.text.len() < 400 and kinds.at(n) == "heading" and kinds.at(n + 2) != "heading"
-    if introduces { block(sticky: true, a-block(it)) } else { a-block(it) }
+    // A short text stays on the page of the table, list or signatures that it introduces.
+    let introduces = it.kind == "text" and it.text.len() < 400 and kinds.at(n + 1) not in ("heading", "text")
+    if introduces { block(sticky: true, below: 11pt, a-block(it)) } else { a-block(it) }
   }
+}
+
+#for section in data.sections {
+  let body = a-section(section)
+  // A section begins on a new page, unless the one before leaves room for a good part of it. The basis needs room for all.
+  context {
+    let is-basis = section.blocks.first().kind == "facts"
+    let room = if is-basis { calc.min(measure(body, width: 170mm).height, 240mm) } else { 95mm }
+    block(above: 28pt, below: 0pt, breakable: false, height: room)
+    v(-room)
+  }
+  body
 }

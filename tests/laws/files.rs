@@ -212,12 +212,10 @@ impl Files {
         }
         for row in &page.scores.rows {
             let [now, before, _] = &row.texts;
-            let Some((_, rest)) = self.report.split_once(&format!("\n{} scores ", row.title))
-            else {
-                assert!(now.is_empty(), "law 4: no chapter for {}: {}", row.title, self.report);
-                continue;
-            };
-            let lead = rest.lines().next().unwrap();
+            let chapter = self.section(&row.title);
+            let lead = chapter.lines().find_map(|it| it.strip_prefix("The score is "));
+            assert_eq!(lead.is_some(), !now.is_empty(), "law 4: {}: {}", row.title, self.report);
+            let Some(lead) = lead else { continue };
             assert!(lead.starts_with(now), "law 4: {now} in the summary, but {lead}");
             let is_compared = lead.contains(&format!(" was {before}."));
             assert_eq!(is_compared, !before.is_empty() && !row.is_rise_borrowed, "law 13: {lead}");

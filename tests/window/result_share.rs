@@ -139,7 +139,7 @@ fn the_slides_and_the_report_are_previewed_page_by_page() {
     press(&mut window, "Back to the preview");
     for (kind, first, second) in [
         ("Slides", "Early-Stage\nStrategic\nOptimized", "\n3.0 of 5\n"),
-        ("Report", "Next steps towards Optimized\n", "\nAppendix"),
+        ("Report", "\nBasis of this assessment", "Next steps towards Optimized\n"),
     ] {
         press(&mut window, kind);
         super::wait_until(&mut window, |it| shows_text(it, first));

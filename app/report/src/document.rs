@@ -42,7 +42,7 @@ pub struct Cover {
     pub client: String,
     /// The kind of document, and the month of its result.
     pub occasion: String,
-    /// The tier, or else the score.
+    /// The tier, or else the summary's headline.
     pub result: String,
     /// The score beside a tier, and any reservation about that tier.
     pub remark: String,

@@ -121,6 +121,7 @@ reports-sheet-people = Personen
 reports-sheet-questions = Fragen
 reports-sheet-scores = Werte
 reports-signature = Unterschrift
+reports-signed-by = Unterzeichnet von
 reports-source = Quelle
 reports-splits-tier = Entscheidet über eine Stufe
 reports-state = Stand
@@ -186,18 +187,22 @@ reports-more-steps = { $n ->
 reports-closed-actions = Abgeschlossene Maßnahmen
 reports-barrier = Hindernis: { $title }.
 reports-no-score = Für einen Wert ist zu wenig bewertet.
-reports-scores = { $title } erreicht { $score }.
-reports-scored-before = In { $review } lag der Wert bei { $score }.
+reports-scores = Der Wert beträgt { $score }.
+reports-scored-before = In { $review } lag er bei { $score }.
 reports-not-compared = Der Wert wird nicht mit { $review } verglichen, weil er auf Antworten anderer Personen oder auf der Einschätzung der Leitung beruht.
 reports-target-is = Das Ziel ist { $score }.
 reports-no-gaps = { $of ->
     [one] Das eine bewertete Thema erreicht die erwartete Stufe.
    *[other] Alle { $of } bewerteten Themen erreichen die erwartete Stufe.
 }
-reports-gaps = { $n ->
-    [one] Von { $of } bewerteten liegt ein Thema unter der erwarteten Stufe.
-   *[other] { $n } von { $of } bewerteten Themen liegen unter der erwarteten Stufe.
+reports-gaps = { $of ->
+    [one] Das eine bewertete Thema liegt unter der erwarteten Stufe.
+   *[other] Von { $of } bewerteten Themen { $n ->
+        [one] liegt eines
+       *[other] liegen { $n }
+    } unter der erwarteten Stufe.
 }
+reports-held-back = Für „{ $tier }“ fehlt es noch an: { $names }.
 reports-unrated = { $n ->
     [one] Ein Thema ist nicht bewertet.
    *[other] { $n } Themen sind nicht bewertet.

@@ -118,6 +118,7 @@ reports-sheet-people = People
 reports-sheet-questions = Questions
 reports-sheet-scores = Scores
 reports-signature = Signature
+reports-signed-by = Signed by
 reports-source = Source
 reports-splits-tier = Decides a tier
 reports-state = State
@@ -183,18 +184,22 @@ reports-more-steps = { $n ->
 reports-closed-actions = Closed actions
 reports-barrier = Barrier: { $title }.
 reports-no-score = Too little is rated for a score.
-reports-scores = { $title } scores { $score }.
-reports-scored-before = The score in { $review } was { $score }.
+reports-scores = The score is { $score }.
+reports-scored-before = In { $review } it was { $score }.
 reports-not-compared = The score isn't compared with { $review }, because it rests on other people's answers or on the lead's judgement.
 reports-target-is = The target is { $score }.
 reports-no-gaps = { $of ->
     [one] The one rated subject reaches the expected level.
    *[other] All { $of } rated subjects reach the expected level.
 }
-reports-gaps = { $n ->
-    [one] Of { $of } rated, one subject is below the expected level.
-   *[other] { $n } of { $of } rated subjects are below the expected level.
+reports-gaps = { $of ->
+    [one] The one rated subject is below the expected level.
+   *[other] Of { $of } rated subjects, { $n ->
+        [one] one is
+       *[other] { $n } are
+    } below the expected level.
 }
+reports-held-back = Held back from { $tier } by: { $names }.
 reports-unrated = { $n ->
     [one] One subject isn't rated.
    *[other] { $n } subjects aren't rated.

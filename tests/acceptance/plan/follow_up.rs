@@ -19,7 +19,7 @@ fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
     ana.ok(&["answer", "S1", "2", "--for", "Gus", "--note", "Two vacancies"]);
     ana.ok(&["answer", "S2", "4", "--for", "Gus", "--via", "mail"]);
     ana.ok(&["review", "end", "--yes"]);
-    ana.ok(&["review", "edit", "--summary", "We are close."]);
+    ana.ok(&["review", "edit", "--summary", "We are close.", "--paragraph", "staffing=Thin."]);
     ana.ok(&["review", "finish", "--yes"]);
     let finished = ana.review();
     let gus = ana.member("Gus");
@@ -30,6 +30,7 @@ fn going_on_after_finishing_keeps_the_summary_and_the_answers_of_guests() {
     let next = ana.review();
     assert_ne!(next.id, finished.id);
     assert_eq!(ana.snapshot().workspace.written_summary(&next).unwrap().text, "We are close.");
+    assert_eq!(ana.json(&["result"])["brief"]["paragraphs"]["staffing"], "Thin.");
     let [before, after] = [&finished, &next].map(|review| {
         review.lanes[&gus].counted.values().map(|it| it.now.answer.clone()).collect::<Vec<_>>()
     });

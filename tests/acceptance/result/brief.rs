@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// Records the level at position `index` for every question of `framework`, as the answers of `who`.
-fn answer_all(ana: &Device, framework: &str, who: &str, index: usize) {
+pub(crate) fn answer_all(ana: &Device, framework: &str, who: &str, index: usize) {
     let questions = ana.json(&["questions", framework]);
     let mut sheet = "question,level\n".to_owned();
     for it in questions["questions"].as_array().unwrap() {
@@ -161,14 +161,15 @@ fn the_statement_of_applicability_has_every_control_with_its_justification() {
     ana.ok(&["answer", "A.7.2", "--na", "We have no premises."]);
     ana.ok(&["review", "end", "--yes"]);
     assert!(ana.record().contains(">We have no premises.<"));
-    assert!(ana.report().contains("| No | Declared not applicable; no reason agreed yet |"));
+    assert!(ana.report().contains("| No |  | – |"));
     assert!(ana.ok(&["discuss"]).contains("We have no premises."));
     assert!(ana.run(&["review", "finish"]).err.contains("One exclusion has no agreed reason"));
     ana.ok(&["agree", "A.7.2", "--na", "We have no premises.", "--kind", "agreed"]);
     let report = sections(&ana.report(), &["Statement of Applicability"]);
     assert_eq!(report.lines().filter(|it| it.starts_with("| A.")).count(), 93, "{report}");
     assert!(report.contains("| No | We have no premises. |"), "{report}");
-    assert_eq!(report.matches("| Yes | Assessed as applicable |").count(), 92, "{report}");
+    assert_eq!(report.matches("| Yes |  |").count(), 92, "{report}");
+    assert!(report.contains("without a recorded justification: 92 of 93."), "{report}");
     assert_eq!(ana.report().matches("| A.7.2 ").count(), 1);
 }
 
@@ -352,7 +353,7 @@ fn a_change_of_people_is_not_called_progress() {
     answer_all(&ana, "five-dimensions", "Dev", 3);
     for (output, sentence) in [
         (ana.ok(&["result", "--explain"]), "Other causes: +1.0."),
-        (sections(&report(&ana, &[]), &["Since last time"]), "Other causes: +1.0."),
+        (sections(&report(&ana, &[]), &["Basis of this assessment"]), "Other causes: +1.0."),
     ] {
         assert!(output.contains(sentence), "{output}");
         assert!(!output.contains("Improved") && !output.contains("has risen"), "{output}");

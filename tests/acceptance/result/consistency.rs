@@ -7,10 +7,7 @@ use muster_formats::answers::sheet;
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::{
-    result::reports::deliverables::{assert_has, sections},
-    support::devices::Device,
-};
+use crate::{result::reports::deliverables::assert_has, support::devices::Device};
 
 /// Returns a review in which Ana answered all questions with level 4, except S2 with 3. Jana, a guest, answered S2 with
 /// 2.
@@ -136,7 +133,7 @@ fn the_latest_two_reviews_are_compared_by_default() {
 }
 
 #[test]
-fn json_terminal_and_report_give_the_same_calculation() {
+fn json_terminal_and_record_give_the_same_calculation() {
     let (_temp_dir, ana) = answered_review();
     ana.ok(&["answer", "L2", "3"]);
     let result = ana.json(&["result"]);
@@ -144,15 +141,18 @@ fn json_terminal_and_report_give_the_same_calculation() {
     assert_eq!(result["ratings"]["staffing.capacity"]["value"]["value"], "2.5");
     let measures = result["measures"].as_array().unwrap();
     assert_eq!([&measures[0]["value"], &measures[0]["text"]], ["35/9", "3.8"]);
-    assert_eq!(ana.record_json()["result"]["measures"], result["measures"]);
+    let record = ana.record_json();
+    for key in ["measures", "ladders"] {
+        assert_eq!(record["result"][key], result[key]);
+    }
 
     let terminal = ana.ok(&["result", "--explain"]);
-    let report = sections(&ana.report(), &["Appendix: Basis and method"]);
+    let report = ana.report();
     let text = |it: &Value, key: &str| it[key].as_str().unwrap().to_owned();
     for it in measures {
         let [title, rule, value] = ["title", "rule", "text"].map(|key| text(it, key));
         assert_has(&terminal, &[&format!("{title}: {value}\n  {rule}")]);
-        assert_has(&report, &[&format!("| {title} | {rule} | {value} |")]);
+        assert!(!report.contains(&rule), "formulas are left to the record: {rule}");
     }
     let mut states = BTreeSet::new();
     for rung in result["ladders"][0]["rungs"].as_array().unwrap() {
@@ -160,7 +160,6 @@ fn json_terminal_and_report_give_the_same_calculation() {
             let state = if it["holds"] == true { "met" } else { "not met" };
             let condition = text(it, "text");
             assert_has(&terminal, &[&format!("  {state}: {condition}")]);
-            assert_has(&report, &[&format!("| {} | {condition} | {state} |", text(rung, "name"))]);
             states.insert(state);
         }
     }

@@ -1,5 +1,6 @@
 //! Reports: the record contains everything that people entered but no sealed answers, and a review always gives the same file.
 
+mod chapters;
 pub(crate) mod contents;
 #[cfg(test)]
 pub(crate) mod deliverables;

@@ -60,8 +60,11 @@ fn describe_grounds(facts: &ReportFacts, brief: &Brief) -> [(String, String); 5]
         if checks.is_empty() { tr!("board-checked-none").to_owned() } else { checks.join("; ") };
     let judged = facts.values.iter().filter(|it| brief.judgements.contains(&it.id));
     let judged: Vec<&str> = judged.map(|it| it.subject.as_str()).collect();
-    // The basis above has the counts.
-    let coverage = brief.coverage.iter().filter(|it| !matches!(it, Statement::Coverage(_)));
+    // Other rows have the counts and the judgements.
+    let coverage = brief
+        .coverage
+        .iter()
+        .filter(|it| !matches!(it, Statement::Coverage(_) | Statement::Judgements(_)));
     let changes = brief.change.iter().chain(&brief.since).filter(|_| brief.trend.len() > 1);
     [
         pair(tr!("reports-examined"), &examined),

@@ -47,10 +47,13 @@ fn compose_chapter(
 ) -> DocumentSection {
     let row = brief.scores.rows.iter().find(|it| it.id == dimension.id);
     let score = row.map(|it| describe_score(facts, brief, it)).unwrap_or_default();
-    let lead = join_filled(&[&score, &subjects::count_subjects(facts, dimension)], " ");
-    let mut blocks = Vec::from_iter((!lead.is_empty()).then_some(Block::Text(lead)));
-    blocks.extend(brief.paragraphs.get(&dimension.id).cloned().map(Block::Text));
     let contains = |question: &NodeId| is_part_of(facts, question, &dimension.id);
+    // Where the result is a level for each dimension, one missing practice keeps that level down.
+    let has_own_level = row.is_some_and(|it| !it.tier.is_empty());
+    let held_back = name_steps(brief, contains).filter(|_| has_own_level).unwrap_or_default();
+    let lead = join_filled(&[&score, &subjects::count_subjects(facts, dimension), &held_back], " ");
+    let mut blocks = Vec::from_iter(brief.paragraphs.get(&dimension.id).cloned().map(Block::Text));
+    blocks.extend((!lead.is_empty()).then_some(Block::Text(lead)));
     for featured in brief.featured.iter().filter(|it| contains(&it.question)) {
         if !featured.figure.is_empty() {
             let subject = dimension.subjects.iter().find(|it| it.question == featured.question);
@@ -73,7 +76,16 @@ fn compose_chapter(
     let published = cite_figure(&dimension.figures);
     blocks.extend((!published.is_empty()).then_some(Block::Aside(published)));
     let gauge = row.and_then(|it| draw_gauge(&brief.scores, it));
-    DocumentSection { heading: dimension.title.clone(), gauge, blocks }
+    let heading = row.map_or(&dimension.title, |it| &it.title).clone();
+    DocumentSection { heading, gauge, blocks }
+}
+
+/// Names the subjects that the next tier needs, among those that `is_wanted` selects; `None` if there are none.
+fn name_steps(brief: &Brief, is_wanted: impl Fn(&NodeId) -> bool) -> Option<String> {
+    let tier = brief.explanation.next_tier.as_ref()?;
+    let steps = brief.explanation.steps.iter().filter(|it| is_wanted(&it.question));
+    let titles: Vec<&str> = steps.map(|it| it.title.as_str()).collect();
+    (!titles.is_empty()).then(|| tr!("reports-held-back", tier = tier, names = titles.join("; ")))
 }
 
 fn is_part_of(facts: &ReportFacts, node: &NodeId, dimension: &NodeId) -> bool {
@@ -94,7 +106,7 @@ fn describe_score(facts: &ReportFacts, brief: &Brief, row: &ScoreRow) -> String 
         "" => now.clone(),
         tier => format!("{now} ({tier})"),
     };
-    let mut sentences = vec![tr!("reports-scores", title = &row.title, score = score)];
+    let mut sentences = vec![tr!("reports-scores", score = score)];
     let review = &brief.scores.previous_title;
     if row.is_rise_borrowed {
         sentences.push(tr!("reports-not-compared", review = review));

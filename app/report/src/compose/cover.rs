@@ -1,11 +1,14 @@
 //! The cover of the report.
 
-use muster_core::text::{
-    i18n::tr,
-    labels::{self, join_filled},
+use muster_core::{
+    result::sign_off::SignOffRowState,
+    text::{
+        i18n::tr,
+        labels::{self, join_filled},
+    },
 };
 
-use super::{ReportFacts, pair};
+use super::{ReportFacts, page::MAX_SIGNERS, pair};
 use crate::document::{Cover, shorten};
 
 /// Maximum length of a fact, so that the cover stays one page. The basis has them in full.
@@ -19,6 +22,17 @@ pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
         pair(tr!("reports-framework"), &shorten(&facts.framework.title, MAX_FACT)),
         pair(tr!("brief-prepared-by"), &shorten(&review.prepared_by, MAX_FACT)),
     ];
+    if facts.sign_off.complete {
+        let names: Vec<&str> = facts
+            .sign_off
+            .people
+            .iter()
+            .filter(|it| it.state == SignOffRowState::Signed)
+            .map(|it| it.name.as_str())
+            .collect();
+        let names = Some(names.join("\n")).filter(|_| names.len() <= MAX_SIGNERS);
+        pairs.extend(names.map(|it| pair(tr!("reports-signed-by"), &it)));
+    }
     pairs.retain(|(_, value)| !value.is_empty());
     let [result, remark] = describe_result(facts).unwrap_or_default();
     Cover {
@@ -35,7 +49,7 @@ fn describe_result(facts: &ReportFacts) -> Option<[String; 2]> {
     let page = facts.page.as_ref()?;
     let standing = &page.standing;
     Some(if standing.tier.is_empty() {
-        [String::new(), join_filled(&[&page.headline, &page.reliance], "\n")]
+        [page.headline.clone(), page.reliance.clone()]
     } else {
         [standing.tier.clone(), join_filled(&[&standing.score, &page.reliance], "\n")]
     })

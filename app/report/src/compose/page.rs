@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// Maximum number of signers that are named.
-const MAX_SIGNERS: usize = 3;
+pub(super) const MAX_SIGNERS: usize = 3;
 
 pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> PrintedPage {
     let sealed = facts.seal_notice.as_ref().map_or("", |it| &it.headline);

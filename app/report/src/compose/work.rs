@@ -68,16 +68,16 @@ pub(super) fn work_table(plan: &PlanView, rows: Vec<WorkRow<'_>>) -> Option<Bloc
     let actions = || rows.iter().filter_map(|it| it.action);
     let spare =
         |share, is_used: fn(&PlanAction) -> bool| if actions().any(is_used) { 0 } else { share };
-    let work = 41
+    let work = 45
         + spare(15, |it| !it.owner_name.is_empty())
-        + spare(21, |it| it.due.or(it.first_due).is_some())
-        + spare(13, |it| it.cost.is_some() || it.first_cost.is_some());
+        + spare(23, |it| it.due.or(it.first_due).is_some())
+        + spare(12, |it| it.cost.is_some() || it.first_cost.is_some());
     let header = columns(&[
-        (tr!("reports-severity"), 12, CellAlign::Start),
+        (tr!("reports-severity"), 13, CellAlign::Start),
         (tr!("reports-action"), work, CellAlign::Start),
         (tr!("reports-owner"), 15, CellAlign::Start),
-        (tr!("reports-due"), 21, CellAlign::Start),
-        (tr!("plan-field-cost"), 13, CellAlign::End),
+        (tr!("reports-due"), 23, CellAlign::Start),
+        (tr!("plan-field-cost"), 12, CellAlign::End),
     ]);
     compact_table(header, rows.into_iter().map(|it| it.cells(plan)).collect())
 }

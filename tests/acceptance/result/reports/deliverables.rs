@@ -68,12 +68,12 @@ pub(super) fn assert_lacks(text: &str, needles: &[&str]) {
     }
 }
 
-/// Checks that `sentence` is once in the report's appendix and nowhere else, and that no deliverable has `details`.
+/// Checks that `sentence` is once in the report's basis and nowhere else, and that no deliverable has `details`.
 pub(crate) fn assert_only_counted(device: &Device, sentence: &str, details: &[&str]) {
     let report = export(device, "md", &[]);
     let short = page_and_slides(device);
-    let (body, appendix) = report.split_once("## Appendix").unwrap();
-    assert_eq!(appendix.matches(sentence).count(), 1, "{sentence}: {appendix}");
+    let (body, basis) = report.split_once("## Basis of this assessment").unwrap();
+    assert_eq!(basis.matches(sentence).count(), 1, "{sentence}: {basis}");
     assert_lacks(&format!("{body}{short}"), &[sentence]);
     assert_lacks(&(report + &short), details);
 }
@@ -352,27 +352,27 @@ fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
 fn a_long_step_is_printed_once_and_further_steps_are_few() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["action", "add", "--finding", "T6"]);
-    let report =
-        sections(&export(&ana, "md", &[]), &["Findings", "Scores and reasons", "Action plan"]);
-    assert_eq!(report.matches("Set deadlines for all types of system").count(), 1, "{report}");
-    assert_has(&report, &[" · finding 3 |", "would get you there"]);
-    let steps = report.matches(" → ").count();
-    let of_result =
-        ana.json(&["result"])["brief"]["explanation"]["steps"].as_array().unwrap().len();
-    assert_eq!(steps, of_result.min(10), "{report}");
+    let report = export(&ana, "md", &[]);
+    let (_, body) = report.split_once("## Roadmap").unwrap();
+    assert_eq!(body.matches("Set deadlines for all types of system").count(), 1, "{body}");
+    let roadmap = sections(&report, &["Roadmap"]);
+    assert_has(
+        &roadmap,
+        &["Finding 3: Security updates", " more steps are in the chapters below."],
+    );
+    assert!(roadmap.lines().filter(|it| it.starts_with('|')).count() < 40, "{roadmap}");
 }
 
 #[test]
-fn missing_earlier_scores_are_named_instead_of_drawn() {
+fn a_dimension_without_an_earlier_score_is_not_compared() {
     let (folder, ana) = review_with_a_critic();
-    let path = write_table(&folder, 2);
+    let path = write_table(&folder, 5);
     let table = fs::read_to_string(&path).unwrap();
     fs::write(&path, table.split_once("S1,").unwrap().0).unwrap();
     ana.ok(&["review", "import", &path, "--date", "2020-03-31", "--accept"]);
-    assert_has(
-        &export(&ana, "md", &[]),
-        &["2020 H1 has no comparable score for: Staffing;", "no comparable one for 2020 H1."],
-    );
+    let report = export(&ana, "md", &[]);
+    assert_has(&sections(&report, &["Leadership"]), &["In 2020 H1 it was 5.0."]);
+    assert_lacks(&sections(&report, &["Staffing"]), &["2020 H1"]);
 }
 
 #[test]
@@ -404,7 +404,7 @@ fn signers_are_named_and_their_notes_stay_in_the_record() {
     assert_lacks(&ana.page(), &["Review signed by Ana, Eva"]);
     let report = export(&ana, "md", &[]);
     assert_has(&report, &["| Ana | signed ", "with a note in the record"]);
-    assert_lacks(&sections(&report, &["Signatures"]), &["Paul"]);
+    assert_lacks(report.split_once("| Signature |").unwrap().1, &["Paul"]);
     assert_has(&ana.record(), &["Paul is too kind"]);
 }
 
@@ -479,12 +479,12 @@ fn actions_are_counted_by_their_state_and_promise_no_tier() {
         ana.ok(&["action", "add", title]);
         ana.ok(&["action", "edit", title, "--status", status]);
     }
-    let report = sections(&export(&ana, "md", &[]), &["Action plan"]);
+    let report = sections(&export(&ana, "md", &[]), &["Roadmap"]);
     assert_has(
         &report,
-        &["4 actions: 1 done, 2 dropped, 1 open. 1 overdue on", "| Hire | Paul |", "Open, overdue"],
+        &["4 actions: 1 done, 2 dropped, 1 open. 1 overdue on", "| Hire | Paul |", " overdue |"],
     );
-    assert_lacks(&(report + &ana.plan_csv()), &["Strategic", "Optimised"]);
+    assert_lacks(&ana.plan_csv(), &["Strategic", "Optimized"]);
 }
 
 #[test]
@@ -501,7 +501,7 @@ fn the_plan_has_one_order_everywhere() {
         list["actions"].to_string(),
         ana.ok(&["action", "list"]),
         ana.plan_csv(),
-        sections(&report, &["Action plan"]),
+        sections(&report, &["Roadmap"]),
         ana.page(),
         export(&ana, "pptx", &[]),
         ana.record_json()["actions"].to_string(),
@@ -561,7 +561,8 @@ fn each_part_of_a_finding_has_its_own_paragraph() {
         &[
             "**Observation**: Five people gave five names.",
             "**What was seen**: Tested by Ana on ",
-            "\n- **Consequence**: Decisions wait.\n- **Advice**: Name one.\n- **Management's response**: Agreed.",
+            "\n- **Consequence**: Decisions wait.\n- **Advice**: Name one.\n- **Action**: ",
+            "\n- **Management's response**: Agreed.",
         ],
     );
     assert_eq!(text.matches("five names").count(), 1);

@@ -74,15 +74,19 @@ pub(super) fn compose_subjects(
     if facts.values.len() > MAX_LISTED_IN_FULL {
         subjects.retain(Subject::needs_row);
     }
-    subjects.sort_by_cached_key(|it| (Reverse(it.severity()), it.value.state != ValueState::Value));
+    subjects.sort_by_cached_key(|subject| {
+        let place = facts.plan.shortfalls.iter().position(|it| it.question == subject.value.id);
+        let is_unrated = subject.value.state != ValueState::Value;
+        (Reverse(subject.severity()), place.unwrap_or(usize::MAX), is_unrated)
+    });
     let has_sentences =
         subjects.iter().any(|it| it.rating.is_some_and(|it| !it.sentence.is_empty()));
     // Without sentences, the subject is the longer text.
-    let [subject, reasons] = if has_sentences { [31, 58] } else { [45, 44] };
+    let [subject, reasons] = if has_sentences { [30, 60] } else { [42, 48] };
     let header = columns(&[
         (tr!("reports-subject"), subject, CellAlign::Start),
         (tr!("reports-assessment"), reasons, CellAlign::Start),
-        (tr!("reports-severity"), 12, CellAlign::End),
+        (tr!("reports-severity"), 11, CellAlign::End),
     ]);
     Vec::from_iter(compact_table(header, subjects.iter().map(Subject::cells).collect()))
 }
