@@ -76,8 +76,8 @@ impl WordFile {
             }
             for (position, block) in it.blocks.iter().enumerate() {
                 match block {
-                    // A heading and its first sentences stay on the page of what they introduce.
-                    Block::Text(text) if position == 0 && it.blocks.len() > 1 => {
+                    // A section's texts introduce what follows them, and stay on its page.
+                    Block::Text(text) if position + 1 < it.blocks.len() => {
                         self.push(Paragraph::text(Style::Normal, text).keep_with_next());
                     }
                     other => self.block(other)?,

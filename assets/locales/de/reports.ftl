@@ -121,7 +121,7 @@ reports-sheet-people = Personen
 reports-sheet-questions = Fragen
 reports-sheet-scores = Werte
 reports-signature = Unterschrift
-reports-signed-by = Unterzeichnet von
+reports-signed-by = Freigegeben von
 reports-source = Quelle
 reports-splits-tier = Entscheidet über eine Stufe
 reports-state = Stand
@@ -181,8 +181,8 @@ reports-phase-only = Nächste Schritte
 reports-suggestions = Schritte ohne Verantwortliche sind Vorschläge.
 reports-confirm-done = Die als erledigt gemeldete Arbeit bestätigen
 reports-more-steps = { $n ->
-    [one] Ein weiterer Schritt steht in den folgenden Kapiteln.
-   *[other] { $n } weitere Schritte stehen in den folgenden Kapiteln.
+    [one] Darauf folgt ein weiterer Schritt.
+   *[other] Darauf folgen { $n } weitere Schritte.
 }
 reports-closed-actions = Abgeschlossene Maßnahmen
 reports-barrier = Hindernis: { $title }.
@@ -192,15 +192,15 @@ reports-scored-before = In { $review } lag er bei { $score }.
 reports-not-compared = Der Wert wird nicht mit { $review } verglichen, weil er auf Antworten anderer Personen oder auf der Einschätzung der Leitung beruht.
 reports-target-is = Das Ziel ist { $score }.
 reports-no-gaps = { $of ->
-    [one] Das eine bewertete Thema erreicht die erwartete Stufe.
-   *[other] Alle { $of } bewerteten Themen erreichen die erwartete Stufe.
+    [one] Das eine bewertete Thema erreicht den erwarteten Reifegrad.
+   *[other] Alle { $of } bewerteten Themen erreichen den erwarteten Reifegrad.
 }
 reports-gaps = { $of ->
-    [one] Das eine bewertete Thema liegt unter der erwarteten Stufe.
+    [one] Das eine bewertete Thema liegt unter dem erwarteten Reifegrad.
    *[other] Von { $of } bewerteten Themen { $n ->
         [one] liegt eines
        *[other] liegen { $n }
-    } unter der erwarteten Stufe.
+    } unter dem erwarteten Reifegrad.
 }
 reports-held-back = Für „{ $tier }“ fehlt es noch an: { $names }.
 reports-unrated = { $n ->
@@ -208,10 +208,10 @@ reports-unrated = { $n ->
    *[other] { $n } Themen sind nicht bewertet.
 }
 reports-excluded = { $n ->
-    [one] Ein Thema trifft nicht zu oder wurde ausgelassen.
-   *[other] { $n } Themen treffen nicht zu oder wurden ausgelassen.
+    [one] Ein Thema ist nicht anwendbar oder wurde ausgelassen.
+   *[other] { $n } Themen sind nicht anwendbar oder wurden ausgelassen.
 }
-reports-later-check = Nach der Bewertung: { $check } Festgestellte Stufe: { $level }.
+reports-later-check = Nach dem Durchgang: { $check } Festgestellter Reifegrad: { $level }.
 reports-risk-accepted = Risiko akzeptiert
 reports-next = Nächster Schritt: { $step }
 reports-fixed-later = Die Feststellung dazu ist als behoben markiert

@@ -178,8 +178,8 @@ reports-phase-only = Next steps
 reports-suggestions = Steps without an owner are suggestions.
 reports-confirm-done = Confirm the work that was reported done
 reports-more-steps = { $n ->
-    [one] One more step is in the chapters below.
-   *[other] { $n } more steps are in the chapters below.
+    [one] One more step follows these.
+   *[other] { $n } more steps follow these.
 }
 reports-closed-actions = Closed actions
 reports-barrier = Barrier: { $title }.

@@ -112,9 +112,15 @@ impl Answer {
     /// Start of the line in a note that holds an imported table's reason for including or excluding a control.
     pub const JUSTIFICATION: &str = "Justification: ";
 
-    /// Returns the reasons in the note that are marked with [`Self::JUSTIFICATION`].
+    /// Returns the lines that are marked with [`Self::JUSTIFICATION`].
     pub fn justifications(&self) -> impl Iterator<Item = &str> {
-        self.note.lines().filter_map(|it| it.strip_prefix(Self::JUSTIFICATION))
+        // An import makes the note of an excluded control its reason.
+        let reason =
+            if let AnswerValue::NotApplicable { reason } = &self.value { reason } else { "" };
+        self.note
+            .lines()
+            .chain(reason.lines())
+            .filter_map(|it| it.strip_prefix(Self::JUSTIFICATION))
     }
 
     /// Returns an answer without note or evidence.

@@ -312,7 +312,7 @@ fn a_full_review_after_an_estimate_has_no_direction() {
 #[test]
 fn the_sentences_about_the_tier_name_the_essentials() {
     let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
-    assert_says(&report(&ana, &[]), &["Every essential at level 3 or more"]);
+    assert_says(&ana.ok(&["result", "--explain"]), &["Every essential at level 3 or more"]);
     for question in ["T5", "T8"] {
         ana.ok(&["answer", question, "1", "--for", "Ben"]);
     }

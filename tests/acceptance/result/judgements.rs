@@ -50,7 +50,10 @@ fn a_tier_that_the_lead_raised_against_every_answer_says_so() {
         assert_says(&text, &words);
     }
     assert_says(&page(&ana), &["Backup and restore (the lead's judgement)"]);
-    assert_says(&export(&ana, "md", &[]), &["| The lead's judgement |"]);
+    assert_says(
+        &export(&ana, "md", &[]),
+        &["· The lead's judgement |", "**The lead's judgement**: T5 Backup and restore"],
+    );
 }
 
 #[test]

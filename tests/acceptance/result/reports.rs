@@ -439,9 +439,9 @@ fn the_language_of_a_report_depends_on_its_options_only_and_changes_no_fingerpri
             let expected_language = if format.is_for_people() { language } else { Locale::English };
             let text = readable_text(&report, format);
             for code in ["en", "de"] {
-                // Slides name a question by its short title.
-                let name =
-                    if format == ReportFormat::Pptx { &question.title } else { &question.text };
+                // Only the record has the text of every question.
+                let is_record = options.kind == ReportKind::Record;
+                let name = if is_record { &question.text } else { &question.title };
                 let has_question = text.contains(&name[code]);
                 assert_eq!(
                     has_question,

@@ -35,7 +35,11 @@ pub(super) fn compose_basis(facts: &ReportFacts) -> Vec<Block> {
     rows.retain(|(_, value)| !value.is_empty());
     let mut out = vec![Block::Facts(rows)];
     out.extend(facts.brief.as_ref().and_then(|it| trend_chart(&it.trend)));
-    out.extend(compose_sign_off(facts));
+    let signatures = compose_sign_off(facts);
+    if !signatures.is_empty() {
+        out.push(Block::Heading(tr!("report-section-sign-off").to_owned()));
+        out.extend(signatures);
+    }
     out
 }
 

@@ -25,7 +25,7 @@ fn a_decision_and_its_finding_stand_in_the_next_review() {
     repeat_review(&ana, "H2", &["Ben"]);
     assert_says(
         &report(&ana, &[]),
-        &["as it was in H1", "× Backup and restore", "1. Backup and restore"],
+        &["as it was in H1", "× Backup and restore", "Finding 1: Backup and restore"],
     );
     assert!(!ana.ok(&["result", "--explain"]).contains("Improved"));
     assert_says(&ana.ok(&["answer", "T5", "--for", "Ben"]), &["Agreed in H1: level 1"]);
@@ -339,7 +339,7 @@ fn an_imported_number_gets_no_sentence_and_is_compared_by_question() {
         &["Of 40 questions also rated in 2025 H2, 40 are higher", "aren't directly comparable"],
     );
     let full = report(&ana, &[]);
-    assert!(full.contains("| Question | 2025 H2 | Now |"), "no column of unknown causes: {full}");
+    assert!(full.contains("Defined (3) · Was 2 |"), "an unknown cause isn't named: {full}");
     let old = ana.json(&["--review", "2025 H2", "result"])["brief"].clone();
     assert_eq!(
         old["coverage"][0],
@@ -375,11 +375,7 @@ fn featured_and_published_figures_stand_beside_the_own_answers() {
     repeat_review(&ana, "H2", &["Ben"]);
     ana.ok(&["answer", "S10", "30", "--for", "Ben"]);
     let report = report(&ana, &[]).replace('\u{a0}', " ");
-    assert_says(
-        &report,
-        &["30 %, after 20 % in H1", "| Staffing levels | Partial |", "59 % [2]", "[2] AlertMedia"],
-    );
-    assert_says(&report, &["Rating here"]);
+    assert_says(&report, &["30 %, after 20 % in H1", "understaffed: 59 % (AlertMedia"]);
 }
 
 #[test]

@@ -284,22 +284,22 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
     }
     let report = export(&ana, "md", &[]);
     let row = |id: &str| report.lines().find(|it| it.starts_with(&format!("| {id} "))).unwrap();
-    assert_has(row("L1"), &["| 3 | Defined |"]);
-    assert_has(row("L2"), &["| 2.5 | Partial |"]);
-    assert_has(row("T7"), &["| – | Not applicable |"]);
-    assert_has(row("M8"), &["| – | No answer that counts |"]);
+    assert_has(row("L1"), &["· Defined (3) ·"]);
+    assert_has(row("L2"), &["· Partial (2.5) |"]);
+    assert_has(row("T7"), &["· Not applicable |"]);
+    assert_has(row("M8"), &["· No answer that counts |"]);
     let result = ana.json(&["result"]);
     assert_has(
         &report,
         &[
-            "| Özlem |\n| Paul, Head of IT |",
+            "**Participants**: Özlem; Paul, Head of IT\n",
             "by 2 of 4 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered or not known",
             "open: members could read every answer",
             "Draft: the review isn't finished",
             &format!("with the fingerprint {}.", result["fingerprint"].as_str().unwrap()),
         ],
     );
-    assert_lacks(&report, &["Silent", "| Ana"]);
+    assert_lacks(&report, &["Silent"]);
     assert_has(
         &page_and_slides(&ana),
         &["by 2 of 4 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered"],
@@ -356,10 +356,7 @@ fn a_long_step_is_printed_once_and_further_steps_are_few() {
     let (_, body) = report.split_once("## Roadmap").unwrap();
     assert_eq!(body.matches("Set deadlines for all types of system").count(), 1, "{body}");
     let roadmap = sections(&report, &["Roadmap"]);
-    assert_has(
-        &roadmap,
-        &["Finding 3: Security updates", " more steps are in the chapters below."],
-    );
+    assert_has(&roadmap, &["Finding 3: Security updates", " more steps follow these."]);
     assert!(roadmap.lines().filter(|it| it.starts_with('|')).count() < 40, "{roadmap}");
 }
 

@@ -33,7 +33,7 @@ fn the_rating_is_signed_and_the_plan_is_todays() {
         assert_lacks(&text, &["Draft:"]);
     }
     assert_has(&export(&ana, "pptx", &[]), &["One action is planned", "Total at least €3,000"]);
-    assert!(export(&ana, "md", &[]).starts_with(&ana.page()));
+    assert_has(&export(&ana, "md", &[]), &[&ana.page().replacen("\n# ", "\n### ", 1)]);
 }
 
 #[test]

@@ -3,14 +3,14 @@
 use std::cmp::Reverse;
 
 use muster_core::{
-    brief::{Brief, BriefCheck, suggest_fix},
+    brief::{Brief, BriefCheck, cause_label, suggest_fix},
     plan::PlanFinding,
     text::{
         i18n::tr,
         labels::{self, join_filled},
     },
 };
-use muster_model::content::finding::FindingState;
+use muster_model::content::{finding::FindingState, retrospect::Cause};
 use muster_scoring::answer::judgement::Severity;
 
 use super::{cite_figure, describe_level, is_part_of};
@@ -98,7 +98,6 @@ impl Subject<'_> {
             || !self.checks().is_empty()
             || self.brief.judgements.contains(id)
             || self.facts.review.rates_groups
-            || self.step_to_tier().is_some()
     }
 
     /// Returns the finding that is still open or accepted.
@@ -163,11 +162,13 @@ impl Subject<'_> {
         }
     }
 
-    /// Gives the earlier rating. Unless like is compared with like, the cause of the difference follows.
+    /// Gives the earlier rating. Unless like is compared with like, the cause follows, if it is known.
     fn describe_change(&self) -> Option<String> {
         let moved = self.brief.moved.iter().find(|it| it.question == self.value.id)?;
         let was = labels::capitalize(&tr!("board-was", value = &moved.before));
-        let cause = if moved.is_better || moved.is_worse { "" } else { &moved.causes };
+        let is_unknown = moved.causes == cause_label(Cause::Source);
+        let cause =
+            if moved.is_better || moved.is_worse || is_unknown { "" } else { &moved.causes };
         Some(join_filled(&[&was, cause], " · "))
     }
 
