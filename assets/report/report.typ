@@ -83,7 +83,13 @@
   let last = it.columns.len() - 1
   let a-row(row) = {
     let breakable = row.any(cell => is-long(cell.map(line => line.text)))
-    row.map(cell => table.cell(breakable: breakable, cell.map(a-line).join(linebreak())))
+    // A step that no one has planned takes the room of owner, date and cost.
+    let span = if row.len() > 3 and row.slice(2).all(cell => cell == ()) { row.len() - 1 } else { 1 }
+    row.slice(0, row.len() + 1 - span).enumerate().map(((x, cell)) => table.cell(
+      breakable: breakable,
+      colspan: if x == 1 { span } else { 1 },
+      cell.map(a-line).join(linebreak()),
+    ))
   }
   block(above: 6pt, below: 8pt, table(
     columns: it.columns.map(column => column.share * 1fr),

@@ -1,22 +1,15 @@
 //! The basis of the assessment: who took part, what was examined, the lead's judgements, the method and the signatures.
 
 use muster_core::{
-    brief::{Brief, BriefCheck, Statement, TrendPoint, method_label, to_lines},
-    charts::trend::{TrendReview, draw_trend},
+    brief::{Brief, BriefCheck, Statement, method_label, to_lines},
     text::{
         i18n::tr,
         labels::{self, join_filled},
     },
 };
 
-use super::{
-    CHART_WIDTH, ReportFacts, pair, review_facts, settings::method_facts,
-    sign_off::compose_sign_off,
-};
+use super::{ReportFacts, pair, review_facts, settings::method_facts, sign_off::compose_sign_off};
 use crate::document::Block;
-
-/// Number of scores from which a trend is drawn. The summary has the last two.
-const MIN_TREND: usize = 3;
 
 pub(super) fn compose_basis(facts: &ReportFacts) -> Vec<Block> {
     let mut rows = review_facts(facts, &facts.review.later_changes);
@@ -34,7 +27,6 @@ pub(super) fn compose_basis(facts: &ReportFacts) -> Vec<Block> {
     rows.extend(origin);
     rows.retain(|(_, value)| !value.is_empty());
     let mut out = vec![Block::Facts(rows)];
-    out.extend(facts.brief.as_ref().and_then(|it| trend_chart(&it.trend)));
     let signatures = compose_sign_off(facts);
     if !signatures.is_empty() {
         out.push(Block::Heading(tr!("report-section-sign-off").to_owned()));
@@ -77,18 +69,4 @@ fn describe_grounds(facts: &ReportFacts, brief: &Brief) -> [(String, String); 5]
         pair(tr!("brief-firmness"), &to_lines(&brief.firmness).join(" ")),
         pair(tr!("brief-since"), &to_lines(changes).join(" ")),
     ]
-}
-
-fn trend_chart(points: &[TrendPoint]) -> Option<Block> {
-    points.iter().filter(|it| it.share.is_some()).nth(MIN_TREND - 1)?;
-    let point = |it: &TrendPoint| TrendReview {
-        title: it.review.clone(),
-        share: it.share,
-        value_label: match &it.tier {
-            Some(tier) => format!("{} ({tier})", it.figure),
-            None => it.figure.clone(),
-        },
-    };
-    let points: Vec<TrendReview> = points.iter().map(point).collect();
-    Some(Block::Chart(draw_trend(tr!("reports-over-reviews"), &points, CHART_WIDTH)))
 }

@@ -1,9 +1,10 @@
-//! The findings in full, the worst first, and then what was fixed.
+//! The findings in full, the worst first, and then what was fixed and how the score has moved.
 
 use std::cmp::Reverse;
 
 use muster_core::{
-    brief::{BriefCheck, BriefFinding},
+    brief::{BriefCheck, BriefFinding, TrendPoint},
+    charts::trend::{TrendReview, draw_trend},
     plan::{PlanAction, PlanFinding, PlanView},
     result::page::BoardSummary,
     text::{
@@ -15,10 +16,13 @@ use muster_core::{
 use muster_model::content::finding::FindingState;
 
 use super::{
-    ReportFacts, pair,
+    CHART_WIDTH, ReportFacts, pair,
     work::{WorkRow, name_finding, work_table},
 };
 use crate::document::{Block, FindingSheet};
+
+/// Number of scores from which a trend is drawn. The summary has the last two.
+const MIN_TREND: usize = 3;
 
 pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
     let plan = &facts.plan;
@@ -32,6 +36,9 @@ pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
     }
     if let Some(table) = work_table(plan, closed_work(plan)) {
         out.extend([Block::Heading(tr!("reports-closed-actions").to_owned()), table]);
+    }
+    if let Some(chart) = facts.brief.as_ref().and_then(|it| trend_chart(&it.trend)) {
+        out.extend([Block::Heading(tr!("reports-over-reviews").to_owned()), chart]);
     }
     out
 }
@@ -115,4 +122,18 @@ fn describe_action(action: &PlanAction) -> String {
     };
     let cost = action.cost.as_ref().map(format_money).unwrap_or_default();
     join_filled(&[&action.describe_fix(), &action.owner_name, &when, &cost], " · ")
+}
+
+fn trend_chart(points: &[TrendPoint]) -> Option<Block> {
+    points.iter().filter(|it| it.share.is_some()).nth(MIN_TREND - 1)?;
+    let point = |it: &TrendPoint| TrendReview {
+        title: it.review.clone(),
+        share: it.share,
+        value_label: match &it.tier {
+            Some(tier) => format!("{} ({tier})", it.figure),
+            None => it.figure.clone(),
+        },
+    };
+    let points: Vec<TrendReview> = points.iter().map(point).collect();
+    Some(Block::Chart(draw_trend(tr!("reports-over-reviews"), &points, CHART_WIDTH)))
 }
