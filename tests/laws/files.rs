@@ -174,7 +174,7 @@ impl Files {
             let [row] = rows[..] else { panic!("law 4: not one row for {task:?}: {plan}") };
             let first = covered.today.estimate(task);
             let days: Vec<_> = first.due.into_iter().chain([task.due]).map(format_day).collect();
-            let mut rest = row.to_owned();
+            let mut rest = row.replace(&task.title, "");
             for day in &days {
                 assert_has(row, day);
                 rest = rest.replace(day, "");

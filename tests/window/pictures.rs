@@ -109,7 +109,11 @@ fn the_explanations_of_a_result_look_as_in_their_pictures() {
     };
     let narrow = vec2(720.0, 640.0);
     let dark: fn(&mut WindowSettings) = |it| it.appearance = Appearance::Dark;
+    let mut paragraph = open(narrow, dark, "Show Leadership");
+    super::press_anywhere(&mut paragraph, "Write a paragraph for the report");
+    paragraph.run();
     check_windows(vec![
+        ("paragraph-narrow-dark".to_owned(), paragraph),
         ("why".to_owned(), open(DEFAULT_SIZE, |_| {}, "Why this tier")),
         ("why-narrow-dark".to_owned(), open(narrow, dark, "Why this tier")),
         ("dimension".to_owned(), open(DEFAULT_SIZE, |_| {}, "Show Leadership")),

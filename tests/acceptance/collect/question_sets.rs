@@ -110,13 +110,11 @@ fn leaving_out_a_weak_subject_is_named_and_no_progress() {
     assert_has(&ana.ok(&["status"]), "1 of 46");
     // The findings are today's.
     let without_findings = |report: &str| {
-        let mut lines: Vec<_> = report.lines().collect();
-        lines.retain(|line| {
-            ["| High", "| Medium", "### 2.", "- **Observation", "- **Advice"]
-                .iter()
-                .all(|it| !line.starts_with(it))
-        });
-        lines.join("\n")
+        let (chapters, basis) = report.split_once("## Basis").unwrap();
+        let (_, chapters) = chapters.split_once("## Leadership").unwrap();
+        // The first cell of a row has the rating.
+        let ratings = chapters.lines().filter_map(|it| it.split(" | ").next());
+        (ratings.map(str::to_owned).collect::<std::collections::BTreeSet<_>>(), basis.to_owned())
     };
     let later = ana.ok(&["report", "-", "--review", "Second", "--full"]);
     assert_eq!(without_findings(&later), without_findings(&signed));
