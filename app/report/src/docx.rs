@@ -75,12 +75,13 @@ impl WordFile {
                 self.push(Paragraph::new(Style::Normal).run(picture).keep_with_next());
             }
             for (position, block) in it.blocks.iter().enumerate() {
-                match block {
+                if let Block::Text(text) = block
+                    && position + 1 < it.blocks.len()
+                {
                     // A section's texts introduce what follows them, and stay on its page.
-                    Block::Text(text) if position + 1 < it.blocks.len() => {
-                        self.push(Paragraph::text(Style::Normal, text).keep_with_next());
-                    }
-                    other => self.block(other)?,
+                    self.push(Paragraph::text(Style::Normal, text).keep_with_next());
+                } else {
+                    self.block(block)?;
                 }
             }
         }

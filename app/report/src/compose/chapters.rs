@@ -14,6 +14,7 @@ use muster_core::{
         labels::{self, join_filled},
     },
 };
+use muster_scoring::framework::Node;
 
 use super::{CHART_WIDTH, ReportFacts};
 use crate::{
@@ -27,7 +28,7 @@ const GAUGE_WIDTH: f32 = 340.0;
 pub(super) fn compose_chapters(facts: &ReportFacts) -> Vec<DocumentSection> {
     let Some(brief) = &facts.brief else { return Vec::new() };
     let is_question =
-        |it: &&DimensionFacts| facts.full_framework.node(&it.id).is_some_and(|it| it.is_question());
+        |it: &&DimensionFacts| facts.full_framework.node(&it.id).is_some_and(Node::is_question);
     let (single, dimensions): (Vec<_>, Vec<_>) = facts.dimensions.iter().partition(is_question);
     let mut chapters: Vec<_> =
         dimensions.into_iter().map(|it| compose_chapter(facts, brief, it)).collect();

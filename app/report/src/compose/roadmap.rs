@@ -8,7 +8,7 @@ use std::{cmp::Reverse, collections::BTreeSet};
 use muster_base::ids::NodeId;
 use muster_core::{
     brief::{Brief, Step, suggest_fix},
-    plan::{PlanAction, PlanFinding, PlanRoutine, PlanView},
+    plan::{PlanAction, PlanFinding, PlanRoutine, PlanView, RoutineRun},
     text::{
         i18n::tr,
         labels::{self, join_filled},
@@ -191,7 +191,7 @@ fn sum_up(plan: &PlanView) -> String {
 fn routine_table(facts: &ReportFacts) -> Option<Block> {
     let rhythm = |months| DocumentCell::new(labels::capitalize(&labels::rhythm(months)));
     let planned = |routine: &PlanRoutine| {
-        let last = routine.history.last().map(|it| it.describe()).unwrap_or_default();
+        let last = routine.history.last().map(RoutineRun::describe).unwrap_or_default();
         let overdue = routine.days_overdue(facts.plan.day).map(|n| tr!("plan-days-overdue", n = n));
         vec![
             DocumentCell::new(&routine.title).with(LineStyle::Muted, last),

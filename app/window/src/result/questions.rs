@@ -121,10 +121,10 @@ pub(super) fn ui(
     let Some(ratings) = ratings.as_ref() else { return };
     ui.add_space(theme::XS);
     cards::compact_card(ui, |ui| {
-        ui.scope(|ui| draw_card(ui, cx, page, ratings));
         layout::stack(ui, theme::XS, |ui| {
             editor::draw_paragraph(ui, cx, &page.brief, &dimension, &ratings.title);
         });
+        ui.scope(|ui| draw_card(ui, cx, page, ratings));
     });
 }
 
