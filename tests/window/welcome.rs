@@ -72,6 +72,22 @@ fn restore_from_colleague(window: &mut Harness<'_, App>) -> String {
 }
 
 #[test]
+fn a_replaced_code_is_used_only_if_the_user_insists() {
+    const TICK: &str = "I have no newer code; restore the earlier state";
+    let (mut window, fake_node) = open(NodeState::default());
+    press(&mut window, "Use the recovery code");
+    assert!(!shows(&window, TICK));
+    restore_from_colleague(&mut window);
+    assert!(fake_node.requested()[0].contains("allows_old_code: false"));
+    let error = window_advice(&CommandError::Restore(RestoreError::OldCode));
+    reply::<Run<Restore>>(&mut window, &fake_node, Err(error));
+    press(&mut window, TICK);
+    window.get_by_label("Use the code").click();
+    window.run_steps(2);
+    assert!(fake_node.requested().pop().unwrap().contains("allows_old_code: true"));
+}
+
+#[test]
 fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     let (mut window, fake_node) = open(NodeState::default());
     press(&mut window, "Use the recovery code");

@@ -33,6 +33,7 @@ welcome-restore-owner = Ihr eigener Name
 welcome-restore-owner-hint = Unter diesem Namen antworten Sie und geben frei
 welcome-restore-choose-first = Wählen Sie zuerst eine Sicherung oder geben Sie eine Adresse ein
 welcome-restore-button = Code nutzen
+welcome-restore-old-code = Ich habe keinen neueren Code; früheren Stand wiederherstellen
 welcome-restoring = Wird wiederhergestellt …
 welcome-restored-holds = Inhalt: { $people }, { $reviews }, { $answers } und { $files }
 welcome-restored = „{ $name }“ ist wiederhergestellt. Dieses Gerät gehört jetzt zu { $me }

@@ -33,6 +33,7 @@ welcome-restore-owner = Your own name
 welcome-restore-owner-hint = You answer and sign under this name
 welcome-restore-choose-first = Choose a backup or enter an address first
 welcome-restore-button = Use the code
+welcome-restore-old-code = I have no newer code; restore the earlier state
 welcome-restoring = Restoring…
 welcome-restored-holds = It holds { $people }, { $reviews }, { $answers } and { $files }
 welcome-restored = “{ $name }” is restored. You are { $me }, an owner

@@ -40,6 +40,9 @@ pub struct RestoreRequest {
     pub owner: Option<String>,
     /// Whether a name that no owner has makes a new one. The user confirms that, because it may be a typing mistake.
     pub allows_new_owner: bool,
+    /// Whether a replaced code restores the part of a folder that it still opens. That is the last resort of a user who
+    /// never got the new code.
+    pub allows_old_code: bool,
     /// Name of this device.
     pub device: String,
 }

@@ -108,6 +108,11 @@ fn an_invitation_asks_for_the_recovery_code_until_it_is_saved_elsewhere() {
     assert!(asks(&["status"]));
     ana.ok(&["org", "recovery-code", &beside(&ana, "code.txt")]);
     assert!(!asks(&["--offline", "invite", "Cleo", "--area", "management", "--out=-"]));
+
+    // Asking again must not end the saved code without a word.
+    let again = ana.run(&["org", "recovery-code"]);
+    assert!(again.code == 3 && again.err.contains("--yes"), "{again:?}");
+    ana.ok(&["restore", "--code", &beside(&ana, "code.txt")]);
 }
 
 #[test]

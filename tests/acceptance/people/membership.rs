@@ -174,7 +174,7 @@ fn the_recovery_code_restores_an_owner() {
 
     // A lost code is replaced, and no longer works.
     let next = temp_dir.path().join("next");
-    new_laptop.ok(&["org", "recovery-code", next.to_str().unwrap()]);
+    new_laptop.ok(&["org", "recovery-code", next.to_str().unwrap(), "--yes"]);
     new_laptop.sync_with(&ben);
     let refused = run_online_with_input(&ben, &code, &["restore"]);
     assert!(refused.code == 1 && refused.err.contains("was replaced by a new one"), "{refused:?}");

@@ -168,7 +168,7 @@ fn submit_while_ana_moves(team: &Team) -> Device {
     let phone = ana.add_phone();
     phone.ok(&["--offline", "member", "remove", "--device", &laptop, "--yes"]);
     let code_file = ana.dir.with_file_name("recovery-code");
-    phone.ok(&["org", "recovery-code", code_file.to_str().unwrap()]);
+    phone.ok(&["org", "recovery-code", code_file.to_str().unwrap(), "--yes"]);
     cleo.ok(&["import", &ana.export_bundle("phone.bundle")]);
     sync_twice(&[cleo], &phone);
     phone

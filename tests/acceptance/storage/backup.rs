@@ -166,8 +166,14 @@ fn a_restore_says_what_it_lacks_and_a_revocation_warns_of_it() {
     fs::rename(&away, &late).unwrap();
     assert_eq!(fingerprint(&laptop), fingerprint(&ana));
 
-    ana.new_recovery_code();
-    let (_, outdated) = restore(&ana, "third", &code, &backup);
+    let new_code = ana.new_recovery_code();
+    let (third, refused) = restore(&ana, "third", &code, &backup);
+    assert!(refused.code == 1 && refused.err.contains("has been replaced"), "{refused:?}");
+    assert_eq!(third.json(&["org", "list"])["workspaces"], serde_json::json!([]));
+    // The files for the old code are still there, and don't make the new one look outdated.
+    assert_eq!(restore(&ana, "fourth", &new_code, &backup).1.code, 0);
+    let insisting = ["--offline", "restore", &backup, "--me", "Ana", "--old-code"];
+    let outdated = third.run_with_input(&code, &insisting);
     assert!(outdated.err.contains("has probably been replaced"), "{outdated:?}");
     assert!(!outdated.out.contains("keeps working"), "{outdated:?}");
 }

@@ -212,7 +212,7 @@ impl Device {
 
     /// Replaces the recovery code, and returns the new one.
     pub(crate) fn new_recovery_code(&self) -> String {
-        self.json(&["org", "recovery-code"])["recovery"].as_str().unwrap().to_owned()
+        self.json(&["org", "recovery-code", "--yes"])["recovery"].as_str().unwrap().to_owned()
     }
 
     /// Writes a bundle with all changes to the file `name` beside the data directory, and returns its path.

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::ids::{DeviceId, EditId, StreamId};
-use muster_model::document::{Dossier, DocumentEdit, DocumentKind, Lane, SharedDocument};
+use muster_model::document::{DocumentEdit, DocumentKind, Dossier, Lane, SharedDocument};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let stream = StreamId::from_bytes([6; 16]);

@@ -329,6 +329,7 @@ impl Team {
                 code: RecoverySecret::parse(&self.code).unwrap(),
                 owner: Some(me.name),
                 allows_new_owner: false,
+                allows_old_code: false,
                 device: "restored".into(),
             };
             new.node.restore(request).await.unwrap();

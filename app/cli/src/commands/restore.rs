@@ -53,6 +53,9 @@ pub(crate) struct Args {
     /// Become a new owner if no owner has your name
     #[arg(long)]
     yes: bool,
+    /// Restore the earlier state that a replaced code still opens in a folder
+    #[arg(long)]
+    old_code: bool,
     /// Name of this device [default: the name of this computer]
     #[arg(long, value_name = "NAME")]
     device: Option<String>,
@@ -123,13 +126,25 @@ pub(super) async fn run(
         None if args.source.is_some() => Some(String::new()),
         given => given,
     };
-    let request = RestoreRequest { source, code, owner, allows_new_owner: args.yes, device };
+    let request = RestoreRequest {
+        source,
+        code,
+        owner,
+        allows_new_owner: args.yes,
+        allows_old_code: args.old_code,
+        device,
+    };
     let outcome = match session.run(&Restore(request), UserConsent::Missing).await {
         Err(Failure::Command(err @ CommandError::Restore(RestoreError::WhichOwner(_)))) => {
             return Err(Failure::decision(
                 advice::on_command(&err).headline,
                 "Run `muster restore PATH --me NAME`, with --yes if you are none of them",
             ));
+        }
+        Err(Failure::Command(err @ CommandError::Restore(RestoreError::OldCode))) => {
+            let advice = advice::on_command(&err);
+            let remedy = format!("{}. If you have no other, add --old-code", advice.remedy);
+            return Err(Failure::failed(advice.headline, remedy));
         }
         restored => restored?,
     };

@@ -37,6 +37,11 @@ pub fn asks_for_owner(failure: &Advice) -> bool {
     failure.remedy == tr!("advice-restore-which-owner-remedy")
 }
 
+/// Returns whether `failure` says that the code has been replaced, so that the user may settle for an earlier state.
+pub fn is_about_old_code(failure: &Advice) -> bool {
+    failure.remedy == tr!("advice-restore-old-code-remedy")
+}
+
 impl UseCase for Restore {
     type Done = WorkspaceId;
     type Facts = RestoreSummary;

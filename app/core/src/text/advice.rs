@@ -182,6 +182,9 @@ fn on_restore(err: &RestoreError) -> Advice {
         RestoreError::WrongCode => {
             Advice::new(tr!("advice-restore-wrong-code"), tr!("advice-restore-wrong-code-remedy"))
         }
+        RestoreError::OldCode => {
+            Advice::new(tr!("advice-restore-old-code"), tr!("advice-restore-old-code-remedy"))
+        }
         RestoreError::WhichOwner(names) => Advice::new(
             tr!("advice-restore-which-owner", names = names.join(", ")),
             tr!("advice-restore-which-owner-remedy"),

@@ -5,8 +5,11 @@ use std::path::{Path, PathBuf};
 use egui::Ui;
 use muster_base::ids::WorkspaceId;
 use muster_core::{
-    setup::restore::{Restore, asks_for_owner},
-    text::{advice, i18n::tr},
+    setup::restore::{Restore, asks_for_owner, is_about_old_code},
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
 };
 use muster_sync::{
     format::{
@@ -49,6 +52,7 @@ pub struct RestoreDraft {
     /// Name of the user.
     owner: String,
     takes_over: bool,
+    allows_old_code: bool,
     /// Whether the backup is a workspace of this device that the keychain doesn't open.
     is_locked: bool,
 }
@@ -100,6 +104,7 @@ impl RestoreDraft {
             code: self.check().ok()?,
             owner,
             allows_new_owner: self.takes_over,
+            allows_old_code: self.allows_old_code,
             device,
         })
     }
@@ -167,11 +172,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             cx.effects.push(Effect::Route(Route::ContinueWorkspace));
             return Some(false);
         }
-        if (draft.takes_over || request.error().is_some_and(asks_for_owner))
-            && let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), draft.takes_over)
-        {
-            draft.takes_over = is_on;
-        }
+        draw_confirmations(ui, draft, request.error());
         let problem = draft.check().err();
         if let Some(problem) = problem.as_ref().filter(|_| !draft.code.trim().is_empty()) {
             text::small(ui, problem);
@@ -198,6 +199,20 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             // The dialog has shown a failure already.
             drop(cx.drafts.welcome.restoring.take());
         }
+    }
+}
+
+/// Draws the ticks that `failure` calls for, and those that the user has set.
+fn draw_confirmations(ui: &mut Ui, draft: &mut RestoreDraft, failure: Option<&Advice>) {
+    if (draft.allows_old_code || failure.is_some_and(is_about_old_code))
+        && let Some(is_on) = field::tick(ui, tr!("welcome-restore-old-code"), draft.allows_old_code)
+    {
+        draft.allows_old_code = is_on;
+    }
+    if (draft.takes_over || failure.is_some_and(asks_for_owner))
+        && let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), draft.takes_over)
+    {
+        draft.takes_over = is_on;
     }
 }
 

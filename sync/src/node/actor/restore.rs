@@ -188,23 +188,19 @@ impl NodeActor {
             return Err(damaged.unwrap_or(RestoreError::NoCopy.into()));
         };
         let has_unread = files.iter().any(|(_, it)| *it == Err(FileFlaw::TooSlow));
-        // Only an intact file with keys shows that the code is the wrong one.
-        let keys = BundleKeys { identity: &request.code.identity(), passphrase: None };
-        let mut key_files = files.iter().filter_map(|(_, it)| it.as_ref().ok());
-        let is_refused = key_files.any(|it| {
-            folder::is_for_newcomers(it)
-                && bundle::open_bundle(it, workspace, keys) == Err(BundleError::NotForUs)
-        });
-        let FolderCopy { records, attachments, kind } =
+        let FolderCopy { records, attachments, kind, has_other_code } =
             folder::read_with_code(workspace, &request.code, files)?;
         if records.is_empty() && has_unread {
             let path = root.to_owned();
             let problem = FolderProblem::TooSlow;
             return Err(FolderError::Unusable { path, problem }.into());
-        } else if records.is_empty() && is_refused {
+        } else if records.is_empty() && has_other_code {
             return Err(RestoreError::WrongCode.into());
         } else if records.is_empty() {
             return Err(FolderError::Incomplete(root.to_owned()).into());
+        } else if has_other_code && !request.allows_old_code {
+            // The restore would succeed here, and be void on every device that knows the new code.
+            return Err(RestoreError::OldCode.into());
         }
         self.restore_copy(WorkspaceCopy::new(workspace, &request.code, records)?, request)?;
         let open = self.open_workspace(workspace)?;

@@ -69,6 +69,8 @@ pub enum RestoreError {
     Incomplete,
     /// The code belongs to another workspace, or is older or newer than the copy.
     WrongCode,
+    /// The code opens only the earlier files of a folder, because it has been replaced.
+    OldCode,
     /// None of the owners was named. Holds their names.
     WhichOwner(Vec<String>),
     /// This device is in the workspace of this name already.

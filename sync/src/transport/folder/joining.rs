@@ -7,13 +7,13 @@
 //! A refusal isn't signed, because a newcomer knows no member's key. So it is only shown, and the newcomer keeps
 //! waiting.
 
-use muster_base::ids::{DeviceId, EnvelopeId, WorkspaceId};
+use muster_base::ids::{DeviceId, EnvelopeId, KeyId, WorkspaceId};
 use muster_model::control::op::DeviceCard;
 
 use super::{FolderKind, FolderSync, ReadFiles, hex_prefix, notices::MOVE_MAGIC};
 use crate::{
     format::{
-        bundle::{self, BundleCover, BundleKeys},
+        bundle::{self, BundleCover, BundleError, BundleKeys},
         envelope::VerifiedEnvelope,
         keys::{
             self,
@@ -51,6 +51,9 @@ pub struct FolderCopy {
     pub attachments: Vec<Vec<u8>>,
     /// Purpose for which its writers used it.
     pub kind: FolderKind,
+    /// Whether it has an intact file that was written for another code, under a key that `records` don't know. If there
+    /// are records, the code was replaced after them.
+    pub has_other_code: bool,
 }
 
 /// Returns the path of the request file with the content `bytes`.
@@ -92,13 +95,31 @@ pub fn read_with_code(
     files: ReadFiles,
 ) -> Result<FolderCopy, StoreError> {
     let identity = code.identity();
+    let foreign_keys = keys_for_other_codes(workspace, &identity, &files);
     let store = SqliteStore::in_memory()?.with_local_key(identity.local_key());
     let mut copy = Replica::open(workspace, identity, Box::new(store))?;
     let intake = FolderSync::new(FolderKind::Backup).take_in(&mut copy, files)?;
     let ids: Vec<EnvelopeId> = copy.index().all_ids().map(|(id, _)| id).collect();
     let (records, _looked_up) = copy.read_records(&ids, usize::MAX)?;
     let kind = if intake.receipts.is_empty() { FolderKind::Backup } else { FolderKind::Shared };
-    Ok(FolderCopy { records, attachments: intake.attachments, kind })
+    // Files for earlier codes stay in the folder, but the history names their keys.
+    let has_other_code = foreign_keys.iter().any(|it| !copy.control().names_key(it));
+    Ok(FolderCopy { records, attachments: intake.attachments, kind, has_other_code })
+}
+
+/// Returns the control keys of the files that were encrypted for devices and a recovery code, but not for `code`.
+fn keys_for_other_codes(workspace: WorkspaceId, code: &Identity, files: &ReadFiles) -> Vec<KeyId> {
+    let keys = BundleKeys { identity: code, passphrase: None };
+    let mut found = Vec::new();
+    for bytes in files.iter().filter_map(|(_, read)| read.as_ref().ok()) {
+        if let Ok((cover, _)) = BundleCover::parse_cover(bytes)
+            && cover.is_for_devices
+            && bundle::open_bundle(bytes, workspace, keys) == Err(BundleError::NotForUs)
+        {
+            found.extend(cover.key);
+        }
+    }
+    found
 }
 
 /// Returns the file that tells the device of `card` why it may not join; `None` if the card has no usable key.

@@ -19,6 +19,9 @@ use crate::{
 pub(crate) struct Args {
     /// File to write the code to, instead of the screen
     file: Option<PathBuf>,
+    /// Replace a code that was shown before
+    #[arg(long)]
+    yes: bool,
 }
 
 pub(super) async fn run(
@@ -36,6 +39,11 @@ pub(super) async fn run(
     }
     let code = if let Some(kept) = node.kept_recovery_code(workspace).await? {
         kept.to_text()
+    } else if !args.yes && !synced.workspace.lacks_recovery_code() {
+        return Err(Failure::decision(
+            "The recovery code was shown before, and Muster doesn't keep it",
+            "Nothing was changed. If it is lost, create a new one with --yes. The old code then stops working",
+        ));
     } else {
         let new = node.replace_recovery_code(workspace).await?;
         out.line(format!("“{name}” has a new recovery code; the old one stops working"))?;
