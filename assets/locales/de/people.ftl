@@ -146,6 +146,7 @@ people-waiting-withdrawn = Die Einladung für { $name } wurde zurückgezogen ode
 people-waiting-used = Die Einladung für { $name } wurde schon verwendet, also vielleicht weitergeleitet.
 people-waiting-other-name = Die Einladung galt { $name }.
 people-waiting-namesake = Ein Mitglied heißt bereits so.
+people-waiting-stale = Die Einladung ist älter als 60 Tage.
 people-waiting-inviter = Eingeladen von { $name }.
 people-waiting-decline = Ablehnen
 people-waiting-show = Anzeigen

@@ -145,6 +145,7 @@ people-waiting-withdrawn = The invitation for { $name } was withdrawn, or comes 
 people-waiting-used = The invitation for { $name } was already used, so it may have been forwarded.
 people-waiting-other-name = The invitation was for { $name }.
 people-waiting-namesake = A member already has this name.
+people-waiting-stale = The invitation is more than 60 days old.
 people-waiting-inviter = Invited by { $name }.
 people-waiting-decline = Decline
 people-waiting-show = Show

@@ -106,6 +106,8 @@ pub enum WaitReason {
     /// The person would be a facilitator or an owner.
     HigherRole,
     Expired,
+    /// The invitation lasts while a review collects answers, but that review seems to have been left open.
+    Stale,
     /// Only the device that first invited the person admits them unasked, and it hasn't done so.
     InviterAway,
 }

@@ -234,6 +234,7 @@ fn explain_request(workspace: &Workspace, request: &JoinRequest, invite: &Invite
         WaitReason::OtherName => tr!("people-waiting-other-name", name = name),
         WaitReason::Namesake => tr!("people-waiting-namesake").to_owned(),
         WaitReason::Expired => tr!("invite-ticket-expired").to_owned(),
+        WaitReason::Stale => tr!("people-waiting-stale").to_owned(),
         WaitReason::InviterAway => {
             tr!("people-waiting-inviter", name = plain_name(workspace, invite.by))
         }

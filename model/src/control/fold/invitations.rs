@@ -17,6 +17,8 @@ use crate::control::{
 
 /// Most devices that wait with one ticket. Its holder can send any number of requests.
 const MAX_WAITING: usize = 100;
+/// Days for which a lasting invitation admits unasked, counted from its making or from a later due date.
+const FRESH_DAYS: i64 = 60;
 
 /// An invitation that was made with [`Invite::WHILE_COLLECTING`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -119,9 +121,20 @@ impl ControlState {
             WaitReason::HigherRole
         } else if invite.expires <= now {
             WaitReason::Expired
+        } else if self.is_stale(invite, now) {
+            WaitReason::Stale
         } else {
             WaitReason::InviterAway
         }
+    }
+
+    /// Returns whether `invite` lasts only because collecting was never ended. An old email must not let its reader in
+    /// for good. The fold doesn't depend on this, so an admission by an earlier version still counts.
+    fn is_stale(&self, invite: &Invite, now: Timestamp) -> bool {
+        let Some(lasting) = self.lasting_invites.get(&invite.id) else { return false };
+        let due_dates = lasting.reviews.iter().filter_map(|it| self.review(*it)?.due);
+        let last_day = due_dates.fold(lasting.made.date(), Ord::max);
+        now.date() > last_day.plus_days(FRESH_DAYS)
     }
 
     /// Returns `invite` and those that repeat it, in the order of the history.

@@ -545,3 +545,34 @@ fn the_questions_stay_open_between_the_admission_and_the_first_sync() {
     ben.write_due_operations(NOW).unwrap();
     write(&mut restart(ben), it.review, answer(1, ""));
 }
+
+#[test]
+fn an_invitation_to_a_review_that_was_left_open_waits_for_a_facilitator() {
+    use muster_model::control::WaitReason;
+
+    for (due_in_days, used_after_days, is_admitted) in [
+        (Some(14), 74, true),
+        (Some(14), 75, false),
+        (None, 60, true),
+        (None, 61, false),
+        // The person was invited long after the due date.
+        (Some(-400), 1, true),
+    ] {
+        let mut invited = Invited::new(Secrecy::Blind);
+        let due = due_in_days.map(|it| NOW.date().plus_days(it));
+        if due.is_some() {
+            invited.commit(Edit::SetDue { review: invited.review, due });
+        }
+        let mut ben = invited.answered("Ben", 2);
+        let ana = &mut invited.ana;
+        let now = NOW.plus_millis(used_after_days * 86_400_000);
+        let (request, reply) = open(ana, &pack(&mut ben)).unwrap();
+        ana.answer_join_request(&request, now).unwrap();
+        assert!(ana.keep_reply(&reply.unwrap(), now).unwrap());
+        ana.write_due_operations(now).unwrap();
+        let device = request.card.device;
+        let reason = ana.control().requests.get(&device).map(|it| it.reason);
+        assert_eq!(reason, (!is_admitted).then_some(WaitReason::Stale), "{used_after_days}");
+        assert_eq!(ana.control().devices.contains_key(&device), is_admitted, "{used_after_days}");
+    }
+}
