@@ -360,6 +360,11 @@ impl Replica {
         Ok(files)
     }
 
+    /// Returns the attached files that any version of a readable text names. Unread reviews are left out.
+    pub(crate) fn files_of_readable_text(&self) -> BTreeSet<FileId> {
+        self.state.views.received_texts().flat_map(|(_, text)| text.files()).collect()
+    }
+
     fn awaits_answers_of(&self, device: DeviceId) -> bool {
         self.control().role_of(&device) == Some(Role::Respondent)
             && self.state.device_logs.has_gap(device)

@@ -19,7 +19,7 @@ use std::{
 };
 
 use muster_base::ids::{FileId, MemberId};
-use muster_model::snapshot::Workspace;
+use muster_model::{control::op::Role, snapshot::Workspace};
 use muster_scoring::answer::evidence::FileRef;
 
 pub use self::references::FileReference;
@@ -39,8 +39,8 @@ use crate::{
 
 /// Most bytes that the files of one member may use on this device.
 pub const QUOTA: u64 = 512 << 20;
-/// Most bytes of files that no readable answer refers to. A bundle can bring such files, for example those of answers
-/// that are still sealed here.
+/// Most bytes of files that no readable answer refers to. A bundle can bring such files to a facilitator, for example
+/// those of answers that are still sealed here.
 pub const UNREFERENCED_QUOTA: u64 = 256 << 20;
 
 /// Status on this device of a file that an answer refers to.
@@ -82,6 +82,9 @@ pub struct WorkspaceFiles {
     /// Files of erased free text. They are kept only while something else refers to them.
     erased: BTreeSet<FileId>,
     references: FileReferences,
+    /// Set if the user can't read the notes of others. Their device then takes only files that it can open: it couldn't
+    /// tell when any other has to be erased.
+    takes_only_readable: bool,
     exchange: FileExchange,
     /// Local events that haven't been passed to `exchange` yet.
     inputs: VecDeque<FileInput>,
@@ -103,6 +106,7 @@ impl WorkspaceFiles {
             over_quota: BTreeSet::new(),
             erased: BTreeSet::new(),
             references: FileReferences::default(),
+            takes_only_readable: false,
             exchange: FileExchange::default(),
             inputs: VecDeque::new(),
             tasks: Vec::new(),
@@ -112,6 +116,7 @@ impl WorkspaceFiles {
 
     /// Updates the list of files that answers refer to, and requests missing ones.
     pub fn update_references(&mut self, workspace: &Workspace) {
+        self.takes_only_readable = workspace.my_role().is_some_and(|it| it < Role::Facilitator);
         if self.references.update_references(workspace) {
             self.release_sent_files(workspace.me);
             self.request_missing();
@@ -268,6 +273,21 @@ impl WorkspaceFiles {
         self.erased.contains(id) && !self.references.references().contains_key(id)
     }
 
+    /// Returns whether this device doesn't take the file `id`, because nothing that the user can read refers to it.
+    fn is_for_others(&self, id: &FileId) -> bool {
+        self.takes_only_readable && !self.referenced_files().contains_key(id)
+    }
+
+    /// Returns the local files that this device wouldn't take from a bundle, because they may be those of others.
+    pub fn files_for_others(&self) -> impl Iterator<Item = FileId> {
+        self.local_files.keys().copied().filter(|it| self.is_for_others(it))
+    }
+
+    /// Returns whether an import stores the file `id`.
+    fn would_import(&self, id: &FileId) -> bool {
+        !self.local_files.contains_key(id) && !self.is_erased(id) && !self.is_for_others(id)
+    }
+
     /// Decrypts a local file. A damaged one is requested again.
     pub fn read_file(&mut self, id: FileId, key: &ContentKey) -> Result<Vec<u8>, FileError> {
         let drafts = self.file_store.for_drafts();
@@ -291,7 +311,7 @@ impl WorkspaceFiles {
     /// Imports a file from a bundle. Returns whether it was new.
     pub fn import_file(&mut self, bytes: &[u8]) -> Result<bool, FileError> {
         let (id, piece_hashes, sealed) = parse_stored_file(bytes)?;
-        if self.local_files.contains_key(&id) || self.is_erased(&id) {
+        if !self.would_import(&id) {
             return Ok(false);
         }
         if !self.has_room(id, piece_hashes.file_size()) {

@@ -55,6 +55,36 @@ fn the_notes_of_a_finished_review_are_erased_on_every_device() {
 }
 
 #[test]
+fn a_respondent_keeps_no_file_of_an_erased_person() {
+    let team = Team::new(&[]);
+    let Team { ana, ben, cleo, .. } = &team;
+    attach(ben, "minutes.pdf", b"minutes");
+    attach(cleo, "rota.pdf", b"rota");
+    let own = stored_files(cleo);
+    let before = ben.export_bundle("before.bundle");
+    for device in [ana, cleo] {
+        device.ok(&["import", &before]);
+    }
+    assert_eq!(stored_files(cleo), own, "she can't open it");
+
+    // 0.4.0 stored every file of a sync file.
+    let bens = stored_files(ben).remove(0);
+    fs::copy(&bens, own[0].with_file_name(bens.file_name().unwrap())).unwrap();
+    // Nothing refers to her own file while its review is removed.
+    let review = ana.review().id;
+    ana.ok(&["--offline", "review", "delete", "2026 H2"]);
+    ana.ok(&["--offline", "member", "erase", "Ben", "--yes"]);
+    cleo.ok(&["import", &ana.export_bundle("erasure.bundle")]);
+    assert_eq!(stored_files(cleo), own);
+    cleo.ok(&["import", &before]);
+    assert_eq!(stored_files(cleo), own);
+
+    ana.commit(&RestoreReview { review });
+    cleo.ok(&["import", &ana.export_bundle("restored.bundle")]);
+    assert_eq!(cleo.json(&["export", &format!("{before}.2.bundle")])["files"], json!(1));
+}
+
+#[test]
 fn mail_drafts_with_earlier_answers_are_erased_on_every_device() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;

@@ -1,10 +1,16 @@
 //! Removal of erased content from the disk. Each failure is published as an unfinished step.
 
+use std::collections::BTreeSet;
+
+use muster_base::ids::FileId;
+
 use super::OpenWorkspace;
 use crate::node::{command::CommandError, local_values, state::unfinished::StepKind};
 
 /// Name of a local value that is `true` while files beside the log could not be deleted.
 const COPIES_PENDING: &str = "erased-copies";
+/// Name of a local value that is `true` once the files are gone that earlier versions kept without being able to open them.
+const UNREADABLE_DELETED: &str = "unreadable-files-deleted";
 
 impl OpenWorkspace {
     /// Removes any erased content that is left. Steps that have failed in this run wait for their next attempt,
@@ -19,7 +25,9 @@ impl OpenWorkspace {
         let has_erased_files =
             self.replica.files_of_erased_text().map(|it| self.files.set_erased(it));
         if !self.is_unfinished(StepKind::DeleteErasedFiles)
-            && (self.has_pending_copies() || has_erased_files.unwrap_or(true))
+            && (self.has_pending_copies()
+                || has_erased_files.unwrap_or(true)
+                || self.may_have_unreadable_files())
         {
             self.delete_erased_files();
         }
@@ -53,9 +61,30 @@ impl OpenWorkspace {
         {
             tracing::warn!(%err, "the progress of an erasure could not be stored");
         }
-        if let Err(err) = self.delete_unreferenced_files() {
+        let deleted = self.delete_unreferenced_files();
+        if let Err(err) = deleted.and_then(|()| self.delete_unreadable_files()) {
             self.note_unfinished(kind, self.dir.files_path(), &err);
         }
+    }
+
+    fn may_have_unreadable_files(&mut self) -> bool {
+        self.read_only.is_none()
+            && self.files.files_for_others().next().is_some()
+            && !local_values::read_value(&mut self.replica, UNREADABLE_DELETED).unwrap_or(false)
+    }
+
+    /// Deletes the files of others that a respondent or observer can't open, because any of them may be an erased one.
+    fn delete_unreadable_files(&mut self) -> Result<(), CommandError> {
+        if self.files.files_for_others().next().is_none() {
+            return Ok(());
+        }
+        self.read_all_reviews()?;
+        // The user's own file may have no other copy, and count again when its review is restored.
+        let readable = self.replica.files_of_readable_text();
+        let unreadable: BTreeSet<FileId> =
+            self.files.files_for_others().filter(|it| !readable.contains(it)).collect();
+        self.files.delete_unreferenced(|it| unreadable.contains(it))?;
+        local_values::write_value(&mut self.replica, UNREADABLE_DELETED, &true)
     }
 
     fn has_pending_copies(&mut self) -> bool {

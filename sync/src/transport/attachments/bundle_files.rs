@@ -14,7 +14,7 @@ use crate::{
 const MAX_BYTES: u64 = 256 << 20;
 
 impl WorkspaceFiles {
-    /// Returns whether `reader` can open the file `id`. One that can't be opened here is carried for the facilitators.
+    /// Returns whether `reader` can open the file `id`. One that can't be opened here is passed on to facilitators.
     fn is_meant_for(&self, id: &FileId, reader: &Member) -> bool {
         match self.referenced_files().get(id) {
             Some(reference) => reference.opens_for(reader),
@@ -52,7 +52,7 @@ impl WorkspaceFiles {
         summary.files = files.len();
         for file in files {
             match parse_stored_file(file) {
-                Ok((id, ..)) if self.local_files().contains_key(&id) => {}
+                Ok((id, ..)) if !self.would_import(&id) => {}
                 Ok(_) => summary.new_files = summary.new_files.saturating_add(1),
                 Err(err) => add_refusal(&err, summary),
             }
