@@ -24,6 +24,7 @@ state-up-to-date = { $n } von { $of } Geräten aktuell
 state-last-synced = Zuletzt abgeglichen am { $day }
 state-device-same = Gleiches Ergebnis
 state-device-current = Aktuell
+state-device-lacks-files = Anhänge fehlen
 state-device-unconfirmed = Noch nicht bestätigt
 state-route-here = Dieser Computer
 state-route-direct = Direkt

@@ -24,6 +24,7 @@ state-up-to-date = { $n } of { $of } devices up to date
 state-last-synced = Last synced { $day }
 state-device-same = Same result
 state-device-current = Up to date
+state-device-lacks-files = Attachments are missing
 state-device-unconfirmed = Not confirmed yet
 state-route-here = This computer
 state-route-direct = Direct

@@ -488,6 +488,7 @@ impl OpenWorkspace {
             only_here,
             incoming: self.incoming_envelopes(),
             files: Arc::new(self.file_availability()),
+            lacking_files: self.devices_lacking_files(),
             peers,
             folders,
             safety: self.precautions.to_state(&self.replica),

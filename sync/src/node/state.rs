@@ -228,6 +228,8 @@ pub struct SyncState {
     pub peers: BTreeMap<DeviceId, PeerDevice>,
     /// Files that answers refer to.
     pub files: Arc<BTreeMap<FileId, FileAvailability>>,
+    /// Devices, this one included, that lack an attached file which they can open and another device has.
+    pub lacking_files: BTreeSet<DeviceId>,
     /// Shared folders and backups, in the order in which they were added.
     pub folders: Vec<FolderStatus>,
     /// Envelopes written here that no other device and no folder is known to have.

@@ -59,3 +59,26 @@ fn files_and_folders_confirm_a_result_until_it_changes() {
     answer(ana, "3");
     assert_status(ana, "Same result on 1 of 3 devices");
 }
+
+#[test]
+fn a_device_that_lacks_an_attachment_is_not_up_to_date() {
+    let Team { ana, ben, cleo, .. } = &Team::new(&["--blind"]);
+    crate::collect::evidence::attach(ben, "minutes.pdf", b"minutes");
+    // Cleo is always online, and passes on Ben's answer, but not his file.
+    let online = cleo.serve();
+    // Receipts follow the changes, so a short connection may end before they are sent.
+    let has_heard_from_all = || ana.snapshot().sync.peers.values().all(|it| it.has_everything);
+    for _ in 0..10 {
+        ben.sync_to(&online);
+        ana.sync_to(&online);
+        if has_heard_from_all() {
+            break;
+        }
+    }
+    drop(online);
+    assert!(has_heard_from_all());
+    assert_status(ana, "2 of 3 devices up to date");
+
+    ana.ok(&["--offline", "import", &ben.export_bundle("with-file")]);
+    assert_status(ana, "3 of 3 devices up to date");
+}

@@ -42,8 +42,10 @@ pub struct ComparedDevice {
     pub route: DeviceRoute,
     /// Time of its last report; null for this device and for connected ones.
     pub last_seen: Option<Timestamp>,
-    /// Whether it has the same result or, without a fingerprint, all known changes.
+    /// Whether it has the same result or, without a fingerprint, all known changes and the attachments that it can open.
     pub agrees: bool,
+    #[serde(skip)]
+    lacks_files: bool,
     /// Set if one of the two devices has to be updated before they can sync.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_format: Option<OtherFormat>,
@@ -126,7 +128,9 @@ impl DeviceAgreement {
             for card in member.own_devices() {
                 let peer = sync.peers.get(&card.device);
                 let other_format = updates::format_of_device(sync, card.device);
+                let lacks_files = result.is_none() && sync.lacking_files.contains(&card.device);
                 let agrees = match (peer, result) {
+                    _ if lacks_files => false,
                     _ if other_format.is_some() && !is_finished => false,
                     (None, _) => {
                         card.device == workspace.device && (result.is_some() || !is_behind)
@@ -144,6 +148,7 @@ impl DeviceAgreement {
                     route: DeviceRoute::to(synced, card.device),
                     last_seen: peer.filter(|it| !it.online).and_then(|it| it.last_seen),
                     agrees,
+                    lacks_files,
                     other_format,
                 });
             }
@@ -176,6 +181,10 @@ impl DeviceAgreement {
         match (device.agrees, &self.fingerprint) {
             (true, Some(_)) => tr!("state-device-same"),
             (true, None) => tr!("state-device-current"),
+            // Another device may have fetched them since its last report.
+            (false, _) if device.lacks_files && device.route == DeviceRoute::ThisDevice => {
+                tr!("state-device-lacks-files")
+            }
             (false, _) => tr!("state-device-unconfirmed"),
         }
     }

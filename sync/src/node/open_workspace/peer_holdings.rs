@@ -3,6 +3,8 @@
 //! A device reports its [`Holdings`] in two ways: by a signed receipt, or by a connection on which both sides had the
 //! same envelopes. The latest report of each kind is kept, because receipts can arrive late.
 
+use std::collections::BTreeSet;
+
 use muster_base::{
     ids::{DeviceId, FileId, MemberId},
     version::{FORMAT, OtherFormat},
@@ -153,6 +155,31 @@ impl OpenWorkspace {
                 && self.files.local_files().contains_key(id)
                 && !self.has_file(device, id)
         })
+    }
+
+    /// Returns the devices that lack an attached file which they can open. A file that no current device has is lost, and
+    /// would otherwise count for ever.
+    pub(super) fn devices_lacking_files(&self) -> BTreeSet<DeviceId> {
+        let members = self.workspace.members.values().filter(|it| it.removed.is_none());
+        let devices: Vec<_> = members
+            .flat_map(|member| member.own_devices().map(move |card| (member, card.device)))
+            .collect();
+        let mut lacking = BTreeSet::new();
+        for (id, reference) in self.files.referenced_files() {
+            let is_on = |device: &DeviceId| {
+                if *device == self.workspace.device {
+                    self.files.local_files().contains_key(id)
+                } else {
+                    self.has_file(*device, id)
+                }
+            };
+            let readers = devices.iter().filter(|(member, _)| reference.opens_for(member));
+            let (with, without): (Vec<_>, Vec<_>) = readers.map(|(_, it)| *it).partition(is_on);
+            if !with.is_empty() {
+                lacking.extend(without);
+            }
+        }
+        lacking
     }
 
     /// Returns the value of [`PeerDevice::other_format`]. A device never returns to an older format, so the highest one counts.
