@@ -131,6 +131,14 @@ fn collect_names_whose_files_can_not_be_read() {
 }
 
 #[test]
+fn the_status_counts_files_that_are_not_downloaded() {
+    let path = subfolder_name(fake_node::device_id(1, 1)) + "/r-1.muster";
+    let file = SkippedFile { path, flaw: FileFlaw::NotDownloaded, since: NOW };
+    let (window, _) = open_collect(opened(1), |sync| sync.folders[0].skipped.push(file));
+    assert!(shows_text(&window, "Status: 1 file in the folder isn't downloaded"));
+}
+
+#[test]
 fn a_move_is_announced_above_the_page_and_followed_with_one_choice() {
     let notice = FolderNotice::Moved { by: fake_node::device_id(1, 1), to: "Cloud".to_owned() };
     let (mut window, fake_node) = open_collect(opened(1), |it| it.folders[0].notice = Some(notice));

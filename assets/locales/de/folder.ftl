@@ -25,6 +25,11 @@ folder-stays-shared = Ihr Team nutzt { $path } gemeinsam, daher bleibt es ein ge
 folder-stays-shared-means = Er enthält bereits eine vollständige Kopie, die der Wiederherstellungscode öffnet.
 folder-not-replaced = Der bisherige Ordner steht noch in der Liste. { $why }
 folder-behind = Änderungen stehen aus
+folder-not-downloaded = { $n ->
+    [one] { $n } Datei im Ordner ist nicht heruntergeladen
+   *[other] { $n } Dateien im Ordner sind nicht heruntergeladen
+}
+folder-not-downloaded-remedy = Laden Sie den Ordner im Finder herunter und behalten Sie ihn auf diesem Computer
 folder-written = zuletzt geschrieben: { $when }
 folder-unused = noch kein anderes Gerät verwendet ihn
 folder-not-used-by = Bei { $names } ist er womöglich noch nicht eingerichtet.
@@ -46,6 +51,7 @@ folder-file-newer = die Datei braucht eine neuere Version von Muster
 folder-file-no-key = der Schlüssel dazu ist noch nicht angekommen
 folder-file-unreadable = die Datei lässt sich nicht lesen
 folder-file-too-slow = das Lesen dauert zu lange
+folder-file-not-downloaded = sie ist nicht heruntergeladen
 
 folder-has-changes = Enthält die Änderungen dieses Geräts
 folder-silent = nichts Neues seit { $day }

@@ -25,6 +25,11 @@ folder-stays-shared = Your team shares { $path }, so it stays a shared folder
 folder-stays-shared-means = It already holds a complete copy, which the recovery code can restore.
 folder-not-replaced = The earlier folder is still listed. { $why }
 folder-behind = Changes are waiting to be written
+folder-not-downloaded = { $n ->
+    [one] { $n } file in the folder isn't downloaded
+   *[other] { $n } files in the folder aren't downloaded
+}
+folder-not-downloaded-remedy = Download the folder in Finder, and keep it on this computer
 folder-written = last written { $when }
 folder-unused = no other device uses it yet
 folder-not-used-by = { $names } may not have added it yet.
@@ -46,6 +51,7 @@ folder-file-newer = it needs a newer version of Muster
 folder-file-no-key = the key that opens it hasn't arrived
 folder-file-unreadable = it can't be read
 folder-file-too-slow = reading it takes too long
+folder-file-not-downloaded = it isn't downloaded
 
 folder-has-changes = Has this device's changes
 folder-silent = no updates since { $day }

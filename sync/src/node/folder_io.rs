@@ -195,8 +195,12 @@ impl FolderIo {
     }
 
     pub(super) async fn delete(&mut self, root: &Path, path: &str) -> Result<(), FolderProblem> {
-        let deleted = self
-            .run(root.join(path), WRITE_LIMIT, |it| fs::remove_file(it).or_else(ignore_missing));
+        // A file that isn't downloaded is deleted from the cloud by deleting its placeholder.
+        let placeholder = root.join(folder::placeholder_path(path));
+        let deleted = self.run(root.join(path), WRITE_LIMIT, move |file| {
+            fs::remove_file(file).or_else(ignore_missing)?;
+            fs::remove_file(placeholder).or_else(ignore_missing)
+        });
         write_result(deleted.await)
     }
 }
@@ -373,6 +377,7 @@ fn list_root(root: &Path) -> io::Result<FolderListing> {
 }
 
 /// Returns the entries of `folder`, without those that systems and sync programs keep there for themselves.
+/// Placeholders for Muster's files are included.
 fn list_entries(folder: &Path) -> io::Result<Vec<(String, Metadata)>> {
     let mut entries = Vec::new();
     for entry in fs::read_dir(folder)? {
@@ -380,6 +385,7 @@ fn list_entries(folder: &Path) -> io::Result<Vec<(String, Metadata)>> {
         let name = entry.file_name().to_string_lossy().into_owned();
         let lower = file_name(&entry.path());
         let is_ignored = lower.starts_with(['.', '~', '@'])
+            && folder::path_behind_placeholder(&name).is_none()
             || lower.starts_with("readme")
             || ["desktop.ini", "thumbs.db", "icon\r"].contains(&lower.as_str());
         // This doesn't follow a link. It fails if the entry was deleted a moment ago.

@@ -153,6 +153,8 @@ pub enum FileFlaw {
     Unreadable,
     /// Reading took too long, as it may while a cloud service fetches the file.
     TooSlow,
+    /// Only its [placeholder](placeholder_path) is on this computer.
+    NotDownloaded,
 }
 
 /// A file of a folder that couldn't be taken in.
@@ -176,11 +178,12 @@ impl SkippedFile {
         subfolder.eq_ignore_ascii_case(&subfolder_name(device))
     }
 
-    /// Returns whether waiting won't help: the file can never be read, or hasn't changed for a day.
+    /// Returns whether waiting won't help: the file can never be read, or hasn't changed for a day. Files that aren't
+    /// downloaded never are: they come in hundreds, so the folder's status counts them instead.
     pub fn is_overdue(&self, now: Timestamp) -> bool {
         use FileFlaw::{Foreign, Newer, NotAFile, TooLarge};
         [Foreign, TooLarge, NotAFile, Newer].contains(&self.flaw)
-            || has_passed(DAY_MS, self.since, now)
+            || self.flaw != FileFlaw::NotDownloaded && has_passed(DAY_MS, self.since, now)
     }
 }
 
@@ -457,6 +460,21 @@ pub fn root_name(workspace: WorkspaceId) -> String {
 /// Returns the name of the subfolder that `device` writes.
 pub fn subfolder_name(device: DeviceId) -> String {
     hex_prefix(device.as_bytes(), 8)
+}
+
+/// Returns the path of the placeholder that iCloud keeps for the file at `path` while that isn't downloaded.
+pub fn placeholder_path(path: &str) -> String {
+    match path.rsplit_once('/') {
+        Some((subfolder, name)) => format!("{subfolder}/.{name}.icloud"),
+        None => format!(".{path}.icloud"),
+    }
+}
+
+/// Returns the path of the file of Muster that the placeholder at `path` stands for; `None` if it is no such placeholder.
+pub(crate) fn path_behind_placeholder(path: &str) -> Option<String> {
+    let (subfolder, name) = path.split_at_checked(path.rfind('/').map_or(0, |it| it + 1))?;
+    let name = name.strip_prefix('.')?.strip_suffix(".icloud")?;
+    name.contains(".muster").then(|| format!("{subfolder}{name}"))
 }
 
 /// Returns the first `count` bytes in lower-case hexadecimal digits.

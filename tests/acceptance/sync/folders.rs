@@ -327,6 +327,62 @@ fn the_shared_folder_and_the_code_replace_the_owners_laptop() {
     assert!(knows_note(&ben, "after the loss"));
 }
 
+/// Replaces `files` as iCloud does when it frees their space. Returns their content.
+fn evict(files: &[PathBuf]) -> Vec<Vec<u8>> {
+    let replace = |path: &PathBuf| {
+        let bytes = fs::read(path).unwrap();
+        fs::remove_file(path).unwrap();
+        fs::write(placeholder(path), "bplist00").unwrap();
+        bytes
+    };
+    files.iter().map(replace).collect()
+}
+
+fn placeholder(path: &Path) -> PathBuf {
+    path.with_file_name(format!(".{}.icloud", path.file_name().unwrap().display()))
+}
+
+#[test]
+fn files_that_are_only_in_the_cloud_are_counted_until_they_are_downloaded() {
+    let shared = SharedWorkspace::new();
+    let ana = &shared.ana;
+    let ben = shared.admit("Ben");
+    let new = shared.answer(&ben, "in the cloud");
+    let contents = evict(&new);
+    for command in ["status", "sync"] {
+        let said = ana.ok(&[command]);
+        assert!(said.contains("n't downloaded") && !said.contains("Up to date"), "{said}");
+    }
+
+    for (path, bytes) in new.iter().zip(contents) {
+        fs::write(path, bytes).unwrap();
+        fs::remove_file(placeholder(path)).unwrap();
+    }
+    assert!(knows_note(ana, "in the cloud"));
+    assert!(ana.ok(&["sync"]).contains("Up to date"));
+
+    // Files that were read are neither missed nor written again.
+    evict(&shared.files());
+    let before = shared.files();
+    assert!(ana.ok(&["sync"]).contains("Up to date"));
+    assert_eq!(shared.files(), before);
+    let restore = ["restore", &shared.folder, "--me", "Ana"];
+    let refused = shared.device("new").run_with_input(&shared.recovery_code, &restore);
+    assert!(refused.err.contains("still fetching it"), "{refused:?}");
+}
+
+#[test]
+fn an_erasure_reaches_files_that_are_only_in_the_cloud() {
+    let shared = SharedWorkspace::new();
+    attach(&shared.ana, "minutes.pdf", b"minutes");
+    shared.ana.ok(&["review", "finish", "--yes"]);
+    let mut attached = shared.files();
+    attached.retain(|it| it.file_name().unwrap().to_str().unwrap().starts_with("f-"));
+    assert_eq!(evict(&attached).len(), 1);
+    shared.ana.erase_notes("2026 H1");
+    assert!(!placeholder(&attached[0]).exists());
+}
+
 #[test]
 fn erased_evidence_does_not_come_back_from_the_folder() {
     let shared = SharedWorkspace::new();

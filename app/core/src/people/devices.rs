@@ -120,7 +120,7 @@ impl DeviceAgreement {
         for member in members {
             // Their last report proves little if newer ones may not be arriving.
             let is_in_doubt = last_synced.is_some()
-                || folder::has_moved(sync)
+                || folder::may_miss_news(sync)
                 || workspace
                     .reviews
                     .values()

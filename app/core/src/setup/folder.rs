@@ -31,7 +31,9 @@ pub fn describe_state(
 ) -> String {
     let workspace = silence.workspace;
     let silent_since = silence.folder_silent_since(status);
-    let state = if !status.is_current {
+    let state = if let Some(Advice { headline, remedy }) = on_missing_downloads(status) {
+        &format!("{headline}. {remedy}")
+    } else if !status.is_current {
         tr!("folder-behind")
     } else if silent_since.is_some() || status.notice.is_some() {
         tr!("folder-has-changes")
@@ -51,6 +53,19 @@ pub fn describe_state(
         parts.extend(silent_since.map(|it| tr!("folder-silent", day = format_day_of(it))));
     }
     parts.join(" · ")
+}
+
+/// Says that files which this device needs are only in the cloud, if so. Muster can't make the cloud service fetch them.
+pub fn on_missing_downloads(status: &FolderStatus) -> Option<Advice> {
+    let n = status.skipped.iter().filter(|it| it.flaw == FileFlaw::NotDownloaded).count();
+    (n > 0).then(|| {
+        Advice::new(tr!("folder-not-downloaded", n = n), tr!("folder-not-downloaded-remedy"))
+    })
+}
+
+/// Returns whether news may not arrive through a shared folder that can be read: it has moved, or isn't downloaded.
+pub fn may_miss_news(sync: &SyncState) -> bool {
+    has_moved(sync) || shared_folder(sync).and_then(on_missing_downloads).is_some()
 }
 
 /// Returns whether a facilitator has left one of the user's shared folders for another one.
@@ -163,6 +178,7 @@ pub fn describe_skipped(file: &SkippedFile) -> String {
         FileFlaw::NoKey => tr!("folder-file-no-key"),
         FileFlaw::Unreadable => tr!("folder-file-unreadable"),
         FileFlaw::TooSlow => tr!("folder-file-too-slow"),
+        FileFlaw::NotDownloaded => tr!("folder-file-not-downloaded"),
     };
     // Anybody with access to the folder can choose the name.
     tr!("folder-file-skipped", file = file.path.replace(char::is_control, "?"), why = why)

@@ -176,6 +176,10 @@ impl<'a> Silence<'a> {
     /// only while the user waits for its author's answers in `review`.
     pub fn describe_unreadable(self, review: &Review) -> Option<Advice> {
         let shared = self.sync.folders.iter().filter(|it| it.kind == FolderKind::Shared);
+        // The user can settle this alone, whoever wrote the files.
+        if let Some(advice) = shared.clone().find_map(folder::on_missing_downloads) {
+            return Some(advice);
+        }
         let skipped = shared.flat_map(|it| &it.skipped);
         let mut names = Vec::new();
         for member in self.workspace.members.values().filter(|it| self.is_colleague(it)) {

@@ -157,6 +157,10 @@ fn describe_folder(status: &FolderStatus, silence: Silence<'_>) -> StatusEntry {
     if status.problem.is_some() {
         return StatusEntry::new(Urgency::Failure, tr!("state-folder-problem"));
     }
+    if let Some(advice) = folder::on_missing_downloads(status) {
+        let entry = StatusEntry::new(Urgency::Failure, advice.headline);
+        return StatusEntry { detail: advice.remedy, ..entry };
+    }
     let (urgency, state) = if !status.is_current {
         (Urgency::Pending, tr!("state-folder-behind").to_owned())
     } else if let Some(since) = silence.folder_silent_since(status) {

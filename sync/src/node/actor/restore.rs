@@ -183,7 +183,7 @@ impl NodeActor {
                     return Err(RestoreError::OtherFormat(other).into());
                 }
             }
-            let is_backup = files.iter().any(|(path, _)| path.ends_with(".muster"));
+            let is_backup = files.iter().any(|(path, _)| path.contains(".muster"));
             let damaged = is_backup.then(|| FolderError::Incomplete(root.to_owned()).into());
             return Err(damaged.unwrap_or(RestoreError::NoCopy.into()));
         };

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Attachments, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync, NewFile,
-    backup::is_copy, reading::flaw_of,
+    backup::is_copy, path_behind_placeholder, placeholder_path, reading::flaw_of,
 };
 use crate::{
     format::{bundle::BundleContent, keys::identity::SignedStatement},
@@ -140,7 +140,9 @@ impl FolderSync {
     ) {
         let had_unknown_files = std::mem::take(&mut self.had_unknown_files);
         // Unknown files may hold the content: they were merged or renamed, or two sticks take turns at this path.
-        let mut unknown = listing.iter().filter(|(path, _)| !self.files.contains_key(*path));
+        let mut unknown = listing.iter().filter(|(path, _)| {
+            !self.files.contains_key(path_behind_placeholder(path).as_ref().unwrap_or(path))
+        });
         if self.kind != FolderKind::Backup
             || unknown
                 .any(|(path, stamp)| stamp.is_none() || path.to_lowercase().contains(".muster"))
@@ -152,7 +154,9 @@ impl FolderSync {
         let mut files = BTreeSet::new();
         for (path, file) in &self.files {
             let Some(index) = file.bundle() else { continue };
-            if listing.contains_key(path) || file.since >= listed_at {
+            let is_listed =
+                listing.contains_key(path) || listing.contains_key(&placeholder_path(path));
+            if is_listed || file.since >= listed_at {
                 // Dated copies and other files don't stand in for each other.
                 let is_dated = is_copy(path);
                 envelopes.extend(index.envelopes.iter().map(|it| (is_dated, *it)));

@@ -8,6 +8,7 @@ use muster_model::{control::op::Role, rights::refusal::Refusal, snapshot::warnin
 use super::{
     Attachments, BundleIndex, DAY_MS, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync,
     KnownFile, MAX_FILE, PendingRequest, ReadFiles, has_passed, joining, notices,
+    path_behind_placeholder,
 };
 use crate::{
     format::{
@@ -67,18 +68,7 @@ impl FolderSync {
         attachments: &Attachments<'_>,
         now: Timestamp,
     ) -> Vec<String> {
-        self.files.retain(|path, known| listing.get(path) == Some(&known.stamp));
-        for (path, stamp) in listing {
-            let content = match stamp.map(|it| it.length) {
-                None => FileContent::Skipped(FileFlaw::NotAFile, 0),
-                Some(0) => FileContent::Skipped(FileFlaw::Empty, 0),
-                Some(1..=MAX_FILE) => FileContent::Unread,
-                Some(_) => FileContent::Skipped(FileFlaw::TooLarge, 0),
-            };
-            let new =
-                KnownFile { stamp: *stamp, since: now, retired: None, checked: Some(now), content };
-            self.files.entry(path.clone()).or_insert(new);
-        }
+        let in_cloud = self.note_listing(listing, now);
         let ids = replica.index().all_ids().flat_map(|(id, _)| [id, placeholder_id(&id)]);
         let here: BTreeSet<ShortId> = ids.map(|it| short_id(it.as_bytes())).collect();
         // After an erasure turned out void, a backup may be the last place that has the content.
@@ -86,18 +76,26 @@ impl FolderSync {
             replica.missing_payloads().map(|it| short_id(it.as_bytes())).collect();
         let mut wanted = Vec::new();
         for (path, file) in &mut self.files {
+            let is_in_cloud = in_cloud.contains(path);
+            if is_in_cloud {
+                // It can't be checked for damage, which is no reason to write it again.
+                file.checked.get_or_insert(now);
+            }
             let is_wanted = match &mut file.content {
                 FileContent::Unread => true,
                 FileContent::Skipped(FileFlaw::NoKey, at) => *at != replica.control_revision(),
                 FileContent::Skipped(FileFlaw::Newer, _) => file.checked.is_none(),
                 FileContent::Skipped(flaw, _) => {
-                    matches!(flaw, FileFlaw::Unreadable | FileFlaw::TooSlow)
+                    matches!(
+                        flaw,
+                        FileFlaw::Unreadable | FileFlaw::TooSlow | FileFlaw::NotDownloaded
+                    )
                 }
                 // The log lacks records that it once had if it was damaged.
                 FileContent::Bundle(index) => {
                     let is_old =
                         |it| self.kind == FolderKind::Backup && has_passed(CHECK_MS, it, now);
-                    file.checked.is_none_or(is_old)
+                    !is_in_cloud && file.checked.is_none_or(is_old)
                         || index.claim_missing_attachment(attachments)
                         || !index.envelopes.is_subset(&here)
                         || !index.envelopes.is_disjoint(&awaited)
@@ -105,7 +103,9 @@ impl FolderSync {
                 FileContent::Request(pending) => pending.has_reply_to_read(replica),
                 FileContent::Refusal(_) | FileContent::Moved(..) => false,
             };
-            if is_wanted {
+            if is_wanted && is_in_cloud {
+                file.content = FileContent::Skipped(FileFlaw::NotDownloaded, 0);
+            } else if is_wanted {
                 wanted.push((file.stamp.map_or(0, |it| it.length), path.clone()));
             }
         }
@@ -114,6 +114,35 @@ impl FolderSync {
             self.files.entry(path.clone()).and_modify(|it| it.checked = Some(now));
         }
         batch
+    }
+
+    /// Forgets the files that are gone or have changed, and adds the new ones. Returns those that are only in the cloud.
+    fn note_listing(&mut self, listing: &FolderListing, now: Timestamp) -> BTreeSet<String> {
+        let mut in_cloud: BTreeSet<String> =
+            listing.keys().filter_map(|it| path_behind_placeholder(it)).collect();
+        in_cloud.retain(|it| !listing.contains_key(it));
+        // Files never change, so what is known of one still holds after the cloud service has freed its space.
+        self.files.retain(|path, known| {
+            listing.get(path) == Some(&known.stamp) || in_cloud.contains(path)
+        });
+        let mut add = |path: &str, stamp, content| {
+            let new = KnownFile { stamp, since: now, retired: None, checked: Some(now), content };
+            self.files.entry(path.to_owned()).or_insert(new);
+        };
+        for path in &in_cloud {
+            add(path, None, FileContent::Unread);
+        }
+        for (path, stamp) in listing.iter().filter(|(it, _)| path_behind_placeholder(it).is_none())
+        {
+            let content = match stamp.map(|it| it.length) {
+                None => FileContent::Skipped(FileFlaw::NotAFile, 0),
+                Some(0) => FileContent::Skipped(FileFlaw::Empty, 0),
+                Some(1..=MAX_FILE) => FileContent::Unread,
+                Some(_) => FileContent::Skipped(FileFlaw::TooLarge, 0),
+            };
+            add(path, *stamp, content);
+        }
+        in_cloud
     }
 
     /// Returns whether the folder has files that are still to be read.
