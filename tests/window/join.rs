@@ -197,6 +197,18 @@ fn a_member_with_a_ticket_for_their_own_workspace_can_open_it() {
 }
 
 #[test]
+fn the_card_warns_of_another_organisation_with_the_same_name() {
+    for (name, warns) in [("northwind  hospitals", true), ("Southwind Hospitals", false)] {
+        let known = fake_node::workspace(1, name, &["Tom"]);
+        let (mut window, _) =
+            open_join_page(fake_node::node_state(vec![(known, NetworkMode::Off)]));
+        type_into(&mut window, "Invitation", &ticket(other_workspace()).to_string());
+        assert!(shows(&window, "I am Tom"));
+        assert_eq!(shows_text(&window, "that you already have on this device"), warns, "{name}");
+    }
+}
+
+#[test]
 fn a_member_can_join_by_keyboard_alone() {
     let (mut window, fake_node) = open_card(other_workspace());
 

@@ -44,6 +44,18 @@ pub fn look_alike(one: &str, other: &str) -> bool {
     one.0 == other.0 || one.1 == other.1
 }
 
+/// Returns whether two titles [look alike](look_alike) in any case, and whatever their spaces and punctuation.
+pub fn titles_look_alike(one: &str, other: &str) -> bool {
+    // The letters are converted first, because a Greek or Cyrillic one may look Latin in only one case.
+    let [one, other] = [one, other]
+        .map(|title| to_latin(title).replace(|it: char| !it.is_alphanumeric() && it != '|', ""));
+    // A title of symbols alone has nothing left to compare.
+    !one.is_empty()
+        && (look_alike(&one, &other)
+            || look_alike(&one.to_uppercase(), &other.to_uppercase())
+            || look_alike(&one.to_lowercase(), &other.to_lowercase()))
+}
+
 /// Returns for each name the position of the first one that it [looks like](look_alike), which may be its own.
 pub fn first_lookalikes(names: &[&str]) -> Vec<usize> {
     let mut by_words = BTreeMap::new();
@@ -128,6 +140,24 @@ mod tests {
         for (other, latin) in LOOKALIKES {
             assert_eq!(other.chars().count(), latin.chars().count(), "{other}");
         }
+    }
+
+    #[test]
+    fn titles_look_alike_whatever_their_case_spaces_and_punctuation() {
+        for other in [
+            "Harbour Ltd",
+            " HARBOUR  ltd.",
+            "HarbourLtd",
+            "Harbour-Ltd",
+            "Harb0ur Ltd",
+            "Harb\u{43e}ur\u{200b} Ltd",
+            "\u{41d}arbour Ltd",
+        ] {
+            assert!(titles_look_alike("Harbour Ltd", other), "{other}");
+        }
+        assert!(titles_look_alike("Acme", "ACrne"));
+        assert!(!titles_look_alike("Harbour Ltd", "Harvest Ltd"));
+        assert!(!titles_look_alike("+", "?"));
     }
 
     #[test]

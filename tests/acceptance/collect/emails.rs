@@ -139,6 +139,29 @@ fn a_strangers_invitation_among_the_replies_is_not_accepted() {
 }
 
 #[test]
+fn an_invitation_from_an_organisation_with_a_known_name_warns() {
+    const WARNING: &str = "This isn't the “Harbour” that you already have";
+    let (folder, ana, ben) = ana_and_ben();
+    // A command loads only the organisation that it names.
+    ben.create_org("Quay", "Ben");
+    let stranger = Device::new(folder.path().join("stranger"));
+    stranger.ok(&["init", "HARB0UR", "--me", "Ana"]);
+    let ticket = beside(&stranger, "ben.muster-ticket");
+    stranger.ok(&["--offline", "invite", "Ben", "--dimensions", "all", "--out", &ticket]);
+    for command in ["join", "import"] {
+        let warned = ben.run(&["--offline", "--org", "Quay", command, &ticket]);
+        assert!(warned.err.contains(WARNING), "{warned:?}");
+    }
+
+    let cleo = Device::new(folder.path().join("cleo"));
+    let real = ana.invite(&["Cleo", "--dimensions", "all"]);
+    for _ in 0..2 {
+        let joined = cleo.run(&["--offline", "join", real.trim()]);
+        assert!(joined.code == 0 && !joined.err.contains(WARNING), "{joined:?}");
+    }
+}
+
+#[test]
 fn answers_in_the_text_are_read_beside_a_sync_file() {
     let (_folder, ana, _ben) = ana_and_ben();
     for (body, others) in [("Sent at 10:30", 0), ("Hello\nL1: 3", 1)] {

@@ -6,7 +6,10 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     collect::delivery::describe_words,
     people::{
-        invitation::{InvitationCard, describe_other_edition, describe_past_due, describe_relay},
+        invitation::{
+            InvitationCard, describe_other_edition, describe_past_due, describe_relay,
+            warn_of_namesake,
+        },
         join::Join,
     },
     setup::folder::shared_folder,
@@ -58,6 +61,11 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let ticket = read_ticket(&args.ticket)?;
+    session.node().load_all().await?;
+    // This comes before the question, so that the user can still stop.
+    if let Some(advice) = warn_of_namesake(&ticket, &session.node_state()) {
+        out.note(format!("{}. {}", advice.headline, advice.remedy))?;
+    }
     let name = match args.me {
         None if out.can_ask() => ask_who(&ticket.heading, out)?,
         given => given,

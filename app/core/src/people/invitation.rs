@@ -1,13 +1,16 @@
 //! An invitation in words: the letter that carries it, and the card that its holder sees.
 
-use muster_base::time::Date;
+use muster_base::{names::titles_look_alike, time::Date};
 use muster_model::control::{Invite, op::Secrecy};
-use muster_sync::format::{
-    address::NetworkMode,
-    ticket::{PackSource, Questionnaire, Ticket},
+use muster_sync::{
+    format::{
+        address::NetworkMode,
+        ticket::{PackSource, Questionnaire, Ticket},
+    },
+    node::state::NodeState,
 };
 
-use crate::text::{duration::Workload, i18n::tr, labels, promise};
+use crate::text::{advice::Advice, duration::Workload, i18n::tr, labels, promise};
 
 /// An invitation as its holder sees it before they join.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -95,6 +98,18 @@ pub fn describe_relay(ticket: &Ticket) -> Option<String> {
 pub fn describe_past_due(ticket: &Ticket, today: Date) -> Option<String> {
     let due = ticket.questionnaire.as_ref()?.due.filter(|it| *it < today)?;
     Some(tr!("join-past-due", day = labels::format_day(due), name = &ticket.heading.inviter))
+}
+
+/// Warns the holder of `ticket` if this device has another organisation of that name. Anyone can found one under any
+/// name, and would then read the answers.
+pub fn warn_of_namesake(ticket: &Ticket, node_state: &NodeState) -> Option<Advice> {
+    let known = node_state.workspaces.values().map(|it| &it.workspace);
+    let mut others = known.filter(|it| it.id != ticket.workspace);
+    let namesake = others.find(|it| titles_look_alike(&it.name, &ticket.heading.workspace))?;
+    Some(Advice::new(
+        tr!("join-namesake", name = &namesake.name),
+        tr!("join-namesake-remedy", name = &ticket.heading.inviter),
+    ))
 }
 
 /// Tells the inviter what `ticket` needs besides being sent, if anything.

@@ -6,7 +6,7 @@ use egui::{Label, RichText, Ui};
 use muster_core::{
     import::open_file::OpenedFile,
     people::{
-        invitation::{InvitationCard, describe_past_due},
+        invitation::{InvitationCard, describe_past_due, warn_of_namesake},
         join::{Join, JoinState, check_expiry, parse_ticket},
     },
     text::{advice::Advice, i18n::tr},
@@ -189,6 +189,7 @@ fn draw_card(
     invitation: &InvitationCard,
 ) {
     draw_head(ui, &ticket.heading.inviter, invitation);
+    feedback::warnings(ui, warn_of_namesake(&ticket, cx.node_state));
     let past_due = describe_past_due(&ticket, local_time::local_day(cx.now));
     text::optional(ui, text::strong, &past_due.unwrap_or_default());
     form::begin(ui, "names");
