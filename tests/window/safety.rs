@@ -175,6 +175,22 @@ fn the_key_moves_into_the_keychain_only_in_the_default_folder_and_without_a_kept
 }
 
 #[test]
+fn a_keychain_that_fails_is_asked_once_and_the_status_says_so() {
+    let (mut window, fake_node) = open(lone_user(ReviewState::Closed, |_| {}));
+    window.state_mut().state_mut().location.kind = DataFolderKind::UserDefault;
+    window.run_steps(4);
+    let failure = muster_core::text::advice::Advice::new("No keychain", "");
+    reply::<muster_window::bridge::safety::MoveKeyToKeychain>(
+        &mut window,
+        &fake_node,
+        Err(failure),
+    );
+    assert!(shows(&window, "Status: Key not protected"));
+    let requests = fake_node.requested();
+    assert!(requests.iter().filter(|it| it.starts_with("MoveKeyToKeychain")).count() <= 1);
+}
+
+#[test]
 fn a_portable_program_asks_for_a_passphrase_twice() {
     let (mut window, fake_node) = open(lone_user(ReviewState::Closed, |_| {}));
     window.state_mut().state_mut().location.kind = DataFolderKind::Portable;

@@ -9,7 +9,7 @@ use keyring::{Entry, Error};
 use muster_base::ids::WorkspaceId;
 use muster_sync::{
     format::{bundle::Passphrase, randomness},
-    node::{self, NodeHandle, command::CommandError, state::SafetyStep},
+    node::{self, NodeHandle, command::CommandError},
     store::FileLock,
 };
 use zeroize::Zeroizing;
@@ -46,7 +46,7 @@ pub enum KeychainError {
 /// Protects the key file of `workspace` in `data_dir` with a passphrase in the keychain. On error the file is unchanged.
 /// Blocks while the keychain waits for the user.
 ///
-/// The attempt counts as [`SafetyStep::KeyProtection`] even if it fails, so that a locked keychain asks only once.
+/// Only success counts as [`KeyProtection`](node::state::SafetyStep::KeyProtection), so the next start tries again.
 pub async fn protect(
     node: &NodeHandle,
     data_dir: &Path,
@@ -56,7 +56,6 @@ pub async fn protect(
         let reason = "in portable mode Muster leaves nothing on this machine";
         return Err(KeychainError::Unavailable(reason.to_owned()));
     }
-    node.note_safety_step(workspace, SafetyStep::KeyProtection).await?;
     // Without the lock, two processes could each store a passphrase, and the file could get the overwritten one.
     let lock = FileLock::try_take(&node::workspace_folder(data_dir, workspace).join(LOCK_FILE));
     let busy = || KeychainError::Unavailable("another Muster program is using it".to_owned());

@@ -355,7 +355,7 @@ pub struct SafetyState {
     pub code_access: CodeAccess,
     /// Reviews with answers that the recovery code doesn't open, so that no backup brings them back.
     pub closed_to_code: BTreeSet<ReviewId>,
-    /// Steps that were taken on this device, whatever their outcome.
+    /// Steps that were taken on this device.
     pub steps_taken: BTreeSet<SafetyStep>,
 }
 
@@ -368,7 +368,7 @@ pub enum SafetyStep {
     Code,
     /// The command line explains how to set a backup folder.
     Advice,
-    /// The key moves into the keychain. Any protection that the user chooses, even none, counts as this step.
+    /// The key has moved into the keychain. Any protection that the user chooses, even none, counts as this step.
     KeyProtection,
 }
 

@@ -4,8 +4,8 @@ use std::{path::Path, sync::Arc};
 
 use muster_core::{
     setup::safety::{
-        SafetyFinding, WorkspaceSafety, check_code_file, is_code_overdue,
-        shows_code_before_inviting,
+        SafetyFinding, WorkspaceSafety, check_code_file, describe_keychain_failure,
+        is_code_overdue, shows_code_before_inviting,
     },
     tr,
 };
@@ -27,6 +27,9 @@ const ADD_BACKUP: &str = "`muster folder add PATH --backup` keeps an encrypted c
 const GET_CODE: &str = "`muster org recovery-code` shows it";
 const ENTER_CODE: &str = "Ask the owner who made it, and check it with `muster restore`";
 const SET_PASSPHRASE: &str = "Set a passphrase with `muster org protect passphrase`";
+/// Most servers have no keychain, so their users need a way to end the attempts.
+const CHOOSE_PROTECTION: &str = "Muster tries again next time, unless you choose `muster org protect passphrase` or \
+                                 `muster org protect none`";
 const PROTECT_KEY: &str =
     "Protect it with `muster org protect keychain`, or `muster org protect passphrase`";
 
@@ -97,7 +100,11 @@ pub(crate) fn print_status(
     if is_code_overdue(synced) {
         remind_of_code(out)?;
     }
-    safety.status().iter().try_for_each(|it| out.line(describe(it, safety)))
+    let mut findings = safety.status();
+    // The keychain is tried at the end of this command, which says so if that fails.
+    findings
+        .retain(|it| *it != SafetyFinding::PlainKey || !safety.is_due(SafetyStep::KeyProtection));
+    findings.iter().try_for_each(|it| out.line(describe(it, safety)))
 }
 
 /// Takes the steps that are due after a command: explains backups, and moves the key into the keychain. The command has
@@ -120,8 +127,8 @@ pub(crate) async fn take_due_steps(
             && let Err(err) =
                 keychain::protect(session.node(), session.data_dir(), workspace.id).await
         {
-            // Most servers have no keychain. `muster doctor` says so.
             tracing::info!(%err, "the key stays a plain file");
+            out.note(format!("{}. {CHOOSE_PROTECTION}.", describe_keychain_failure(&err)))?;
         }
     }
     Ok(())

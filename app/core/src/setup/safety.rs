@@ -226,7 +226,9 @@ impl<'a> WorkspaceSafety<'a> {
         findings.retain(|it| {
             !matches!(it, SafetyFinding::OnlyHere | SafetyFinding::CodeNotWrittenDown)
         });
-        findings.retain(|it| *it != SafetyFinding::PlainKey || self.needs_passphrase());
+        // A plain key is worth a mention only if the user hasn't chosen it.
+        let is_unchosen = self.needs_passphrase() || self.is_due(SafetyStep::KeyProtection);
+        findings.retain(|it| *it != SafetyFinding::PlainKey || is_unchosen);
         findings
     }
 

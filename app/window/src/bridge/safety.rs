@@ -44,7 +44,7 @@ impl Request for SecureWorkspace {
         let workspace = self.workspace;
         let explain = |err: CommandError| window_advice(&err);
         let chosen = SafetyStep::KeyProtection;
-        if self.key.is_some() {
+        if matches!(self.key, Some(KeyChoice::Passphrase(_) | KeyChoice::Plain)) {
             // This comes first: without the code, the key would move into the keychain whatever the user chose.
             node.note_safety_step(workspace, chosen).await.map_err(explain)?;
         }

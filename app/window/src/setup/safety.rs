@@ -105,6 +105,8 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
         (Some(Ok(key_problem)), _) => {
             draft.dialog = None;
             if let Some(Advice { headline, remedy }) = key_problem {
+                // The keychain isn't asked again before the next start.
+                draft.moving_key = Some(Task::Idle);
                 cx.show_warning(&headline, &remedy);
             }
         }
