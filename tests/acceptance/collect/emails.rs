@@ -162,6 +162,16 @@ fn an_invitation_from_an_organisation_with_a_known_name_warns() {
 }
 
 #[test]
+fn an_email_that_outlook_has_wrapped_leads_to_its_attachment() {
+    let (_folder, ana, _ben) = ana_and_ben();
+    let path = receive(&ana, "My answers are attached.", b"\x78\x9f\x3e\x22".to_vec());
+    let email = fs::read_to_string(&path).unwrap();
+    fs::write(&path, email.replace("../x.muster-bundle", "winmail.dat")).unwrap();
+    let said = ana.run(&["import", &path]);
+    assert!(format!("{}{}", said.out, said.err).contains("save its attachment"), "{said:?}");
+}
+
+#[test]
 fn answers_in_the_text_are_read_beside_a_sync_file() {
     let (_folder, ana, _ben) = ana_and_ben();
     for (body, others) in [("Sent at 10:30", 0), ("Hello\nL1: 3", 1)] {
