@@ -48,7 +48,7 @@ use crate::format::{
 /// First bytes of a bundle.
 pub(crate) const MAGIC: &[u8; 12] = b"MUSTERBUNDLE";
 /// Version of bundles and request files. It is one ahead of the format.
-const VERSION: u8 = FORMAT + 1;
+pub const VERSION: u8 = FORMAT + 1;
 /// Largest content, in bytes: four thousand of the largest envelopes, or some millions of ordinary ones.
 pub const MAX_CONTENT: u64 = 1 << 30;
 /// Maximum size of a bundle in bytes: the largest content and the overhead of its encryption.

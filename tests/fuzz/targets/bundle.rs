@@ -5,12 +5,9 @@
 
 use std::cell::RefCell;
 
-use muster_fuzz::{NOW, open_replica};
+use muster_fuzz::{NOW, open_replica, seal_bundle};
 use muster_sync::{
-    format::{
-        bundle::{self, BundleContent, BundleCover, BundleLock, LockKind},
-        keys,
-    },
+    format::bundle::{self, BundleContent, BundleLock},
     replica::Replica,
     store::attachments,
     transport::folder::{FolderKind, FolderSync},
@@ -27,12 +24,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
 fn take_in(replica: &mut Replica, bytes: &[u8]) {
     let workspace = replica.workspace();
     let recipient = replica.identity().device_card("").recipient;
-    let lock_kind = LockKind::Members;
-    let cover = BundleCover { workspace, created: NOW, lock_kind, key: None, is_for_devices: true };
-    // The version and the cover stand both outside and inside. The zero is an empty removal notice.
-    let head = postcard::to_stdvec(&(4_u8, cover)).unwrap();
-    let locked = keys::encrypt_for(&recipient, &[head.as_slice(), bytes].concat()).unwrap();
-    let sealed = [b"MUSTERBUNDLE".to_vec(), head, vec![0], locked].concat();
+    let sealed = seal_bundle(replica, bytes);
 
     let records = [bytes.to_vec()];
     let content = BundleContent { records: &records, ..BundleContent::default() };

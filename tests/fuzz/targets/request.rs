@@ -5,7 +5,10 @@
 use std::sync::LazyLock;
 
 use muster_base::ids::{InviteId, WorkspaceId};
-use muster_sync::{format::bundle::RequestFile, replica::Reply};
+use muster_sync::{
+    format::bundle::{RequestFile, VERSION},
+    replica::Reply,
+};
 
 const MAGIC: &[u8] = b"MUSTERREQUEST";
 
@@ -17,9 +20,10 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         Reply::parse(WorkspaceId::from_bytes([1; 32]), bytes).is_none(),
         "it isn't signed for it"
     );
-    for bytes in [bytes, &[MAGIC, &[4], bytes].concat()] {
+    for bytes in [bytes, &[MAGIC, &[VERSION], bytes].concat()] {
         if let Ok(request) = RequestFile::parse(bytes) {
-            assert_eq!(request.encode(), bytes);
+            // A file of an earlier format is written with today's version.
+            assert_eq!(request.encode()[MAGIC.len() + 1..], bytes[MAGIC.len() + 1..]);
             assert!(
                 request.open(&[InviteId::from_bytes([1; 32])]).is_none(),
                 "it isn't sealed for this invitation"
