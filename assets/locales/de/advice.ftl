@@ -127,6 +127,9 @@ advice-relay-certificate = Dieser Computer vertraut dem Zertifikat des Relays ni
 advice-relay-certificate-remedy =
     Bitten Sie Ihre IT, das Stammzertifikat der Firma auf diesem Computer zu installieren und Name und Datum im Zertifikat des
     Relays zu prüfen
+advice-relay-version = Die öffentlichen Relays lehnen diese Version von Muster ab
+advice-relay-version-remedy =
+    Aktualisieren Sie Muster oder verwenden Sie E-Mail. Prüft die Firewall Ihrer Firma den Datenverkehr, muss sie WebSockets zulassen
 advice-relay-denied = Das Relay nimmt das Token nicht an
 advice-relay-denied-remedy = Fragen Sie den Betreiber des Relays nach dem Token und geben Sie es zusammen mit der Adresse ein
 

@@ -121,6 +121,8 @@ advice-relay-certificate = This computer does not trust the relay's certificate
 advice-relay-certificate-remedy =
     Ask your IT department to install your company's root certificate on this computer, and to check the name and date
     of the relay's certificate
+advice-relay-version = The public relays don't accept this version of Muster
+advice-relay-version-remedy = Update Muster, or use email. If your company's firewall inspects traffic, it has to allow WebSockets
 advice-relay-denied = The relay does not accept the token
 advice-relay-denied-remedy = Ask the relay's administrator for the token, and enter it together with the relay's address
 

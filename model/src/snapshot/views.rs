@@ -221,6 +221,11 @@ impl WorkspaceViews {
         self.entries.len()
     }
 
+    /// Returns the operation in the envelope `id`, whether or not it has effect.
+    pub fn operation(&self, id: EnvelopeId) -> Option<&ControlEntry> {
+        self.entries.get(&id)
+    }
+
     /// Returns why `entry` would have no effect, if so. It isn't added. In a batch, [`Self::end_batch`] may tell instead.
     pub fn check_effect(&mut self, entry: ControlEntry) -> Option<RejectReason> {
         let id = entry.id;

@@ -1,5 +1,8 @@
 //! The validated position of a workspace's switch for direct sync.
 
+use std::collections::BTreeSet;
+
+use muster_base::{ids::InviteId, time::Timestamp};
 use muster_model::control::op::DirectRoute;
 use serde::{Deserialize, Serialize};
 
@@ -27,6 +30,34 @@ pub enum RelayOperator {
 pub enum Consent {
     Given,
     Declined,
+}
+
+/// The team's latest change from one relay to another.
+///
+/// Offline devices and open invitations know only the old relay, so it stays in use for [`Self::DAYS`], or until an
+/// owner ends the move.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RelayMove {
+    /// Time of the change, as claimed by the owner.
+    pub at: Timestamp,
+    /// The relays that were left: several if an earlier move was still under way, and none once an owner has ended it.
+    pub from: Vec<DirectSync>,
+    /// The invitations that were made before the change.
+    pub earlier_invites: BTreeSet<InviteId>,
+}
+
+impl RelayMove {
+    pub const DAYS: u64 = 30;
+
+    /// Returns the time at which the move ends by itself.
+    pub fn end(&self) -> Timestamp {
+        self.at.plus_millis(Self::DAYS * 86_400_000)
+    }
+
+    /// Returns the old relays that are still in use at `now`.
+    pub fn old_relays(&self, now: Timestamp) -> &[DirectSync] {
+        if now < self.end() { &self.from } else { &[] }
+    }
 }
 
 impl DirectSync {

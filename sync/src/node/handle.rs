@@ -562,7 +562,7 @@ impl NodeHandle {
     /// # Errors
     ///
     /// - [`CommandError::Refused`] if it changes the switch and the user is no owner
-    /// - those of [`Self::go_online`], in which case the switch is set nevertheless
+    /// - [`CommandError::Network`] if the network doesn't start, in which case the switch is set nevertheless
     pub async fn set_direct_sync(
         &self,
         workspace: WorkspaceId,
@@ -570,6 +570,18 @@ impl NodeHandle {
     ) -> Result<(), CommandError> {
         self.run_async(move |actor| {
             Box::pin(async move { actor.open_workspace(workspace)?.set_direct_sync(direct).await })
+        })
+        .await
+    }
+
+    /// Makes all devices stop using the relays that the team has left. It does nothing unless a move is under way.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Self::set_direct_sync`].
+    pub async fn end_relay_move(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
+        self.run_async(move |actor| {
+            Box::pin(async move { actor.open_workspace(workspace)?.end_relay_move().await })
         })
         .await
     }
@@ -592,7 +604,7 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// Those of [`Self::go_online`], in which case the answer is stored nevertheless.
+    /// [`CommandError::Network`] if the network doesn't start, in which case the answer is stored nevertheless.
     pub async fn set_relay_consent(
         &self,
         workspace: WorkspaceId,

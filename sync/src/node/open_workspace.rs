@@ -18,6 +18,7 @@ mod network;
 mod peer_holdings;
 mod receipts;
 mod records;
+mod relay_move;
 mod replies;
 mod safety;
 mod single_exchange;
@@ -122,6 +123,7 @@ pub(super) struct OpenWorkspace {
     /// Time since which the network waits to follow a changed switch.
     switched_at: Option<Duration>,
     settings: LocalSettings,
+    relay_move: relay_move::KnownMove,
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
     last_link: LinkId,
@@ -192,6 +194,7 @@ impl OpenWorkspace {
             requested_mode: None,
             switched_at: None,
             settings: LocalSettings::default(),
+            relay_move: relay_move::KnownMove::default(),
             network: None,
             links: BTreeMap::new(),
             last_link: 0,
@@ -237,6 +240,7 @@ impl OpenWorkspace {
     /// Reads what earlier runs have stored, and continues their work.
     fn resume(&mut self) -> Result<(), CommandError> {
         self.read_shared_values()?;
+        self.read_relay_move();
         self.mode = self.mode_for_run();
         self.read_precautions();
         self.files.update_references(&self.workspace);

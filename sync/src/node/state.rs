@@ -26,7 +26,7 @@ use super::command::FolderSummary;
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
-        direct_sync::{Consent, DirectSync, RelayOperator},
+        direct_sync::{Consent, DirectSync, RelayMove, RelayOperator},
         receipt::Fingerprints,
         relay::Relay,
         request_book::ContactLog,
@@ -193,6 +193,10 @@ pub struct SyncSwitches {
     pub relay_consent: Option<Consent>,
     /// Whether the user doesn't want to be asked for the folder's location.
     pub is_folder_declined: bool,
+    /// The move to the relay of `direct`, if the team had another before.
+    pub relay_move: Option<RelayMove>,
+    /// The other devices that aren't known to have followed that move.
+    pub left_behind: BTreeSet<DeviceId>,
 }
 
 impl SyncSwitches {

@@ -41,6 +41,7 @@ mod join_by_file;
 mod joining;
 mod large_reviews;
 mod quota;
+mod relay_move;
 mod removal;
 mod several_devices;
 mod sitting;

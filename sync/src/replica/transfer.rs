@@ -3,6 +3,7 @@
 pub(super) mod bundles;
 mod folders;
 mod network_info;
+mod relay_move;
 
 use super::{RestoreError, WriteError};
 use crate::format::bundle::BundleError;

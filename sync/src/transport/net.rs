@@ -10,6 +10,7 @@ mod connection;
 mod lan_discovery;
 mod listener;
 mod network_policy;
+mod old_relays;
 mod protocol;
 mod proxy;
 mod relay_check;
@@ -40,7 +41,7 @@ pub use self::{
     connection::{ConnectionPath, ConnectionReceiver, ConnectionSender, PeerConnection},
     lan_discovery::service_name,
     listener::IncomingConnection,
-    network_policy::{NetworkPolicy, public_relays},
+    network_policy::{NetworkPolicy, OldRelays, public_relays},
     proxy::{Proxy, ProxyUrl},
     relay_check::{RelayCheck, check_relay},
     relay_status::{RelayProblem, RelayStatus, RelayStep},
@@ -121,7 +122,7 @@ pub struct NetworkEndpoint {
     endpoint: Endpoint,
     /// Returns the network mode and relay in use.
     policy: NetworkPolicy,
-    /// Relays that may be contacted.
+    /// Relays that may be contacted, apart from old ones.
     relays: BTreeSet<RelayUrl>,
     addresses: MemoryLookup,
     access: watch::Sender<AccessList>,
@@ -157,6 +158,10 @@ impl NetworkEndpoint {
         if !relays.is_empty() {
             health.send_modify(|it| it.relay = RelayStatus::Connecting);
             tasks.spawn(relay_check::watch_relay(endpoint.clone(), policy.clone(), health.clone()));
+        }
+        let old_relays = policy.old_relay_urls();
+        if policy.old.stays_reachable && !old_relays.is_empty() {
+            tasks.spawn(old_relays::stay_connected(endpoint.clone(), old_relays));
         }
         let net = Self {
             relays,
@@ -342,7 +347,7 @@ impl NetworkEndpoint {
         let target = EndpointAddr::new(id).with_addrs(sockets);
         // The device may have moved since it gave its address, so it is looked for at every allowed relay, and no other.
         let relays = self.relays.iter().filter_map(|it| it.as_str().parse().ok());
-        Ok(target.with_addrs(relays.map(TransportAddr::Relay)))
+        Ok(target.with_addrs(relays.chain(self.policy.old_relay_urls()).map(TransportAddr::Relay)))
     }
 
     /// Closes all connections and sockets, and notifies the peers. `round_trip` is the longest round-trip time to any

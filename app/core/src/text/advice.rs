@@ -342,6 +342,7 @@ pub fn on_relay_problem(problem: RelayProblem) -> Advice {
             (tr!("advice-relay-certificate"), tr!("advice-relay-certificate-remedy"))
         }
         RelayProblem::Token => (tr!("advice-relay-denied"), tr!("advice-relay-denied-remedy")),
+        RelayProblem::Version => (tr!("advice-relay-version"), tr!("advice-relay-version-remedy")),
     };
     Advice::new(headline, remedy)
 }

@@ -237,7 +237,7 @@ async fn send_join_request(
 ) -> Result<(NetworkEndpoint, JoinAnswer), CommandError> {
     let JoinAttempt { ticket, mode, identity, request, .. } = attempt;
     let host = ticket.hosts.first().ok_or(RestoreError::Unreachable)?;
-    let policy = NetworkPolicy { mode: *mode, relay: ticket.relay.clone(), proxy };
+    let policy = NetworkPolicy { relay: ticket.relay.clone(), proxy, ..(*mode).into() };
     let bound = NetworkEndpoint::bind(identity.endpoint_secret(), policy, None).await;
     let net = bound.map_err(|err| CommandError::Network(err.to_string()))?;
     let err = match net.ask_to_join(host, request.to_bytes()).await.map(|it| JoinAnswer::parse(&it))

@@ -37,6 +37,8 @@ impl OpenWorkspace {
         if let Some(network) = &self.network {
             network.net.add_address(&address);
         }
+        // The published state says which devices have followed a move.
+        self.has_changed |= known.and_then(|it| it.relay.as_ref()) != address.relay.as_ref();
         self.addresses.insert(address.endpoint, address);
         let all: Vec<&DeviceAddress> = self.addresses.values().collect();
         local_values::write_value(&mut self.replica, ADDRESSES, &all)

@@ -454,7 +454,10 @@ impl OpenWorkspace {
                 }
                 self.has_changed = true;
             }
-            SessionAction::GossipReceived(gossip) => self.handle_gossip(&gossip),
+            SessionAction::GossipReceived(gossip) => {
+                let sender = link.endpoint;
+                self.handle_gossip(sender, &gossip);
+            }
             SessionAction::Close(violation) => self.disconnect_violator(link_id, violation),
         }
         None

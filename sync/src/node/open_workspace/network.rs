@@ -84,6 +84,7 @@ impl OpenWorkspace {
         let mode = self.mode_for_run();
         self.has_changed |= mode != self.mode;
         self.mode = mode;
+        self.read_relay_move();
         let policy = self.network_policy(mode, self.relay());
         if self.network.as_ref().is_some_and(|it| *it.net.policy() != policy) {
             self.stop_network().await;
@@ -236,12 +237,16 @@ impl OpenWorkspace {
         }
     }
 
-    /// Remembers the addresses of members' devices in a gossip message.
-    pub(super) fn handle_gossip(&mut self, gossip: &[u8]) {
-        for address in gossip::read_gossip(gossip) {
+    /// Remembers the addresses of members' devices in a gossip message from `sender`.
+    pub(super) fn handle_gossip(&mut self, sender: [u8; 32], gossip: &[u8]) {
+        for mut address in gossip::read_gossip(gossip) {
             let endpoint = address.endpoint;
             if !self.is_member_endpoint(&endpoint) {
                 continue;
+            }
+            // The sender may have last met that device before it moved to the team's relay.
+            if endpoint != sender && self.is_at_team_relay(&endpoint) == Some(true) {
+                address.relay = None;
             }
             // Gossip repeats the addresses of absent devices too, so it doesn't shorten the wait for a known one.
             let is_known = self.addresses.contains_key(&endpoint);

@@ -52,6 +52,7 @@ impl OpenWorkspace {
         }
         if was_changed {
             self.check_recovery_code();
+            self.read_relay_move();
             let state = self.current_state();
             // `muster send` may be waiting for this in another process.
             if !self.links.is_empty() && state.sync.deliveries != self.synced.sync.deliveries {

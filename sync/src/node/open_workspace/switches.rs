@@ -60,6 +60,12 @@ impl LocalSettings {
         direct.operator().is_none_or(|it| self.consent(&it) == Some(Consent::Given))
     }
 
+    /// Returns those of the `old` relays that the user has agreed to, except the one that this device still follows.
+    pub(super) fn agreed_among(&self, old: &[DirectSync]) -> Vec<DirectSync> {
+        let followed = self.followed.as_ref().and_then(DirectSync::operator);
+        old.iter().filter(|it| self.allows(it) && it.operator() != followed).cloned().collect()
+    }
+
     /// Follows a position that the user has chosen, which includes their consent.
     fn adopt(&mut self, direct: DirectSync) {
         if let Some(operator) = direct.operator() {
@@ -93,6 +99,8 @@ impl OpenWorkspace {
         SyncSwitches {
             relay_consent: operator.and_then(|it| self.settings.consent(&it)),
             is_folder_declined: folder.is_some() && folder == self.settings.declined_folder,
+            relay_move: self.relay_move.latest.clone(),
+            left_behind: self.devices_left_behind(),
             direct,
             folder,
         }
@@ -124,7 +132,8 @@ impl OpenWorkspace {
         if !mode.uses_relay() {
             return mode.into();
         }
-        NetworkPolicy { mode, relay, proxy: ProxyUrl::read_setting(&self.context.options.data_dir) }
+        let proxy = ProxyUrl::read_setting(&self.context.options.data_dir);
+        NetworkPolicy { mode, relay, proxy, old: self.old_relays() }
     }
 
     fn change_settings(
@@ -189,8 +198,12 @@ impl OpenWorkspace {
         }
         let mode = self.mode_for_run();
         let now = self.context.now();
-        let has_other_relay = mode == NetworkMode::Relay
-            && self.network.as_ref().is_some_and(|it| it.net.policy().relay != self.relay());
+        self.read_relay_move();
+        let has_other_relay = self.network.as_ref().is_some_and(|network| {
+            let policy = network.net.policy();
+            mode == NetworkMode::Relay && policy.relay != self.relay()
+                || mode.uses_relay() && policy.old != self.old_relays()
+        });
         if mode == self.mode && !has_other_relay {
             self.switched_at = None;
             return Ok(());
@@ -200,7 +213,11 @@ impl OpenWorkspace {
         if is_handed_over
             || now.saturating_sub(*self.switched_at.get_or_insert(now)) >= HAND_OVER_TIME
         {
-            self.update_network().await?;
+            return match self.update_network().await {
+                // The process that runs the network reads the switch and the consent, and follows them itself.
+                Err(CommandError::NetworkBusy) => Ok(()),
+                result => result,
+            };
         }
         Ok(())
     }
@@ -287,6 +304,18 @@ mod tests {
         for other in [own("https://b.invalid", "old"), DirectSync::PublicRelays] {
             assert_eq!(settings.resolve(other), DirectSync::LocalNetwork);
         }
+    }
+
+    #[test]
+    fn during_a_move_a_device_uses_only_relays_that_its_user_agreed_to() {
+        let new = own("https://new.invalid", "");
+        let old = [DirectSync::PublicRelays, own("https://mistyped.invalid", "")];
+        let mut settings = LocalSettings::default();
+        settings.adopt(DirectSync::PublicRelays);
+        assert_eq!(settings.resolve(new.clone()), DirectSync::PublicRelays);
+        assert_eq!(settings.agreed_among(&old), []);
+        settings.adopt(new);
+        assert_eq!(settings.agreed_among(&old), [DirectSync::PublicRelays]);
     }
 
     #[test]

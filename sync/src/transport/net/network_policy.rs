@@ -22,6 +22,7 @@ use super::{NetError, RECEIVE_WINDOW, protocol::Protocol};
 use crate::{
     format::{
         address::NetworkMode,
+        direct_sync::DirectSync,
         relay::{Relay, RelayUrl},
     },
     transport::net::{Proxy, ProxyUrl},
@@ -33,7 +34,16 @@ const BIND_INTERVAL: Duration = Duration::from_millis(20);
 /// A connection ends after three of iroh's heartbeats without any packet. QUIC's default would outlast `muster sync`.
 const IDLE_TIMEOUT_MS: u32 = 15_000;
 
-/// Limits of an endpoint: the networks and the relay that it may use.
+/// The public relays of iroh's makers. Devices meet only at a relay that both know, so an update of iroh must not replace
+/// these names. Add new ones, and keep the old ones while they work.
+const PUBLIC_RELAYS: [&str; 4] = [
+    "https://use1-1.relay.n0.iroh.link.",
+    "https://usw1-1.relay.n0.iroh.link.",
+    "https://euc1-1.relay.n0.iroh.link.",
+    "https://aps1-1.relay.n0.iroh.link.",
+];
+
+/// Limits of an endpoint: the networks and the relays that it may use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NetworkPolicy {
     pub mode: NetworkMode,
@@ -41,11 +51,20 @@ pub struct NetworkPolicy {
     pub relay: Option<Relay>,
     /// The user's setting for the proxy on the way to relays; `None` leaves it to the environment.
     pub proxy: Option<ProxyUrl>,
+    pub old: OldRelays,
+}
+
+/// The relays that the team is leaving. Devices are dialled there too, but this device's address never names them.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct OldRelays {
+    pub relays: Vec<DirectSync>,
+    /// Whether this device also stays connected to them, so that others can dial it there.
+    pub stays_reachable: bool,
 }
 
 impl From<NetworkMode> for NetworkPolicy {
     fn from(mode: NetworkMode) -> Self {
-        Self { mode, relay: None, proxy: None }
+        Self { mode, relay: None, proxy: None, old: OldRelays::default() }
     }
 }
 
@@ -55,17 +74,36 @@ impl NetworkPolicy {
         self.relay.as_ref().filter(|_| self.mode == NetworkMode::Relay)
     }
 
-    /// Returns whether the mode has public relays, and the environment doesn't forbid them.
-    fn uses_public_relays(&self) -> bool {
-        self.mode == NetworkMode::Public && std::env::var_os("MUSTER_NO_PUBLIC_RELAYS").is_none()
+    fn current_relays(&self) -> Vec<Relay> {
+        if self.mode == NetworkMode::Public {
+            return permitted_relays(&DirectSync::PublicRelays);
+        }
+        let own = self.own_relay().cloned().map(DirectSync::OwnRelay);
+        own.iter().flat_map(permitted_relays).collect()
     }
 
-    /// Returns the relays that may be contacted. Addresses from other devices can't add any.
+    /// Returns the relays at which this device may be at home. Addresses from other devices can't add any.
     pub(super) fn allowed_relays(&self) -> BTreeSet<RelayUrl> {
-        if self.uses_public_relays() {
-            return public_relays();
+        self.current_relays().into_iter().map(|it| it.url).collect()
+    }
+
+    /// Returns the old relays, each with its token in the URL, which must never be logged.
+    ///
+    /// iroh takes tokens only from its map of relays, and may make any relay in that map this device's home. Its server
+    /// also reads a token from the URL, so the old relays can stay out of the map.
+    pub(super) fn old_relay_urls(&self) -> Vec<iroh::RelayUrl> {
+        // An endpoint without a relay of its own can't use any.
+        if self.current_relays().is_empty() {
+            return Vec::new();
         }
-        self.own_relay().map(|it| it.url.clone()).into_iter().collect()
+        let with_token = |relay: Relay| {
+            let plain: iroh::RelayUrl = relay.url.as_str().parse().ok()?;
+            let Some(token) = relay.token else { return Some(plain) };
+            let mut url = (*plain).clone();
+            url.query_pairs_mut().append_pair("token", token.secret());
+            Some(url.into())
+        };
+        self.old.relays.iter().flat_map(permitted_relays).filter_map(with_token).collect()
     }
 
     /// Returns the proxy through which the relays are reached. An endpoint has one proxy for all of them.
@@ -81,23 +119,38 @@ impl NetworkPolicy {
     }
 
     pub(super) fn relay_mode(&self) -> Result<RelayMode, NetError> {
-        if self.uses_public_relays() {
-            return Ok(RelayMode::Default);
+        let mut configs = Vec::new();
+        for relay in self.current_relays() {
+            let url: iroh::RelayUrl = relay.url.as_str().parse().ok().ok_or(NetError::Address)?;
+            let mut config = RelayConfig::from(url);
+            if let Some(token) = &relay.token {
+                config = config.with_auth_token(token.secret());
+            }
+            configs.push(config);
         }
-        let Some(relay) = self.own_relay() else { return Ok(RelayMode::Disabled) };
-        let url: iroh::RelayUrl = relay.url.as_str().parse().ok().ok_or(NetError::Address)?;
-        let mut config = RelayConfig::from(url);
-        if let Some(token) = &relay.token {
-            config = config.with_auth_token(token.secret());
+        if configs.is_empty() {
+            return Ok(RelayMode::Disabled);
         }
-        Ok(RelayMode::Custom(RelayMap::from(config)))
+        Ok(RelayMode::Custom(RelayMap::from_iter(configs)))
+    }
+}
+
+/// Returns the relays of `direct` that this machine may contact.
+///
+/// **Invariant:** every relay that an endpoint or a trial uses, current or old, comes from here.
+fn permitted_relays(direct: &DirectSync) -> Vec<Relay> {
+    match direct {
+        DirectSync::PublicRelays if std::env::var_os("MUSTER_NO_PUBLIC_RELAYS").is_none() => {
+            public_relays().into_iter().map(|url| Relay { url, token: None }).collect()
+        }
+        DirectSync::OwnRelay(relay) => vec![relay.clone()],
+        DirectSync::PublicRelays | DirectSync::LocalNetwork | DirectSync::Off => Vec::new(),
     }
 }
 
 /// Returns the public relays of iroh's makers, by name.
 pub fn public_relays() -> BTreeSet<RelayUrl> {
-    let all: Vec<iroh::RelayUrl> = RelayMode::Default.relay_map().urls();
-    all.iter().filter_map(relay_url).collect()
+    PUBLIC_RELAYS.iter().filter_map(|it| it.parse().ok()).collect()
 }
 
 /// Returns the roots for the certificates of relays and proxies: the system's, which include a company's own. A machine
@@ -292,6 +345,32 @@ pub(super) fn rank_sockets(sockets: impl Iterator<Item = SocketAddr>) -> Vec<Soc
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_public_relays_include_those_that_iroh_names() {
+        assert_eq!(public_relays().len(), PUBLIC_RELAYS.len());
+        for url in iroh::defaults::prod::default_relay_map().urls::<Vec<_>>() {
+            assert!(public_relays().contains(&relay_url(&url).unwrap()), "add {url} to the list");
+        }
+    }
+
+    #[test]
+    fn an_old_relay_is_dialled_with_its_own_token_and_never_becomes_the_home() {
+        let relay =
+            |url: &str, token: &str| Relay { url: url.parse().unwrap(), token: token.parse().ok() };
+        let old = DirectSync::OwnRelay(relay("https://old.invalid", "a&b"));
+        let policy = NetworkPolicy {
+            relay: Some(relay("https://new.invalid", "new")),
+            old: OldRelays { relays: vec![old], stays_reachable: true },
+            ..NetworkMode::Relay.into()
+        };
+        let texts =
+            |urls: Vec<iroh::RelayUrl>| Vec::from_iter(urls.iter().map(ToString::to_string));
+        assert_eq!(texts(policy.old_relay_urls()), ["https://old.invalid/?token=a%26b"]);
+        let homes = policy.relay_mode().unwrap().relay_map().urls();
+        assert_eq!(texts(homes), ["https://new.invalid/"]);
+        assert!(NetworkPolicy { mode: NetworkMode::Lan, ..policy }.old_relay_urls().is_empty());
+    }
 
     #[test]
     fn no_number_of_container_bridges_crowds_out_the_office_or_the_vpn() {

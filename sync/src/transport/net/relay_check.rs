@@ -17,7 +17,7 @@ use tokio::{
 
 use super::{NetworkHealth, NetworkPolicy, network_policy};
 use crate::{
-    format::{randomness, relay::RelayUrl},
+    format::{address::NetworkMode, randomness, relay::RelayUrl},
     transport::net::{Proxy, RelayProblem, RelayStatus},
 };
 
@@ -86,8 +86,31 @@ async fn connect(
     }
     client.connect().await.map(drop).map_err(|err| {
         tracing::debug!(?err, "the relay was not reached");
-        problem_of(&err, proxy)
+        if policy.mode == NetworkMode::Public {
+            public_problem_of(&err, proxy)
+        } else {
+            problem_of(&err, proxy)
+        }
     })
+}
+
+/// Like [`problem_of`] for a public relay, where the user has entered no address or token that could be wrong.
+fn public_problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem {
+    match problem_of(err, proxy) {
+        // Without a valid certificate the answer isn't the relay's, but that of a hotel's login page, for example.
+        RelayProblem::NotARelay if matches!(err, ConnectError::Tls { .. }) => {
+            RelayProblem::Connection
+        }
+        RelayProblem::NotARelay | RelayProblem::Token => RelayProblem::Version,
+        problem @ (RelayProblem::Name
+        | RelayProblem::ProxyName
+        | RelayProblem::ProxyUnreachable
+        | RelayProblem::ProxyLogin
+        | RelayProblem::ProxyRefused
+        | RelayProblem::Connection
+        | RelayProblem::Certificate
+        | RelayProblem::Version) => problem,
+    }
 }
 
 fn problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem {
@@ -209,10 +232,7 @@ mod tests {
     };
 
     use super::*;
-    use crate::{
-        format::{address::NetworkMode, relay::Relay},
-        transport::net::NetworkEndpoint,
-    };
+    use crate::{format::relay::Relay, transport::net::NetworkEndpoint};
 
     /// Starts a server on this machine that answers one request with an HTTP `status`.
     fn server(status: u16) -> SocketAddr {
@@ -234,9 +254,9 @@ mod tests {
     fn policy(relay: &str, proxy: Option<&str>) -> NetworkPolicy {
         let relay = Some(Relay { url: relay.parse().unwrap(), token: None });
         NetworkPolicy {
-            mode: NetworkMode::Relay,
             relay,
             proxy: proxy.map(|it| it.parse().unwrap()),
+            ..NetworkMode::Relay.into()
         }
     }
 
@@ -253,6 +273,20 @@ mod tests {
         for scheme in ["http", "https"] {
             let relay = format!("{scheme}://{}", server(404));
             assert_eq!(problem(&relay, None).await, Some(RelayProblem::NotARelay), "{scheme}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_public_relay_that_refuses_the_protocol_asks_for_an_update() {
+        for (relay, expected) in [
+            (format!("http://{}", server(400)), RelayProblem::Version),
+            (format!("https://{}", server(400)), RelayProblem::Connection),
+            (format!("http://{CLOSED}"), RelayProblem::Connection),
+        ] {
+            let key = SecretKey::from_bytes(&[111; 32]);
+            let trial =
+                connect(&NetworkMode::Public.into(), &relay.parse().unwrap(), None, key).await;
+            assert_eq!(trial, Err(expected), "{relay}");
         }
     }
 

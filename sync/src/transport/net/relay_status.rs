@@ -63,6 +63,8 @@ pub enum RelayProblem {
     Certificate,
     /// The relay denies access.
     Token,
+    /// A public relay answers, but turns this program away. They serve only recent versions of iroh.
+    Version,
 }
 
 impl RelayProblem {
@@ -73,7 +75,7 @@ impl RelayProblem {
             Self::ProxyUnreachable | Self::ProxyLogin | Self::ProxyRefused => RelayStep::Proxy,
             Self::Connection | Self::NotARelay => RelayStep::Connection,
             Self::Certificate => RelayStep::Certificate,
-            Self::Token => RelayStep::Token,
+            Self::Token | Self::Version => RelayStep::Token,
         }
     }
 }

@@ -14,7 +14,7 @@ pub(super) async fn check_relays(node_state: &NodeState) -> Vec<HealthFinding> {
     for synced in node_state.workspaces.values() {
         let mode = synced.sync.mode;
         let relay = synced.sync.relay.clone();
-        let policy = NetworkPolicy { mode, relay, proxy: node_state.proxy.clone() };
+        let policy = NetworkPolicy { relay, proxy: node_state.proxy.clone(), ..mode.into() };
         let Some(check) = net::check_relay(&policy).await else { continue };
         let route = match &check.proxy {
             None => "without a proxy".to_owned(),
