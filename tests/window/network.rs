@@ -7,11 +7,12 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_model::control::op;
+use muster_model::control::{ReviewState, op};
 use muster_sync::{
     format::{
         address::NetworkMode,
-        direct_sync::{Consent, DirectSync},
+        direct_sync::{Consent, DirectSync, RelayMove},
+        relay::Relay,
     },
     node::state::{NodeEvent, NodeState, SyncSwitches},
     transport::net::{RelayProblem, RelayStatus},
@@ -117,6 +118,53 @@ fn a_member_is_asked_for_the_folder_and_the_relay_until_they_answer() {
     switches.relay_consent = Some(Consent::Declined);
     let (window, _) = open_switches(op::Role::Respondent, switches);
     assert!(!shows_text(&window, "Your team") && shows(&window, "Allow on this computer"));
+}
+
+#[test]
+fn a_move_names_those_left_behind_and_only_an_owner_ends_it() {
+    let open_as = |role| {
+        let mut workspace = with_role(role);
+        fake_node::open_review(&mut workspace, "2026 H2", op::Secrecy::Blind, ReviewState::Open);
+        let state = node_state(workspace, NetworkMode::Public, |sync| {
+            let old = Relay { url: "https://old.example.org".parse().unwrap(), token: None };
+            sync.switches = SyncSwitches {
+                direct: Some(DirectSync::PublicRelays),
+                relay_consent: Some(Consent::Given),
+                relay_move: Some(RelayMove {
+                    at: fake_node::NOW,
+                    from: vec![DirectSync::OwnRelay(old)],
+                    earlier_invites: [].into(),
+                }),
+                left_behind: sync
+                    .peers
+                    .iter()
+                    .filter(|(_, it)| it.online)
+                    .map(|(id, _)| *id)
+                    .collect(),
+                ..SyncSwitches::default()
+            };
+        });
+        let (mut window, fake_node) = open(state);
+        open_workspace(&mut window, 1);
+        super::open_sync_dialog(&mut window);
+        (window, fake_node)
+    };
+    let (window, _) = open_as(op::Role::Respondent);
+    assert!(shows_text(&window, "The old relay stays in use until"));
+    assert!(!shows_text(&window, "hasn't moved") && !shows(&window, "Turn off now"));
+
+    let (mut window, _) = open_as(op::Role::Facilitator);
+    assert!(
+        shows_text(&window, "hasn't moved to the new relay") && !shows(&window, "Turn off now")
+    );
+    press_anywhere(&mut window, "Email the change");
+    assert!(shows_text(&window, "The email carries the new relay"));
+
+    let (mut window, fake_node) = open_as(op::Role::Owner);
+    press_anywhere(&mut window, "Turn off now");
+    assert!(fake_node.requested().is_empty());
+    press(&mut window, "Turn off");
+    assert!(fake_node.requested()[0].starts_with("EndRelayMove"));
 }
 
 #[test]

@@ -15,7 +15,7 @@ use std::{
 };
 
 use muster_base::{
-    ids::{EnvelopeId, MemberId},
+    ids::{EnvelopeId, MemberId, ReviewId},
     time::Timestamp,
 };
 use muster_core::{
@@ -82,6 +82,20 @@ pub enum AskPurpose {
     Reminder,
     /// Thanks, with the result and each owner's actions.
     Thanks,
+    /// The news that the team has moved to another relay, in a sync file.
+    NewRelay,
+}
+
+impl AskPurpose {
+    /// Returns the permission to write such mails in `review`.
+    pub fn permission(&self, review: ReviewId) -> Permission {
+        match self {
+            Self::Answers | Self::AnswersAt(_) | Self::AnswersByMail | Self::Reminder => {
+                Permission::Ask(review)
+            }
+            Self::Thanks | Self::NewRelay => Permission::ImportReplies,
+        }
+    }
 }
 
 /// Checks that the email with the result can be written.
@@ -171,6 +185,11 @@ impl Ask {
         let missing = participation::missing(&self.workspace, &self.review, &self.framework);
         let mut requests = Vec::new();
         for (member, address) in self.members.iter().cloned() {
+            // This mail is no step in asking them, so only the address is kept.
+            if self.purpose == AskPurpose::NewRelay {
+                requests.push(AskedMember { member, address, route: None, entry: None });
+                continue;
+            }
             let status = ContactStatus::new(&self.book.contacts, self.review.id, member);
             let sent = if self.purpose == AskPurpose::Reminder {
                 status.mark_as_sent(self.now)
@@ -234,7 +253,8 @@ impl Ask {
             AskPurpose::Answers
             | AskPurpose::Reminder
             | AskPurpose::AnswersByMail
-            | AskPurpose::Thanks => return None,
+            | AskPurpose::Thanks
+            | AskPurpose::NewRelay => return None,
         };
         let Some(form) = self.book.form(self.review.id) else {
             return Some(tr!("ask-form-unsaved").to_owned());
@@ -253,7 +273,7 @@ impl Ask {
         members.retain(|it| !self.workspace.is_guest(*it));
         let mut groups = match (&self.target, &self.purpose) {
             (AskTarget::Sheets(_), _) => Vec::new(),
-            (_, AskPurpose::Thanks) => {
+            (_, AskPurpose::Thanks | AskPurpose::NewRelay) => {
                 outbox::group_recipients(self.context(&self.framework, requests), &members)
             }
             _ => members.into_iter().map(|it| vec![it]).collect(),
@@ -305,9 +325,12 @@ impl Ask {
         let mut missing = participation::missing(workspace, review, framework);
         missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
         let context = self.context(framework, requests);
+        let members: Vec<MemberId> = self.members.iter().map(|&(member, _)| member).collect();
         if self.purpose == AskPurpose::Thanks {
-            let members: Vec<MemberId> = self.members.iter().map(|&(member, _)| member).collect();
             return Ok(outbox::compose_thanks(context, &members, sync_files));
+        }
+        if self.purpose == AskPurpose::NewRelay {
+            return Ok(outbox::compose_new_relay(context, &members, sync_files));
         }
         match &self.target {
             AskTarget::Outbox(_) | AskTarget::Mails(_) => {
@@ -373,11 +396,7 @@ impl UseCase for Ask {
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         let seen = context.seen()?;
-        seen.may(if self.purpose == AskPurpose::Thanks {
-            Permission::ImportReplies
-        } else {
-            Permission::Ask(self.review.id)
-        })?;
+        seen.may(self.purpose.permission(self.review.id))?;
         if self.purpose == AskPurpose::Thanks {
             check_result_is_final(&self.review)?;
         }

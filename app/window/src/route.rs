@@ -77,6 +77,8 @@ pub enum Route {
     Thank,
     /// Writes the mail with the user's answers to a facilitator.
     EmailAnswers,
+    /// Writes the mail that brings the new relay to the members who still use the old one.
+    EmailNewRelay,
     /// Records bounces, absences and refusals.
     NoteStates(ReviewId, Vec<muster_sync::format::request_book::AskedMember>),
     /// Reads a file with replies.

@@ -171,6 +171,11 @@ ask-result-early = Es gibt noch kein endgültiges Ergebnis zum Weitergeben
 ask-result-early-remedy = Beenden Sie zuerst das Sammeln, und schließen Sie den Durchgang ab
 ask-result-offer = Alle informieren…
 ask-result-about = Die E-Mail nennt das Ergebnis und alle Maßnahmen mit Zuständigen und Terminen. Lesen Sie sie vor dem Senden.
+ask-relay-about = Die E-Mail enthält das neue Relay in einer Datei. Muster fragt jede Person, bevor es dieses Relay verwendet.
+ask-relay-subject = { $name }: Muster verbindet sich über ein neues Relay
+ask-relay-body =
+    unser Team verbindet sich jetzt über ein neues Relay. Bitte öffnen Sie die angehängte Datei in Muster und erlauben Sie das
+    Relay, wenn Muster danach fragt. So bleibt Ihr Computer auf dem aktuellen Stand.
 ask-result-outside = Nur Mitglieder erhalten diese E-Mail. Bitte informieren Sie diese Zuständigen selbst: { $names }
 ask-state-drafted = Entwurf nicht geöffnet
 ask-state-opened = Versand nicht bestätigt

@@ -63,11 +63,27 @@ state-direct-continue = Weiter
 state-direct-save = Für alle verwenden
 state-direct-change = Ändern
 state-direct-change-name = Ändern, wie sich Geräte verbinden
-state-direct-change-means = Wer jetzt offline ist, erhält diese Änderung per Ordner, per Datei oder in Ihrem Netz.
+state-direct-change-means =
+    Wählen Sie ein anderes Relay, bleibt das alte 30 Tage in Gebrauch. Ohne Relay erhält, wer jetzt offline ist, diese Änderung
+    per Ordner, per Datei oder in Ihrem Netz.
 state-direct-off-means = Die Geräte gleichen dann nur per Ordner oder Datei ab. Nur so erfahren sie auch, dass Sie es wieder einschalten.
 state-with-no-relay = Ohne Relay
 state-with-public = Mit einem öffentlichen Relay
 state-with-relay = Mit dem Relay { $url }
+state-move-until = Das alte Relay bleibt bis { $day } in Gebrauch.
+state-move-end = Jetzt ausschalten
+state-move-end-title = Das alte Relay für alle ausschalten?
+state-move-end-means = Wer es noch verwendet, braucht die Änderung dann per E-Mail. Offene Einladungen müssen Sie erneut senden.
+state-move-email = Änderung per E-Mail senden
+state-move-pending = Altes Relay noch nötig
+state-move-members = { $n ->
+    [one] { $names } hat noch nicht zum neuen Relay gewechselt.
+   *[other] { $names } haben noch nicht zum neuen Relay gewechselt.
+}
+state-move-invited = { $n ->
+    [one] Die Einladung für { $names } führt zum alten Relay; eine neue Einladung führt zum neuen.
+   *[other] Die Einladungen für { $names } führen zum alten Relay; neue Einladungen führen zum neuen.
+}
 state-folder-switch = Auch über einen geteilten Ordner
 state-folder-switch-means = Für Personen, die nie gleichzeitig online sind.
 state-folder-off-means = Kein Gerät nutzt den geteilten Ordner mehr. Die Dateien bleiben.

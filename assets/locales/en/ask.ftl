@@ -165,6 +165,11 @@ ask-result-early = There is no final result to share yet
 ask-result-early-remedy = End collecting and finish the review first
 ask-result-offer = Tell everyone…
 ask-result-about = The email gives the result, and each owner’s actions and dates. Read it before you send it.
+ask-relay-about = The email carries the new relay in a sync file. Muster asks each person before it uses that relay.
+ask-relay-subject = { $name }: Muster connects through a new relay
+ask-relay-body =
+    Our team now connects through a new relay. Please open the attached file in Muster, and allow the relay when Muster asks,
+    so that your computer stays in sync.
 ask-result-outside = Only members get this email. Please tell these owners yourself: { $names }
 ask-state-drafted = Draft not opened
 ask-state-opened = Not marked as sent

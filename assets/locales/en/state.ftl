@@ -63,11 +63,27 @@ state-direct-continue = Continue
 state-direct-save = Use for everyone
 state-direct-change = Change
 state-direct-change-name = Change how devices connect
-state-direct-change-means = Colleagues who are offline now get this change by folder, by file or on your network.
+state-direct-change-means =
+    If you choose another relay, the old one stays in use for 30 days. Without a relay, offline colleagues get this change
+    by folder, by file or on your network.
 state-direct-off-means = Devices then sync only by folder or file. That is also how they learn that you turned it back on.
 state-with-no-relay = Without a relay
 state-with-public = With a public relay
 state-with-relay = With the relay { $url }
+state-move-until = The old relay stays in use until { $day }.
+state-move-end = Turn off now
+state-move-end-title = Turn off the old relay for everyone?
+state-move-end-means = Colleagues who still use it then need the change by email. Open invitations have to be sent again.
+state-move-email = Email the change
+state-move-pending = Old relay still needed
+state-move-members = { $n ->
+    [one] { $names } hasn't moved to the new relay yet.
+   *[other] { $names } haven't moved to the new relay yet.
+}
+state-move-invited = { $n ->
+    [one] The invitation for { $names } leads to the old relay; a new invitation leads to the new one.
+   *[other] The invitations for { $names } lead to the old relay; new invitations lead to the new one.
+}
 state-folder-switch = Also through a shared folder
 state-folder-switch-means = For people who are never online together.
 state-folder-off-means = All devices stop using the shared folder. Its files stay.

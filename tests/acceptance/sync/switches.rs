@@ -104,6 +104,46 @@ fn a_member_follows_the_owner_and_is_asked_once_for_each_relay() {
 }
 
 #[test]
+fn a_relay_is_set_and_agreed_to_while_another_muster_runs_the_network() {
+    let Team { ana, ben, .. } = &Team::with_ben();
+    let online = ana.serve();
+    ana.ok(&["config", "sync", "https://127.0.0.1:1"]);
+    ben.sync_to(&online);
+    let _online = ben.serve();
+    ben.ok(&["config", "relay", "https://127.0.0.1:1"]);
+    assert_eq!(mode(ben), "https://127.0.0.1:1");
+}
+
+#[test]
+fn those_at_the_old_relay_are_named_and_an_email_brings_them_the_new_one() {
+    let team = Team::with_ben();
+    let Team { ana, ben, .. } = &team;
+    let notes = || ana.ok(&["--offline", "status"]);
+    let old_relay = |device: &Device| device.json(&["--offline", "config"])["old-relay"].clone();
+    ana.create_assessment("five-dimensions", "Security");
+    ana.ok(&["review", "open", "2026 H1", "--open", "--assign", "me=all"]);
+    ana.ok(&["config", "sync", "public", "--yes"]);
+    ana.invite(&["Cleo", "--dimensions", "staffing"]);
+    assert!(!notes().contains("relay"));
+
+    ana.ok(&["--offline", "config", "sync", "https://127.0.0.1:1"]);
+    assert!(notes().contains("Ben hasn't moved") && notes().contains("invitation for Cleo"));
+    ana.invite(&["Cleo", "--dimensions", "staffing"]);
+    assert!(!notes().contains("invitation for Cleo"));
+
+    let written = ana.json(&["--offline", "ask", "--new-relay", "--out", &team.folder("emails")]);
+    ben.ok(&["--offline", "import", written["files"][0]["file"].as_str().unwrap()]);
+    assert!(is_asked(ben, "https://127.0.0.1:1"));
+    assert_eq!(old_relay(ben), "public");
+
+    assert_eq!(ben.run(&["--offline", "config", "old-relay", "none"]).code, 1);
+    ana.ok(&["--offline", "config", "old-relay", "none"]);
+    assert!(notes().contains("Ben hasn't moved"), "he is cut off now");
+    ben.sync_with(ana);
+    assert_eq!(old_relay(ben), "none");
+}
+
+#[test]
 fn a_member_is_asked_for_the_folder_and_leaves_it_when_it_is_turned_off() {
     let team = Team::with_ben();
     let ana = &team.ana;

@@ -9,6 +9,7 @@ use muster_core::{
         participation::{self, MissingRespondent},
     },
     plan::telling,
+    setup::relay_move::LeftBehind,
     text::{i18n::tr, labels},
 };
 use muster_intake::{
@@ -16,7 +17,7 @@ use muster_intake::{
     form::{self, WriteForm},
     mail::draft::MailDraft,
 };
-use muster_model::{rights::Permission, snapshot::progress::required_questions};
+use muster_model::snapshot::progress::required_questions;
 use muster_sync::{
     format::request_book::{FormTool, RequestBook},
     node::clock,
@@ -50,6 +51,9 @@ pub(crate) struct Args {
     /// Tell everyone the result of a finished review, and owners their actions and dates
     #[arg(long, group = "task")]
     thanks: bool,
+    /// Send the team's new relay to the members who still use the old one
+    #[arg(long, group = "task")]
+    new_relay: bool,
     /// Write an Excel sheet for each guest to this folder, and no emails
     #[arg(long, value_name = "FOLDER", conflicts_with = "out", group = "task")]
     sheets: Option<PathBuf>,
@@ -89,11 +93,7 @@ pub(super) async fn run(
     let workspace = context.workspace();
     let review = &context.review;
     // The use case refuses too, but an error about a name would come first.
-    workspace.may(if args.thanks {
-        Permission::ImportReplies
-    } else {
-        Permission::Ask(review.id)
-    })?;
+    workspace.may(args.purpose().permission(review.id))?;
     let book = session.node().request_book(workspace.id).await?;
     if book.has_unreadable {
         out.note(tr!("ask-older-requests"))?;
@@ -101,6 +101,8 @@ pub(super) async fn run(
     let mut recipients = Vec::new();
     let members = if args.thanks {
         args.find_people_to_tell(&context, &book, out)?
+    } else if args.new_relay {
+        args.find_left_behind(&context)?
     } else {
         recipients = args.find_recipients(&context, &book, out)?;
         recipients.iter().map(|it| it.member.id).collect()
@@ -141,6 +143,16 @@ impl Args {
         self.form.is_some()
     }
 
+    fn purpose(&self) -> AskPurpose {
+        match &self.link {
+            Some(link) => AskPurpose::AnswersAt(link.clone()),
+            None if self.thanks => AskPurpose::Thanks,
+            None if self.new_relay => AskPurpose::NewRelay,
+            None if self.remind => AskPurpose::Reminder,
+            None => AskPurpose::Answers,
+        }
+    }
+
     fn to_case(
         &self,
         session: &CliSession,
@@ -150,6 +162,10 @@ impl Args {
     ) -> Ask {
         let has_link = book.form(context.review.id).is_some_and(|it| !it.link.is_empty());
         let mails_named = !self.names.is_empty() && self.form.is_none() && self.sheets.is_none();
+        let mut purpose = self.purpose();
+        if purpose == AskPurpose::Answers && mails_named && !has_link {
+            purpose = AskPurpose::AnswersByMail;
+        }
         Ask {
             workspace: Arc::clone(&context.synced.workspace),
             review: Arc::clone(&context.review),
@@ -157,13 +173,7 @@ impl Args {
             members: members.into_iter().map(|it| (it, self.address.clone())).collect(),
             opening: None,
             book,
-            purpose: match &self.link {
-                Some(link) => AskPurpose::AnswersAt(link.clone()),
-                None if self.thanks => AskPurpose::Thanks,
-                None if self.remind => AskPurpose::Reminder,
-                None if mails_named && !has_link => AskPurpose::AnswersByMail,
-                None => AskPurpose::Answers,
-            },
+            purpose,
             tracks_opening: false,
             target: match (&self.sheets, &self.out) {
                 (Some(folder), _) => AskTarget::Sheets(folder.clone()),
@@ -196,6 +206,17 @@ impl Args {
 
     fn find_named(&self, context: &ReviewContext) -> Result<Vec<MemberId>, Failure> {
         self.names.iter().map(|it| Ok(find::member(context.workspace(), it)?.id)).collect()
+    }
+
+    fn find_left_behind(&self, context: &ReviewContext) -> Result<Vec<MemberId>, Failure> {
+        let mut members = LeftBehind::new(&context.synced, clock::now()).members;
+        let named = self.find_named(context)?;
+        if let Some(other) = named.iter().find(|it| !members.contains(it)) {
+            let name = labels::member_name(context.workspace(), *other);
+            return Err(Failure::failed(format!("{name} doesn't use an old relay"), ""));
+        }
+        members.retain(|it| named.is_empty() || named.contains(it));
+        Ok(members)
     }
 
     fn find_people_to_tell(

@@ -14,7 +14,7 @@ use muster_sync::{
         direct_sync::{Consent, DirectSync},
         relay::{Relay, RelayUrl},
     },
-    node::clock,
+    node::{clock, state::SyncSwitches},
     transport::net::ProxyUrl,
 };
 use muster_system::{
@@ -66,6 +66,8 @@ enum Key {
     Sync,
     /// Your consent to the team's relay: public, its address, or none
     Relay,
+    /// The relay that the team has left, which stays in use for 30 days. An owner ends that early with none
+    OldRelay,
     /// Keep syncing after the window closes and from login, for a month: on or off
     Background,
     /// Proxy for relays: its address, - to read that from standard input, or system
@@ -87,7 +89,7 @@ enum Key {
 impl Args {
     /// Returns whether the command changes a setting that other devices follow.
     pub(super) fn sets_switch(&self) -> bool {
-        self.key == Some(Key::Sync) && self.value.is_some()
+        matches!(self.key, Some(Key::Sync | Key::OldRelay)) && self.value.is_some()
     }
 }
 
@@ -101,6 +103,7 @@ pub(super) async fn run(
         match key {
             Key::Sync => set_sync(session, parse_sync(&args, value, out)?, args.yes.into()).await?,
             Key::Relay => set_consent(session, value).await?,
+            Key::OldRelay => end_move(session, value).await?,
             Key::Background => set_background(session, value)?,
             Key::Proxy => session.node().set_proxy(parse_proxy(value)?).await?,
             Key::Me => ProfileText::Name.write(dir, value).map_err(Failure::Failed)?,
@@ -151,6 +154,7 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
                 _ => "none".to_owned(),
             }
         }
+        Key::OldRelay => name_old_relays(&session.synced_workspace()?.sync.switches),
         Key::Proxy => session
             .node_state()
             .proxy
@@ -169,6 +173,25 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
             shared.iter().map(|it| find::full_name(it)).collect::<Vec<_>>().join(",")
         }
     })
+}
+
+fn name_old_relays(switches: &SyncSwitches) -> String {
+    let old = switches.relay_move.iter().flat_map(|it| it.old_relays(clock::now()));
+    let operators: Vec<_> = old.filter_map(DirectSync::operator).collect();
+    if operators.is_empty() {
+        return "none".to_owned();
+    }
+    operators.iter().map(relay_name).collect::<Vec<_>>().join(",")
+}
+
+async fn end_move(session: &CliSession, value: &str) -> Result<(), Failure> {
+    if value != "none" {
+        return Err(Failure::usage(
+            format!("“{value}” is not an option for the old relay"),
+            "Use none to make all devices stop using it",
+        ));
+    }
+    Ok(session.node().end_relay_move(session.synced_workspace()?.workspace.id).await?)
 }
 
 fn set_background(session: &CliSession, value: &str) -> Result<(), Failure> {

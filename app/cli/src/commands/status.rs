@@ -26,7 +26,9 @@ use crate::{
         joining, notes,
     },
     session::{CliSession, ReviewContext},
-    shared::{answer::replies::note_unclear_lines, late, safety},
+    shared::{
+        answer::replies::note_unclear_lines, late, network::mode::describe_left_behind, safety,
+    },
 };
 
 /// Show where the review stands, who is done, whether the devices agree, and the next step
@@ -54,6 +56,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
         warnings: explain::describe_notes(workspace),
     };
     status.warnings.extend(synced.sync.read_only.iter().map(|why| format!("Read-only: {why}")));
+    status.warnings.extend(describe_left_behind(&synced));
     if let Some(context) = &context {
         let review =
             ReviewStatus::new(&context.synced, &context.framework, &context.review, clock::now());

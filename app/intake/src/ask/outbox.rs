@@ -63,7 +63,7 @@ pub fn compose(
                 .collect();
             files.extend(compose_shared(
                 context,
-                &context.write_for_form(form, letter),
+                &SharedText { text: context.write_for_form(form, letter), postscript: None },
                 &members,
                 sync_files,
                 &mut names,
@@ -149,7 +149,18 @@ pub fn compose_thanks(
     sync_files: &SyncFiles,
 ) -> Vec<OutgoingFile> {
     let Some(text) = context.write_thanks() else { return Vec::new() };
-    compose_shared(context, &text, members, sync_files, &mut BTreeSet::new())
+    let shared = SharedText { text, postscript: Some(tr!("ask-result-attached")) };
+    compose_shared(context, &shared, members, sync_files, &mut BTreeSet::new())
+}
+
+/// Composes the mail that brings the team's new relay to `members`.
+pub(super) fn compose_new_relay(
+    context: RequestContext<'_>,
+    members: &[MemberId],
+    sync_files: &SyncFiles,
+) -> Vec<OutgoingFile> {
+    let shared = SharedText { text: context.write_new_relay(), postscript: None };
+    compose_shared(context, &shared, members, sync_files, &mut BTreeSet::new())
 }
 
 /// Groups `members` into the recipients of one text: guests, those with Muster, and each one without an address.
@@ -164,10 +175,17 @@ pub(crate) fn group_recipients(
     groups.filter(|it| !it.is_empty()).collect()
 }
 
-/// Composes a mail with `text` for each [group](group_recipients) of `members`.
+/// A text that is the same for many people.
+struct SharedText {
+    text: RequestText,
+    /// A last line for those who get a sync file.
+    postscript: Option<&'static str>,
+}
+
+/// Composes a mail for each [group](group_recipients) of `members`.
 fn compose_shared(
     context: RequestContext<'_>,
-    text: &RequestText,
+    shared: &SharedText,
     members: &[MemberId],
     sync_files: &SyncFiles,
     names: &mut BTreeSet<String>,
@@ -182,9 +200,11 @@ fn compose_shared(
         let stem = unique_name(&name, names);
         let address = members.iter().map(address_of).collect::<Vec<_>>().join(", ");
         let attachment = sync_files.get(&members).map(|it| name_sync_file(context, &stem, it));
-        let mut text = text.clone();
-        if attachment.is_some() {
-            text.body.extend(["\n", tr!("ask-result-attached"), "\n"]);
+        let mut text = shared.text.clone();
+        if let Some(postscript) = shared.postscript
+            && attachment.is_some()
+        {
+            text.body.extend(["\n", postscript, "\n"]);
         }
         files.extend(draft_files(&stem, MailDraft { name, address, text, attachment }, members));
     }

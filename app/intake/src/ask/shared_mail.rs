@@ -1,4 +1,4 @@
-//! Mails that are the same for many people: the link to a form, and the thanks with the result.
+//! Mails that are the same for many people: the link to a form, the thanks with the result, and the news of another relay.
 
 use std::collections::BTreeMap;
 
@@ -73,6 +73,17 @@ impl RequestContext<'_> {
         let ids = section.questions.iter();
         let questions: Vec<&Node> = ids.filter_map(|it| self.framework.node(it)).collect();
         duration::describe(self.framework, &questions)
+    }
+
+    /// Writes the mail whose sync file brings the team's new relay.
+    pub(crate) fn write_new_relay(&self) -> RequestText {
+        let paragraphs = [
+            tr!("ask-hello-all").to_owned(),
+            tr!("ask-relay-body").to_owned(),
+            format!("{}\n{}\n", tr!("ask-thanks"), self.sender()),
+        ];
+        let subject = tr!("ask-relay-subject", name = &self.workspace.name);
+        RequestText { subject, body: paragraphs.join("\n\n") }
     }
 
     /// Writes the thanks: the result as reports give it, and the work that is open today, by owner.

@@ -95,6 +95,7 @@ requests! {
     TurnFolderOff { workspace: WorkspaceId } = turn_folder_off -> ();
     DeclineTeamFolder { workspace: WorkspaceId } = decline_team_folder -> ();
     SetDirectSync { workspace: WorkspaceId, direct: DirectSync } = set_direct_sync -> ();
+    EndRelayMove { workspace: WorkspaceId } = end_relay_move -> ();
     SetRelayConsent { workspace: WorkspaceId, operator: RelayOperator, consent: Consent } = set_relay_consent -> ();
     GoOnline { workspace: WorkspaceId, mode: NetworkMode } = go_online -> ();
     SetProxy { proxy: Option<ProxyUrl> } = set_proxy -> ();

@@ -141,6 +141,9 @@ impl AskDialog {
             RequestMedium::Answers => {
                 vec![data::row_of_facilitator(cx.synced_workspace()?, review)?]
             }
+            RequestMedium::NewRelay => {
+                data::rows_left_behind(cx.synced_workspace()?, review, &book, cx.now)
+            }
             RequestMedium::Status => {
                 data::rows_of_owners(workspace, review, &book, local_time::local_day(cx.now))
             }

@@ -6,7 +6,11 @@ use super::{continuation, correct, drafts::ShellContext, dropped_files, steps, v
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
-    collect::{self, SyncActivity, ask, invite},
+    collect::{
+        self, SyncActivity,
+        ask::{self, data::RequestMedium},
+        invite,
+    },
     command::Effect,
     discuss::{self, DiscussTab, conflicts},
     home,
@@ -190,11 +194,12 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
             dropped_files::receive(ctx, cx, paths, dropped_files::Origin::Replies);
         }
         Route::ReadTable(path) => dropped_files::read_answers(ctx, cx, path),
-        Route::Thank => {
-            ask::begin(ctx, &mut cx.for_collect(), ask::data::RequestMedium::Thanks, Vec::new());
-        }
+        Route::Thank => ask::begin(ctx, &mut cx.for_collect(), RequestMedium::Thanks, Vec::new()),
         Route::EmailAnswers => {
-            ask::begin(ctx, &mut cx.for_collect(), ask::data::RequestMedium::Answers, Vec::new());
+            ask::begin(ctx, &mut cx.for_collect(), RequestMedium::Answers, Vec::new());
+        }
+        Route::EmailNewRelay => {
+            ask::begin(ctx, &mut cx.for_collect(), RequestMedium::NewRelay, Vec::new());
         }
         Route::NoteStates(review, changes) => {
             collect::action::record_contacts(&mut cx.for_collect(), review, changes);

@@ -1,17 +1,40 @@
 //! The questions about direct sync and the shared folder that commands ask.
 
-use muster_core::setup::network_mode;
-use muster_sync::{format::direct_sync::RelayOperator, node::state::SyncQuestion};
+use muster_core::setup::{
+    network_mode,
+    relay_move::{self, LeftBehind},
+};
+use muster_sync::{
+    format::direct_sync::RelayOperator,
+    node::{
+        clock,
+        state::{SyncQuestion, SyncedWorkspace},
+    },
+};
 
 use crate::{
     output::{CliOutput, failure::Failure},
     session::CliSession,
 };
 
-/// Prints all that this device still needs from its user to sync as the team does.
+/// Prints all that this device still needs from its user to sync as the team does, and who still uses an old relay.
 pub(crate) fn print_questions(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let Ok(synced) = session.synced_workspace() else { return Ok(()) };
-    synced.sync_questions().iter().try_for_each(|it| out.note(describe_question(it)))
+    synced.sync_questions().iter().try_for_each(|it| out.note(describe_question(it)))?;
+    describe_left_behind(&synced).iter().try_for_each(|it| out.note(it))
+}
+
+/// Names the people who haven't followed the team to its new relay, with the remedies.
+pub(crate) fn describe_left_behind(synced: &SyncedWorkspace) -> Vec<String> {
+    let now = clock::now();
+    let people = LeftBehind::new(synced, now);
+    let members = people.describe_members(synced);
+    let offer = members.map(|it| format!("{it} `muster ask --new-relay` emails them the change."));
+    let mut sentences: Vec<String> = offer.into_iter().chain(people.describe_invited()).collect();
+    if !sentences.is_empty() {
+        sentences.extend(relay_move::describe_move(synced, now));
+    }
+    sentences
 }
 
 /// Prints the questions that came up during this command, so that each is asked once.

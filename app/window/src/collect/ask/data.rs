@@ -10,6 +10,7 @@ use muster_core::{
         participation,
     },
     plan::telling,
+    setup::relay_move::LeftBehind,
     text::{duration::Workload, i18n::tr, labels},
 };
 use muster_intake::{ask::describe_wrong_address, form::uses_form, status};
@@ -34,7 +35,7 @@ pub struct AskRow {
     pub has_field: bool,
     /// Whether their mail is a first request, which begins with the user's opening.
     pub is_request: bool,
-    /// Whether they get the same text as others: the link to the form, or the thanks.
+    /// Whether they get the same text as others: the link to the form, the thanks, or the new relay.
     pub shares_mail: bool,
     /// Whether they use Muster, so that their mail carries a sync file.
     pub has_muster: bool,
@@ -76,6 +77,8 @@ pub enum RequestMedium {
     Status,
     /// The user's own answers, to a facilitator.
     Answers,
+    /// A mail with the team's new relay.
+    NewRelay,
 }
 
 /// The part of a mail that the user asks for.
@@ -128,6 +131,24 @@ pub fn rows_to_tell(
         row
     };
     members.into_iter().map(to_row).collect()
+}
+
+/// Returns the members who still use an old relay.
+pub(super) fn rows_left_behind(
+    synced: &SyncedWorkspace,
+    review: &Review,
+    book: &RequestBook,
+    now: Timestamp,
+) -> Vec<AskRow> {
+    let to_row = |member| AskRow {
+        member: Some(member),
+        name: labels::member_name(&synced.workspace, member),
+        address: book.address(review.id, member).to_owned(),
+        shares_mail: true,
+        has_muster: true,
+        ..AskRow::default()
+    };
+    LeftBehind::new(synced, now).members.into_iter().map(to_row).collect()
 }
 
 /// Returns the facilitator who should get the user's answers in `review`.

@@ -88,6 +88,7 @@ impl AskDialog {
                 (tr!("ask-result-offer").trim_end_matches('…'), tr!("ask-result-about"))
             }
             RequestMedium::Answers => (tr!("delivery-email-title"), tr!("delivery-email-about")),
+            RequestMedium::NewRelay => (tr!("state-move-email"), tr!("ask-relay-about")),
             RequestMedium::Status => (tr!("status-ask"), tr!("status-about")),
         };
         (title, if self.rows.is_empty() { tr!("ask-nobody") } else { about }.to_owned())

@@ -57,6 +57,7 @@ impl AskDialog {
             purpose: match (&self.form, self.medium) {
                 (Some(form), _) => AskPurpose::AnswersAt(form.link.clone()),
                 (None, RequestMedium::Thanks) => AskPurpose::Thanks,
+                (None, RequestMedium::NewRelay) => AskPurpose::NewRelay,
                 (None, RequestMedium::Mails) => AskPurpose::AnswersByMail,
                 (None, RequestMedium::Sheets | RequestMedium::Status | RequestMedium::Answers) => {
                     AskPurpose::Answers
@@ -206,6 +207,10 @@ impl AskDialog {
         rows: impl Iterator<Item = &'a AskRow>,
         event: fn(Letter) -> ContactEvent,
     ) {
+        // A member's waiting draft is a request or the thanks, which this mail doesn't send.
+        if self.medium == RequestMedium::NewRelay {
+            return;
+        }
         let Some(review) = cx.review() else { return };
         let to_change = |member| {
             let letter = ContactStatus::new(&self.book.contacts, review.id, member).draft?;

@@ -5,6 +5,7 @@ use muster_core::{
     people::marked_devices,
     setup::{
         folder,
+        relay_move::LeftBehind,
         safety::{SafetyFinding, WorkspaceSafety},
     },
     text::{
@@ -27,6 +28,13 @@ pub fn status(cx: &PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> Vec<Sta
     let mut entries =
         sync_status::statements(&synced.workspace, &synced.sync, cx.state.saving, cx.now);
     entries.extend(findings(synced, shown_safety(cx)));
+    let left_behind = LeftBehind::new(synced, cx.now);
+    let sentences = [left_behind.describe_members(synced), left_behind.describe_invited()];
+    let detail = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
+    if !detail.is_empty() {
+        let entry = StatusEntry::new(Urgency::Pending, tr!("state-move-pending"));
+        entries.push(StatusEntry { detail, ..entry });
+    }
     entries.extend(cx.drafts.folders.progress().map(|it| StatusEntry::new(Urgency::Working, it)));
     if synced.workspace.needs_recovery_code() {
         entries.push(StatusEntry {

@@ -2,7 +2,10 @@
 
 use egui::Ui;
 use muster_core::{
-    setup::{folder, network_mode},
+    setup::{
+        folder, network_mode,
+        relay_move::{self, LeftBehind},
+    },
     text::i18n::tr,
 };
 use muster_model::rights::Permission;
@@ -17,12 +20,15 @@ use muster_sync::{
 
 use super::{Step, draw_state};
 use crate::{
-    bridge::requests::{DeclineTeamFolder, SetDirectSync, SetRelayConsent, TurnFolderOff},
+    bridge::requests::{
+        DeclineTeamFolder, EndRelayMove, SetDirectSync, SetRelayConsent, TurnFolderOff,
+    },
     command::Effect,
     page::{
         PageContext,
         direct_sync::{self, DirectOptions},
     },
+    route::Route,
     setup::{Drafts, folders},
     theme::{self, icon},
     widgets::{
@@ -40,6 +46,7 @@ pub(super) enum SwitchDialog {
     Options(DirectOptions),
     DirectOff,
     FolderOff,
+    OldRelayOff,
 }
 
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
@@ -75,10 +82,31 @@ fn draw_direct_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sy
             }
             draw_consent_link(ui, cx, synced);
         });
+        draw_relay_move(ui, cx, synced);
     });
     if is_pressed {
         cx.drafts.exchange.step =
             Some(Step::Switch(if head.is_on { SwitchDialog::DirectOff } else { options() }));
+    }
+}
+
+/// Draws the end of the move to another relay, and the link to the email for those who haven't followed.
+fn draw_relay_move(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+    if let Some(sentence) = relay_move::describe_move(synced, cx.now) {
+        draw_state(ui, &sentence, |ui| {
+            let may_end = cx.why_not(Permission::SetSync).is_none();
+            if may_end && Button::link(tr!("state-move-end")).ui(ui).clicked() {
+                cx.drafts.exchange.step = Some(Step::Switch(SwitchDialog::OldRelayOff));
+            }
+        });
+    }
+    // Email addresses are kept with the requests of a review.
+    if cx.review().is_some()
+        && !LeftBehind::new(synced, cx.now).members.is_empty()
+        && Button::link(tr!("state-move-email")).why_not(cx.read_only()).ui(ui).clicked()
+    {
+        cx.drafts.exchange.is_open = false;
+        cx.route(Route::EmailNewRelay);
     }
 }
 
@@ -148,6 +176,7 @@ pub(super) fn draw_dialog(
         SwitchDialog::Options(_) => (tr!("invite-way-question"), ""),
         SwitchDialog::DirectOff => (tr!("state-turn-off-title"), tr!("state-direct-off-means")),
         SwitchDialog::FolderOff => (tr!("state-turn-off-title"), tr!("state-folder-off-means")),
+        SwitchDialog::OldRelayOff => (tr!("state-move-end-title"), tr!("state-move-end-means")),
     };
     let result = dialog::show(ui, title, 520.0, |ui| {
         dialog::head(ui, title, about);
@@ -166,6 +195,7 @@ pub(super) fn draw_dialog(
     match (result, open) {
         (DialogResult::Open | DialogResult::Dismissed | DialogResult::With(false), _) => {}
         (_, SwitchDialog::FolderOff) => cx.send(TurnFolderOff { workspace }),
+        (_, SwitchDialog::OldRelayOff) => cx.send(EndRelayMove { workspace }),
         (_, SwitchDialog::DirectOff) => {
             cx.send(SetDirectSync { workspace, direct: DirectSync::Off });
         }
