@@ -13,6 +13,8 @@ use tempfile::NamedTempFile;
 
 /// Maximum number of characters before and after the last dot of a [`portable_name`].
 const MAX_NAME: usize = 60;
+/// Maximum number of their bytes. File systems take 255 for a whole name.
+const MAX_NAME_BYTES: usize = 120;
 
 /// Whether an existing file may be replaced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -99,7 +101,11 @@ pub fn mark_as_foreign(path: &Path) {
 pub fn portable_name(name: &str) -> String {
     let clean = |part: &str| -> String {
         let replace = |it: char| if it.is_alphanumeric() || ".-_".contains(it) { it } else { '-' };
-        part.chars().take(MAX_NAME).map(replace).collect()
+        let mut cleaned: String = part.chars().take(MAX_NAME).map(replace).collect();
+        while cleaned.len() > MAX_NAME_BYTES {
+            cleaned.pop();
+        }
+        cleaned
     };
     let name = name.trim_end_matches('.');
     let name = match name.rsplit_once('.') {
@@ -136,6 +142,7 @@ mod tests {
         ] {
             assert_eq!(portable_name(name), expected);
         }
+        assert!(portable_name(&format!("{0}.{0}", "答".repeat(100))).len() <= 255);
     }
 
     #[test]
