@@ -38,7 +38,7 @@ jobs:
       CACHE: ${{ contains(fromJSON('["lints", "docs", "dependencies", "fuzz", "wine", "macos"]'), matrix.part) && matrix.part || 'tests' }}
     steps:
       - uses: actions/checkout@v4
-        with: { fetch-depth: 0 } # The part `versions` builds the previous release.
+        with: { fetch-depth: 0 } # The parts `versions` and `network` build the previous release.
       - run: git config --global --add safe.directory "$PWD"
       - run: rustup toolchain install --profile minimal --component clippy,rustfmt "$RUSTUP_TOOLCHAIN"
       - name: Set up the nightly checks

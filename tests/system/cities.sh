@@ -10,6 +10,8 @@ place=$(mktemp -d)
 tag=m3$$
 people=(ana ben cleo)
 declare -A city=([ana]=1 [ben]=2 [cleo]=3) running=()
+# The programs of those who run another version.
+declare -A programs=()
 declare -A relays=([euc1-1]=203.0.113.1 [use1-1]=203.0.113.2 [usw1-1]=203.0.113.3 [aps1-1]=203.0.113.4)
 name_server=203.0.113.53
 
@@ -45,9 +47,9 @@ eventually() {
 logged() { grep -qF -- "$2" "$place/$1.log"; }
 
 # as WHO ARGUMENTS…: runs Muster on that person's laptop, with its output in out.log and err.log.
-as() { inside "$1" timeout 60 "$program" --data-dir "$place/$1" "${@:2}" > "$place/out.log" 2> "$place/err.log" || fail "this failed: $*"; }
+as() { inside "$1" timeout 60 "${programs[$1]:-$program}" --data-dir "$place/$1" "${@:2}" > "$place/out.log" 2> "$place/err.log" || fail "this failed: $*"; }
 said() { logged out "$1" || logged err "$1" || fail "Muster did not say: $1"; }
-serve() { start "$1" "$1" "$program" --data-dir "$place/$1" serve; eventually logged "$1" "${2:-Harbour is online}"; }
+serve() { start "$1" "$1" "${programs[$1]:-$program}" --data-dir "$place/$1" serve; eventually logged "$1" "${2:-Harbour is online}"; }
 # A command gives up on peers after seconds, which a busy machine can take.
 prints() { as "$1" "${@:3}"; logged out "$2"; }
 shows() { as "$1" --offline "${@:3}"; logged out "$2"; }
