@@ -6,6 +6,7 @@ pub(crate) mod bundle;
 pub(crate) mod erasure;
 pub(crate) mod framework;
 pub(crate) mod invitation;
+pub(crate) mod invite;
 pub(crate) mod late;
 pub(crate) mod member_table;
 pub(crate) mod network;

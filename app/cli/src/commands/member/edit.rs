@@ -13,13 +13,13 @@ use muster_scoring::answer::judgement::JudgementKey;
 use serde_json::json;
 
 use crate::{
-    arguments::find,
-    commands::invite,
+    arguments::{UserConsent, find},
     output::{CliOutput, failure::Failure, recovery_code},
     session::{CliSession, ReviewContext},
     shared::{
         area::{AreaArgument, ShareChoices, ShareOptions},
         invitation::RoleArgument,
+        invite::{InviteRequest, invite},
         member_table,
     },
 };
@@ -108,7 +108,9 @@ async fn edit_invitee(
         ));
     }
     let share = ShareOptions::new(args.area, args.dimensions);
-    invite::run(invite::Args::replacing(name.clone(), args.role, share), session, out).await?;
+    let consent = UserConsent::Missing;
+    let request = InviteRequest { name: name.clone(), role: args.role, share, file: None, consent };
+    invite(request, session, out).await?;
     out.note(format!("{name} hasn't joined yet, so the change needs this new invitation."))
 }
 
@@ -143,5 +145,13 @@ fn assign(
     for name in wanted.iter().filter(|it| !it.eq_ignore_ascii_case("none")) {
         nodes.extend(find::answered_parts(&context.framework, name.trim(), find::place)?);
     }
-    Ok(assignment::replace(context.workspace(), &context.framework, &context.review, member, nodes))
+    let workspace = context.workspace();
+    let is_exact =
+        nodes.is_empty() || workspace.me == Some(member) || context.review.assignments.is_empty();
+    Ok(if is_exact {
+        assignment::replace(workspace, &context.framework, &context.review, member, nodes)
+    } else {
+        // As with an area, the user gets the questions that no one has afterwards.
+        workspace.change_share(&context.review, member, &Share::Chosen(nodes))
+    })
 }
