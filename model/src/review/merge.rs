@@ -53,8 +53,11 @@ impl Workspace {
         pairs.collect()
     }
 
-    /// Returns the review that took the place of the removed review `id`; otherwise `id`.
+    /// Returns the review that takes the place of `id`, if that is a duplicate or was removed; otherwise `id`.
     pub fn replacement_of(&self, id: ReviewId) -> ReviewId {
+        if let Some(merge) = self.duplicate_reviews().into_iter().find(|it| it.duplicate == id) {
+            return merge.kept;
+        }
         let Some(removed) = self.removed_reviews.get(&id) else { return id };
         let twins =
             self.reviews.values().filter(|it| self.repeats(it, removed.assessment, &removed.title));
@@ -101,12 +104,15 @@ impl MergeReviews {
     /// Returns the removal of the duplicates of `review` that have no answers left to copy, for the end of collecting.
     pub(super) fn remove_merged(context: &IntentContext<'_>, review: ReviewId) -> Vec<Edit> {
         let workspace = context.workspace;
+        let only_removes = |changes: Changeset| {
+            changes.into_edits().iter().all(|it| matches!(it, Edit::RemoveReview(_)))
+        };
         let mut merges = workspace.duplicate_reviews();
         merges.retain(|merge| {
             merge.kept == review
                 && workspace.may(Permission::RemoveReview(merge.duplicate)).is_ok()
                 && merge.waits_for(workspace).is_empty()
-                && merge.prepare(context).is_ok_and(|it| it.is_empty())
+                && merge.prepare(context).is_ok_and(only_removes)
         });
         merges.into_iter().map(|it| Edit::RemoveReview(it.duplicate)).collect()
     }
