@@ -14,7 +14,7 @@ use crate::table::TableRow;
 // Words of headings, in English and German. Earlier lists take precedence.
 const LEVEL: [&str; 4] = [
     "answer antwort response",
-    "current actual ist aktuell",
+    "current actual today ist aktuell heute",
     "score maturity status rating tier result implemented reifegrad bewertung umsetzung umsetzungsgrad compliant conformity conformance met erfüllt erfüllung erfüllungsgrad umgesetzt umsetzungsstatus",
     "level stufe value implementation compliance assessment determination outcome state place grade mil cmm cmmi readiness effectiveness",
 ];
@@ -531,6 +531,7 @@ pub(super) fn heading_rank(heading: &str) -> Option<usize> {
     }
     if [TARGET, NOT_LEVEL, NOTE[0], PERSON].iter().any(|it| has_word(heading, it))
         || names_expected_answer(heading)
+        || has_word(heading, "planned geplant") && has_word(heading, "level score maturity stufe")
     {
         return None;
     }

@@ -663,6 +663,14 @@ fn an_exact_heading_beats_one_that_contains_it() {
 }
 
 #[test]
+fn a_planned_level_is_never_proposed_as_the_answer() {
+    for today in ["Today", "Rating", "Level"] {
+        let text = format!("ID;Level 2028 (planned);{today}\nP1;4;1\nP2;4;2\nP3;5;1\n");
+        assert_eq!(proposed_column("five-dimensions", &text, &ColumnMeaning::Level(None)), Some(2));
+    }
+}
+
+#[test]
 fn a_priority_is_no_target() {
     let text =
         "ID;Current CSF Tier;Target Priority;Target CSF Tier\nGV.OC-01;1;2;3\nGV.OC-02;2;1;4\n";

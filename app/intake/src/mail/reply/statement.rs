@@ -83,6 +83,9 @@ const HEDGES: &[&str] = &[
     "ungefähr",
     "je",
 ];
+/// First words of a note that puts its level into the future, or offers another.
+const NOT_YET: &[&str] =
+    &["planned", "by the end", "or rather", "geplant", "bis ende", "oder eher"];
 const NOT_APPLICABLE: &[&str] = &["n/a", "not applicable", "entfällt", "trifft nicht zu"];
 /// Words that a number can't count, so that a space is enough before them: “1 the alarm failed”, but not “4 people”.
 const UNCOUNTABLE: &[&str] = &[
@@ -191,7 +194,9 @@ fn read_not_applicable<'a>(reason: LineText<'a>, question: &AskedQuestion) -> Re
     Reading {
         statement: Some(Statement::NotApplicable(reason.typed().to_owned())),
         comment: "",
-        doubt: may_have_level.then_some(AnswerDoubt::Unclear),
+        // “Not applicable yet” means that nothing is in place.
+        doubt: (may_have_level || reason.strip_any(&["yet"]).is_some())
+            .then_some(AnswerDoubt::Unclear),
     }
 }
 
@@ -216,7 +221,23 @@ fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
     if is_no_level || names_rival(rest, level, levels) || continues_number(rest) {
         return leave_open(None, text);
     }
+    if takes_level_back(rest) {
+        return Reading {
+            statement: None,
+            comment: text.typed(),
+            doubt: Some(AnswerDoubt::Unclear),
+        };
+    }
     with_note(Statement::Level(level), rest)
+}
+
+/// Returns whether the note after a level says that it lies ahead, or that the sender doesn't know: “4 - planned for Q3”,
+/// “5, no idea really”. In “3, don't know about the warehouse”, the doubt concerns only a part.
+fn takes_level_back(rest: LineText<'_>) -> bool {
+    let note = rest.without_leading(SEPARATORS).without_leading(&['(']);
+    let count_words = |text: LineText<'_>| words_of(text.normalized()).split_whitespace().count();
+    note.strip_any(NOT_YET).is_some()
+        || strip_dont_know(note).is_some_and(|it| count_words(it) <= 1)
 }
 
 /// Returns whether the text after `level` offers a second one: “2 or 3”, “2, maybe 3”, “3 = Partial”,

@@ -249,6 +249,21 @@ fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
 }
 
 #[test]
+fn a_level_that_its_note_takes_back_stays_open() {
+    let notes = "planned for Q3|by the end of the year|no idea really|dont know|or rather two|geplant für Mai";
+    for note in notes.split('|') {
+        for line in ["S1: 3, #", "S1: 3 - #", "S1: Defined (#)"].map(|it| it.replace('#', note)) {
+            let read = summary(&asked(), &asked().parse_reply(&line));
+            assert!(read.starts_with("S1?"), "{line}: {read}");
+        }
+    }
+    assert_read(&[
+        ("S1: 2, more staff is planned", "S1=2 (more staff is planned)"),
+        ("S1: 3, don't know about the warehouse", "S1=3 (don't know about the warehouse)"),
+    ]);
+}
+
+#[test]
 fn a_line_with_two_levels_stays_open() {
     let patterns = "A (target), B (today)|A (today), B (target)|A - target, B today|A, currently B|\
         A (Ziel), heute B|A; in practice B|A (on paper), B in practice|A, target: B|A (B)";
