@@ -147,3 +147,24 @@ fn no_blue_button_records_an_answer_that_was_not_given_and_no_changes_take_one_c
     done.sort_unstable();
     assert_eq!(done, ["Abe", "Lea"]);
 }
+
+#[test]
+fn the_reply_that_was_just_opened_is_shown_and_none_is_dropped_unnoticed() {
+    let home = tempfile::tempdir().unwrap();
+    let inbox = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    hold_first_review(&mut mara, inbox.path());
+    let mut mara = mara.return_after(190);
+    mara.follow_home("Start the next review");
+    ask_all(&mut mara);
+    write_replies(&mara, inbox.path(), |index| format!("\n{}", REPLIES[index].2));
+    // The list has another order.
+    for (name, _, text, _) in [REPLIES[6], REPLIES[0], REPLIES[2]] {
+        mara.drop_file(&inbox.path().join(format!("{name}.eml")));
+        mara.sees(text);
+    }
+    assert!(!crate::closing::closes(&mut mara.window));
+    mara.sees("3 replies aren't recorded yet");
+    mara.click("Show the replies");
+    mara.sees(REPLIES[2].2);
+}

@@ -77,3 +77,10 @@ reply-take-older = Diese Antworten übernehmen
 reply-unasked = Ausgelassen, weil diese Frage nicht gestellt wurde
 reply-n-unasked = { $n } nicht erfragt
 reply-unread-changed = Nicht gelesen, weil sich die Frage geändert hat: { $question }
+reply-unrecorded = { $n ->
+    [one] Eine Antwort ist noch nicht übernommen
+   *[other] { $n } Antworten sind noch nicht übernommen
+}
+reply-unrecorded-means = Wenn Sie jetzt schließen, öffnen Sie die E-Mails oder Dateien später erneut.
+reply-unrecorded-show = Antworten anzeigen
+reply-unrecorded-close = Trotzdem schließen

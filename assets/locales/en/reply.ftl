@@ -77,3 +77,10 @@ reply-take-older = Use this reply’s answers
 reply-unasked = Left out, because this question wasn’t asked
 reply-n-unasked = { $n } not asked for
 reply-unread-changed = Not read, because the question has changed: { $question }
+reply-unrecorded = { $n ->
+    [one] One reply isn't recorded yet
+   *[other] { $n } replies aren't recorded yet
+}
+reply-unrecorded-means = If you close now, open the emails or files again later.
+reply-unrecorded-show = Show the replies
+reply-unrecorded-close = Close anyway

@@ -1,10 +1,12 @@
-//! Asks before the window closes while it holds typed text that isn't stored, or answers that aren't sent.
+//! Asks before the window closes while it holds typed text that isn't stored, answers that aren't sent, or replies that
+//! aren't recorded.
 
 use egui::{Context, Id, Ui, ViewportCommand};
-use muster_core::{collect::delivery, text::i18n::tr};
+use muster_core::{collect::delivery, navigation::screen::Screen, text::i18n::tr};
 
 use crate::{
     answer::{self, AnswerDraft},
+    command::Effect,
     page::PageContext,
     widgets::{
         Button,
@@ -30,17 +32,20 @@ pub(super) struct CloseGuard {
     has_unsaved_text: bool,
     /// Whether the user had answers to send in the last frame.
     has_unsent_answers: bool,
+    /// Number of opened replies that weren't recorded in the last frame.
+    pub(super) unrecorded_replies: usize,
     is_asking: bool,
 }
 
 impl CloseGuard {
     /// Cancels a request to close the window if there is a question, and opens it. Unsent answers are saved,
-    /// so a second request goes through.
+    /// and replies have their files, so a second request goes through.
     pub(super) fn check_request(&mut self, ctx: &Context) {
         let is_requested = ctx.input(|it| it.viewport().close_requested());
         let is_confirmed = ctx.data(|it| it.get_temp::<ConfirmedClose>(Id::NULL)).is_some();
+        let has_reminder = self.has_unsent_answers || self.unrecorded_replies > 0;
         if is_requested
-            && (self.has_unsaved_text || self.has_unsent_answers && !self.is_asking)
+            && (self.has_unsaved_text || has_reminder && !self.is_asking)
             && !is_confirmed
         {
             ctx.send_viewport_cmd(ViewportCommand::CancelClose);
@@ -55,6 +60,10 @@ impl CloseGuard {
         self.has_unsent_answers = cx.read_only().is_none() && answer::has_unsent_input(cx);
         self.has_unsaved_text = dialog::take_unsaved_mark(ui.ctx());
         if !self.is_asking {
+            return;
+        }
+        if self.unrecorded_replies > 0 && !self.has_unsaved_text {
+            self.is_asking = offer_replies(ui, cx, self.unrecorded_replies);
             return;
         }
         if self.has_unsent_answers && !self.has_unsaved_text {
@@ -72,6 +81,25 @@ impl CloseGuard {
             close_without_asking(ui.ctx());
         }
     }
+}
+
+/// Offers to go back to `n` replies, and returns whether the question is still open.
+fn offer_replies(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, n: usize) -> bool {
+    let title = tr!("reply-unrecorded", n = n);
+    let result = dialog::show(ui, &title, 460.0, |ui| {
+        dialog::head(ui, &title, tr!("reply-unrecorded-means"));
+        let show = Button::primary(tr!("reply-unrecorded-show"));
+        dialog::choice(ui, Button::secondary(tr!("reply-unrecorded-close")), show)
+    });
+    match result {
+        // Going to the page that is shown would close the replies on it.
+        DialogResult::With(true) if cx.state.screen != Screen::Collect => {
+            cx.push_effect(Effect::Go(Screen::Collect));
+        }
+        DialogResult::With(false) => close_without_asking(ui.ctx()),
+        DialogResult::With(true) | DialogResult::Open | DialogResult::Dismissed => {}
+    }
+    result == DialogResult::Open
 }
 
 /// Offers to send the user's answers, and returns whether the question is still open. After Send the window stays, because

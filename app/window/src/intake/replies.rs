@@ -55,7 +55,10 @@ pub struct RepliesDraft {
     history: Task<Arc<GuestHistory>>,
     /// The comparison of `responses` with this snapshot.
     preview: Option<(Arc<Workspace>, Arc<RecordReplies>)>,
+    /// Position in `preview`, which orders the replies by their dates.
     selected: usize,
+    /// The reply that was opened last, until the preview says where it is.
+    opened: Option<ReceivedResponse>,
     /// Number of times that replies were opened or recorded. It keys the scroll position, so that the page starts at its top.
     times_opened: usize,
     shows_all_questions: bool,
@@ -73,6 +76,18 @@ impl RepliesDraft {
     /// Returns whether replies take the place of `screen`.
     pub(crate) fn covers(&self, screen: Screen) -> bool {
         screen == Screen::Collect && !self.responses.is_empty()
+    }
+
+    /// Returns the number of replies that aren't recorded, and that closing the window would drop.
+    pub(crate) fn count_unrecorded(&self) -> usize {
+        if self.recording.is_running() { 0 } else { self.responses.len() }
+    }
+
+    /// Folds what the previous reply had unfolded, which could push the buttons out of sight.
+    fn start_at_top(&mut self) {
+        self.shows_all_questions = false;
+        self.shows_whole_text = false;
+        self.times_opened += 1;
     }
 
     /// Closes the page without recording anything.
@@ -104,12 +119,10 @@ pub fn show(
     // While the page is open, it also keeps naming the earlier files that had no reply.
     draft.problems.retain(|it| !draft.responses.is_empty() && !problems.contains(it));
     draft.problems.extend(problems);
-    draft.selected = draft.responses.len();
+    draft.opened = responses.first().cloned();
     draft.responses.append(&mut responses);
     draft.preview = None;
-    draft.shows_all_questions = false;
-    draft.shows_whole_text = false;
-    draft.times_opened += 1;
+    draft.start_at_top();
     cx.push_effect(Effect::Go(Screen::Collect));
 }
 
@@ -132,7 +145,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
             draft.responses.retain(|it| !recorded.contains(it));
             draft.responses.extend(recorded.left_over());
             draft.preview = None;
-            draft.times_opened += 1;
+            draft.start_at_top();
             if let Some(workspace) = cx.state.workspace.filter(|_| draft.attaches_originals) {
                 let originals = recorded.answers.originals().into_iter();
                 cx.effects.extend(originals.map(|it| Effect::Attach(workspace, it)));
@@ -166,6 +179,10 @@ fn current_preview(cx: &mut PageContext<'_, Drafts>) -> Option<Arc<RecordReplies
     let history = draft.history.value()?;
     let today = local_time::local_day(cx.now);
     let preview = Arc::new(RecordReplies::new(workspace, history, &draft.responses, today));
+    if let Some(opened) = draft.opened.take() {
+        let mut shown = preview.answers.responses.iter();
+        draft.selected = shown.position(|it| it.response.is_same_reply(&opened)).unwrap_or(0);
+    }
     draft.preview = Some((Arc::clone(workspace), Arc::clone(&preview)));
     Some(preview)
 }
@@ -322,7 +339,7 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordRe
     // Beside a reply that it doesn't record, the button would look like a third choice.
     let records_shown = shown.is_some_and(|it| preview.count_rest(&it.response) == 0);
     layout::at_right(ui, |ui| {
-        if waiting > 0 {
+        if waiting > 0 && records_shown {
             text::muted(ui, &tr!("reply-can-wait", n = waiting));
         }
         if records_shown
