@@ -176,3 +176,18 @@ fn the_blue_buttons_of_a_second_review_put_what_has_collapsed_first() {
     board::assert_says(&page, &["is still Early-Stage", "36 more subjects", ": 5 of 5"]);
     assert_no_warnings();
 }
+
+#[test]
+fn a_paragraph_is_saved_when_another_dimension_takes_its_place() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.assess_alone(2);
+    mara.click_each(&["Show Leadership", "Write a paragraph for the report"]);
+    mara.type_into("Paragraph on Leadership", "The board has a new chair.");
+    mara.click("Show Staffing");
+    mara.wait("the paragraph in the report", |window| {
+        let workspace = &window.state().node_state().workspaces.values().next().unwrap().workspace;
+        let brief = muster_core::brief::Brief::new(workspace, workspace.current_review().unwrap());
+        brief.unwrap().paragraphs.values().eq(["The board has a new chair."])
+    });
+}

@@ -167,6 +167,16 @@ pub fn save_and_leave(cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
+/// Saves and closes the paragraphs of all dimensions but the `unfolded` one. They aren't drawn, so nothing else would.
+pub(super) fn leave_folded_paragraphs(cx: &mut PageContext<'_, Drafts>, unfolded: Option<&NodeId>) {
+    let is_folded =
+        |(_, dimension): &EditorKey| dimension.is_some() && dimension.as_ref() != unfolded;
+    let folded: Vec<_> = cx.drafts.page.editors.shown.extract_if(.., is_folded).collect();
+    for key in folded {
+        save_and_close(cx, key);
+    }
+}
+
 fn save_and_close(cx: &mut PageContext<'_, Drafts>, key: EditorKey) {
     save(cx, &key);
     cx.drafts.page.editors.closing.insert(key);

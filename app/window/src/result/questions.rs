@@ -113,8 +113,10 @@ pub(super) fn ui(
     page: &ResultPage,
 ) {
     let Some(synced) = cx.synced_workspace() else { return };
+    let unfolded = cx.drafts.page.questions.dimension.clone();
+    editor::leave_folded_paragraphs(cx, unfolded.as_ref());
+    let Some(dimension) = unfolded else { return };
     let draft = &mut cx.drafts.page.questions;
-    let Some(dimension) = draft.dimension.clone() else { return };
     let compute = || DimensionRatings::new(shown.workspace, shown.review, &page.brief, &dimension);
     let ratings =
         draft.ratings.get_or_compute(synced, (shown.review.id, dimension.clone()), compute);
