@@ -133,7 +133,7 @@ fn a_rise_because_the_critic_was_replaced_says_that_other_people_answered() {
         assert_says(&text, &["was 2.0 when other people answered"]);
         assert!(!text.contains("improved") && !text.contains("up from"), "{text}");
     }
-    assert_says(&page(&ana), &["Not compared with", "because other people answered"]);
+    assert_says(&page(&ana), &["Not compared with", "because not the same people answered"]);
 }
 
 #[test]
@@ -197,4 +197,16 @@ fn a_tier_that_missing_answers_have_lifted_is_doubted_below_the_headline() {
     let (top, rest) = text.split_once("###").unwrap();
     assert_says(top, &["is rated Strategic", "missing answers could make it Early-Stage"]);
     assert!(!top.contains("documented") && !rest.contains("missing answers"), "{text}");
+}
+
+#[test]
+fn a_rise_that_comes_mostly_from_weak_subjects_without_an_answer_is_not_drawn() {
+    let (_temp_dir, ana) = start_review(DEFAULT);
+    ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);
+    answer(&ana, DEFAULT, "Ben", |it| level_among(it, 3, &[("P3 P9", 1), ("T2", 1)]));
+    next_review(&ana, "H2");
+    let later = [("P3 P9", 0), ("P1 T2", 4)];
+    answer(&ana, DEFAULT, "Ben", |it| level_among(it, 3, &later));
+    ana.ok(&["review", "finish", "--yes"]);
+    assert_says(&page(&ana), &["Not compared with", ": Processes."]);
 }
