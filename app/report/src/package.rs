@@ -226,8 +226,8 @@ fn list_attachments(
             // The report calls it by its name, which a facilitator gave it for all members to read.
             let title =
                 format!("{} {}", tr!("package-file-check"), paths::split_name(&file.name).0);
-            let attachment =
-                PackageAttachment { by: check.by, piece: piece.clone(), may_be_reply: false };
+            let may_be_reply = is_email(&file.name);
+            let attachment = PackageAttachment { by: check.by, piece: piece.clone(), may_be_reply };
             Some((file, attachment, title))
         })
     });
@@ -244,6 +244,10 @@ fn list_attachments(
         .collect()
 }
 
+fn is_email(name: &str) -> bool {
+    ["eml", "msg"].contains(&paths::split_name(name).1.to_lowercase().as_str())
+}
+
 /// Returns the files of the answers to `question`, ordered by their ids, which are random.
 fn answer_files(source: ReportSource<'_>, question: &NodeId) -> Vec<(FileRef, PackageAttachment)> {
     // Other members can open only their own files, so every one in their package would be known as theirs.
@@ -258,7 +262,7 @@ fn answer_files(source: ReportSource<'_>, question: &NodeId) -> Vec<(FileRef, Pa
             let extension = paths::split_name(&file.name).1.to_lowercase();
             // Nothing marks a kept reply, except that it gets neither a kind nor a date.
             let is_plain = piece.kind().is_empty() && piece.date().is_none();
-            let may_be_reply = ["eml", "msg"].contains(&extension.as_str())
+            let may_be_reply = is_email(&file.name)
                 || is_recorded && is_plain && !NEVER_REPLIES.contains(&extension.as_str());
             files.push((file, PackageAttachment { by, piece: piece.clone(), may_be_reply }));
         }

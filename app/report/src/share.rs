@@ -4,7 +4,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::EnvelopeId;
 use muster_core::{
-    text::i18n::tr,
+    text::i18n::{Locale, tr},
     use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
 };
 use muster_model::{
@@ -128,6 +128,11 @@ impl UseCase for ShareReport {
         }
         if self.package.is_some() && !seen.reads_notes() {
             doubts.push(Doubt::note(tr!("package-only-checks"), ""));
+        }
+        let languages = &self.framework.pack().languages;
+        let wanted = self.options.language;
+        if wanted == Locale::German && !languages.iter().any(|it| it == wanted.code()) {
+            doubts.push(Doubt::note(tr!("report-note-untranslated"), ""));
         }
         if is_record {
             doubts.push(Doubt::note(tr!("reports-record-notice"), ""));

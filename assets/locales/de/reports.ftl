@@ -22,7 +22,7 @@ reports-by = Von
 reports-closed-on = Geschlossen am
 reports-comment = Kommentar
 reports-contents = Inhalt
-reports-copyright = Urheberrecht
+reports-copyright = Urheberrecht am Rahmenwerk
 reports-counts = Zählt
 reports-coverage = Grundlage
 reports-date = Datum
@@ -53,7 +53,7 @@ reports-missing-characters-listed =
        *[other] Für { $n } Zeichen hat dieser Computer keine Schrift. Sie stehen hier als □: { $codes }. Der Bericht in Word enthält sie.
     }
 reports-level = Reifegrad
-reports-licence = Lizenz
+reports-licence = Lizenz des Rahmenwerks
 reports-lowest = Niedrigster Wert
 reports-combining = Von mehreren Antworten auf eine Frage zählt { $method }, sofern keine Vereinbarung oder Prüfung vorgeht.
 reports-combining-median = der Median

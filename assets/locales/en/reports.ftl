@@ -22,7 +22,7 @@ reports-by = By
 reports-closed-on = Closed on
 reports-comment = Comment
 reports-contents = Contents
-reports-copyright = Copyright
+reports-copyright = Copyright of the framework
 reports-counts = Counts
 reports-coverage = Based on
 reports-date = Date
@@ -53,7 +53,7 @@ reports-missing-characters-listed =
        *[other] This computer has no font for { $n } characters. They are shown as □ here: { $codes }. The Word report contains them.
     }
 reports-level = Level
-reports-licence = Licence
+reports-licence = Licence of the framework
 reports-lowest = Lowest
 reports-combining = Of several answers to a question, { $method } counts, unless an agreement or a check replaces it.
 reports-combining-median = the median

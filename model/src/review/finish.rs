@@ -68,13 +68,17 @@ impl Intent for FinishReview {
             .with_cautions(marked.map(Caution::UnapprovedDevice))
             .with_cautions(about(awaited, Caution::UnsubmittedAtClosing))
             .with_cautions(unsettled_at_closing(workspace, review))
-            .with_cautions(unsettled_question(framework, review))
+            .with_cautions(unsettled_question(workspace, framework, review))
             .with_cautions(outdated_summary(workspace, review)))
     }
 }
 
 /// Returns a caution about the question that most needs another look.
-fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution> {
+fn unsettled_question(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+) -> Option<Caution> {
     if let Some(essential) = deciding_essentials(framework, review.result.as_ref()?).first() {
         return Some(Caution::UnratedEssential(review.id, essential.id.clone()));
     }
@@ -83,6 +87,7 @@ fn unsettled_question(framework: &Framework, review: &Review) -> Option<Caution>
         review.stake_of(it).is_some()
             && !agreed.contains_key(&it.question)
             && review.check_of(&it.question).is_none()
+            && workspace.own_exclusion_reason(review, &it.question).is_none()
     });
     if review.hides_answers() {
         return disputed.next().map(|_| Caution::SkipsDiscussion);

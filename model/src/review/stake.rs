@@ -74,6 +74,19 @@ impl Workspace {
     }
 }
 
+impl Workspace {
+    /// Returns the reason for excluding `question`, if the founder gave it while assessing alone. There is no one to agree
+    /// it with, and no colleague's words to protect.
+    pub fn own_exclusion_reason(&self, review: &Review, question: &NodeId) -> Option<String> {
+        let answers = review.answers_with_free_text(question);
+        let [(author, answer)] = answers.as_slice() else { return None };
+        let AnswerValue::NotApplicable { reason } = &answer.value else { return None };
+        let is_alone = review.respondents().len() == 1
+            && self.members.get(author).is_some_and(|it| it.seniority == 0 && !it.guest);
+        is_alone.then(|| reason.clone())
+    }
+}
+
 impl Review {
     /// Returns the stakes that follow from this review alone, the weightiest first.
     pub(crate) fn stakes(&self) -> Vec<(&NodeId, Stake)> {

@@ -159,6 +159,8 @@ fn the_statement_of_applicability_has_every_control_with_its_justification() {
     let (_temp_dir, ana) = start_review("iso-27001-2022");
     answer_all(&ana, "iso-27001-2022", "me", 3);
     ana.ok(&["answer", "A.7.2", "--na", "We have no premises."]);
+    ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);
+    ana.ok(&["answer", "A.7.2", "--na", "We have no premises.", "--for", "Ben"]);
     ana.ok(&["review", "end", "--yes"]);
     assert!(ana.record().contains(">We have no premises.<"));
     assert!(ana.report().contains("| No |  | – |"));

@@ -266,6 +266,9 @@ impl Explainer<'_> {
             let record = kind.map(|it| tr!("why-step-record", kind = it));
             add(None, record.unwrap_or_else(|| tr!("why-step-prove").to_owned()));
         }
+        // Successive levels can have the same advice.
+        fixes.dedup();
+        advice.dedup();
         let number = Exact::count(scale.level_number(&change.to)?);
         Some(Step {
             question: question.id.clone(),

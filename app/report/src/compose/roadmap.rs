@@ -84,9 +84,24 @@ fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
             listed.extend(&finding.questions);
         }
     }
+    // An action that was planned for a subject takes the place of its suggestion.
+    for action in facts.plan.other_actions.iter().filter(|it| it.is_open()) {
+        let gap = gaps.iter().find(|it| Some(&it.question) == action.node.as_ref());
+        let severity = gap.map(|it| it.severity);
+        let phase = if severity >= Some(Severity::High) {
+            &mut urgent
+        } else if action.node.as_ref().is_some_and(is_step) {
+            &mut for_tier
+        } else {
+            &mut later
+        };
+        phase.planned.push(WorkRow { severity, ..WorkRow::of_action(action) });
+        listed.extend(&action.node);
+    }
     for gap in gaps.iter().filter(|it| it.severity >= Severity::High) {
-        listed.insert(&gap.question);
-        urgent.suggested.extend(gap_row(facts, gap));
+        if listed.insert(&gap.question) {
+            urgent.suggested.extend(gap_row(facts, gap));
+        }
     }
     for step in steps.iter().filter(|it| listed.insert(&it.question)) {
         let severity = gaps.iter().find(|it| it.question == step.question).map(|it| it.severity);
@@ -96,8 +111,6 @@ fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
     }
     let other_gaps = gaps.iter().filter(|it| !listed.contains(&it.question));
     later.suggested.extend(other_gaps.filter_map(|it| gap_row(facts, it)));
-    let other_actions = facts.plan.other_actions.iter().filter(|it| it.is_open());
-    later.planned.extend(other_actions.map(WorkRow::of_action));
     [urgent, for_tier, later]
 }
 

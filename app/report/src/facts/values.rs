@@ -98,6 +98,7 @@ pub(crate) fn gather_values(source: ReportSource<'_>) -> Vec<CountedValue> {
             justification: if has_statement {
                 agreed_reason(review, &node.id)
                     .or_else(|| imported_reason(review, &node.id))
+                    .or_else(|| source.workspace.own_exclusion_reason(review, &node.id))
                     .unwrap_or_default()
             } else {
                 String::new()

@@ -92,3 +92,28 @@ fn a_domain_names_the_practices_that_keep_its_level_down() {
     assert_has(&report, &["Held back from MIL1 by: Tested backups."]);
     assert_eq!(report.matches("Held back from").count(), 1);
 }
+
+#[test]
+fn the_roadmap_has_a_planned_step_in_place_of_its_suggestion() {
+    let (_folder, ana) = review_with(&[("Paul", 1)]);
+    let before = sections(&ana.report(), &["Roadmap"]);
+    let row = before.lines().find(|it| it.contains("· P7 ") || it.contains("· L1 ")).unwrap();
+    let question = if row.contains("· P7 ") { "P7" } else { "L1" };
+    ana.ok(&["action", "add", "Our own step", "--about", question]);
+    let roadmap = sections(&ana.report(), &["Roadmap"]);
+    assert_has(&roadmap, &["Our own step"]);
+    assert_lacks(&roadmap, &[row]);
+}
+
+#[test]
+fn a_person_alone_need_not_agree_with_herself_on_an_exclusion() {
+    let (_folder, ana) = start_review("iso-27001-2022");
+    answer_all(&ana, "iso-27001-2022", "me", 2);
+    ana.ok(&["answer", "A.7.1", "--na", "We have no premises."]);
+    assert_has(&ana.report(), &["| No | We have no premises. |"]);
+    ana.ok(&["member", "add", "Paul", "--dimensions", "all"]);
+    ana.ok(&["answer", "A.7.2", "--na", "Paul's own words.", "--for", "Paul"]);
+    assert_lacks(&ana.report(), &["Paul's own words."]);
+    let german = ana.run(&["report", "-", "--language", "de"]);
+    assert_has(&german.err, &["no German texts"]);
+}
