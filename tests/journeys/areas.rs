@@ -76,8 +76,8 @@ fn questions_that_were_left_unrated_come_back_while_there_is_no_result() {
     let mut mara = User::start(home.path());
     add_people(&mut mara, "Email");
     mara.click("My answers");
-    mara.answer_all(3);
-    mara.click_each(&["Finish", "End collecting", "End now"]);
+    mara.choose_level(3);
+    mara.click_each(&["Collect", "End collecting", "End now"]);
     while mara.blue_button().is_none() && mara.read().contains("Leave unrated") {
         mara.click("Leave unrated");
     }

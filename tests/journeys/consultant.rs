@@ -76,7 +76,9 @@ fn retest(mara: &mut User) -> String {
     mara.click_each(&["Plan", &format!("Fixed: {title}")]);
     mara.choose_level(3);
     mara.type_into("What you saw", RETEST);
-    mara.follow_blue(&["Fixed", "Share"]);
+    mara.follow_blue(&["Fixed"]);
+    // The next review is due, so that is the blue button.
+    mara.click("Share");
     let page = board::read_page(mara);
     let (_, fixed) = page.split_once("Fixed").unwrap();
     board::assert_says(fixed, &[RETEST]);

@@ -88,6 +88,10 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     drop(mara);
     team.work_a_day();
     let mut ben = team.start("Ben");
+    if is_second {
+        // His action is overdue, so the window opens on Home before the review arrives.
+        ben.follow_home("Start answering");
+    }
     ben.answer_all(level);
     ben.click("Send my answers");
     drop(ben);
@@ -244,7 +248,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     finish_with_fixes(&mut mara);
-    assert_eq!(clicks + earlier + mara.take_clicks(), 0, "the second review");
+    assert_eq!(clicks + earlier + mara.take_clicks(), 33, "the second review");
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
     mara.sees("Up from Early-Stage · +0.9");

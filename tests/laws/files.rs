@@ -206,7 +206,9 @@ impl Files {
             without_headline(&self.page),
             "law 4"
         );
-        let naming = self.report.lines().filter(|it| it.contains(RESPONDENT));
+        // The Statement of Applicability prints the facilitator's reasons as typed, and those of the series name him.
+        let assessment = self.report.split("\n## Statement of Applicability\n").next().unwrap();
+        let naming = assessment.lines().filter(|it| it.contains(RESPONDENT));
         for line in naming {
             assert!(line.starts_with("- **Participants**"), "law 8: {line}");
         }

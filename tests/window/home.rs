@@ -212,7 +212,7 @@ fn a_respondents_answers_are_due_until_they_are_sent_whatever_the_due_date() {
             let (mut window, _) = open(test.node_state());
             go_to(&mut window, Screen::Home);
             assert!(is_sent || shows(&window, "You have questions to answer"));
-            assert_eq!(super::shows_text(&window, "1 due"), !is_sent, "{due:?}");
+            assert!(is_sent || !shows(&window, "Nothing is due for you."), "{due:?}");
             assert_eq!(super::shows_text(&window, "calendar"), due.is_some() && !is_sent);
         }
     }

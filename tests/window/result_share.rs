@@ -65,6 +65,7 @@ fn the_preview_shows_the_page_for_the_board_and_slides_can_be_saved() {
     let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
     files::save_into(&window.ctx, folder.path());
     press(&mut window, "Back to the preview");
+    press(&mut window, "Board summary");
     super::wait_until(&mut window, |it| shows_text(it, "Next steps towards Optimized\n"));
     press(&mut window, "Slides");
     assert!(!shows_text(&window, "Next steps towards Optimized\n"));

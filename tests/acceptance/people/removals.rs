@@ -386,7 +386,7 @@ fn the_action_of_a_former_member_needs_an_owner_instead_of_a_status() {
     let yesterday = muster_system::local_time::today().plus_days(-1).to_string();
     ana.ok(&["--offline", "answer", "L1", "3"]);
     ana.ok(&["--offline", "review", "finish", "--yes"]);
-    ana.ok(&["--offline", "action", "add", "Hire", "--owner", "Ben", "--due", &yesterday, "--yes"]);
+    ana.ok(&["--offline", "action", "add", "Hire", "--owner", "Ben", "--due", &yesterday]);
     ana.ok(&["--offline", "ask", "--thanks"]);
     ana.report();
     assert_eq!(ana.next_step(), NextStep::Share, "that email has named the overdue action");

@@ -283,11 +283,8 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     assert_eq!(ana.snapshot().workspace.latest_assessments().len(), 1);
 
     ana.ok(&["answer", "S1", "4"]);
-    let report = crate::result::reports::deliverables::sections(
-        &ana.report(),
-        &["Basis of this assessment"],
-    );
-    assert!(report.contains("| 2026 H2 | Now |") && report.contains("| 3 | 4 |"), "{report}");
+    let chapter = crate::result::reports::deliverables::sections(&ana.report(), &["Staffing"]);
+    assert!(chapter.contains("Managed (4) · Was 3"), "{chapter}");
 }
 
 #[test]

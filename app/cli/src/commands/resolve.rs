@@ -101,7 +101,17 @@ pub(super) async fn run(
     if wanted == OWNERS {
         return choose_side(&args, workspace, session, out).await;
     }
-    let entries = items.iter().map(Entry::Waiting).chain(cases.iter().map(Entry::Conflict));
+    // A person can be late in a review and in the correction of another. Their name then means the review in hand.
+    let in_hand = session.context().ok().map(|it| it.review.id);
+    let is_late_elsewhere = |item: &&WaitingItem| {
+        let WaitingSubject::LateAnswers { review, member } = item.subject else { return false };
+        let here = in_hand.filter(|it| *it != review);
+        let twin = here.map(|review| WaitingSubject::LateAnswers { review, member });
+        let is_key = Entry::Waiting(item).name_and_key(workspace).1 == *wanted;
+        !is_key && items.iter().any(|it| Some(it.subject) == twin)
+    };
+    let candidates = items.iter().filter(|it| !is_late_elsewhere(it));
+    let entries = candidates.map(Entry::Waiting).chain(cases.iter().map(Entry::Conflict));
     match find::by_name_or_key("waiting item", wanted, entries.collect(), |it| {
         it.name_and_key(workspace)
     })? {
